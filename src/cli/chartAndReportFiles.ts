@@ -1,11 +1,12 @@
 import { lstatSync } from "node:fs";
 import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
-import { runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
+import { createInputError, runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
+import { parseReportHeading } from "../jobs/requests/reportHeading.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../parallel/serializedTask.js";
 import type { CHART_AND_REPORT_BUILDERS } from "../report/chartAndReportBuilders.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
-import type { ReportProvenance } from "../report/html/reportDocument.js";
+import type { ReportHeading, ReportProvenance } from "../report/html/reportDocument.js";
 import { type ChartFileRequest, parseChartFlags, writeChartFile } from "./chartFile.js";
 import { isFlagGiven } from "./flags/flagAliases.js";
 import { readInputText } from "./inputFiles.js";
@@ -22,6 +23,7 @@ export interface ChartAndReportRequest {
   readonly report: string | undefined;
   /** The PDF that was asked for, if `report` is the page to print it from. */
   readonly pdf?: string | undefined;
+  readonly heading?: ReportHeading;
 }
 
 /**
@@ -33,12 +35,19 @@ export const parseChartAndReportFlags = async (
 ): Promise<ChartAndReportRequest> => {
   const pdf = typeof flags.report === "string" && PDF.test(flags.report) ? flags.report : undefined;
   const named = pdf === undefined ? flags : { ...flags, report: nameHtmlFile(pdf, flags.chart) };
-  const [chart, report] = await runStepsCollectingProblemsAsync(
+  const [chart, report, heading] = await runStepsCollectingProblemsAsync(
     () => parseChartFlags(named),
     () => validateOutputPathFlag(named, "report", [".html"]),
+    () => parseHeadingFlags(flags),
   );
-  return { chart, report, pdf };
+  return { chart, report, pdf, heading };
 };
+
+function parseHeadingFlags(flags: Readonly<Record<string, unknown>>): ReportHeading {
+  const unused = flags.report === undefined && ["title", "date"].find((flag) => flags[flag] !== undefined);
+  if (unused) throw createInputError(`--${unused}`, "applies only with --report", "--report report.html");
+  return escapeControlCharsDeep(parseReportHeading(flags, "--"));
+}
 
 const PDF = /\.pdf$/i;
 
@@ -60,7 +69,7 @@ type Reports = typeof CHART_AND_REPORT_BUILDERS;
 
 /** Writes the chart and the HTML report of a result, if they were requested. */
 export async function writeChartAndReportFiles<Kind extends keyof Reports>(
-  { chart, report, pdf }: ChartAndReportRequest,
+  { chart, report, pdf, heading }: ChartAndReportRequest,
   kind: Kind,
   result: Parameters<Reports[Kind]["report"]>[0],
   origin: ResultOrigin,
@@ -78,7 +87,11 @@ export async function writeChartAndReportFiles<Kind extends keyof Reports>(
       (async () =>
         writeFileAtomically(
           report,
-          await renderReportHtml(presenter.report(escaped), presenter.reportCharts(escaped), createProvenance(origin)),
+          await renderReportHtml(
+            presenter.report(escaped, heading),
+            presenter.reportCharts(escaped),
+            createProvenance(origin),
+          ),
         )),
   ]);
   if (pdf !== undefined)

@@ -1,3 +1,4 @@
+import { unique } from "../kernel/collections.js";
 import { memoize } from "../kernel/memoize.js";
 import { currentTaskPool } from "../kernel/tasks/taskPool.js";
 import { describeDefaultCounts, reportDefaults } from "../results/assumptionSchemas.js";
@@ -22,6 +23,7 @@ import {
 import { buildOfferedOptionDetails } from "./advice/options/selectOfferedOptions.js";
 import { scheduleNodePurchases } from "./advice/purchaseSchedule.js";
 import { findDataSizeBreakEvens } from "./advice/recovery/dataSizeBreakEvens.js";
+import { findFasterRecoveries } from "./advice/recovery/fasterRecoveries.js";
 import { dependsOnAssumedSize, findRecoveryBreakEven } from "./advice/recovery/recommendedRecovery.js";
 import { createRobustnessAnalysis } from "./advice/sensitivity/assumptions/assessRobustness.js";
 import { listCandidateDefaults } from "./advice/sensitivity/assumptions/candidateDefaults.js";
@@ -162,6 +164,10 @@ function detailRecommendation(
   const others = assessments.filter((assessment) => assessment !== chosen);
   const dataSizeBreakEvens = searches.findDataSizeBreakEvens();
   const breakEven = findRecoveryBreakEven(toSizedPlan(basis, candidate));
+  const row = basis.summary.comparison!.rows.find(({ id }) => id === candidate.id)!;
+  // The search has not considered designs with a risk, which are often the fast ones.
+  const considered = unique([...basis.considered, ...basis.space.candidates]);
+  const faster = findFasterRecoveries(toSizedPlan({ ...basis, considered }, candidate), row);
   return {
     ...summary,
     growing: searches.findPurchaseSchedule(),
@@ -174,6 +180,7 @@ function detailRecommendation(
       ...disasterRecovery!,
       ...(dataSizeBreakEvens && { dataSizeBreakEvens }),
       ...(breakEven && { breakEven }),
+      ...(faster.length > 0 && { faster }),
     },
   };
 }

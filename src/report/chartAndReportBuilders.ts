@@ -14,7 +14,7 @@ import {
 } from "./charts/chartsByCommand.js";
 import { buildComparisonReport } from "./html/comparisonReport.js";
 import { buildDrillReport } from "./html/drillReport.js";
-import type { ReportDocument } from "./html/reportDocument.js";
+import type { ReportDocument, ReportHeading } from "./html/reportDocument.js";
 import { buildRunResultReport } from "./html/runResultReport.js";
 import { buildServiceStackReport } from "./html/stackReport.js";
 import { buildSweepReport } from "./html/sweepReport.js";
@@ -47,10 +47,26 @@ interface Builders<Result> {
   report(result: Result): ReportDocument;
 }
 
-/** Returns the builders for results of a kind. `reportCharts` omits the title, which a report has at its top. */
-export function getChartAndReportBuilders<Result extends object>(
-  kind: ResultKind,
-): Builders<Result> & { reportCharts(result: Result): ChartsByName } {
+interface Presenter<Result> extends Builders<Result> {
+  report(result: Result, heading?: ReportHeading): ReportDocument;
+  /** The charts without the scenario's title, which a report has at its top. */
+  reportCharts(result: Result): ChartsByName;
+}
+
+/** Returns the builders for results of a kind. */
+export function getChartAndReportBuilders<Result extends object>(kind: ResultKind): Presenter<Result> {
   const builders = CHART_AND_REPORT_BUILDERS[kind] as unknown as Builders<Result>;
-  return { ...builders, reportCharts: (result) => builders.charts({ ...result, scenario: "" }) };
+  const omitTitle = (result: Result): Result => ({ ...result, scenario: "" });
+  return {
+    charts: builders.charts,
+    reportCharts: (result) => builders.charts(omitTitle(result)),
+    report(result, { title, date } = {}) {
+      const report = builders.report(title ? omitTitle(result) : result);
+      return {
+        ...report,
+        kind: date ? `${report.kind} · ${date}` : report.kind,
+        title: title ? `${title}: ${report.title}` : report.title,
+      };
+    },
+  };
 }

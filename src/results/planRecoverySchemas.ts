@@ -18,7 +18,17 @@ const optionRecoveries = z.object({
     })
     .describe("What happens when a server fails. The verdict covers all failures of the cluster."),
   disasterRecovery: z
-    .object({ ...disasterRecoverySchema.shape, verdict, missReason })
+    .object({
+      ...disasterRecoverySchema.shape,
+      verdict,
+      missReason,
+      costPerLoss: numberSchema
+        .exactOptional()
+        .describe("The mean cost of one loss. Absent if downtime has no price, or already includes that loss."),
+      yearsBetweenLosses: numberSchema
+        .exactOptional()
+        .describe("The assumed rate behind siteLossCost. Absent if the total does not count the loss."),
+    })
     .describe("What happens when the site is lost."),
 });
 
@@ -44,6 +54,15 @@ const dataSizeBreakEven = z.object({
 });
 export type DataSizeBreakEven = InferReadonlySchemaType<typeof dataSizeBreakEven>;
 
+const fasterRecovery = z.object({
+  half: optionRecoveries.keyof().describe("Which recovery is faster."),
+  id: stringSchema,
+  extraCostPerYear: numberSchema.describe("Without downtime."),
+  recoveryTime: numberSchema.describe("Seconds."),
+  text: stringSchema,
+});
+export type FasterRecovery = InferReadonlySchemaType<typeof fasterRecovery>;
+
 export const recommendedRecoverySchema = z
   .object({
     ...disasterRecoverySchema.shape,
@@ -56,6 +75,18 @@ export const recommendedRecoverySchema = z
       .array(dataSizeBreakEven)
       .exactOptional()
       .describe("Present if the size of the data is assumed, and there is an RTO or a loss to survive."),
+    ifRarer: z
+      .object({
+        id: stringSchema.describe("The option that wins if the loss costs nothing."),
+        yearsBetweenLosses: numberSchema.describe("It costs less than the recommendation if losses are rarer."),
+        text: stringSchema,
+      })
+      .exactOptional()
+      .describe("Present if the assumed rate of losses decides the recommendation."),
+    faster: z
+      .array(fasterRecovery)
+      .exactOptional()
+      .describe("Feasible options that cost at most a quarter more, and recover at least four times as fast."),
     breakEven: z
       .object({
         yearsBetweenLosses: numberSchema.describe("A place of recovery pays if losses are more frequent than this."),

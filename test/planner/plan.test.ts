@@ -230,9 +230,7 @@ describe("the interface", () => {
     const [first] = formatPlanDetails(cachedPlan(needs("objectives: {rto: 48h}")), { color: false, width: 120 }).split(
       "\n",
     );
-    expect(first).toBe(
-      "Recommendation: disaster recovery only, with backup and restore on one server (next-business-day hardware support).",
-    );
+    expect(first).toBe("DR is enough: use backup and restore on one server.");
   });
 });
 

@@ -27,6 +27,8 @@ export const withChartFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Ar
       },
     }),
     report: stringFlag("Output:", REPORT_HELP),
+    title: stringFlag("Output:", "Name of the application, for the heading of the report."),
+    date: stringFlag("Output:", "Date to print on the report, such as 2027-01-15. Default: none."),
   }) as unknown as Argv<T>;
 
 const REPORT_HELP =

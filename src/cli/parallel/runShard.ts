@@ -29,6 +29,8 @@ export const MERGE_COMMAND_ONLY_FLAG_NAMES = [
   "dark",
   "draw",
   "report",
+  "title",
+  "date",
   "junit",
   "evidence",
   ...Object.keys(MODEL_VS_HISTORY_FLAGS),

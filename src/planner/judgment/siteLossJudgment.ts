@@ -66,7 +66,7 @@ export function addSiteLossVerdicts(
 /** Returns the expected yearly cost of the loss that the targets cover; null if they cover none, or it has no price. */
 export function estimateSiteLossCost(candidate: PlanCandidate, requirements: PlanRequirements): number | null {
   const [place] = requirements.objectives.lostPlaces ?? [];
-  return place
+  return place && !requirements.omitsSiteLossCost
     ? estimateYearlySiteLossCost(candidate.scenario, () => assessSiteLoss(candidate, place), requirements)
     : null;
 }

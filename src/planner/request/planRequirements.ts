@@ -14,6 +14,8 @@ export interface PlanRequirements {
   readonly slaCredit: boolean;
   /** Cost per second of lost data. */
   readonly dataLossCost?: number | undefined;
+  /** True to leave the expected loss of a site out of the cost. The targets still cover that loss. */
+  readonly omitsSiteLossCost?: boolean;
   /** True to accept an inconclusive availability or RTO whose precise estimate meets the target. It is the last resort. */
   readonly acceptsCloseCall?: boolean;
   /**

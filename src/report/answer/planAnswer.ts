@@ -1,13 +1,10 @@
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
-import { formatDataSize, formatInteger, formatLinkSpeed, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
-import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
-import { describeClusterThenRecovery } from "../../planner/designs/candidateNames.js";
 import { WITNESS_LABELS } from "../../planner/designs/safeguards/summarizeDataSafeguards.js";
 import { describeFeature, getFeatures } from "../../planner/designs/settingLabels.js";
-import { formatOperatingPractices } from "../../planner/request/environment/operatingPractices.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
 import type { DataSizeBreakEven } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
@@ -16,37 +13,34 @@ import { type PlanSummary, type SummarizedPlan, toSummarizedPlan } from "../../r
 import type { Span } from "../format/document.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
-import { describeUncheckedRequirements } from "../format/uncheckedRequirements.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
-import { computeScheduledBusinessCase, describeBusinessCase } from "../plan/businessCase.js";
-import { isDecidedByRecovery, selectMainRows } from "../plan/comparisonTable.js";
+import { isDecidedByRecovery, listCostColumns, selectMainRows } from "../plan/comparisonTable.js";
 import {
-  describeDecision,
+  describeExcludingConstraint,
   describeTies,
   findRecommendedResult,
-  locateRecommendedDesign,
   UNCOVERED_RISKS_TITLE,
 } from "../plan/decision.js";
 import type { JudgedOption } from "../plan/evaluatedOptions.js";
-import { findTodayId } from "../plan/evaluatedOptions.js";
 import { adviseThorough, describeInconclusive } from "../plan/inconclusiveText.js";
-import { formatTotalAnnualCost, isDowntimePriced } from "../plan/planCosts.js";
 import { describeIgnoredDesign, listInputWarnings, listRelaxationsWithFlags } from "../plan/planText.js";
 import type { OptionColumn } from "../plan/recoveryText.js";
 import {
   describeAssumedDataSize,
+  describeAssumedLossRate,
   describeLossyFailovers,
+  describeThreatRates,
   explainOtherMisses,
   findAssumedDataSize,
   listRecoveryColumns,
 } from "../plan/recoveryText.js";
-import { findBaselineRow } from "../plan/strategyTable.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
 import { describeBadWeeks } from "../run/gpuJobPhrases.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeDowntimeBasis, describeWiderScope } from "./downtimeByScope.js";
-import { buildPlannedSparesTable, describeGpuJobPlan, describeUsefulGpuTime } from "./gpuJobAnswer.js";
+import { buildPlannedSparesTable } from "./gpuJobAnswer.js";
+import { listPlanConclusions } from "./planConclusion.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { completeAnswer, type StagedAnswer } from "./stagedAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
@@ -58,23 +52,16 @@ export const buildPlanAnswer = (plan: PlanResult): Answer => completeAnswer(stag
 export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAnswer {
   const plan = escapeControlCharsDeep(summary);
   const lookUp = <Found>(find: () => Found): Found => escapeControlCharsDeep(find());
-  const { recommendation, obstacle, backupProtection } = plan;
+  const { recommendation, backupProtection } = plan;
   const [relaxation, ...otherRelaxations] = listRelaxationsWithFlags(plan);
-  const business =
-    findTodayId(plan) !== undefined && computeScheduledBusinessCase(plan, lookups.findPurchaseSchedule() ?? null);
   const cover = showsSiteLoss(plan) ? lookUp(lookups.findSiteLossCover) : undefined;
   const job = findRecommendedResult(plan)?.gpuJob;
   const spares = buildPlannedSparesTable(plan);
   const opening = {
     conclusion: flattenAndDropFalsy(
-      describeUncheckedRequirements(plan),
-      recommendation
-        ? [
-            ...(spares ? [describeGpuJobPlan(plan, job!)] : [describeRecommendedDesign(plan), describeCost(plan)]),
-            ...(job ? [describeUsefulGpuTime(job, plan.currency)] : []),
-          ]
-        : [describeDecision(plan), obstacle?.text ?? ""].join(" ").trim(),
-      business && describeBusinessCase({ ...business, extraCost: subtractShownCosts(plan) }),
+      listPlanConclusions(plan, lookups),
+      describeExcludingConstraint(plan),
+      recommendation && !spares && describeContents(plan),
       backupProtection?.text,
       relaxation && `The nearest way out: ${relaxation.charAt(0).toLowerCase()}${relaxation.slice(1)}`,
     ),
@@ -88,6 +75,7 @@ export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAns
       ...essential(describeBadWeeks(job)),
       ...describeDataRisks(plan),
       ...essential(recommendation?.writeLatency?.text, recommendation?.cheaperWithRisk?.text),
+      ...essential(recommendation?.disasterRecovery?.ifRarer?.text),
       ...(plan.assessment ? describeWiderScope(plan.assessment).filter(({ isEssential }) => isEssential) : []),
       ...essential(describeIgnoredDesign(plan)),
       ...listWarningCaveats([...listDesignWarnings(plan), ...listInputWarnings(plan)]),
@@ -111,33 +99,10 @@ export const formatPlanAnswer = createAnswerFormatter(buildPlanAnswer);
 const listDesignWarnings = (plan: PlanSummary) =>
   (plan.recommendation?.warnings ?? []).filter(({ code }) => code !== "async-loses" || !describeLossyFailovers(plan));
 
-const OPENINGS = {
-  none: "You need no redundancy: use",
-  dr: "DR is enough: use",
-  ha: "Use HA:",
-  "ha+dr": "Use HA and DR:",
-} as const;
-
-/** The repair contract that goes without saying. */
-const USUAL_CONTRACT = "next-business-day";
-
-function describeRecommendedDesign(plan: PlanSummary): string {
-  const { strategy, candidate, disasterRecovery } = plan.recommendation!;
-  const own = { ...candidate, practices: [] };
-  const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
-  const design = locateRecommendedDesign(plan, name);
-  // A job with spares has no strategy, but it is not without redundancy.
-  if (strategy === "none" && candidate.nodes > 1) return `Use ${design}.`;
-  // Zones within one site are no DR to a reader.
-  const isInOneSite =
-    strategy === "ha+dr" && disasterRecovery?.place === "new-hardware" && !disasterRecovery.isRequired;
-  return `${OPENINGS[isInOneSite ? "ha" : strategy]} ${design}.`;
-}
-
-function describeCost(plan: PlanSummary): string {
+/** Names what the cost includes besides the design. */
+function describeContents(plan: PlanSummary): string | undefined {
   const { safeguards, disasterRecovery: recovery, candidate } = plan.recommendation!;
-  const own = findRecommendedResult(plan)!;
-  // The sentence before has named these.
+  // The conclusion has named these.
   const named = flattenAndDropFalsy<string>(
     getFeatures(candidate).map(describeFeature),
     recovery?.needsThirdSite && Object.values(WITNESS_LABELS),
@@ -145,19 +110,9 @@ function describeCost(plan: PlanSummary): string {
   const parts = flattenAndDropFalsy(
     safeguards?.required && safeguards.included.map(({ text }) => text).filter((text) => !named.includes(text)),
     recovery?.isRequired && recovery.link && `a ${formatLinkSpeed(recovery.link.bitsPerSecond)} link`,
-    candidate.practices?.length ? formatOperatingPractices(candidate.practices) : undefined,
   );
-  const total = isDowntimePriced(own)
-    ? ` With expected losses, the total is ${formatTotalAnnualCost(own, plan.currency)}.`
-    : "";
-  const services = plan.services > 1 ? ` for ${formatInteger(plan.services)} services` : "";
-  return `It costs about ${formatRoughMoney(own.infrastructure, plan.currency)} a year${services}${parts.length > 0 ? `, with ${joinWithAnd(parts)}` : ""}.${total}`;
+  return parts.length > 0 ? `Includes ${joinWithAnd(parts)}.` : undefined;
 }
-
-/** Returns what the recommendation costs beyond the current setup, as a reader would subtract it. */
-const subtractShownCosts = (plan: PlanSummary): number =>
-  roundEstimatedCost(findRecommendedResult(plan)!.infrastructure) -
-  roundEstimatedCost(findBaselineRow(plan)!.infrastructure);
 
 /** Names the default that comes closest to changing the advice, with how to set it. */
 const describeDecisiveDefault = (found: DecisiveAssumption | undefined): Caveat[] =>
@@ -226,7 +181,6 @@ function buildOptionsTable(plan: PlanSummary, cover: UncoveredDisruption | undef
   const isInCaveat = !withSite && notCovered.some((gap) => gap.class === "region");
   const rows = selectMainRows({ ...plan, notCovered: cover ? [cover] : [] }, MAX_OPTIONS - Number(isInCaveat));
   if (rows.length === 0) return [];
-  const isPriced = rows.some(({ option }) => isDowntimePriced(option));
   const availability = comparison!.targets.find(({ objective }) => objective === "availability");
   const mark = (option: JudgedOption, objective: string): Span => {
     const verdict = option.verdicts[objective as keyof JudgedOption["verdicts"]];
@@ -234,19 +188,12 @@ function buildOptionsTable(plan: PlanSummary, cover: UncoveredDisruption | undef
   };
   const showsDowntime = availability !== undefined || !withSite;
   const halves = listRecoveryColumns(plan).slice(0, withSite ? 2 : 1);
-  // The cost beside it explains a missed budget, unless that includes losses.
-  const unquantified = listOtherTargets(plan).flatMap(({ objective }) =>
-    objective === "budget" && !isPriced ? [] : objective,
+  // The cost beside it explains a missed budget.
+  const unquantified: string[] = listOtherTargets(plan).flatMap(({ objective }) =>
+    objective === "budget" ? [] : objective,
   );
   const columns = flattenAndDropFalsy<OptionColumn<JudgedOption>>(
-    {
-      header: isPriced ? "Total/yr" : "Cost/yr",
-      target: "",
-      cell: (option) =>
-        isDowntimePriced(option)
-          ? formatTotalAnnualCost(option, currency)
-          : formatRoughMoney(option.infrastructure, currency),
-    },
+    listCostColumns(rows, currency),
     showsDowntime && {
       header: "Downtime/yr",
       target: availability?.label ?? "",
@@ -276,7 +223,8 @@ function buildOptionsTable(plan: PlanSummary, cover: UncoveredDisruption | undef
     halves.length > 0 &&
       (describeYearlyRecovery(comparison!.rows[0]!.serverFailure) ??
         describePercentile(comparison!.rows[0]!.disasterRecovery!.share)),
-    comparison!.rows.some(({ siteLossCost }) => siteLossCost) && "Totals include the expected cost of a disaster.",
+    !plan.recommendation?.disasterRecovery?.ifRarer && describeAssumedLossRate(plan),
+    describeThreatRates(plan),
     showsDowntime && plan.assessment && describeDowntimeBasis(plan.assessment),
     describeSimulatedRows(plan, rows),
   );

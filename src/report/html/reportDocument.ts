@@ -17,6 +17,14 @@ export interface ReportDocument {
   readonly isOnePage?: boolean;
 }
 
+/** What the author adds to the top of a report. */
+export interface ReportHeading {
+  /** The name of the application. It replaces the scenario's title. */
+  readonly title?: string | undefined;
+  /** The date, as it is to be printed. Without one, a report has no date. */
+  readonly date?: string | undefined;
+}
+
 export interface ReportAppendix {
   readonly title: string;
   readonly blocks: readonly ReportBlock[];

@@ -1,5 +1,5 @@
 import { formatDurationEstimate, formatMoneyEstimate, formatNinesEstimate } from "../../input/format/estimates.js";
-import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatP99Latency } from "../../objectives/latencyP99.js";
 import { formatAddedDataSafeguards } from "../../planner/advice/explanation/explainSafeguards.js";
@@ -41,11 +41,19 @@ const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
 export function describeOfferedOptions(plan: PlanSummary, isBrief: boolean): string[] {
   const { options, todayUnfit } = plan;
   const omitted = isBrief ? ["cheapest", "today"] : ["cheapest"];
+  const isOmitted = (option: OfferedOptionSummary): boolean =>
+    omitted.includes(option.is.join()) ||
+    (isBrief && option.is.join() === "leastChange" && differsOnlyInContract(option, plan));
   return [
-    ...options.flatMap((option) => (omitted.includes(option.is.join()) ? [] : describeOption(option, plan))),
+    ...options.flatMap((option) => (isOmitted(option) ? [] : describeOption(option, plan))),
     ...(todayUnfit === null ? [] : [`The current setup cannot run the workload: ${todayUnfit}.`]),
   ];
 }
+
+const differsOnlyInContract = (option: OfferedOptionSummary, { recommendation }: PlanSummary): boolean =>
+  (["architecture", "nodes", "copies", "settings", "practices"] as const).every(
+    (key) => String(option[key]) === String(recommendation?.candidate[key]),
+  );
 
 /** Says why the plan's figures for the current setup may differ from those of `run`. */
 function describeCurrentSetupCaveats(plan: PlanResult): string[] {
@@ -88,7 +96,11 @@ function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string
     safeguards && safeguards !== formatAddedDataSafeguards(findToday(plan)?.safeguards)
       ? ` That design needs ${safeguards}.`
       : "";
-  if (is.length === 1 && how) return `${capitalize(names)} is to ${steps}.${needs}`;
+  const { repairContract } = option;
+  const isOtherContract = repairContract && repairContract !== plan.recommendation?.candidate.repairContract;
+  const contract = isOtherContract ? `, with ${describeRepairContract(repairContract)}` : "";
+  if (is.length === 1 && how)
+    return `${capitalize(names)} is to ${steps} (${formatRoughMoney(option.infrastructure, plan.currency)} a year${contract}).${needs}`;
   return `${capitalize(names)} is ${describeCandidate(option)}.${caveat && ` It ${caveat}`}${how}`;
 }
 

@@ -1,9 +1,12 @@
 // What a recommendation costs and saves against doing nothing, for the plans of clusters and of stacks.
 
-import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
+import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { formatOnceIn } from "../../input/format/frequency.js";
+import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
+import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type {
   BillOfMaterialsItem,
   ComparedOption,
@@ -13,7 +16,7 @@ import type {
 import type { PlanSummary } from "../../results/planSummary.js";
 import type { KeyFigure } from "../html/reportDocument.js";
 import { findTodayId } from "./evaluatedOptions.js";
-import { countToBuy, isDowntimePriced, roundTotalAnnualCost } from "./planCosts.js";
+import { countToBuy, isDowntimePriced, roundCostWithDowntime } from "./planCosts.js";
 import { findBaselineRow } from "./strategyTable.js";
 
 /** A recommendation set against doing nothing. Amounts are per year, except for the purchases. */
@@ -23,10 +26,12 @@ export interface BusinessCase {
   readonly currency: string;
   /** The rise in the annual cost, with purchases spread over their lifetime. */
   readonly extraCost: number;
-  /** The fall in the total cost, downtime included; null if downtime has no price. */
+  /** The fall in the cost with ordinary downtime; null if downtime has no price. */
   readonly saving: number | null;
-  /** True if the totals include the expected loss of a site, which `saving` does not. */
-  readonly omitsSiteLoss?: boolean;
+  /** What it saves in one loss of this place, if anything. `saving` does not count that. */
+  readonly disaster?: { readonly place: LostPlace; readonly saving: number };
+  /** True if doing nothing is not known to meet the targets. */
+  readonly buysTargets: boolean;
   /** What has to be bought in addition, and lasts for more than a year: its price, and its lifetime in seconds. */
   readonly purchases: readonly { readonly price: number; readonly every: number }[];
 }
@@ -48,69 +53,89 @@ export function computeScheduledBusinessCase(
   // The nodes of the baseline are no extra purchase, whether they are owned or would have to be bought.
   const countExtra = (item: BillOfMaterialsItem): number =>
     countToBuy({ growing }, { ...item, owned: item.owned ?? (item.perNode ? kept * item.quantity : 0) }, 0);
+  const priceLoss = (option: ComparedOption): number => roundEstimatedCost(option.disasterRecovery?.costPerLoss ?? 0);
+  const isPrepared = (own.disasterRecovery?.place ?? "new-hardware") !== "new-hardware";
+  const perLoss = isPrepared ? priceLoss(baseline) - priceLoss(own) : 0;
   return {
     baseline: baseline.id === findTodayId(plan) ? "today" : "no redundancy",
     currency,
-    extraCost: Math.round(own.infrastructure) - Math.round(baseline.infrastructure),
-    // A reader will subtract the totals in the table, so these are the rounded ones.
-    saving: isDowntimePriced(baseline) ? roundWithoutSiteLoss(baseline) - roundWithoutSiteLoss(own) : null,
-    ...(own.siteLossCost !== undefined && { omitsSiteLoss: true }),
+    // A reader will subtract the amounts in the table, so these are the rounded ones.
+    extraCost: roundEstimatedCost(own.infrastructure) - roundEstimatedCost(baseline.infrastructure),
+    saving: isDowntimePriced(baseline) ? roundCostWithDowntime(baseline) - roundCostWithDowntime(own) : null,
+    ...(perLoss > 0 && { disaster: { place: own.disasterRecovery!.lostPlace, saving: perLoss } }),
+    buysTargets: Object.values(baseline.verdicts).some((verdict) => verdict !== "met"),
     purchases: recommendation.purchases
       .filter(({ every }) => every > YEAR)
       .map((item) => ({ price: item.each * countExtra(item), every: item.every })),
   };
 }
 
-/** No saving rests on the assumed rate at which sites are lost. */
-const roundWithoutSiteLoss = (option: ComparedOption): number => roundTotalAnnualCost({ ...option, siteLossCost: 0 });
-
-type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "omitsSiteLoss">;
+type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster">;
 
 const sumPurchases = ({ purchases }: Investment): number => sumBy(purchases, ({ price }) => price);
 
-/**
- * Formats the simple payback period: the purchases, divided by the losses that are avoided each year less the extra
- * running costs.
- */
+/** Returns what comes in each year to pay off the purchases: the losses that are avoided, less the extra running costs. */
+const computeCashFlow = ({ purchases }: Investment, saving: number): number =>
+  saving + sumBy(purchases, ({ price, every }) => (price * YEAR) / every);
+
+/** Formats the simple payback period of an investment that saves money. */
 function formatPayback(business: Investment, saving: number): string {
-  if (saving <= 0) return "never";
   const upFront = sumPurchases(business);
   if (upFront < 1) return "at once";
-  const depreciation = sumBy(business.purchases, ({ price, every }) => (price * YEAR) / every);
-  const months = Math.ceil((12 * upFront) / (saving + depreciation));
+  const months = Math.ceil((12 * upFront) / computeCashFlow(business, saving));
   return months <= 24 ? formatCountWithNoun(months, "month") : `${(months / 12).toFixed(1)} years`;
 }
 
-/** Lists the net saving and the payback as key figures; none if downtime has no price. */
+/**
+ * Lists the net saving and its payback as key figures. An investment that saves nothing has no payback, but a frequency of
+ * disasters from which it pays. There are none if downtime has no price.
+ */
 export function listReturnFigures(business: Investment): KeyFigure[] {
-  const { saving, currency } = business;
+  const { saving, currency, disaster } = business;
   if (saving === null) return [];
+  const money = (amount: number): string => formatRoughMoney(amount, currency);
   const upFront = sumPurchases(business);
-  const purchases = upFront < 1 ? "nothing to pay up front" : `of ${formatRoughMoney(upFront, currency)} more up front`;
-  return [
+  return flattenAndDropFalsy<KeyFigure>(
     {
       label: `Net ${saving < 0 ? "cost" : "saving"} per year`,
-      value: formatRoughMoney(Math.abs(saving), currency),
-      note: business.omitsSiteLoss ? "downtime included, but no lost site" : "downtime included",
+      value: money(Math.abs(saving)),
+      note: "the downtime avoided, set against the extra cost",
     },
-    {
+    saving > 0 && {
       label: "Payback",
       value: formatPayback(business, saving),
       note:
-        saving > 0
-          ? purchases
-          : `${business.omitsSiteLoss ? "unless a site is lost; " : ""}it is bought to meet the targets`,
+        upFront < 1
+          ? "nothing more to pay up front"
+          : `of ${money(upFront)} more up front, at ${money(computeCashFlow(business, saving))} a year before depreciation`,
     },
-  ];
+    saving < 0 &&
+      disaster && {
+        label: `Saved if the ${disaster.place} is lost`,
+        value: money(disaster.saving),
+        note: `the net cost pays if that is likelier than ${formatOnceIn(disaster.saving / -saving)}`,
+      },
+  );
 }
 
-/** States a business case in one sentence. */
-export function describeBusinessCase(business: BusinessCase): string {
-  const { baseline, currency, extraCost, saving } = business;
-  const parts = flattenAndDropFalsy(
-    `${formatMoneyAmount(Math.abs(extraCost), currency)}/year ${extraCost < 0 ? "less" : "more"} to run`,
-    saving !== null && `${formatRoughMoney(Math.abs(saving), currency)} ${saving < 0 ? "more" : "less"} in total`,
-    saving !== null && saving > 0 && sumPurchases(business) >= 1 && `payback in ${formatPayback(business, saving)}`,
-  );
-  return `Against ${baseline}${business.omitsSiteLoss ? ", if no site is lost" : ""}: ${parts.join(", ")}.`;
+/** Compares the annual cost with that of doing nothing: "$9,500 more than today". */
+export const describeExtraCost = ({ baseline, currency, extraCost }: BusinessCase): string =>
+  extraCost === 0
+    ? `as much as ${baseline}`
+    : `${formatRoughMoney(Math.abs(extraCost), currency)} ${extraCost < 0 ? "less" : "more"} than ${baseline}`;
+
+/** Says whether the spending pays back, or else what it is for; undefined if downtime has no price. */
+export function describeReturn(business: BusinessCase): string | undefined {
+  const { currency, saving, disaster, buysTargets } = business;
+  if (saving === null) return undefined;
+  if (saving === 0) return "With downtime, both cost about the same.";
+  const amount = formatRoughMoney(Math.abs(saving), currency);
+  if (saving > 0) {
+    const payback = sumPurchases(business) >= 1 ? `, and pays back in ${formatPayback(business, saving)}` : "";
+    return `With downtime, it saves ${amount} a year${payback}.`;
+  }
+  return flattenAndDropFalsy(
+    `With downtime, it is ${amount} more than ${business.baseline}${buysTargets ? ": the price of your targets" : ""}.`,
+    disaster && `That pays if a lost ${disaster.place} is likelier than ${formatOnceIn(disaster.saving / -saving)}.`,
+  ).join(" ");
 }

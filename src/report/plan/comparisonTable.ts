@@ -1,5 +1,5 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
-import { formatInteger } from "../../input/format/numbers.js";
+import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
@@ -12,7 +12,7 @@ import { type Inline, muted, paragraph, type Section, table } from "../format/do
 import { capitalize, formatWholePercent } from "../format/labels.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { findTodayId, findTwoSiteOption, type JudgedOption, type NamedOption } from "./evaluatedOptions.js";
-import { formatTotalAnnualCost, isDowntimePriced } from "./planCosts.js";
+import { formatCostWithDowntime, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
 import { explainOtherMisses, listRecoveryColumns, type OptionColumn } from "./recoveryText.js";
 
 /** One of the options that a decision is between, ready for display. */
@@ -21,7 +21,6 @@ export interface ComparisonRow {
   /** Its name, with its new practices, and with its repair contract unless that is the recommendation's. */
   readonly name: string;
   readonly isRecommended: boolean;
-  readonly totalCost: string;
   readonly downtime: string;
   /** The verdict on each of `comparison.targets`; null if it was not evaluated. */
   readonly verdicts: readonly (ObjectiveVerdict | null)[];
@@ -29,7 +28,7 @@ export interface ComparisonRow {
 
 /** Lists the recommendation and its main alternatives, by strategy and then by price. */
 export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
-  const { comparison, recommendation, currency } = plan;
+  const { comparison, recommendation } = plan;
   const today = findTodayId(plan);
   const spread = recommendation && getFeatures(recommendation.candidate).find((feature) => feature.kind === "spread");
   const contrast: DesignFeature[] =
@@ -54,7 +53,6 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
     option,
     name: option.id === today ? `Today: ${name}` : capitalize(name),
     isRecommended: option.id === recommendation?.candidate.id,
-    totalCost: formatTotalAnnualCost(option, currency),
     downtime: formatPointEstimate(option.downtimePerYear, formatRoughDuration),
     verdicts: comparison!.targets.map(({ objective }) => option.verdicts[objective] ?? null),
   }));
@@ -95,8 +93,6 @@ function listComparisonNotes(plan: PlanResult, rows: readonly ComparisonRow[]): 
       `Costs are for ${plan.services === 2 ? "both" : `all ${formatInteger(plan.services)}`} services, and downtime is per service.`,
     explainOtherMisses(plan, rows),
     explainSharedOutages(rows),
-    plan.comparison?.rows.some(({ siteLossCost }) => siteLossCost) &&
-      `Totals include the expected cost of a lost ${plan.comparison.rows[0]!.disasterRecovery!.lostPlace}, at an assumed rate.`,
   );
 }
 
@@ -144,6 +140,21 @@ export function selectMainRows(plan: PlanSummary, max: number): ComparisonRow[] 
   return all.filter((row) => !omitted.includes(row));
 }
 
+/** Lists the columns for what the options cost: to run, and with their ordinary downtime if that has a price. */
+export const listCostColumns = (rows: readonly ComparisonRow[], currency: string): OptionColumn<JudgedOption>[] =>
+  flattenAndDropFalsy<OptionColumn<JudgedOption>>(
+    {
+      header: "Cost/yr",
+      target: "",
+      cell: ({ infrastructure }) => formatRoughMoney(infrastructure, currency),
+    },
+    rows.some(({ option }) => isDowntimePriced(option)) && {
+      header: WITH_DOWNTIME_TITLE,
+      target: "",
+      cell: (option) => formatCostWithDowntime(option, currency),
+    },
+  );
+
 /** Lists the columns that judge the options: a failed server and a lost site, and then each other target. */
 export function listVerdictColumns(plan: PlanResult): OptionColumn<JudgedOption>[] {
   const halves = listRecoveryColumns(plan);
@@ -172,7 +183,7 @@ export const isDecidedByRecovery = ({ comparison }: PlanSummary): boolean =>
 export function buildComparisonSection(plan: PlanResult): Section {
   const rows = selectMainRows(plan, Number.POSITIVE_INFINITY);
   if (rows.length === 0) return [];
-  const isPriced = rows.some(({ option }) => isDowntimePriced(option));
+  const costs = listCostColumns(rows, plan.currency);
   const verdicts = rows.flatMap((row) => row.verdicts);
   const legend = [
     ...(verdicts.includes("undecided") ? ["? inconclusive"] : []),
@@ -180,17 +191,17 @@ export function buildComparisonSection(plan: PlanResult): Section {
   ];
   const columns = listVerdictColumns(plan);
   const targets = columns.some(({ target }) => target)
-    ? [[muted("Your targets"), "", "", ...columns.map(({ target }) => muted(target))]]
+    ? [[muted("Your targets"), ...costs.map(() => ""), "", ...columns.map(({ target }) => muted(target))]]
     : [];
-  const cells = rows.map(({ name, totalCost, downtime, option }): Inline[] => [
+  const cells = rows.map(({ name, downtime, option }): Inline[] => [
     name,
-    totalCost,
+    ...costs.map(({ cell }) => cell(option)),
     downtime,
     ...columns.map(({ cell }) => cell(option)),
   ]);
   const recommended = rows.findIndex(({ isRecommended }) => isRecommended);
   const notes = flattenAndDropFalsy(legend.join(", "), listComparisonNotes(plan, rows).join(" "));
-  const figures = ["Option", isPriced ? "Total/yr" : "Cost/yr", "Downtime/yr"];
+  const figures = ["Option", ...costs.map(({ header }) => header), "Downtime/yr"];
   return [
     table([...targets, ...cells], {
       header: [...figures, ...columns.map(({ header }) => header)],

@@ -1,26 +1,15 @@
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { getFeatures } from "../../planner/designs/settingLabels.js";
-import type { PlanSummary } from "../../results/planSummary.js";
-// The content of a decision, for the terminal, the HTML report and the web page alike.
-
 import { formatPointEstimate } from "../../input/format/estimates.js";
-import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { describeExclusionCount } from "../../planner/advice/sensitivity/explainInfeasibility.js";
-import { describeAlternative, describeCandidate } from "../../planner/designs/candidateNames.js";
+import { describeAlternative } from "../../planner/designs/candidateNames.js";
 import { describeHostingEnvironment } from "../../planner/designs/environment/reportHostingEnvironment.js";
-import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
-import type { BreakEvenPoint, PlanResult } from "../../results/planResultSchema.js";
-import { capitalize, formatCauseLabel } from "../format/labels.js";
-
-/** The name of each strategy. */
-const STRATEGY_LABELS = {
-  none: "no redundancy",
-  dr: "disaster recovery only",
-  ha: "high availability",
-  "ha+dr": "high availability and disaster recovery",
-} as const;
+import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
+import type { BreakEvenPoint, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
+import { formatCauseLabel } from "../format/labels.js";
 
 /** Returns the result of the recommended candidate; undefined if there is no recommendation. */
 export const findRecommendedResult = <Plan extends PlanSummary>({
@@ -28,31 +17,23 @@ export const findRecommendedResult = <Plan extends PlanSummary>({
   candidates,
 }: Plan): Plan["candidates"][number] | undefined => candidates.find(({ id }) => id === recommendation?.candidate.id);
 
-/** Adds to the name of the recommended design where it runs, and a witness that it needs elsewhere. */
-export function locateRecommendedDesign(plan: PlanSummary, name: string): string {
-  const recommendation = plan.recommendation!;
-  const { candidate } = recommendation;
-  // With the scenario's own repair times, no contract says that the machines are rented.
-  const isRented =
-    candidate.repairContract === null && recommendation.purchases.some(({ what }) => what === "instance");
-  const witness =
-    recommendation.disasterRecovery?.needsThirdSite &&
-    !getFeatures(candidate).some(({ kind }) => kind === "thirdSiteWitness");
-  return `${name}${isRented ? " in the cloud" : ""}${witness ? " and a witness at a third site" : ""}`;
-}
+/** Returns the strategy of an option as a reader would name it: zones within one site are no DR. */
+export const getDisplayedStrategy = ({
+  strategy,
+  disasterRecovery,
+}: {
+  readonly strategy: ComparedOption["strategy"];
+  readonly disasterRecovery?: DisasterRecovery;
+}): ComparedOption["strategy"] =>
+  strategy === "ha+dr" && disasterRecovery?.place === "new-hardware" ? "ha" : strategy;
 
-/** States the decision in one sentence: what is recommended, or that no option meets the requirements. */
-export function describeDecision(plan: PlanSummary): string {
-  const { recommendation, candidates } = plan;
-  if (!recommendation)
-    return `No option ${candidates.some(({ unclear }) => unclear) ? "is known to meet" : "meets"} the requirements.`;
-  const { candidate, strategy } = recommendation;
-  const design = locateRecommendedDesign(plan, describeCandidate({ ...candidate, practices: [] }));
-  // A job with spares has no strategy, but it is not without redundancy.
-  return strategy === "none" && candidate.nodes > 1
-    ? `Recommendation: ${design}.`
-    : `Recommendation: ${STRATEGY_LABELS[strategy]}, with ${design}.`;
-}
+/** Explains an obstacle that is no target. It names the scenario's keys, so it is only for those who wrote them. */
+export const describeExcludingConstraint = ({ obstacle }: PlanSummary): string | undefined =>
+  obstacle?.excludes.length === 0 ? obstacle.text : undefined;
+
+/** States the decision of a plan without a recommendation. */
+export const describeDecision = ({ candidates }: PlanSummary): string =>
+  `No option ${candidates.some(({ unclear }) => unclear) ? "is known to meet" : "meets"} the requirements.`;
 
 /** Names an option that is as good as the recommendation, and what would break the tie; empty if there is none. */
 export function describeTies(plan: PlanSummary): string[] {
@@ -129,20 +110,8 @@ export function describeBreakEvenInFull({ input, direction, value, surelyAt, tex
   return `${text} Between ${low} and ${high}, the result is inconclusive.`;
 }
 
-/** The title of the disruptions that `listUncoveredRiskRows` lists. */
+/** The title of the disruptions that the targets leave out. */
 export const UNCOVERED_RISKS_TITLE = "Not covered by the RTO and RPO";
-
-/** Returns a row for each disruption that the RTO and RPO leave out: its name, and the estimated cost to cover it. */
-export const listUncoveredRiskRows = ({ notCovered = [], currency }: PlanResult): string[][] =>
-  notCovered.map((risk) => [capitalize(risk.label), describeCostToCover(risk, currency)]);
-
-function describeCostToCover({ extraCostPerYear, plusTraffic }: UncoveredDisruption, currency: string): string {
-  if (extraCostPerYear === null) return "no option covers it";
-  const traffic = plusTraffic ? ", plus replication traffic" : "";
-  return extraCostPerYear < 1
-    ? `can probably be covered at no extra cost${traffic}`
-    : `about ${formatRoughMoney(extraCostPerYear, currency)}/year more to cover${traffic}`;
-}
 
 /**
  * Lists how many candidates each objective excludes alone, and where the size search ended if more nodes might have met

@@ -77,6 +77,23 @@ export const formatTotalAnnualCost = (option: PricedOption, currency: string): s
     currency,
   );
 
+/** Returns what an option costs with its ordinary downtime, as it is shown. No assumed loss of the site is part of that. */
+export const roundCostWithDowntime = (option: PricedOption): number =>
+  roundEstimatedCost(roundTotalAnnualCost({ ...option, siteLossCost: 0 }));
+
+export const formatCostWithDowntime = (option: PricedOption, currency: string): string =>
+  formatTotalAnnualCost({ ...option, siteLossCost: 0 }, currency);
+
+/** The title of that cost in every table. */
+export const WITH_DOWNTIME_TITLE = "With downtime";
+
+/** Formats the expected annual cost of ordinary downtime, with the SLA credits and the lost data that it causes. */
+export function formatDowntimeCost(option: PricedOption, currency: string): string {
+  const [, ...losses] = listAnnualCostParts({ ...option, siteLossCost: 0 });
+  const amount = roundEstimatedCost(sumBy(losses, (part) => part.amount));
+  return formatAmount({ amount, isBound: losses.some(({ isBound }) => isBound) }, currency);
+}
+
 /** Describes an option's annual cost: "about $14,900/year ($14,120 infrastructure + $740 expected downtime)". */
 export function describeAnnualCost(option: PricedOption, currency: string): string {
   const parts = listAnnualCostParts(option);

@@ -1,5 +1,6 @@
 import { formatDurationEstimate, formatMoneyEstimate, formatPointEstimate } from "../../input/format/estimates.js";
 import { formatInteger, formatMoneyAmount } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { unique } from "../../kernel/collections.js";
 import { formatDowntimeSaved } from "../../planner/advice/environment/practicesVersusHardware.js";
@@ -25,7 +26,7 @@ import {
   UNCOVERED_RISKS_TITLE,
 } from "./decision.js";
 import { type EvaluatedOption, findTodayId, listEvaluatedOptions, nameCandidate } from "./evaluatedOptions.js";
-import { formatTotalAnnualCost, isDowntimePriced } from "./planCosts.js";
+import { formatCostWithDowntime, formatTotalAnnualCost, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
 import {
   buildDecidingReasonsSection,
   buildDecisionSection,
@@ -36,7 +37,7 @@ import {
   describeUncoveredRisks,
 } from "./planText.js";
 import { describePracticesForProduction } from "./practicesText.js";
-import { describeAssumedDataSize } from "./recoveryText.js";
+import { describeAssumedDataSize, nameCountedLoss } from "./recoveryText.js";
 import { buildRobustnessSection } from "./robustnessText.js";
 
 /** Formats a plan in full: the decision, all its reasons, and everything that was considered. */
@@ -131,6 +132,11 @@ export function buildMeasuresSection({ measures, currency }: Pick<PlanResult, "m
   );
 }
 
+const explainTotals = (plan: PlanResult): Section =>
+  flattenAndDropFalsy(nameCountedLoss(plan)).map((loss) =>
+    paragraph(muted(`A total includes downtime, and assumes ${loss}.`), { indent: 2 }),
+  );
+
 const findRecommendedIndex = ({ recommendation }: PlanResult, results: readonly { id: string }[]): number =>
   results.findIndex(({ id }) => id === recommendation?.candidate.id);
 
@@ -140,7 +146,7 @@ function buildCandidateSections(plan: PlanResult): Section[] {
   const candidates = listEvaluatedOptions(plan);
   const columns: (TableColumn<EvaluatedOption> | false)[] = [
     ["Option", (result) => capitalize(result.name)],
-    ["Infra/yr", ({ infrastructure }) => formatMoneyAmount(infrastructure, currency)],
+    ["Cost/yr", ({ infrastructure }) => formatMoneyAmount(infrastructure, currency)],
     candidates.some(isDowntimePriced) && ["Total/yr", ({ total }) => formatMoneyEstimate(total, currency)],
     [
       `Downtime/yr${services > 1 ? " per service" : ""}`,
@@ -157,6 +163,7 @@ function buildCandidateSections(plan: PlanResult): Section[] {
         columns.filter((column) => column !== false),
         { highlight: findRecommendedIndex(plan, candidates) },
       ),
+      ...explainTotals(plan),
     ),
     titledSection(
       "Why each option was rejected",
@@ -171,13 +178,15 @@ export function buildAllOptionsSection(plan: PlanResult): Section {
   const options = listEvaluatedOptions(plan);
   const columns: (TableColumn<EvaluatedOption> | false)[] = [
     ["Option", (option) => `${capitalize(option.name)}${option.id === findTodayId(plan) ? " (today)" : ""}`],
-    ["Annual cost", ({ infrastructure }) => formatMoneyAmount(infrastructure, currency)],
-    options.some(isDowntimePriced) && ["Total with downtime", (option) => formatTotalAnnualCost(option, currency)],
+    ["Cost per year", ({ infrastructure }) => formatMoneyAmount(infrastructure, currency)],
+    options.some(isDowntimePriced) && [WITH_DOWNTIME_TITLE, (option) => formatCostWithDowntime(option, currency)],
+    nameCountedLoss(plan) !== undefined && ["Total", (option) => formatTotalAnnualCost(option, currency)],
     ["Downtime per year", ({ downtimePerYear }) => formatPointEstimate(downtimePerYear, formatRoughDuration)],
     ["Result", ({ id, why }) => (id === recommendation?.candidate.id ? "Recommended." : why.map(toSentence).join(" "))],
   ];
   return [
     paragraph(muted("An option that is not on page one may also miss targets other than those named here.")),
+    ...explainTotals(plan),
     buildColumnTable(
       options,
       columns.filter((column) => column !== false),

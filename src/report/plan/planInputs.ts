@@ -1,5 +1,6 @@
+import { LOST_PLACES } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatInteger } from "../../input/format/numbers.js";
-import { camelCaseToWords, flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { camelCaseToWords, flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { asMappingOrEmpty } from "../../planner/request/rawScenarioFields.js";
 import { type Block, paragraph, strong } from "../format/document.js";
 import { formatTargetName } from "../format/labels.js";
@@ -26,6 +27,16 @@ function describeInput(label: string, value: unknown): string | false {
   return text !== "" && `${label} ${typeof value === "object" ? `(${text})` : text}`;
 }
 
+function describeSurvival(survive: unknown): string | false {
+  const names = (
+    String(survive ?? "")
+      .toLowerCase()
+      .match(/[a-z-]+/g) ?? []
+  ).filter((name) => name !== "none");
+  const events = names.map((name) => (LOST_PLACES.some((place) => place === name) ? `the loss of a ${name}` : name));
+  return events.length > 0 && `must survive ${joinWithAnd(events)}`;
+}
+
 /**
  * Builds the paragraph that repeats the inputs on which a plan's figures depend.
  * @param asked the plan's request.
@@ -42,7 +53,8 @@ export function buildInputsParagraph(asked: Readonly<Record<string, unknown>>, i
     describeInput("cost of lost data", read("dataLossCost")),
     describeInput("value of the data", read("dataValue")),
     describeInput("SLA credit", read("slaCredit")),
-    describeInput("loss to survive:", needs.survive),
+    describeSurvival(needs.survive),
+    describeInput("data", asMappingOrEmpty(needs.data).size),
     describeInput("budget", needs.budget),
     describeInput("workload", needs.services),
     describeInput("sites", needs.sites),

@@ -1,15 +1,16 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
-import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
-import { toSentence } from "../../planner/judgment/sentences.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
+import { toSummarizedPlan } from "../../results/planSummary.js";
+import { listPlanConclusions } from "../answer/planConclusion.js";
 import { SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { heading, list, paragraph, type Section, titledSection } from "../format/document.js";
-import { describeUncheckedRequirements, listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildDowntimeSection } from "../html/downtimeTables.js";
+import { addGlossary } from "../html/glossary.js";
 import {
   appendix,
   chart,
@@ -21,27 +22,22 @@ import {
   type ReportBlock,
   type ReportDocument,
 } from "../html/reportDocument.js";
-import {
-  buildShortList,
-  createReportTitle,
-  DEFAULTS_NOTE,
-  describeAdviceLimit,
-  getAdviceTone,
-} from "../html/sharedReportParts.js";
+import { buildShortList, createReportTitle, describeAdviceLimit, getAdviceTone } from "../html/sharedReportParts.js";
 import { describeOfferedOptions, describePlanAlternatives } from "./alternativesText.js";
 import { buildBackupProtectionSection } from "./backupProtectionText.js";
 import { buildPurchaseScheduleSection, buildPurchaseTable } from "./billOfMaterialsText.js";
-import { computeBusinessCase, listReturnFigures } from "./businessCase.js";
+import { computeBusinessCase, describeExtraCost, listReturnFigures } from "./businessCase.js";
 import { drawCostDowntimeChart, listChartedOptions, toOptionLetter } from "./costDowntimeChart.js";
+import { sumUpFront } from "./costGroups.js";
 import {
-  describeDecision,
+  describeExcludingConstraint,
   findRecommendedResult,
   listDecisionChanges,
   listPlanInfeasibilityReasons,
 } from "./decision.js";
 import { listEvaluatedOptions } from "./evaluatedOptions.js";
 import { describeInconclusive } from "./inconclusiveText.js";
-import { computeFirstYearCost } from "./planCosts.js";
+import { listDoubts, listPlainReasons, listUpgrades } from "./paperFindings.js";
 import {
   buildAllOptionsSection,
   buildAnalysisSections,
@@ -50,14 +46,13 @@ import {
   buildReasonSections,
 } from "./planDetailsText.js";
 import { buildInputsParagraph } from "./planInputs.js";
-import { buildAllRisksSection, describeUncoveredDisruptions } from "./planRisks.js";
+import { buildAllRisksSection } from "./planRisks.js";
 import { describePracticesForProduction } from "./practicesText.js";
 import { buildRecommendationPage, listPlanConditions } from "./recommendationPage.js";
 import { describeRecommendedRecovery } from "./recoveryText.js";
-import { listDecisiveDefaults, ROBUSTNESS_TITLE } from "./robustnessText.js";
+import { listDecisiveDefaults } from "./robustnessText.js";
 import { describeConstraintRelaxations } from "./safeguardsText.js";
-import { listDecidingReasons } from "./strategyReason.js";
-import { buildStrategyComparison, findBaselineRow, type StrategyRow, selectStrategyRows } from "./strategyTable.js";
+import { buildStrategyComparison, type StrategyRow, selectStrategyRows } from "./strategyTable.js";
 
 type Recommendation = NonNullable<PlanResult["recommendation"]>;
 
@@ -70,19 +65,16 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
   const chosen = findRecommendedResult(plan);
   const options = listEvaluatedOptions(plan);
   const rows = selectStrategyRows(plan);
-  return {
+  return addGlossary({
     kind: "Decision paper",
     title: createReportTitle(plan.scenario, "Should we invest in high availability or disaster recovery?"),
     conclusion: {
       tone: recommendation ? getAdviceTone(assessment) : "fail",
       sentences: flattenAndDropFalsy(
-        describeUncheckedRequirements(plan),
-        describeDecision(plan),
+        listPlanConclusions(plan, toSummarizedPlan(plan).lookups),
+        describeExcludingConstraint(plan) && "The constraints rule out every design. An appendix says why.",
         [
-          ...[...describeInconclusive(plan, plan.recommendation?.nearMiss?.measure), ...explainDecision(plan)].slice(
-            0,
-            MAX_REASONS,
-          ),
+          ...describeInconclusive(plan, recommendation?.nearMiss?.measure).slice(0, MAX_DOUBTS),
           ...describeAdviceLimit(assessment, "The recommended design"),
         ].join(" "),
       ),
@@ -92,21 +84,18 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         plan.asked,
         options.some(({ outageCost }) => outageCost),
       ),
-      ...flattenAndDropFalsy([...(plan.hazards ?? []), ...describeRecommendedRecovery(plan)].join(" ")).map((text) =>
-        paragraph(text),
-      ),
+      ...(plan.hazards ?? []).map((text) => paragraph(text)),
       ...(recommendation && chosen ? [keyFigures(listCostFigures(plan, recommendation, chosen))] : []),
       ...buildStrategyComparison(plan, rows),
-      columns(
-        buildChartSection(plan, rows),
-        recommendation ? buildConfidenceSection(plan) : buildObstacles(plan, FIRST_PAGE_LIST_ROOM),
-      ),
+      recommendation
+        ? buildFindings(plan, rows)
+        : columns(buildChartSection(plan, rows), buildObstacles(plan, FIRST_PAGE_LIST_ROOM)),
     ],
     appendices: [
       recommendation && chosen
         ? printedAppendix(
             "The recommendation",
-            buildRecommendationPage(plan, recommendation, chosen, { title: CHANGES_TITLE, items: rankChanges(plan) }),
+            buildRecommendationPage(plan, recommendation, { title: CHANGES_TITLE, items: rankChanges(plan) }),
             plan.map ? chart("map") : buildPlanScopeSection(plan),
           )
         : printedAppendix(
@@ -116,7 +105,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
           ),
       ...listTechnicalAppendices(plan),
     ],
-  };
+  });
 }
 
 function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
@@ -132,6 +121,8 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
       ? appendix(
           "Risks and conditions",
           buildAllRisksSection(plan),
+          titledSection(DOUBTS_TITLE, list(listDoubts(plan))),
+          titledSection("Recovery", list(describeRecommendedRecovery(plan))),
           titledSection("What to measure first", list(listDecisiveDefaults(plan))),
           titledSection("Conditions", list(listPlanConditions(plan))),
           plan.map ? buildPlanScopeSection(plan) : [],
@@ -142,7 +133,12 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
           flattenAndDropFalsy(obstacle?.text).map((text) => paragraph(text)),
           buildObstacles(plan, Number.POSITIVE_INFINITY),
         ),
-    appendix("All evaluated options", buildAllOptionsSection(plan), buildExclusionsSection(plan)),
+    appendix(
+      "All evaluated options",
+      recommendation ? buildChartSection(plan, selectStrategyRows(plan)) : [],
+      buildAllOptionsSection(plan),
+      buildExclusionsSection(plan),
+    ),
     appendix(
       "Reasons and analysis",
       ...buildReasonSections(plan),
@@ -159,8 +155,8 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
   ];
 }
 
-/** How many characters a list has room for: beside the chart on the first page, and on the second. */
-const [FIRST_PAGE_LIST_ROOM, SECOND_PAGE_LIST_ROOM] = [720, 1500];
+/** How many characters a list has room for: in a column of the first page, and on the second. */
+const [FIRST_PAGE_LIST_ROOM, SECOND_PAGE_LIST_ROOM] = [800, 1500];
 /** The height of the chart's plot, in pixels. */
 const PLOT_HEIGHT = 110;
 
@@ -171,35 +167,26 @@ const buildPlanScopeSection = ({ assessment }: PlanResult): Section =>
     decides: "the plan",
   });
 
-const MAX_REASONS = 2;
-
-/** Returns the main reasons for the decision. */
-function explainDecision(plan: PlanResult): string[] {
-  const { recommendation, obstacle } = plan;
-  if (recommendation) return listDecidingReasons(plan).slice(0, MAX_REASONS);
-  // Other obstacles are explained in terms of the scenario's keys, which only an appendix shows.
-  return [obstacle?.excludes.length ? obstacle.text : "The constraints rule out every design. An appendix says why."];
-}
+/** The doubts about the verdict that the conclusion has room for. */
+const MAX_DOUBTS = 2;
 
 /** Lists the annual cost, the saving and the payback, as far as there is something to compare with. */
 function listCostFigures(plan: PlanResult, recommendation: Recommendation, chosen: CandidateResult): KeyFigure[] {
   const money = (amount: number): string => formatRoughMoney(amount, plan.currency);
   const business = computeBusinessCase(plan);
-  const baseline = findBaselineRow(plan);
-  // A reader will subtract the costs in the table, so these are the rounded ones.
-  const extra = roundEstimatedCost(chosen.infrastructure) - roundEstimatedCost(baseline?.infrastructure ?? 0);
-  const first = money(computeFirstYearCost(recommendation));
+  const upFront = sumUpFront(recommendation);
   return flattenAndDropFalsy<KeyFigure>(
     {
-      label: "Estimated annual cost",
+      label: "Cost per year",
       value: money(chosen.infrastructure),
-      note:
-        business && extra !== 0
-          ? `${money(Math.abs(extra))} ${extra < 0 ? "less" : "more"} than ${business.baseline}`
-          : "purchases spread over their lifetime",
+      note: business && describeExtraCost(business),
+    },
+    upFront > 0 && {
+      label: "Up front",
+      value: money(upFront),
+      note: "for hardware; the cost per year includes its depreciation",
     },
     business && listReturnFigures(business),
-    { label: "First-year cost", value: first, note: "purchases and running costs" },
   );
 }
 
@@ -223,16 +210,16 @@ function describeChartFinding(plan: PlanResult, rows: readonly StrategyRow[]): s
   return `Of ${count}, none ${options.some(({ unclear }) => unclear) ? "clearly " : ""}meets every target`;
 }
 
-/** Builds what a reader must know before relying on the recommendation. */
-function buildConfidenceSection(plan: PlanResult): Section {
-  const { text, decisive = [] } = plan.recommendation?.robustness ?? {};
-  const items = flattenAndDropFalsy(
-    describeUncoveredDisruptions(plan),
-    text ?? (plan.assumed && `${DEFAULTS_NOTE} ${toSentence(plan.assumed)}`),
-    decisive.map(({ text }) => text),
+const DOUBTS_TITLE = "What could make this wrong";
+
+const buildFindings = (plan: PlanResult, rows: readonly StrategyRow[]): ReportBlock =>
+  columns(
+    [
+      ...titledSection("Why this option", list(listPlainReasons(plan, rows))),
+      ...buildShortList("What more money would buy", listUpgrades(plan, rows), FIRST_PAGE_LIST_ROOM),
+    ],
+    buildShortList(DOUBTS_TITLE, listDoubts(plan), FIRST_PAGE_LIST_ROOM),
   );
-  return buildShortList(ROBUSTNESS_TITLE, items, FIRST_PAGE_LIST_ROOM);
-}
 
 const CHANGES_TITLE = "What would change the decision";
 const NO_CHANGE_FOUND = "None of the changes that were tested leads to a different recommendation.";

@@ -1,11 +1,9 @@
-import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { unique } from "../../kernel/collections.js";
-import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { toSentence } from "../../planner/judgment/sentences.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import { list, type Section, titledSection } from "../format/document.js";
 import { buildShortList, listWarningSentences } from "../html/sharedReportParts.js";
-import { describeEnvironmentDowntime, findRecommendedResult, listUncoveredRiskRows } from "./decision.js";
+import { describeEnvironmentDowntime } from "./decision.js";
 
 /** The business risk behind a warning. The text of a warning is for the scenario's author, and is in the appendix. */
 const RISKS_BY_WARNING_CODE: ReadonlyMap<string, string> = new Map([
@@ -25,7 +23,7 @@ export const buildUncoveredRisksSection = (plan: PlanResult, room: number): Sect
 export const buildAllRisksSection = (plan: PlanResult): Section =>
   titledSection(RISKS_TITLE, list([...listUncoveredRisks(plan), ...listWarningSentences(listTechnicalWarnings(plan))]));
 
-const RISKS_TITLE = "Risks not covered";
+const RISKS_TITLE = "Remaining risks";
 
 /** Lists the warnings for which there is no risk in business terms. */
 export const listTechnicalWarnings = ({ recommendation }: PlanResult) =>
@@ -37,28 +35,7 @@ function listUncoveredRisks(plan: PlanResult): string[] {
   const risks = flattenAndDropFalsy(
     safeguards?.waived.map(({ risk }) => toSentence(risk)),
     warnings.flatMap(({ code }) => RISKS_BY_WARNING_CODE.get(code) ?? []),
-    listUncoveredRiskRows(withShownCosts(plan)).map(([risk, remedy], i) =>
-      plan.notCovered![i]!.extraCostPerYear === null
-        ? `${risk}: no option recovers within the targets.`
-        : `${risk}: ${remedy}.`,
-    ),
     plan.environment?.downtimePerYear !== 0 && describeEnvironmentDowntime(plan),
   );
   return risks.length > 0 ? risks : ["Only the failures described in the scenario were evaluated."];
 }
-
-/** Sets the cost of covering a disruption with another design to the difference of the two costs as they are shown. */
-function withShownCosts(plan: PlanResult): PlanResult {
-  const own = roundEstimatedCost(findRecommendedResult(plan)?.infrastructure ?? 0);
-  const notCovered = (plan.notCovered ?? []).map((risk) =>
-    risk.design && risk.extraCostPerYear
-      ? { ...risk, extraCostPerYear: roundEstimatedCost(risk.design.infrastructure) - own }
-      : risk,
-  );
-  return { ...plan, notCovered };
-}
-
-/** Names the disruptions that the targets leave out. Whether each can be covered is said once, in the list of risks. */
-export const describeUncoveredDisruptions = ({ notCovered = [] }: PlanResult): string | false =>
-  notCovered.length > 0 &&
-  `The targets do not cover ${joinWithAnd(unique(notCovered.map(({ label }) => label)), "or")} (see Appendix A).`;

@@ -3,15 +3,16 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
+import { toSummarizedPlan } from "../../results/planSummary.js";
+import { listPlanConclusions } from "../answer/planConclusion.js";
 import { buildScopeTable } from "../assessment/assessmentText.js";
 import { fail, headline, list, muted, paragraph, type Section, titledSection } from "../format/document.js";
-import { buildUncheckedRequirementsSection, listOtherWarnings } from "../format/uncheckedRequirements.js";
-import { computeBusinessCase, describeBusinessCase } from "./businessCase.js";
-import { describeDecision, findRecommendedResult, UNCOVERED_RISKS_TITLE } from "./decision.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { describeExcludingConstraint, findRecommendedResult, UNCOVERED_RISKS_TITLE } from "./decision.js";
 import { listEvaluatedOptions } from "./evaluatedOptions.js";
 import { adviseThorough, describeInconclusive } from "./inconclusiveText.js";
 import { describeAnnualCost } from "./planCosts.js";
-import { describeRecommendedRecovery } from "./recoveryText.js";
+import { describeAssumedLossRate, describeRecommendedRecovery } from "./recoveryText.js";
 import { describeConstraintRelaxations, describeSafeguardsAndPractices } from "./safeguardsText.js";
 import { listDecidingReasons } from "./strategyReason.js";
 
@@ -20,18 +21,17 @@ const toParagraphs = (sentences: readonly string[]): Section => sentences.map((t
 /** Builds the opening of a plan: the decision with its cost and contents, or else the obstacle. */
 export function buildDecisionSection(plan: PlanResult): Section {
   const own = findRecommendedResult(plan);
-  const business = computeBusinessCase(plan);
-  const decision = describeDecision(plan);
+  const [decision, ...rest] = listPlanConclusions(plan, toSummarizedPlan(plan).lookups);
   const crossCheck = plan.recommendation?.crossCheck;
   return [
-    ...buildUncheckedRequirementsSection(plan),
-    headline(own ? decision : fail(decision)),
+    headline(own ? decision! : fail(decision!)),
+    ...rest.map((text) => paragraph(text)),
     ...toParagraphs(
       flattenAndDropFalsy(
         describeInconclusive(plan, plan.recommendation?.nearMiss?.measure, adviseThorough(plan)),
-        plan.obstacle?.text,
-        own && `Cost: ${describeAnnualCost(own, plan.currency)}.`,
-        business?.baseline === "today" && describeBusinessCase(business),
+        describeExcludingConstraint(plan),
+        own && `In total: ${describeAnnualCost(own, plan.currency)}.`,
+        describeAssumedLossRate(plan),
         describeSafeguardsAndPractices(plan.recommendation),
         plan.hazards,
         describeRecommendedRecovery(plan),

@@ -1,3 +1,5 @@
+import { DATA_THREAT_LABELS, DATA_THREAT_NAMES } from "../../cluster/disruption/dataThreatSections.js";
+import { formatOnceIn } from "../../input/format/frequency.js";
 import { formatDataSize, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatInterval, formatRoughDuration } from "../../input/units/duration.js";
@@ -117,7 +119,23 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
     describeLossyFailovers(plan),
     plan.recommendation!.cheaperWithRisk?.text,
     recovery.breakEven?.text,
+    recovery.ifRarer?.text,
+    recovery.faster?.map(({ text }) => text),
   );
+}
+
+/** Names the loss of the site that a plan's totals count: "a lost site once in 50 years". Undefined if they count none. */
+export function nameCountedLoss({ comparison }: PlanSummary): string | undefined {
+  const { lostPlace, yearsBetweenLosses: years } =
+    comparison?.rows.find((row) => row.siteLossCost)?.disasterRecovery ?? {};
+  // A plan that an earlier release saved does not have the rate.
+  return lostPlace && `a lost ${lostPlace} ${years === undefined ? "at a default rate" : formatOnceIn(years)}`;
+}
+
+/** States the rate of disasters on which a plan's choice rests; undefined if it rests on none. */
+export function describeAssumedLossRate(plan: PlanSummary): string | undefined {
+  const loss = nameCountedLoss(plan);
+  return loss && `The choice assumes ${loss}.`;
 }
 
 /** Returns the bytes per service that a plan's recommendation holds. */
@@ -136,3 +154,10 @@ export function describeAssumedDataSize(plan: PlanSummary, points: readonly Data
   const changes = points.map(({ text }) => text).join(" ") || `The advice holds from ${least} to ${most}.`;
   return [`Assumed: ${formatDataSize(size)} of data${services > 1 ? " per service" : ""}. ${changes}`];
 }
+
+/** States the rates of ransomware and silent corruption that a plan's figures count. */
+export const describeThreatRates = ({ backupProtection }: PlanSummary): string[] =>
+  DATA_THREAT_NAMES.flatMap((name) => {
+    const rate = backupProtection?.threats[name]?.incidentsPerYear;
+    return rate ? `The figures assume ${DATA_THREAT_LABELS[name]} ${formatOnceIn(1 / rate)}.` : [];
+  });

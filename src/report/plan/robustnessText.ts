@@ -1,7 +1,7 @@
 import type { PlanResult } from "../../results/planResultSchema.js";
 import { list, paragraph, type Section, strong } from "../format/document.js";
 
-export const ROBUSTNESS_TITLE = "How sure is this?";
+const ROBUSTNESS_TITLE = "How sure is this?";
 
 /** Lists the defaults that could overturn the advice, each with its break-even value and how to measure it. */
 export const listDecisiveDefaults = ({ recommendation }: PlanResult): string[] =>

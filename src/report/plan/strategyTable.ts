@@ -1,18 +1,28 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { formatPercent } from "../../input/units/fraction.js";
 import type { ComparedOption, PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
-import { formatScopeDowntime } from "../assessment/assessmentText.js";
-import { describePlanCauses, nameCountedCauses, SERVER_FAILURES } from "../assessment/countedCauses.js";
-import { heading, type Inline, muted, paragraph, type Section, strong, table, toSpans } from "../format/document.js";
-import { capitalize } from "../format/labels.js";
+import { describePlanCauses, SERVER_FAILURES } from "../assessment/countedCauses.js";
+import {
+  heading,
+  type Inline,
+  muted,
+  paragraph,
+  type Section,
+  type Span,
+  strong,
+  table,
+  toSpans,
+} from "../format/document.js";
+import { describeYearlyRecovery, titleSiteLoss } from "../format/recoveryPhrases.js";
 import { COSTS_NOTE } from "../html/sharedReportParts.js";
-import { describeAssumedSafeguards } from "./alternativesText.js";
 import { type ComparisonRow, explainSharedOutages, listComparisonRows, listVerdictColumns } from "./comparisonTable.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
-import { findTodayId } from "./evaluatedOptions.js";
-import { isDowntimePriced } from "./planCosts.js";
-import { explainOtherMisses } from "./recoveryText.js";
+import { getDisplayedStrategy } from "./decision.js";
+import { findTodayId, type JudgedOption } from "./evaluatedOptions.js";
+import { formatCostWithDowntime, formatDowntimeCost, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
+import { describeThreatRates, explainOtherMisses, nameCountedLoss } from "./recoveryText.js";
 
 const STRATEGY_NAMES = {
   none: "No redundancy",
@@ -20,11 +30,6 @@ const STRATEGY_NAMES = {
   ha: "High availability (HA)",
   "ha+dr": "HA and DR",
 } as const;
-
-const DEFINITIONS: Readonly<Record<string, string>> = {
-  rto: "RTO is the longest acceptable outage.",
-  rpo: "RPO is the most data that may be lost, measured in time.",
-};
 
 /** An option on the first page, labeled with its strategy. */
 export type StrategyRow = ComparisonRow & { readonly label: string };
@@ -55,22 +60,17 @@ export function selectStrategyRows(plan: PlanResult): StrategyRow[] {
   const fillers = others
     .filter((row) => !rivals.includes(row))
     .slice(0, Math.max(0, MIN_ROWS - rivals.length - (baseline ? 1 : 0)));
-  // Building a cluster of several nodes is not doing nothing.
-  const baselineLabel = today !== undefined || nothing?.nodes === 1 ? "Do nothing" : STRATEGY_NAMES.none;
+  const baselineLabel = today !== undefined ? "Do nothing" : STRATEGY_NAMES.none;
   return [
     ...(baseline ? [{ ...baseline, label: baselineLabel }] : []),
     ...others
       .filter((row) => rivals.includes(row) || fillers.includes(row))
-      .map((row) => ({ ...row, label: STRATEGY_NAMES[row.option.strategy] })),
+      .map((row) => ({ ...row, label: STRATEGY_NAMES[getDisplayedStrategy(row.option)] })),
   ];
 }
 
-/** Names the total annual cost of some options after the losses that it includes. */
-export const titleTotalCost = (options: readonly Pick<ComparedOption, "siteLossCost">[]): string =>
-  options.some(({ siteLossCost }) => siteLossCost) ? "With downtime and site loss" : "Total with downtime";
-
 /** Keeps a browser from breaking "✓ 2h 50m" in a narrow column. */
-const breakOnlyAtCommas = (cell: Inline): Inline =>
+const breakOnlyAtCommas = (cell: Inline): Span[] =>
   toSpans(cell).map((span) => ({ ...span, text: span.text.replaceAll(/(?<!,) /g, "\u00a0") }));
 
 /** Builds the table that sets doing nothing against DR and HA, with their costs and a mark for each target. */
@@ -80,47 +80,73 @@ export function buildStrategyComparison(plan: PlanResult, rows: readonly Strateg
   const isPriced = rows.some(({ option }) => isDowntimePriced(option));
   const columns = listVerdictColumns(plan);
   const availability = comparison.targets.find(({ objective }) => objective === "availability")?.label;
-  const cells = rows.map((row, i): Inline[] => [
-    [strong(`${toOptionLetter(i)}. ${row.label}`), `${row.isRecommended ? " Recommended." : ""}\n`, muted(row.name)],
-    formatRoughMoney(row.option.infrastructure, currency),
-    ...(isPriced ? [row.totalCost] : []),
-    row.downtime,
-    ...columns.map(({ cell }) => breakOnlyAtCommas(cell(row.option))),
+  const priceLoss = ({ disasterRecovery }: JudgedOption, header: string): Span[] =>
+    disasterRecovery?.costPerLoss !== undefined && header === titleSiteLoss(disasterRecovery.lostPlace)
+      ? [{ text: "\n" }, muted(`costs\u00a0${formatRoughMoney(disasterRecovery.costPerLoss, currency)}`)]
+      : [];
+  const cells = rows.map(({ label, name, option, downtime, isRecommended }, i): Inline[] => [
+    [strong(`${toOptionLetter(i)}. ${label}`), `${isRecommended ? " Recommended." : ""}\n`, muted(name)],
+    formatRoughMoney(option.infrastructure, currency),
+    downtime,
+    ...(isPriced ? [formatDowntimeCost(option, currency), formatCostWithDowntime(option, currency)] : []),
+    ...columns.map(({ cell, header }) => [...breakOnlyAtCommas(cell(option)), ...priceLoss(option, header)]),
   ]);
-  const header = [
-    "Option",
-    "Annual cost",
-    ...(isPriced ? [titleTotalCost(rows.map(({ option }) => option))] : []),
-    "Downtime per year",
-    ...columns.map(({ header }) => (header === availability ? `${header} uptime` : header)),
-  ];
+  const figures = ["Cost per year", "Downtime per year", ...(isPriced ? ["Downtime cost", WITH_DOWNTIME_TITLE] : [])];
+  const targets = columns.some(({ target }) => target)
+    ? [
+        [
+          muted("Your targets"),
+          ...figures.map(() => ""),
+          ...columns.map(({ target }) => breakOnlyAtCommas(muted(target))),
+        ],
+      ]
+    : [];
+  const recommended = rows.findIndex(({ isRecommended }) => isRecommended);
   return [
     heading("Options compared"),
-    table(cells, { header, highlight: rows.findIndex(({ isRecommended }) => isRecommended) }),
-    paragraph([
-      [COSTS_NOTE, describeForecastAccuracy(plan), ...explainSharedOutages(rows)].join(" "),
-      " ",
-      muted(buildLegend(plan, rows)),
-    ]),
+    table([...targets, ...cells], {
+      header: [
+        "Option",
+        ...figures,
+        ...columns.map(({ header }) => (header === availability ? `${header} uptime` : header)),
+      ],
+      highlight: recommended < 0 ? recommended : targets.length + recommended,
+    }),
+    paragraph(muted(buildLegend(plan, rows))),
   ];
 }
 
-/** The caveat on the downtime column, which a reader of the first page must not miss. */
-function describeForecastAccuracy(plan: PlanResult): string {
-  const { assessment, scope } = plan;
-  const production = assessment && scope !== "production" && assessment.environment !== "none";
-  const counted = describePlanCauses(plan, SERVER_FAILURES);
+/** Says what the figures of a bad day mean, and which amounts count it. */
+function explainBadDays(plan: PlanResult): string[] {
+  const { serverFailure, disasterRecovery: recovery } = plan.comparison!.rows[0]!;
+  if (!recovery) return [];
+  const loss = nameCountedLoss(plan);
   return flattenAndDropFalsy(
-    counted && `Downtime ${counted[0]!.toLowerCase()}${counted.slice(1)}.`,
-    production
-      ? `${capitalize(nameCountedCauses([assessment], "production"))}, the recommendation is down about ${formatScopeDowntime(assessment, "production")} a year, a rough forecast that can be off by a factor of several.`
-      : "Downtime in production is a rough forecast that can be off by a factor of several.",
-  ).join(" ");
+    `The last two columns show how long the service is down, and how much recent work is lost; ${formatPercent(recovery.share)} of outages end sooner.`,
+    describeYearlyRecovery(serverFailure),
+    recovery.costPerLoss !== undefined &&
+      `The cost of a lost ${recovery.lostPlace} is for an outage of average length, and is in no yearly amount.`,
+    loss && `To rank the options, the plan assumes ${loss}.`,
+  );
+}
+
+/** Says what the downtime and its cost include. */
+function explainDowntime(plan: PlanResult, rows: readonly ComparisonRow[]): string[] {
+  const counted = describePlanCauses(plan, SERVER_FAILURES);
+  const besides = flattenAndDropFalsy(
+    rows.some(({ option }) => option.credits) && "refunds to customers (SLA credits)",
+    rows.some(({ option }) => option.dataLossCost) && "lost data",
+  );
+  return flattenAndDropFalsy(
+    counted && `Downtime is a long-run average, and ${counted[0]!.toLowerCase()}${counted.slice(1)}.`,
+    besides.length > 0 && `The downtime cost includes ${joinWithAnd(besides)}.`,
+    describeThreatRates(plan),
+    explainSharedOutages(rows),
+  );
 }
 
 function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
-  const { comparison, services } = plan;
-  const assumed = describeAssumedSafeguards(plan);
+  const { services } = plan;
   const verdicts = rows.flatMap((row) => row.verdicts);
   const marks = flattenAndDropFalsy(
     "✓ target met",
@@ -130,12 +156,14 @@ function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
     explainOtherMisses(plan, rows).map((text) => text.slice(0, -1)),
   );
   const absent = Object.entries({ none: "no redundancy", dr: "DR alone", ha: "HA alone" })
-    .filter(([strategy]) => rows.every(({ option }) => option.strategy !== strategy))
+    .filter(([strategy]) => rows.every(({ option }) => getDisplayedStrategy(option) !== strategy))
     .map(([, name]) => name);
   return flattenAndDropFalsy(
     verdicts.length > 0 && `${marks.join(", ")}.`,
-    comparison!.targets.flatMap(({ objective }) => DEFINITIONS[objective] ?? []),
-    assumed || [],
+    explainBadDays(plan),
+    explainDowntime(plan, rows),
+    COSTS_NOTE,
+    "Figures are rounded; s, m, h and d are seconds, minutes, hours and days.",
     services > 1 && `Costs are for all ${services} services, and downtime is per service.`,
     absent.length > 0 && `Not evaluated for this service: ${joinWithAnd(absent)}.`,
   ).join(" ");

@@ -38,7 +38,7 @@ test("a plan leads with the restore that lies at the RTO", () => {
     objective: "rto",
     measure: expect.stringContaining("restore time"),
   });
-  expect(formatPlanDetails(result, STYLE)).toMatch(/^Recommendation: [^$]*\nA cheaper option/);
+  expect(formatPlanDetails(result, STYLE)).toMatch(/^[^$]*\nIt costs about .*\nA cheaper option/);
   expect(scenario).toMatchObject({ replication: { mode: "sync" } });
   expect(formatPlanDetails(result, STYLE)).not.toMatch(/but\s+\./);
 });

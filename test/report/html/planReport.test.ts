@@ -4,6 +4,7 @@ import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { createPlanCharts } from "../../../src/report/charts/chartsByCommand.js";
 import { listReturnFigures } from "../../../src/report/plan/businessCase.js";
 import { buildDesignDiagram } from "../../../src/report/plan/designDiagram.js";
+import { formatCostWithDowntime } from "../../../src/report/plan/planCosts.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { selectStrategyRows } from "../../../src/report/plan/strategyTable.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
@@ -20,7 +21,9 @@ describe("the first page of a plan's report", () => {
   it("has the parts of a decision paper, in order", async () => {
     const plan = getPlan();
     const { purchases } = plan.recommendation!;
-    const firstYear = purchases.reduce((sum, { quantity, each }) => sum + quantity * each, 0);
+    const upFront = purchases
+      .filter(({ every }) => every > YEAR)
+      .reduce((sum, { quantity, each }) => sum + quantity * each, 0);
     const money = (amount: number) => formatRoughMoney(amount, "USD");
     const [own, baseline] = [plan.options[0]!, plan.comparison!.rows[0]!].map(({ infrastructure }) =>
       Number(infrastructure.toPrecision(3)),
@@ -28,16 +31,15 @@ describe("the first page of a plan's report", () => {
     const page = await readFirstPage(buildPlanReport(plan));
     const positions = [
       "Should we invest in high availability or disaster recovery?",
-      "Recommendation: high availability, with a 2-node active-passive cluster",
-      "Why not DR alone? It misses a target: RTO 15m.",
+      "Use HA: a 2-node active-passive cluster",
+      "RTO: the longest outage you accept.",
       "Your inputs: RTO 15min; downtime cost $10/min;",
-      `Estimated annual cost ${money(own!)} ${money(own! - baseline!)} more than no redundancy`,
-      "Payback",
-      `First-year cost ${money(firstYear)}`,
+      `Cost per year ${money(own!)} ${money(own! - baseline!)} more than no redundancy`,
+      `Up front ${money(upFront)}`,
       "Options compared",
+      "A and B would miss the target for a failed server.",
+      "What could make this wrong",
       "Downtime in production is a rough forecast that can be off by a factor of several.",
-      "C is the best of",
-      "How sure is this?",
     ].map((part) => {
       expect(page).toContain(part);
       return page.indexOf(part);
@@ -47,7 +49,7 @@ describe("the first page of a plan's report", () => {
 
   it("sets HA against DR and doing nothing, with costs and a mark for each target", async () => {
     expect(await readFirstPage(buildPlanReport(getPlan()))).toMatch(
-      /A server fails The site is lost A\. Do nothing [^$]+\$[^✓]+ ✗[^$✓]+ B\. Disaster recovery \(DR\) [^$]+\$[^✓]+ ✗[^$✓]+ C\. High availability \(HA\) Recommended\. [^$]+\$[^✗]+ ✓/,
+      /A server fails The site is lost Your targets 15m A\. No redundancy [^$]+\$[^✓]+ ✗[^✓]+ B\. Disaster recovery \(DR\) [^$]+\$[^✓]+ ✗[^✓]+ C\. High availability \(HA\) Recommended\. [^$]+\$[^✗]+ ✓/,
     );
   });
 
@@ -61,7 +63,7 @@ describe("the first page of a plan's report", () => {
     const plan = getPlan();
     const warnings = ["async-loses", "other"].map((code) => ({ code, text: `set replication.maxLag (${code})` }));
     const report = buildPlanReport({ ...plan, recommendation: { ...plan.recommendation!, warnings } });
-    expect(readAppendices(report)).toMatch(/Risks not covered .*A failover loses the latest writes/);
+    expect(readAppendices(report)).toMatch(/Remaining risks .*A failover loses the latest writes/);
     expect(await readFirstPage(report)).not.toMatch(SYNTAX);
     for (const { text } of warnings) expect(readAppendices(report)).toContain(text);
   });
@@ -88,9 +90,9 @@ describe("the report of a plan with a current setup", () => {
   it("has each option of page one in its list of all options, with the same figures and missed targets", async () => {
     const plan = getUpgrade();
     const rest = readAppendices(buildPlanReport(plan));
-    for (const { option, totalCost, downtime, verdicts } of selectStrategyRows(plan)) {
+    for (const { option, downtime, verdicts } of selectStrategyRows(plan)) {
       const missed = plan.comparison!.targets.filter((_, i) => verdicts[i] === "missed").map(({ label }) => label);
-      const figures = `${formatMoneyAmount(option.infrastructure, "USD")} ${totalCost} ${downtime}`;
+      const figures = `${formatMoneyAmount(option.infrastructure, "USD")} ${formatCostWithDowntime(option, "USD")} ${downtime}`;
       expect(rest).toContain(missed.length > 0 ? `${figures} It misses ${missed.join(" and ")}.` : figures);
     }
     const twoSites = plan.notCovered!.find((gap) => gap.class === "region")!.design!;
@@ -103,8 +105,9 @@ describe("the report of a plan with a current setup", () => {
   });
 
   it("states the downtime cost, and has today's setup in both charts", async () => {
-    const page = await readFirstPage(buildPlanReport(getUpgrade()));
-    expect(page).toMatch(/downtime cost \$120,000\/h.*is the best of.* A \(today\)/);
+    const report = buildPlanReport(getUpgrade());
+    expect(await readFirstPage(report)).toContain("downtime cost $120,000/h");
+    expect(readAppendices(report)).toMatch(/is the best of.* A \(today\)/);
     expect(JSON.stringify(createPlanCharts(getUpgrade()).get("front"))).toContain("today: single server");
   });
 });
@@ -114,10 +117,10 @@ it.each([
   [9600, 12_000, "12 months"],
   [600, 12_000, "4.0 years"],
   [9600, 0, "at once"],
-  [-100, 12_000, "never"],
+  [-100, 12_000, undefined],
 ])("a net saving of $%d a year on a purchase of $%d has a payback of: %s", (saving, price, payback) => {
   const figures = listReturnFigures({ currency: "USD", saving, purchases: [{ price, every: 5 * YEAR }] });
-  expect(figures.at(-1)).toMatchObject({ label: "Payback", value: payback });
+  expect(figures.find(({ label }) => label === "Payback")?.value).toBe(payback);
 });
 
 describe("the diagram of a recommendation", () => {

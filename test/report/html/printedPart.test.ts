@@ -33,14 +33,14 @@ describe.each(Object.keys(PLAN_SOURCES) as StoredPlanName[])("the decision paper
   });
 });
 
-it("page one names each risk that is not covered, and only page two says whether it can be", async () => {
+it("page one names each risk that is not covered, and says whether it can be", async () => {
   const plan = readStoredPlan("five-targets");
   const paper = buildPlanReport(plan);
   expect(plan.notCovered!.find((risk) => risk.class === "corruption")!.extraCostPerYear).toBeNull();
   const first = await readFirstPage(paper);
   for (const { label } of plan.notCovered!) expect(first).toContain(label);
-  expect(first).not.toContain("to cover");
-  expect(readPrintedText(await renderWithoutCharts(paper))).toContain("Data corruption: no option recovers");
+  expect(first).not.toContain("Covering data corruption");
+  expect(first).toMatch(/do not cover [^.]*data corruption[^.]*, and no option would meet them/);
 });
 
 it("the saving of a stack's plan is the difference of the amounts that are shown", async () => {

@@ -1,4 +1,5 @@
 import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
+import { YEAR } from "../../../input/units/timeConstants.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import { getRecoveryTargetForDisruption } from "../../../objectives/rtoRpoTargets.js";
 import { findShortestRto } from "../../../objectives/shortestRto.js";
@@ -7,6 +8,9 @@ import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLo
 import { combineVerdicts, listModeledDisruptionClasses } from "../../../objectives/verdict.js";
 import type { OptionRecoveries, RecoveryTargets } from "../../../results/planRecoverySchemas.js";
 import { findServerDataLoss } from "../../../study/serverDataLoss.js";
+import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
+import { estimateYearlySiteLossCost } from "../../../study/siteLoss/expectedLoss.js";
+import { findWidestLostPlace } from "../../../study/siteLoss/planRecovery.js";
 import { summarizeDisasterRecovery } from "../../../study/siteLoss/summarizeRecovery.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
@@ -36,7 +40,24 @@ export function describeRecoveries(
       ...summarizeDisasterRecovery(candidate),
       verdict: afterLoss.length === 0 ? null : miss ? "missed" : "met",
       ...(miss && { missReason: explainSiteLossVerdict(miss) }),
+      ...priceLoss(candidate, requirements),
     },
+  };
+}
+
+/** Prices one loss of the site, and names the rate at which a total counts it. */
+function priceLoss(
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): Pick<OptionRecoveries["disasterRecovery"], "costPerLoss" | "yearsBetweenLosses"> {
+  const { scenario } = candidate;
+  const findOutcome = () => assessSiteLoss(candidate, findWidestLostPlace(scenario));
+  const perYear = estimateYearlySiteLossCost(scenario, findOutcome, requirements);
+  if (perYear === null) return {};
+  const yearsBetweenLosses = scenario.siteLoss.mtbf / YEAR;
+  return {
+    costPerLoss: perYear * yearsBetweenLosses,
+    ...(requirements.objectives.lostPlaces?.[0] && { yearsBetweenLosses }),
   };
 }
 

@@ -1,7 +1,6 @@
 import { findArchitecture } from "../../../architectures/registry.js";
+import { formatOnceIn } from "../../../input/format/frequency.js";
 import { formatRoughMoney } from "../../../input/format/numbers.js";
-import { formatInterval } from "../../../input/units/duration.js";
-import { YEAR } from "../../../input/units/timeConstants.js";
 import { maxBy, sumBy } from "../../../kernel/collections.js";
 import { withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import type { RecommendedRecovery } from "../../../results/planRecoverySchemas.js";
@@ -19,16 +18,19 @@ import type { PlanRequirements } from "../../request/planRequirements.js";
 import { estimateTotalAnnualCost } from "../../search/candidateSet.js";
 import { findCheapestFeasible } from "../../search/choose.js";
 import { needsThirdSite } from "../explanation/operationalPrerequisites.js";
+import { findChoiceIfLossIsRarer } from "./assumedLossRate.js";
 import type { SizedPlan } from "./dataSizeBreakEvens.js";
 
 /** Reports how the recommendation comes back from the loss of its site. */
 export function summarizeRecommendedRecovery(query: SizedPlan): RecoverySummary {
   const { chosen, requirements } = query;
+  const ifRarer = findChoiceIfLossIsRarer(query);
   return {
     ...summarizeDisasterRecovery(chosen),
     isRequired: Boolean(requirements.objectives.lostPlaces?.length),
     needsThirdSite: needsThirdSite(chosen.scenario),
     ...(failsOverToAsyncSite(chosen) && { lossyFailoversPerYear: countLossyFailovers(query) }),
+    ...(ifRarer && { ifRarer }),
   };
 }
 
@@ -69,7 +71,7 @@ export function findRecoveryBreakEven({
     const { extraCostPerYear, savingPerLoss, yearsBetweenLosses } = figures;
     if (!(extraCostPerYear >= 1 && savingPerLoss > 0)) return undefined;
     const cost = formatRoughMoney(extraCostPerYear, chosen.scenario.prices.currency);
-    const rate = `a loss of the ${place} is likelier than once in ${formatInterval(Number(yearsBetweenLosses.toPrecision(2)) * YEAR)}`;
+    const rate = `a loss of the ${place} is likelier than ${formatOnceIn(yearsBetweenLosses)}`;
     return { ...figures, text: `${claim(cost)} if ${rate}.` };
   };
   if ((assessSiteLoss(chosen, place).place ?? "new-hardware") !== "new-hardware") {

@@ -10,7 +10,7 @@ const RESTORE = "Time a test restore.";
 
 /** For the first pattern that matches a preset's id: what the preset is called, and how to measure it. */
 const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measure: string])[] = [
-  [/^environment\..*/, "the environment's outage rate", "Compare your outage history with hasim run --history."],
+  [/^environment\..*/, "the rate of data center outages", "Compare your outage history with hasim run --history."],
   [/^prices\..*\.staffHour$/, "the cost of a staff hour", "Ask for your team's fully loaded hourly rate."],
   [/^prices\..*\.(\w+)$/, "the $1 price", "Get a quote."],
   [/^repair\.(.*)\.price$/, "the price of the $1 repair contract", "Get a quote."],
@@ -29,7 +29,11 @@ const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measur
   [/^failures\.(\w+)\.detection$/, "the mean time to detect $1 failures", "Check the health check's settings."],
   [/^failures\.(\w+)\.life$/, "a node's mean time between $1 failures", HISTORY],
   [/^failures\.(\w+)\.repair$/, "the mean $1 repair time", HISTORY],
-  [/^replication\..*\.stall$/, "the mean write stall after losing a replica", "Stop the replica and time the stall."],
+  [
+    /^replication\..*\.stall$/,
+    "the mean pause when a standby server fails",
+    "Stop the replica and time the pause in writes.",
+  ],
   [/.*\.lag$/, "the mean replication lag", "Monitor it at peak load."],
   [/^site\.(\w+)\.life$/, "the mean time between $1 outages", HISTORY],
   [/^site\.(\w+)\.repair$/, "the mean length of $1 outages", HISTORY],

@@ -1,0 +1,118 @@
+// The lists on the first page of a decision paper: why, what more money would buy, and what could make it wrong.
+
+import { formatRoughMoney } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
+import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
+import type { PlanResult } from "../../results/planResultSchema.js";
+import { formatScopeDowntime } from "../assessment/assessmentText.js";
+import { nameCountedCauses } from "../assessment/countedCauses.js";
+import { capitalize } from "../format/labels.js";
+import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
+import { DEFAULTS_NOTE } from "../html/sharedReportParts.js";
+import { describeDataThreats } from "../run/dataThreatsText.js";
+import { toOptionLetter } from "./costDowntimeChart.js";
+import { findRecommendedResult } from "./decision.js";
+import { type JudgedOption, listEvaluatedOptions } from "./evaluatedOptions.js";
+import { isDowntimePriced, roundCostWithDowntime, roundTotalAnnualCost } from "./planCosts.js";
+import { describeLossyFailovers, nameCountedLoss } from "./recoveryText.js";
+import type { StrategyRow } from "./strategyTable.js";
+
+/** Says why the recommendation wins, and why each other option in the table does not. */
+export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[]): string[] {
+  const own = rows.find(({ isRecommended }) => isRecommended)?.option;
+  if (!own) return plan.recommendation!.because.map(({ text }) => text);
+  const count = formatCountWithNoun(listEvaluatedOptions(plan).length, "option");
+  const counted = flattenAndDropFalsy(isDowntimePriced(own) && "downtime", nameCountedLoss(plan));
+  const basis = counted.length > 0 ? `, counting ${joinWithAnd(counted)}` : "";
+  const { cheaperWithRisk, ties } = plan.recommendation!;
+  const rank = flattenAndDropFalsy(
+    ties.length > 0 ? "ties for the cheapest" : "is the cheapest",
+    plan.comparison!.targets.length > 0 && "that meets your targets",
+    cheaperWithRisk && "without a new risk",
+  ).join(" ");
+  const rivals = rows.flatMap(({ option }, i) =>
+    option === own
+      ? []
+      : listObjections(plan, option, own).map((objection) => ({ objection, letter: toOptionLetter(i) })),
+  );
+  const objections = [...groupBy(rivals, ({ objection }) => objection)].map(
+    ([objection, same]) => `${joinWithAnd(same.map(({ letter }) => letter))} ${objection}.`,
+  );
+  return flattenAndDropFalsy(`Of ${count}, it ${rank}${basis}.`, objections.join(" "));
+}
+
+/** Lists what speaks against an option, as predicates that suit one option or several. */
+function listObjections(plan: PlanResult, option: JudgedOption, own: JudgedOption): string[] {
+  const { verdicts, serverFailure, disasterRecovery } = option;
+  const badDays = flattenAndDropFalsy(
+    serverFailure?.verdict === "missed" && "for a failed server",
+    disasterRecovery?.verdict === "missed" && `for a lost ${disasterRecovery.lostPlace}`,
+  );
+  const missed = plan.comparison!.targets.filter(
+    ({ objective }) => verdicts[objective] === "missed" && !(badDays.length > 0 && ["rto", "rpo"].includes(objective)),
+  );
+  const misses = [
+    ...badDays.map((day) => `would miss the target ${day}`),
+    ...missed.map(({ objective, label }) =>
+      objective === "budget" ? "would exceed the budget" : `would miss the ${label} target`,
+    ),
+  ];
+  if (misses.length > 0) return misses;
+  if (Object.values(verdicts).includes("undecided")) return ["may miss a target"];
+  const money = (amount: number): string => formatRoughMoney(amount, plan.currency);
+  const extra = roundCostWithDowntime(option) - roundCostWithDowntime(own);
+  if (extra > 0) return [`would cost ${money(extra)} a year more${isDowntimePriced(own) ? " with downtime" : ""}`];
+  const inTotal = roundTotalAnnualCost(option) - roundTotalAnnualCost(own);
+  return option.siteLossCost && inTotal > 0 ? [`would cost ${money(inTotal)} a year more with that loss`] : [];
+}
+
+/** Lists the faster recoveries that a little more money buys, and the price of each risk that the targets leave out. */
+export function listUpgrades(plan: PlanResult, rows: readonly StrategyRow[]): string[] {
+  const { notCovered = [], recommendation } = plan;
+  const own = roundEstimatedCost(findRecommendedResult(plan)!.infrastructure);
+  const describePrice = ({ label, design, extraCostPerYear }: UncoveredDisruption): string => {
+    // A reader will subtract the costs in the table, so these are the rounded ones.
+    const extra = design && extraCostPerYear ? roundEstimatedCost(design.infrastructure) - own : extraCostPerYear!;
+    const row = rows.findIndex(({ option }) => option.id === design?.id);
+    const price = extra < 1 ? "probably costs nothing" : `costs ${formatRoughMoney(extra, plan.currency)} a year`;
+    return `Covering ${label}${row < 0 ? "" : ` (option ${toOptionLetter(row)})`} ${price} more.`;
+  };
+  const prices = unique(notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null).map(describePrice));
+  const them = prices.length > 1 ? "them" : "it";
+  return flattenAndDropFalsy(
+    prices.length > 0 &&
+      `${prices.join(" ")} The plan leaves ${them} out only because your targets do not name ${them}.`,
+    recommendation!.disasterRecovery?.faster?.map(({ text }) => text),
+  );
+}
+
+/** Lists what a reader must know before relying on the recommendation, the most important first. */
+export function listDoubts(plan: PlanResult): string[] {
+  const { recommendation, notCovered = [], assumed, backupProtection } = plan;
+  const { text, decisive = [] } = recommendation!.robustness ?? {};
+  const recovery = recommendation!.disasterRecovery;
+  const [first, ...others] = decisive.map((one) => one.text);
+  const beyond = unique(notCovered.flatMap(({ label, extraCostPerYear }) => (extraCostPerYear === null ? label : [])));
+  return flattenAndDropFalsy(
+    recovery?.place === "new-hardware" &&
+      !recovery.isRequired &&
+      `It is not prepared for a lost ${recovery.lostPlace}: ${describeRecoveryOutcome(recovery)}.`,
+    describeLossyFailovers(plan),
+    describeDataThreats(backupProtection?.threats),
+    recovery?.ifRarer?.text,
+    beyond.length > 0 && `Your targets do not cover ${joinWithAnd(beyond, "or")}, and no option would meet them then.`,
+    first ?? text ?? (assumed && `${DEFAULTS_NOTE} ${toSentence(assumed)}`),
+    describeForecastAccuracy(plan),
+    recommendation!.writeLatency?.text,
+    others,
+  );
+}
+
+function describeForecastAccuracy({ assessment, scope }: PlanResult): string {
+  return assessment && scope !== "production" && assessment.environment !== "none"
+    ? `${capitalize(nameCountedCauses([assessment], "production"))}, which the table leaves out, expect about ${formatScopeDowntime(assessment, "production")} of downtime a year. That forecast can be off several times over.`
+    : "Downtime in production is a rough forecast that can be off by a factor of several.";
+}

@@ -1,0 +1,125 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
+import { plan as computePlan, report, ScenarioError } from "../../../src/index.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { buildPlanAnswer, formatPlanAnswer } from "../../../src/report/answer/planAnswer.js";
+import { toPlainText } from "../../../src/report/format/document.js";
+import { buildCostSection, findCostGroup } from "../../../src/report/plan/costGroups.js";
+import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
+import { buildPlanReport } from "../../../src/report/plan/planReport.js";
+import { PLAN_SOURCES, readStoredPlan } from "../storedPlans.js";
+import { readFirstPage } from "./reportHelpers.js";
+
+const STYLE = { color: false, width: 100 };
+const unwrap = (text) => text.replaceAll(/\s+/g, " ");
+const toNumber = (text) => Number(text.replaceAll(/\D/g, ""));
+const CLUSTER_PLANS = Object.keys(PLAN_SOURCES).filter((name) => "candidates" in readStoredPlan(name));
+
+describe.each(CLUSTER_PLANS)("the plan %s", (name) => {
+  const plan = readStoredPlan(name);
+
+  it("opens alike on the screen, in its details and in its report", async () => {
+    const opening = buildPlanAnswer(plan).conclusion.slice(0, plan.recommendation ? 2 : 1);
+    expect(unwrap(formatPlanDetails(plan, STYLE)).indexOf(opening.join(" "))).toBe(0);
+    expect(buildPlanReport(plan).conclusion.sentences.slice(0, opening.length)).toEqual(opening);
+  });
+
+  it("explains each term of the trade on page one", async () => {
+    const page = (await readFirstPage(buildPlanReport(plan))).toLowerCase();
+    const terms =
+      /\b(rto|rpo|active-passive|active-active|pilot light|(warm|hot) standby|witness|fencing|quorum|stall|p90)\b/g;
+    expect((page.match(terms) ?? []).filter((term) => !page.includes(`${term}: `))).toEqual([]);
+  });
+});
+
+describe("a plan that must survive a lost site, and saves nothing without one", () => {
+  const plan = readStoredPlan("lost-site");
+  const [today] = plan.comparison.rows;
+  const own = plan.comparison.rows.find(({ id }) => id === plan.recommendation.candidate.id);
+  const readPage = () => readFirstPage(buildPlanReport(plan));
+
+  it("prints the assumed rate everywhere, and no total that includes it on the screen or page one", async () => {
+    const short = [unwrap(formatPlanAnswer(plan, STYLE)), await readPage()];
+    for (const text of [...short, unwrap(formatPlanDetails(plan, STYLE))]) expect(text).toContain("once in 50 years");
+    for (const text of short) {
+      const amounts = text.match(/\$[\d,]+/g).map(toNumber);
+      expect(amounts).toContain(Number((today.infrastructure + today.outageCost.mean).toPrecision(3)));
+      expect(amounts).not.toContain(Number(today.total.mean.toPrecision(3)));
+    }
+  });
+
+  it("has no payback, but the rate at which both options cost the same", async () => {
+    const page = await readPage();
+    expect(page).not.toMatch(/pay(s )?back/i);
+    const years = toNumber(/likelier than once in ([\d,]+) years/.exec(page)[1]);
+    const total = (one) => one.infrastructure + one.outageCost.mean + (one.siteLossCost * 50) / years;
+    // Two digits of the rate, on a quarter of the total.
+    expect(Math.abs(total(own) / total(today) - 1)).toBeLessThan(0.05 / 4);
+  });
+
+  it("offers a much faster recovery and the cover of corruption, with their prices", async () => {
+    const [faster] = plan.recommendation.disasterRecovery.faster;
+    expect(faster.recoveryTime).toBeLessThan(own.disasterRecovery.recoveryTime / 4);
+    expect(faster.extraCostPerYear).toBeLessThan(own.infrastructure / 4);
+    expect(await readPage()).toContain(faster.text);
+    expect(await readPage()).toMatch(/Covering data corruption costs \$140 a year more\. .* because/);
+  });
+});
+
+it("a plan names the rate of losses below which a restore beats its replica", { tags: "deep" }, () => {
+  const needs = `needs:
+  survive: site
+  data: {size: 10TB}
+  downtimeCost: $60000/h
+  constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}`;
+  const free = computePlan(needs);
+  const { id, yearsBetweenLosses } = free.recommendation.disasterRecovery.ifRarer;
+  expect(id).toContain("restore");
+  expect(yearsBetweenLosses).toBeGreaterThan(50);
+  // A budget that rules out every replica makes the plan evaluate that option by itself.
+  const cheap = computePlan(`${needs}\n  budget: $34k/y`);
+  const [own, other] = [free.options[0], cheap.candidates.find((one) => one.id === id)].map(
+    (one) => one.infrastructure + one.outageCost.mean + (one.siteLossCost * 50) / yearsBetweenLosses,
+  );
+  expect(own).toBeCloseTo(other, 0);
+});
+
+describe("the groups of costs", () => {
+  it("hold every item of every price list and stored plan", () => {
+    const listed = [...loadPresetCatalog().presets.keys()].flatMap(
+      (id) => /^prices\.[^.]+\.(\w+)$/.exec(id)?.[1] ?? [],
+    );
+    const bought = CLUSTER_PLANS.flatMap((name) => readStoredPlan(name).recommendation?.purchases ?? []);
+    const items = new Set([...listed, ...bought.map(({ what }) => what)]);
+    expect([...items].filter((what) => findCostGroup(what) === "Other")).toEqual(["writtenOff"]);
+  });
+
+  it("add up to the total that is shown", () => {
+    const item = fc.record({
+      what: fc.constantFrom("server", "siteLine", "staffHour for DR tests", "snapshots", "insurance"),
+      quantity: fc.integer({ min: 1, max: 60 }),
+      each: fc.integer({ min: 1, max: 90_000 }),
+      every: fc.constant(YEAR),
+    });
+    const property = fc.property(fc.array(item, { minLength: 1 }), (purchases) => {
+      const { rows } = buildCostSection({ purchases }, "USD").find(({ kind }) => kind === "table");
+      const amounts = rows.map((row) => toPlainText(row[2])).map((text) => (text.startsWith("<") ? 0 : toNumber(text)));
+      const total = Number(purchases.reduce((sum, { quantity, each }) => sum + quantity * each, 0).toPrecision(3));
+      expect([amounts.pop(), amounts.reduce((sum, amount) => sum + amount)]).toEqual([total, total]);
+    });
+    fc.assert(property, { seed: 98 });
+  });
+});
+
+describe("the heading of a report", () => {
+  it("has the title and the date, as text", async () => {
+    const html = await report(readStoredPlan("crm-rto-2d"), undefined, { title: "<b>shop.example", date: "May 2027" });
+    expect(html).toMatch(/Decision paper · May 2027<\/p>\s*<h1>&(lt|#60);b&(gt|#62);shop\.example: Should we invest/);
+  });
+
+  it.each([{ date: "2027-02-30" }, { date: "today" }, { title: " " }, { title: "x".repeat(121) }, { title: 5 }])(
+    "refuses %j",
+    (heading) => expect(report(readStoredPlan("pair"), undefined, heading)).rejects.toThrow(ScenarioError),
+  );
+});
