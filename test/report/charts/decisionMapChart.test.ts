@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createDecisionMapChart } from "../../../src/report/charts/map/decisionMapChart.js";
+import { outlineDesign } from "../../../src/report/charts/map/designOutline.js";
+import { buildMapKey } from "../../../src/report/charts/map/mapKey.js";
 import { buildExampleMap } from "./exampleMap.js";
 
 const createChart = (...rows: string[]) =>
@@ -19,8 +21,34 @@ describe("the chart of a decision map", () => {
     expect(title.subtitle).toHaveLength(1);
   });
 
-  it("names regions of one cell below the map, even the one under the user's mark", () => {
-    const chart = JSON.stringify(createChart("2000000000000", "1000000000000"));
-    for (const text of ['"single server"', "You 2-node", "(1) 3-node", '"(1)"']) expect(chart).toContain(text);
+  it("names each design in the key, also one with a single cell, and rotates nothing", () => {
+    const chart = JSON.stringify(createChart("2000000000000", "1.00000000000"));
+    for (const text of ["single server", "HA: 2-node", "HA: 3-node", "$3,000", "No design"])
+      expect(chart).toContain(text);
+    expect(chart).not.toContain('"angle"');
+  });
+});
+
+describe("the key of a decision map", () => {
+  const designs = buildExampleMap("01234567").designs.map(outlineDesign);
+
+  it("gives designs of one strategy different colors", () =>
+    expect(new Set(buildMapKey(designs, "USD").map(({ color }) => color)).size).toBe(designs.length));
+
+  it("names the settings that make a design dearer than the next one", () => {
+    const dear = outlineDesign({ ...designs[0]!, settings: "backups every 8h", infrastructure: 2500 });
+    const key = buildMapKey([dear, ...designs.slice(0, 2)], "USD");
+    expect(key.map(({ variant }) => variant)).toEqual(["", "", " (backups every 8h)"]);
+  });
+
+  it("joins designs that differ in their settings, but not one with a risk", () => {
+    const pair = designs[1]!;
+    const tuned = outlineDesign({ ...pair, settings: "backups every 8h", infrastructure: 2500 });
+    expect(
+      buildMapKey([tuned, pair, { ...pair, infrastructure: 900, risks: ["async-failover"] }], "USD"),
+    ).toMatchObject([
+      { letter: "A", cost: "$900", caution: expect.stringContaining("loses the last writes") },
+      { letter: "B", cost: "$2,000 to $2,500", caution: "" },
+    ]);
   });
 });

@@ -1,18 +1,11 @@
-import { formatRoughMoney } from "../../../input/format/numbers.js";
+import { buildMapKey, findKeyEntry, STRATEGY_TITLES } from "../../../report/charts/map/mapKey.js";
 import type { MapCell } from "../../engine/jobs/decide.js";
 import { RTO } from "../../forms/jobFields.js";
 import { decisionGrid, isMapping, serviceForm } from "../../state/decideState.js";
 import { LiveCard } from "../parts/answerParts.js";
 import { findNearestStop } from "../parts/formFields.js";
 
-type Design = NonNullable<MapCell>;
-
-export const STRATEGY_NAMES: Readonly<Record<Design["strategy"], string>> = {
-  none: "Neither HA nor DR",
-  dr: "DR",
-  ha: "HA",
-  "ha+dr": "HA and DR",
-};
+export const STRATEGY_NAMES = STRATEGY_TITLES;
 
 const ARROW_STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
   ArrowUp: [1, 0],
@@ -20,9 +13,6 @@ const ARROW_STEPS: Readonly<Record<string, readonly [rows: number, columns: numb
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
 };
-
-/** The number of shades that the styles have for the designs of one strategy. */
-const SHADES = 4;
 
 /** Shows which design wins at each pair of targets. A click or an arrow key sets them. */
 export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
@@ -38,17 +28,8 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
   const [rows, columns] = [rowField.stops!, RTO.stops!];
   const own = [rowField, RTO].map((field) => findNearestStop(field, serviceForm.value[field.name]));
   const found = cells.flat().filter((cell) => cell !== null && cell !== undefined);
-  // Designs that differ only in their settings share a letter. The cheapest stands for them.
-  const designs = found
-    .toSorted((a, b) => a.infrastructure - b.infrastructure)
-    .filter(({ outline }, i, all) => all.findIndex((other) => other.outline === outline) === i);
-  const getLetter = ({ outline }: Design) =>
-    String.fromCharCode(65 + designs.findIndex((one) => one.outline === outline));
-  const getLook = (cell: MapCell): string => {
-    if (!cell) return cell === null ? "infeasible" : "unknown";
-    const alike = designs.filter(({ strategy }) => strategy === cell.strategy);
-    return `is-${cell.strategy.replace("+", "-")} shade-${alike.findIndex(({ outline }) => outline === cell.outline) % SHADES}`;
-  };
+  const entries = found[0] ? buildMapKey(found, found[0].currency) : [];
+  const getLetter = (cell: MapCell): string | undefined => findKeyEntry(entries, cell)?.letter;
   const choose = (row: number, column: number) => {
     serviceForm.value = { ...serviceForm.value, [rowField.name]: rows[row], [RTO.name]: columns[column] };
   };
@@ -83,7 +64,8 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
                   key={`${row} ${column}`}
                   id={`cell-${row}-${column}`}
                   type="button"
-                  class={`cell ${getLook(cell)}`}
+                  class={cell ? "cell" : `cell ${cell === null ? "infeasible" : "unknown"}`}
+                  style={{ "--hue": findKeyEntry(entries, cell)?.color }}
                   title={cell?.name}
                   aria-label={`${RTO.label} ${columns[column]}, ${rowField.label} ${rowStop}: ${cell ? `${getLetter(cell)}, ${cell.name}` : cell === null ? "no design" : "not known yet"}`}
                   aria-current={row === own[0] && column === own[1]}
@@ -91,7 +73,7 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
                   onClick={() => choose(row, column)}
                   onKeyDown={(event) => move(event, row, column)}
                 >
-                  {cell && getLetter(cell)}
+                  {getLetter(cell)}
                 </button>
               )),
             ])
@@ -106,11 +88,17 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
         </div>
         <div class="key-list">
           <ul>
-            {designs.map((design) => (
-              <li key={design.outline}>
-                <i class={`cell ${getLook(design)}`}>{getLetter(design)}</i>
-                <span>{design.outline}</span>
-                <b>{formatRoughMoney(design.infrastructure, design.currency)}</b>
+            {entries.map(({ letter, color, strategy, outline, variant, cost, caution }) => (
+              <li key={letter}>
+                <i class="cell" style={{ "--hue": color }}>
+                  {letter}
+                </i>
+                <div>
+                  {strategy}: <span>{outline}</span>
+                  {variant}
+                  {caution && <p class="aside">{caution}</p>}
+                </div>
+                <b>{cost}</b>
               </li>
             ))}
             {cells.flat().includes(null) && (
@@ -120,7 +108,7 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
               </li>
             )}
           </ul>
-          <p class="aside">The lowest cost a year of each, without downtime.</p>
+          <p class="aside">The cost a year of each, without downtime.</p>
         </div>
       </div>
     </LiveCard>

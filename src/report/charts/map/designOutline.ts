@@ -1,0 +1,23 @@
+import { formatCandidate } from "../../../planner/designs/candidateNames.js";
+import { type DesignFeature, isPlacement, isRecovery } from "../../../planner/designs/choices/designFeature.js";
+import { getFeatures } from "../../../planner/designs/settingLabels.js";
+import type { WinningDesign } from "../../../results/planResultSchema.js";
+
+/** The name of a design in two parts. */
+export interface DesignOutline {
+  /** Its cluster, placement and recovery: "2-node active-passive, in 2 racks, pilot light in a cloud". */
+  readonly outline: string;
+  /** Its other settings and its repair contract. */
+  readonly details: string;
+}
+
+const isMain = (feature: DesignFeature): boolean => isPlacement(feature) || isRecovery(feature);
+
+/** Adds its name, in two parts, to a design. */
+export function outlineDesign<Design extends WinningDesign>(design: Design): Design & DesignOutline {
+  const features = getFeatures(design);
+  const plain = { ...design, settings: null, features: [], practices: [] };
+  const outline = formatCandidate({ ...plain, features: features.filter(isMain) }, plain);
+  const others = formatCandidate({ ...design, features: features.filter((feature) => !isMain(feature)) });
+  return { ...design, outline, details: others.slice(formatCandidate(plain, plain).length + ", ".length) };
+}
