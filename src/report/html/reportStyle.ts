@@ -27,7 +27,7 @@ table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nu
 table.wide { font-size: .88em; }
 th, td { padding: .3em .5em; border-bottom: 1px solid var(--line); font-weight: normal; text-align: left; vertical-align: top; }
 thead th, thead td { border-color: var(--soft); color: var(--soft); font-size: .9em; font-weight: bold; vertical-align: bottom; }
-th .muted, #summary p > .muted:only-child { font-size: .9em; }
+th .muted, #summary p > .muted:only-child, .conclusion + p:has(> strong + .muted) { font-size: .9em; }
 .number { text-align: right; } #summary td.number { white-space: nowrap; } #summary .number + :not(.number) { padding-left: 1.2em; }
 .number + :not(.number, .marks) { padding-left: 1.5em; }
 section > .table > table:not(:has(thead)) th { width: 36%; }
@@ -80,6 +80,7 @@ summary h2 { display: inline; padding: 0; border: 0; font-size: 1.05em; }
   pre { font-size: .82em; }
   #summary ~ * :is(th, td) { padding-block: .12em; }
   #summary:not(.alone) .table { font-size: .88em; } #summary:not(.alone) :is(th, td) { padding: .15em .35em; } 
+  #summary:not(.alone):has(> .columns) { font-size: 8.5pt; line-height: 1.28; } #summary .columns h2 { margin-top: .7em; }
   #summary figure svg { max-height: 115mm; }
   #summary.alone { font-size: 8pt; line-height: 1.25; } #summary.crowded { font-size: 7pt; }
   .alone h1 { font-size: 1.4em; } #summary.alone h2 { margin-top: .7em; } .alone :is(th, td) { padding: .12em .35em; }

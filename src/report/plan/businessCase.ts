@@ -113,7 +113,7 @@ export function listReturnFigures(business: Investment): KeyFigure[] {
       disaster && {
         label: `Saved if the ${disaster.place} is lost`,
         value: money(disaster.saving),
-        note: `the net cost pays if that is likelier than ${formatOnceIn(disaster.saving / -saving)}`,
+        note: `pays if that is likelier than ${formatOnceIn(disaster.saving / -saving)}`,
       },
   );
 }

@@ -87,9 +87,9 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
       ...(plan.hazards ?? []).map((text) => paragraph(text)),
       ...(recommendation && chosen ? [keyFigures(listCostFigures(plan, recommendation, chosen))] : []),
       ...buildStrategyComparison(plan, rows),
-      recommendation
+      ...(recommendation
         ? buildFindings(plan, rows)
-        : columns(buildChartSection(plan, rows), buildObstacles(plan, FIRST_PAGE_LIST_ROOM)),
+        : [columns(buildChartSection(plan, rows), buildObstacles(plan, FIRST_PAGE_LIST_ROOM))]),
     ],
     appendices: [
       recommendation && chosen
@@ -156,7 +156,7 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
 }
 
 /** How many characters a list has room for: in a column of the first page, and on the second. */
-const [FIRST_PAGE_LIST_ROOM, SECOND_PAGE_LIST_ROOM] = [800, 1500];
+const [FIRST_PAGE_LIST_ROOM, SECOND_PAGE_LIST_ROOM] = [720, 1500];
 /** The height of the chart's plot, in pixels. */
 const PLOT_HEIGHT = 110;
 
@@ -212,14 +212,13 @@ function describeChartFinding(plan: PlanResult, rows: readonly StrategyRow[]): s
 
 const DOUBTS_TITLE = "What could make this wrong";
 
-const buildFindings = (plan: PlanResult, rows: readonly StrategyRow[]): ReportBlock =>
+const buildFindings = (plan: PlanResult, rows: readonly StrategyRow[]): ReportBlock[] => [
+  ...titledSection("Why this option", paragraph(listPlainReasons(plan, rows).join(" "))),
   columns(
-    [
-      ...titledSection("Why this option", list(listPlainReasons(plan, rows))),
-      ...buildShortList("What more money would buy", listUpgrades(plan, rows), FIRST_PAGE_LIST_ROOM),
-    ],
     buildShortList(DOUBTS_TITLE, listDoubts(plan), FIRST_PAGE_LIST_ROOM),
-  );
+    buildShortList("What more money would buy", listUpgrades(plan, rows), FIRST_PAGE_LIST_ROOM),
+  ),
+];
 
 const CHANGES_TITLE = "What would change the decision";
 const NO_CHANGE_FOUND = "None of the changes that were tested leads to a different recommendation.";

@@ -36,7 +36,7 @@ const PLANS: Readonly<Record<string, () => PlanResult>> = {
   "two regions and no downtime cost": () => readStoredPlan("region-outage-rto-1h"),
   "36 nodes": () => readStoredPlan("fleet-spares-repair-40h"),
   "a current setup and a downtime cost": () => readStoredPlan("upgrade"),
-  "a lost site, a current setup and a faster option": () => readStoredPlan("lost-site"),
+  "a lost site, a current setup and a faster option": () => lengthen(readStoredPlan("lost-site")),
   "too small a budget": () => readStoredPlan("over-budget"),
   "no feasible option": () => readStoredPlan("out-of-reach"),
   "five targets, many risks and a long title": () => lengthen(readStoredPlan("five-targets")),

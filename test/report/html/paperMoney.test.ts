@@ -9,7 +9,7 @@ import { buildCostSection, findCostGroup } from "../../../src/report/plan/costGr
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { PLAN_SOURCES, readStoredPlan } from "../storedPlans.js";
-import { readFirstPage } from "./reportHelpers.js";
+import { readFirstPage, readPrintedText, renderWithoutCharts } from "./reportHelpers.js";
 
 const STYLE = { color: false, width: 100 };
 const unwrap = (text) => text.replaceAll(/\s+/g, " ");
@@ -26,7 +26,11 @@ describe.each(CLUSTER_PLANS)("the plan %s", (name) => {
   });
 
   it("explains each term of the trade on page one", async () => {
-    const page = (await readFirstPage(buildPlanReport(plan))).toLowerCase();
+    const html = await renderWithoutCharts(buildPlanReport(plan));
+    // The tooltips of a chart are not printed.
+    const page = readPrintedText(html.replaceAll(/<title>.*?<\/title>/gs, ""))
+      .split("Appendix A")[0]
+      .toLowerCase();
     const terms =
       /\b(rto|rpo|active-passive|active-active|pilot light|(warm|hot) standby|witness|fencing|quorum|stall|p90)\b/g;
     expect((page.match(terms) ?? []).filter((term) => !page.includes(`${term}: `))).toEqual([]);
@@ -70,6 +74,7 @@ describe("a plan that must survive a lost site, and saves nothing without one", 
 it("a plan names the rate of losses below which a restore beats its replica", { tags: "deep" }, () => {
   const needs = `needs:
   survive: site
+  objectives: {rto: 48h}
   data: {size: 10TB}
   downtimeCost: $60000/h
   constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}`;
