@@ -25,6 +25,7 @@ const optionRecoveries = z.object({
       costPerLoss: numberSchema
         .exactOptional()
         .describe("The mean cost of one loss. Absent if downtime has no price, or already includes that loss."),
+      meanTime: numberSchema.exactOptional().describe("The mean outage behind costPerLoss, in seconds."),
       yearsBetweenLosses: numberSchema
         .exactOptional()
         .describe("The assumed rate behind siteLossCost. Absent if the total does not count the loss."),

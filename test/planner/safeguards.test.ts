@@ -148,7 +148,7 @@ describe("a waived safeguard", () => {
       format(result, style).replaceAll(/\s+/g, " "),
     );
     for (const text of [...outputs, JSON.stringify(buildPlanReport(result))]) {
-      expect(text).toContain("Includes: a sync replica");
+      expect(text).toMatch(/(Includes|To hold the data): a sync replica/);
       for (const { risk } of safeguards!.waived) expect(text).toContain(risk);
     }
   });
@@ -187,7 +187,9 @@ it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous repl
   const args = ["plan", "--rto", "60s", "--rpo", "0s", "--repair-contracts", "next-business-day", "--max-nodes", "2"];
   const { code, stdout } = await runHasim([...args, "--out", "advice.yaml"], {}, folder);
   expect(code).toBe(0);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain("with a witness, self-fencing, a sync replica and a daily backup");
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+    "Includes a witness, self-fencing, a sync replica and a daily backup",
+  );
   expect(parse(readFileSync(join(folder, "advice.yaml"), "utf8"))).toMatchObject({
     architecture: "active-passive",
     quorum: { witness: { kind: "cloud" }, stop: "immediate" },

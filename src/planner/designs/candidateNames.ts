@@ -72,8 +72,10 @@ export function describeAlternative(candidate: Design, recommended: Design): str
   if (!haveSameShape(candidate, recommended)) return describeCandidate(candidate, recommended);
   const [own, others] = [getFeatures(candidate), getFeatures(recommended)];
   const [added, dropped] = [subtractFeatures(own, others), subtractFeatures(others, own)];
-  // A cluster that is spread out instead of having a place of recovery is another design.
+  // A cluster that is spread out instead of having a place of recovery is another design, as is one that recovers otherwise.
   if (added.some(isPlacement) && dropped.some(({ kind }) => kind === "recovery")) return describeCandidate(candidate);
+  if (added.some(isRecovery) && dropped.some((one) => isRecovery(one) || isPlacement(one)))
+    return describeCandidate(candidate, recommended);
   // A cluster that the plan has not spread out has no placement among its features.
   const placement = added.find(isPlacement) ?? dropped.filter(isPlacement).map(toColocated)[0];
   const [gains, losses] = [added, dropped].map((all) => all.filter((one) => !isPlacement(one)).map(describeFeature));

@@ -34,7 +34,7 @@ export function buildShortList(title: string, items: readonly string[], room: nu
     return used <= room;
   });
   const omitted = items.length - shown.length;
-  const rest = omitted > 0 && `See the appendices for ${omitted}${shown.length > 0 ? " more" : ""}.`;
+  const rest = omitted > 0 && `See the appendices for ${omitted}${shown.length > 0 ? " more" : ""}, in the HTML file.`;
   return titledSection(title, list(flattenAndDropFalsy(shown, rest)));
 }
 

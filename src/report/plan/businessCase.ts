@@ -128,14 +128,15 @@ export const describeExtraCost = ({ baseline, currency, extraCost }: BusinessCas
 export function describeReturn(business: BusinessCase): string | undefined {
   const { currency, saving, disaster, buysTargets } = business;
   if (saving === null) return undefined;
-  if (saving === 0) return "With downtime, both cost about the same.";
+  if (saving === 0) return "Counting downtime too, both cost about the same.";
   const amount = formatRoughMoney(Math.abs(saving), currency);
   if (saving > 0) {
-    const payback = sumPurchases(business) >= 1 ? `, and pays back in ${formatPayback(business, saving)}` : "";
-    return `With downtime, it saves ${amount} a year${payback}.`;
+    const payback =
+      sumPurchases(business) >= 1 ? ` after depreciation, and pays back in ${formatPayback(business, saving)}` : "";
+    return `Counting downtime too, it saves ${amount} a year${payback}.`;
   }
   return flattenAndDropFalsy(
-    `With downtime, it is ${amount} more than ${business.baseline}${buysTargets ? ": the price of your targets" : ""}.`,
+    `Counting downtime too, the net cost is ${amount}${buysTargets ? ": the price of your targets" : ""}.`,
     disaster && `That pays if a lost ${disaster.place} is likelier than ${formatOnceIn(disaster.saving / -saving)}.`,
   ).join(" ");
 }

@@ -81,7 +81,7 @@ function listDistinctiveFeatures(option: ComparedOption, rows: readonly Compared
 }
 
 /** Returns the option whose repair contract the names of all rows leave out. */
-const findReference = ({ recommendation, comparison }: PlanSummary): CandidateIdentity | undefined =>
+export const findReference = ({ recommendation, comparison }: PlanSummary): CandidateIdentity | undefined =>
   recommendation?.candidate ?? comparison?.rows.at(-1);
 
 /** Says in sentences what the names and numbers of the rows leave out. */

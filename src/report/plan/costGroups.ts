@@ -66,11 +66,12 @@ export function buildCostSection(recommendation: Recommendation, currency: strin
     ["Total", upFront.at(-1)!, perYear.at(-1)!].map(strong),
   ];
   const first = formatRoughMoney(computeFirstYearCost(recommendation), currency);
-  const owned = purchases.some((item) => item.owned) ? ", yours too," : "";
-  const note = `The cost per year spreads hardware${owned} over its life. In the first year you spend ${first} in all.`;
+  const lasting = purchases.filter(({ every }) => every > YEAR);
+  const owned = lasting.some((item) => item.owned) ? ", also of the servers that you own" : "";
+  const note = `The cost per year includes ${formatRoughMoney(sumPerYear(lasting), currency)} of depreciation${owned}. In the first year you spend ${first} in all.`;
   return titledSection(
     "Estimated costs",
     table(rows, { header: ["Item", "Up front", "Per year"] }),
-    ...(purchases.some(({ every }) => every > YEAR) ? [paragraph(muted(note))] : []),
+    ...(lasting.length > 0 ? [paragraph(muted(note))] : []),
   );
 }

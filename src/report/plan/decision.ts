@@ -75,7 +75,7 @@ export function describeEnvironmentDowntime(plan: PlanResult): string[] {
       isBaselineOnly || Math.max(other, downtimePerYear) <= SAME_DOWNTIME_FACTOR * Math.min(other, downtimePerYear),
   );
   return [
-    `With the recommendation, ${whole} of downtime/year remains. ${part === whole ? "Nearly all" : part} of it comes from outside the cluster, mainly from ${main} in ${describeHostingEnvironment(name, isSpecified)}. ${isSame ? "This part is about the same for all options." : "Practices and placement change this part, but more nodes do not."}`,
+    `Of the causes that the plan counts, ${whole} of downtime/year remains. ${part === whole ? "Nearly all" : part} of it comes from outside the servers, mainly from ${main} in ${describeHostingEnvironment(name, isSpecified)}. ${isSame ? "This part is about the same for all options." : "Practices and placement change this part, but more nodes do not."}`,
   ];
 }
 

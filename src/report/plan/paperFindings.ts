@@ -41,7 +41,28 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   const objections = [...groupBy(rivals, ({ objection }) => objection)].map(
     ([objection, same]) => `${joinWithAnd(same.map(({ letter }) => letter))} ${objection}.`,
   );
-  return flattenAndDropFalsy(`Of ${count}, it ${rank}${basis}.`, objections.join(" "));
+  return flattenAndDropFalsy(`Of ${count}, it ${rank}${basis}.`, describeExpectedLosses(plan, rows), objections);
+}
+
+/** Says what the assumed rate of disasters adds to each option. */
+function describeExpectedLosses({ currency }: PlanResult, rows: readonly StrategyRow[]): string | false {
+  const losses = rows.flatMap(({ option: { siteLossCost } }, i) =>
+    siteLossCost ? { amount: formatRoughMoney(siteLossCost, currency), letter: toOptionLetter(i) } : [],
+  );
+  const parts = [...groupBy(losses, ({ amount }) => amount)].map(
+    ([amount, same]) => `${amount} to ${joinWithAnd(same.map(({ letter }) => letter))}`,
+  );
+  return parts.length > 0 && `That rate is a guess. Each year it adds ${parts.join("; ")}.`;
+}
+
+/** Warns that the recommendation has no place of recovery, and says when one would pay. */
+export function describeExposure({ recommendation }: PlanResult): string[] {
+  const recovery = recommendation?.disasterRecovery;
+  if (recovery?.place !== "new-hardware" || recovery.isRequired) return [];
+  return flattenAndDropFalsy(
+    `It is not prepared for a lost ${recovery.lostPlace} (${describeRecoveryOutcome(recovery)}), which your targets do not ask for.`,
+    recovery.breakEven?.text,
+  );
 }
 
 /** Lists what speaks against an option, as predicates that suit one option or several. */
@@ -77,15 +98,19 @@ export function listUpgrades(plan: PlanResult, rows: readonly StrategyRow[]): st
     // A reader will subtract the costs in the table, so these are the rounded ones.
     const extra = design && extraCostPerYear ? roundEstimatedCost(design.infrastructure) - own : extraCostPerYear!;
     const row = rows.findIndex(({ option }) => option.id === design?.id);
-    const price = extra < 1 ? "probably costs nothing" : `costs ${formatRoughMoney(extra, plan.currency)} a year`;
-    return `Covering ${label}${row < 0 ? "" : ` (option ${toOptionLetter(row)})`} ${price} more.`;
+    const option = row < 0 ? "" : ` (option ${toOptionLetter(row)})`;
+    return `Covering ${label}${option} costs ${formatRoughMoney(extra || extraCostPerYear!, plan.currency)} a year more to run.`;
   };
-  const prices = unique(notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null).map(describePrice));
+  const coverable = notCovered.filter(({ extraCostPerYear }) => extraCostPerYear !== null);
+  const free = coverable.filter(({ extraCostPerYear }) => extraCostPerYear! < 1);
+  const prices = unique(coverable.filter((risk) => !free.includes(risk)).map(describePrice));
   const them = prices.length > 1 ? "them" : "it";
   return flattenAndDropFalsy(
     prices.length > 0 &&
       `${prices.join(" ")} The plan leaves ${them} out only because your targets do not name ${them}.`,
     recommendation!.disasterRecovery?.faster?.map(({ text }) => text),
+    free.length > 0 &&
+      `Recovery from ${joinWithAnd(unique(free.map(({ label }) => label)), "or")} can probably meet your targets without more money.`,
   );
 }
 
@@ -97,13 +122,10 @@ export function listDoubts(plan: PlanResult): string[] {
   const [first, ...others] = decisive.map((one) => one.text);
   const beyond = unique(notCovered.flatMap(({ label, extraCostPerYear }) => (extraCostPerYear === null ? label : [])));
   return flattenAndDropFalsy(
-    recovery?.place === "new-hardware" &&
-      !recovery.isRequired &&
-      `It is not prepared for a lost ${recovery.lostPlace}: ${describeRecoveryOutcome(recovery)}.`,
     describeLossyFailovers(plan),
     describeDataThreats(backupProtection?.threats),
     recovery?.ifRarer?.text,
-    beyond.length > 0 && `Your targets do not cover ${joinWithAnd(beyond, "or")}, and no option would meet them then.`,
+    beyond.length > 0 && `Recovery from ${joinWithAnd(beyond, "or")} would miss your targets with every option.`,
     first ?? text ?? (assumed && `${DEFAULTS_NOTE} ${toSentence(assumed)}`),
     describeForecastAccuracy(plan),
     recommendation!.writeLatency?.text,

@@ -49,7 +49,7 @@ export function buildInputsParagraph(asked: Readonly<Record<string, unknown>>, i
   const inputs = flattenAndDropFalsy(
     ...Object.entries(objectives).map(([name, value]) => describeInput(formatTargetName(name), value)),
     describeInput("downtime cost", read("downtimeCost")) ||
-      (isPriced ? "downtime cost set for each service" : "no downtime cost"),
+      (isPriced ? "downtime cost set for each service" : "no downtime cost given"),
     describeInput("cost of lost data", read("dataLossCost")),
     describeInput("value of the data", read("dataValue")),
     describeInput("SLA credit", read("slaCredit")),

@@ -37,7 +37,7 @@ import {
 } from "./decision.js";
 import { listEvaluatedOptions } from "./evaluatedOptions.js";
 import { describeInconclusive } from "./inconclusiveText.js";
-import { listDoubts, listPlainReasons, listUpgrades } from "./paperFindings.js";
+import { describeExposure, listDoubts, listPlainReasons, listUpgrades } from "./paperFindings.js";
 import {
   buildAllOptionsSection,
   buildAnalysisSections,
@@ -76,6 +76,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         [
           ...describeInconclusive(plan, recommendation?.nearMiss?.measure).slice(0, MAX_DOUBTS),
           ...describeAdviceLimit(assessment, "The recommended design"),
+          ...describeExposure(plan),
         ].join(" "),
       ),
     },

@@ -39,9 +39,8 @@ export function buildRecommendationPage(
   const others = flattenAndDropFalsy(
     backupProtection?.text,
     recommendation.cheaperWithRisk?.text,
-    recommendation.disasterRecovery?.place === "new-hardware" && recommendation.disasterRecovery.breakEven?.text,
     describeOfferedOptions(plan, true),
-    describePracticesForProduction(plan),
+    describePracticesForProduction(plan).map((text) => `${text} Decide on these apart from the infrastructure.`),
   );
   return [
     columns(

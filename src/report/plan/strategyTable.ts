@@ -1,6 +1,8 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
+import { describeRepairContract } from "../../planner/designs/settingLabels.js";
 import type { ComparedOption, PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { describePlanCauses, SERVER_FAILURES } from "../assessment/countedCauses.js";
@@ -17,12 +19,18 @@ import {
 } from "../format/document.js";
 import { describeYearlyRecovery, titleSiteLoss } from "../format/recoveryPhrases.js";
 import { COSTS_NOTE } from "../html/sharedReportParts.js";
-import { type ComparisonRow, explainSharedOutages, listComparisonRows, listVerdictColumns } from "./comparisonTable.js";
+import {
+  type ComparisonRow,
+  explainSharedOutages,
+  findReference,
+  listComparisonRows,
+  listVerdictColumns,
+} from "./comparisonTable.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
 import { getDisplayedStrategy } from "./decision.js";
 import { findTodayId, type JudgedOption } from "./evaluatedOptions.js";
 import { formatCostWithDowntime, formatDowntimeCost, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
-import { describeThreatRates, explainOtherMisses, nameCountedLoss } from "./recoveryText.js";
+import { describeThreatRates, explainOtherMisses } from "./recoveryText.js";
 
 const STRATEGY_NAMES = {
   none: "No redundancy",
@@ -82,7 +90,12 @@ export function buildStrategyComparison(plan: PlanResult, rows: readonly Strateg
   const availability = comparison.targets.find(({ objective }) => objective === "availability")?.label;
   const priceLoss = ({ disasterRecovery }: JudgedOption, header: string): Span[] =>
     disasterRecovery?.costPerLoss !== undefined && header === titleSiteLoss(disasterRecovery.lostPlace)
-      ? [{ text: "\n" }, muted(`costs\u00a0${formatRoughMoney(disasterRecovery.costPerLoss, currency)}`)]
+      ? [
+          { text: "\n" },
+          muted(
+            `average\u00a0${formatRoughDuration(disasterRecovery.meanTime!).replace(" ", "\u00a0")}: ${formatRoughMoney(disasterRecovery.costPerLoss, currency)}`,
+          ),
+        ]
       : [];
   const cells = rows.map(({ label, name, option, downtime, isRecommended }, i): Inline[] => [
     [strong(`${toOptionLetter(i)}. ${label}`), `${isRecommended ? " Recommended." : ""}\n`, muted(name)],
@@ -120,13 +133,11 @@ export function buildStrategyComparison(plan: PlanResult, rows: readonly Strateg
 function explainBadDays(plan: PlanResult): string[] {
   const { serverFailure, disasterRecovery: recovery } = plan.comparison!.rows[0]!;
   if (!recovery) return [];
-  const loss = nameCountedLoss(plan);
   return flattenAndDropFalsy(
     `The last two columns show how long the service is down, and how much recent work is lost; ${formatPercent(recovery.share)} of outages end sooner.`,
     describeYearlyRecovery(serverFailure),
     recovery.costPerLoss !== undefined &&
-      `The cost of a lost ${recovery.lostPlace} is for an outage of average length, and is in no yearly amount.`,
-    loss && `To rank the options, the plan assumes ${loss}.`,
+      `A lost ${recovery.lostPlace} is gone for good, unlike one with an outage; no yearly amount in the table includes it.`,
   );
 }
 
@@ -147,6 +158,7 @@ function explainDowntime(plan: PlanResult, rows: readonly ComparisonRow[]): stri
 
 function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
   const { services } = plan;
+  const contract = findReference(plan)?.repairContract;
   const verdicts = rows.flatMap((row) => row.verdicts);
   const marks = flattenAndDropFalsy(
     "✓ target met",
@@ -162,6 +174,7 @@ function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
     verdicts.length > 0 && `${marks.join(", ")}.`,
     explainBadDays(plan),
     explainDowntime(plan, rows),
+    contract && `Unless noted, options include ${describeRepairContract(contract)}.`,
     COSTS_NOTE,
     "Figures are rounded; s, m, h and d are seconds, minutes, hours and days.",
     services > 1 && `Costs are for all ${services} services, and downtime is per service.`,

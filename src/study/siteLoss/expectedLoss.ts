@@ -19,6 +19,9 @@ const findMean = memoize(
   new WeakMap(),
 );
 
+/** Returns the mean outage after a loss, in seconds. */
+export const findMeanOutage = ({ outages }: SiteLossOutcome): number => findMean(outages);
+
 /** Returns the mean length of the outage, in which a second that costs twice the first nonzero rate counts twice. */
 function weighOutage({ outages }: SiteLossOutcome, cost: EscalatingDowntimeCost | undefined): number {
   if (!cost?.later) return findMean(outages);

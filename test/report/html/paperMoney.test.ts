@@ -62,12 +62,17 @@ describe("a plan that must survive a lost site, and saves nothing without one", 
     expect(Math.abs(total(own) / total(today) - 1)).toBeLessThan(0.05 / 4);
   });
 
+  it("prices a lost site by its mean outage", () => {
+    for (const { disasterRecovery: loss } of plan.comparison.rows)
+      expect(loss.costPerLoss).toBeCloseTo((loss.meanTime / 3600) * 15_000);
+  });
+
   it("offers a much faster recovery and the cover of corruption, with their prices", async () => {
     const [faster] = plan.recommendation.disasterRecovery.faster;
     expect(faster.recoveryTime).toBeLessThan(own.disasterRecovery.recoveryTime / 4);
     expect(faster.extraCostPerYear).toBeLessThan(own.infrastructure / 4);
     expect(await readPage()).toContain(faster.text);
-    expect(await readPage()).toMatch(/Covering data corruption costs \$140 a year more\. .* because/);
+    expect(await readPage()).toMatch(/Covering data corruption costs \$140 a year more to run\. .* because/);
   });
 });
 
@@ -88,6 +93,23 @@ it("a plan names the rate of losses below which a restore beats its replica", { 
     (one) => one.infrastructure + one.outageCost.mean + (one.siteLossCost * 50) / yearsBetweenLosses,
   );
   expect(own).toBeCloseTo(other, 0);
+});
+
+it("a plan that needs only DR shows HA with as good a recovery, and offers it if that is cheap", {
+  tags: "deep",
+}, () => {
+  const { comparison, recommendation } = computePlan(`needs:
+  survive: site
+  objectives: {rto: 4h, rpo: 1h}
+  data: {size: 20TB}
+  constraints: {maxNodes: 2, repairContracts: [next-business-day]}
+prices: {like: own-hardware, server: $3000}`);
+  const both = comparison.rows.find(({ strategy, isBestOfStrategy }) => strategy === "ha+dr" && isBestOfStrategy);
+  expect(recommendation.strategy).toBe("dr");
+  expect(both.verdicts).toEqual({ rto: "met", rpo: "met" });
+  expect(recommendation.disasterRecovery.faster).toContainEqual(
+    expect.objectContaining({ half: "serverFailure", id: both.id }),
+  );
 });
 
 describe("the groups of costs", () => {

@@ -40,7 +40,7 @@ it("page one names each risk that is not covered, and says whether it can be", a
   const first = await readFirstPage(paper);
   for (const { label } of plan.notCovered!) expect(first).toContain(label);
   expect(first).not.toContain("Covering data corruption");
-  expect(first).toMatch(/do not cover [^.]*data corruption[^.]*, and no option would meet them/);
+  expect(first).toMatch(/data corruption[^.]* would miss your targets with every option/);
 });
 
 it("the saving of a stack's plan is the difference of the amounts that are shown", async () => {

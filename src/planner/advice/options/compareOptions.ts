@@ -126,8 +126,12 @@ function findBestOfStrategy(
   );
   const feasible = evaluated.find((assessment) => assessment.feasible);
   if (feasible) return feasible;
-  const candidates =
-    evaluated.length > 0 ? evaluated.map(({ candidate }) => candidate) : listEliminated(query, strategy);
+  // The search has evaluated only the cheap ways to add HA to DR, whose weaker recovery would make an unfair rival.
+  const addsHa = strategy === "ha+dr" && chosen?.candidate.strategy === "dr";
+  const candidates = [
+    ...evaluated.map(({ candidate }) => candidate),
+    ...(evaluated.length === 0 || addsHa ? listEliminated(query, strategy) : []),
+  ];
   const withPractices = (candidate: PlanCandidate, own = candidate.practices) =>
     assess(query, withOperatingPractices(candidate, chosen ? chosen.candidate.practices : own));
   const total = ({ candidate }: CandidateAssessment) => estimateTotalAnnualCost(candidateSet, candidate, requirements);

@@ -9,7 +9,7 @@ import { combineVerdicts, listModeledDisruptionClasses } from "../../../objectiv
 import type { OptionRecoveries, RecoveryTargets } from "../../../results/planRecoverySchemas.js";
 import { findServerDataLoss } from "../../../study/serverDataLoss.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
-import { estimateYearlySiteLossCost } from "../../../study/siteLoss/expectedLoss.js";
+import { estimateYearlySiteLossCost, findMeanOutage } from "../../../study/siteLoss/expectedLoss.js";
 import { findWidestLostPlace } from "../../../study/siteLoss/planRecovery.js";
 import { summarizeDisasterRecovery } from "../../../study/siteLoss/summarizeRecovery.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -49,7 +49,7 @@ export function describeRecoveries(
 function priceLoss(
   candidate: PlanCandidate,
   requirements: PlanRequirements,
-): Pick<OptionRecoveries["disasterRecovery"], "costPerLoss" | "yearsBetweenLosses"> {
+): Pick<OptionRecoveries["disasterRecovery"], "costPerLoss" | "meanTime" | "yearsBetweenLosses"> {
   const { scenario } = candidate;
   const findOutcome = () => assessSiteLoss(candidate, findWidestLostPlace(scenario));
   const perYear = estimateYearlySiteLossCost(scenario, findOutcome, requirements);
@@ -57,6 +57,7 @@ function priceLoss(
   const yearsBetweenLosses = scenario.siteLoss.mtbf / YEAR;
   return {
     costPerLoss: perYear * yearsBetweenLosses,
+    meanTime: findMeanOutage(findOutcome()),
     ...(requirements.objectives.lostPlaces?.[0] && { yearsBetweenLosses }),
   };
 }

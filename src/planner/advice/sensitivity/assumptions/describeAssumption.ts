@@ -5,6 +5,7 @@ import { YEAR } from "../../../../input/units/timeConstants.js";
 import type { DecisiveAssumption } from "../../../../results/planRobustnessSchema.js";
 
 const DRILL = "Time it in a disaster recovery test.";
+const DR_TESTS = "Count failures in disaster recovery tests.";
 const HISTORY = "Look it up in your incident records.";
 const RESTORE = "Time a test restore.";
 
@@ -31,8 +32,8 @@ const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measur
   [/^failures\.(\w+)\.repair$/, "the mean $1 repair time", HISTORY],
   [
     /^replication\..*\.stall$/,
-    "the mean pause when a standby server fails",
-    "Stop the replica and time the pause in writes.",
+    "the mean wait for a failed standby server",
+    "Stop the replica and time how long writes wait.",
   ],
   [/.*\.lag$/, "the mean replication lag", "Monitor it at peak load."],
   [/^site\.(\w+)\.life$/, "the mean time between $1 outages", HISTORY],
@@ -44,12 +45,10 @@ const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measur
   [/.*\.(declare|declaration\.takes)$/, "the mean time to declare a disaster", "Time it in an unannounced exercise."],
   [/^recovery\.dailyChange$/, "the daily change of the data", "Look up the size of an incremental backup."],
   [/^recovery\.detect$/, "the mean time to detect a site outage", DRILL],
+  [/^recovery\..*\.scaleUp\.takes$/, "the mean time to start the servers at the other site", DRILL],
+  [/^recovery\..*\.verify\.success$/, "the share of recoveries that pass their final check", DR_TESTS],
   [/^recovery\..*\.(\w+)\.takes$/, "the mean time of a site recovery's $1 step", DRILL],
-  [
-    /^recovery\..*\.(\w+)\.(success|rush)$/,
-    "the success rate of a site recovery's $1 step",
-    "Count failures in disaster recovery tests.",
-  ],
+  [/^recovery\..*\.(\w+)\.(success|rush)$/, "the success rate of a site recovery's $1 step", DR_TESTS],
   [/.*\.restore$/, "the mean restore time", RESTORE],
   [/^backup\.restoreRate$/, "the transfer time of a restore", "Time a test restore, then set --restore-rate."],
   [/^backup\.provision$/, "the mean time to set up a new server", RESTORE],
