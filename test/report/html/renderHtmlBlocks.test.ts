@@ -49,7 +49,7 @@ it("omits empty blocks, and charts that the result does not have", () => {
 it("a list on the first page shows whole items, and counts those that do not fit", () => {
   const items = ["a", "b", "c"].map((letter) => letter.repeat(100));
   expect(buildShortList("Limits", items, 300)).toContainEqual(
-    list([items[0]!, items[1]!, "See the appendices for 1 more."]),
+    list([items[0]!, items[1]!, "See the appendices for 1 more, in the HTML file."]),
   );
   expect(buildShortList("Limits", [], 300)).toEqual([]);
 });
