@@ -98,7 +98,7 @@ it("a plan names the rate of losses below which a restore beats its replica", { 
 it("a plan that needs only DR shows HA with as good a recovery, and offers it if that is cheap", {
   tags: "deep",
 }, () => {
-  const { comparison, recommendation } = computePlan(`needs:
+  const { comparison, recommendation, options } = computePlan(`needs:
   survive: site
   objectives: {rto: 4h, rpo: 1h}
   data: {size: 20TB}
@@ -108,7 +108,10 @@ prices: {like: own-hardware, server: $3000}`);
   expect(recommendation.strategy).toBe("dr");
   expect(both.verdicts).toEqual({ rto: "met", rpo: "met" });
   expect(recommendation.disasterRecovery.faster).toContainEqual(
-    expect.objectContaining({ half: "serverFailure", id: both.id }),
+    expect.objectContaining({
+      half: "serverFailure",
+      extraCostPerYear: both.infrastructure - options[0].infrastructure,
+    }),
   );
 });
 
