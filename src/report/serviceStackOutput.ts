@@ -10,6 +10,8 @@ import { formatAvailability } from "../input/units/fraction.js";
 import { sumAnnualCost } from "../results/assessmentSchema.js";
 import type { Estimate } from "../results/runResult.js";
 import type { StackResult, StackServiceResult } from "../results/serviceStackResult.js";
+import { layOutConclusion } from "./answer/conclusion.js";
+import { buildStackAnswer, listFurtherStackFindings } from "./answer/stackAnswer.js";
 import {
   buildForecastAssumptionsSection,
   buildForecastDetailsSection,
@@ -37,16 +39,15 @@ import { buildManagedServicesSection } from "./stack/managedServicesTable.js";
 import { buildPoolSections } from "./stack/poolsTable.js";
 import { buildServicesSection, isPortfolio, listOwnServices } from "./stack/servicesTable.js";
 import { listSinglePoints } from "./stack/singlePoints.js";
-import { listStackConclusions } from "./stack/stackConclusions.js";
 
 /** Builds the verdict and what it rests on. A portfolio has no end-to-end figures here, since nobody needs all of it. */
 const buildOpeningSections = (result: StackResult): Section[] => [
+  layOutConclusion(buildStackAnswer(result)),
   [
-    ...(result.scenario === "" ? [] : [paragraph(result.scenario)]),
     headline(isPortfolio(result) ? "Application portfolio" : "Service stack", getHeadlineVerdict(result)),
     paragraph(`${result.understood}.`),
+    ...listFurtherStackFindings(result).map((text) => paragraph(text)),
   ],
-  [paragraph(listStackConclusions(result).join(" "))],
   isPortfolio(result) ? [] : buildResultScopeTable(result),
   buildTargetsSection(result),
   ...buildSloSections(result),

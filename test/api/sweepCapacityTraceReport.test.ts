@@ -82,7 +82,7 @@ describe("report", () => {
       [compareStacks([...SHOPS, PAIR], {}, EXACT), "from Today to Proposed"],
       [sweep(SHOPS[0], { "dns.availability": ["99%", "99.9%"] }, {}, EXACT), "comes from dns"],
       [capacity(GROWTH), "Growth"],
-      [capacity(POOL), "Pool hosts: N+"],
+      [capacity(POOL), "Pool hosts needs "],
     ] as const;
     for (const [result, text] of kinds) {
       const html = await report(result, "title: <b>mine</b>");

@@ -34,7 +34,7 @@ describe("the recommended design", () => {
     const row = tie.purchases.findIndex(({ name }) => name === recommended);
     expect(listMarkedRows(comparison)).toEqual([row, row, row]);
     expect(buildComparisonAnswer(comparison).conclusion[0]).toContain(`Take ${recommended}:`);
-    expect(charts(comparison).overview.title.subtitle.join(" ")).toContain(`Recommended: ${recommended}`);
+    expect(charts(comparison).overview.title.text.join(" ")).toContain(`Take ${recommended}:`);
   });
 
   it("is a cheapest one that meets its targets, or null", () => {
@@ -89,7 +89,7 @@ describe("the recommended design", () => {
     const stored = lines.map((line) => JSON.parse(line)[1]).find(({ unit }) => unit?.services === 5);
     expect(stored).not.toHaveProperty("recommended");
     expect(upgradeStoredResult(stored)).toMatchObject({ ...stored, recommended: "n+1" });
-    expect(charts(stored).overview.title.subtitle[0]).toContain("Recommended: n+1");
+    expect(charts(stored).overview.title.text[0]).toContain("Take n+1:");
   });
 
   it("is added to a comparison that was stored without one", () => {

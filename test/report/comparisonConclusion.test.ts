@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { subtractIndependentEstimates } from "../../src/kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveVerdict } from "../../src/objectives/objectiveResultSchemas.js";
-import { describeComparisonConclusion } from "../../src/report/comparison/conclusion.js";
+import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { describeSweepConclusion } from "../../src/report/comparison/sweepText.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";
 import { evaluateIdenticalClusters } from "../../src/study/compare/clusterCountForWorkload.js";
@@ -30,7 +30,7 @@ function design(name: string, downtime: number | Estimate, infrastructure: numbe
 
 function conclude(results: RunResult[], { services = 1, paired }: { services?: number; paired?: Estimate } = {}) {
   const [first, ...others] = results as [RunResult, ...RunResult[]];
-  return describeComparisonConclusion(
+  return buildComparisonAnswer(
     withRecommendation({
       results,
       unit: { services, because: "" },
@@ -45,7 +45,7 @@ function conclude(results: RunResult[], { services = 1, paired }: { services?: n
         outagesPerYear: estimateAround(0),
       })),
     }),
-  ).join(" ");
+  ).conclusion.join(" ");
 }
 
 const rough = (mean: number): Estimate => estimateAround(mean, 0.3);
@@ -84,7 +84,7 @@ describe("the conclusion of a comparison on downtime and cost", () => {
         design("b", 90, 1950, { downtimeCost: 50 }),
         design("c", 30, 2990, { downtimeCost: 10 }),
       ],
-      "a has the lowest total cost. It has more downtime than b (17m vs 1m 30s a year) and costs 25% less, including downtime cost. c has less downtime than b (30s vs 1m 30s a year) and costs 50% more, including downtime cost.",
+      "Take a: it has the lowest total cost, with downtime. c cuts downtime from 17m to 30s a year, but costs 2 times as much.",
     ],
   ])("states the outcome: %#", (designs, sentence) => expect(conclude(designs)).toBe(sentence));
 
@@ -97,11 +97,11 @@ describe("the conclusion of a comparison on downtime and cost", () => {
     ];
     for (const listed of [designs, designs.toReversed(), designs.slice(0, 3)])
       expect(conclude(listed)).toMatch(
-        /^n\+1 is the cheapest design with failover\. It matches active-passive on downtime and costs 37% less\. active-active has less/,
+        /^Take n\+1: it is the cheapest design that fails over\. active-active cuts downtime from 1m 28s to 1s/,
       );
     // It also comes first where it has the second lowest downtime.
     expect(conclude(designs.with(2, design("n+1", 80, 46_160)))).toMatch(
-      /^n\+1 is the cheapest design with failover\. active-active has less downtime than n\+1/,
+      /^Take n\+1: it is the cheapest design that fails over\. active-active cuts downtime from 1m 20s to 1s/,
     );
   });
 
@@ -116,13 +116,13 @@ describe("the conclusion of a comparison on downtime and cost", () => {
 
 describe("the conclusion of a comparison on targets", () => {
   it.each<[ObjectiveVerdict[], string]>([
-    [["missed", "met", "met"], "b is the cheapest design that meets the target. c has"],
-    [["missed", "missed", "met"], "Only c meets the target. c has"],
+    [["missed", "met", "met"], "Take b: it is the cheapest design that meets the target. c cuts"],
+    [["missed", "missed", "met"], "Take c: it is the only design that meets the target. b costs"],
     [["missed", "missed", "missed"], "No design meets the target. c has"],
     [["missed", "undecided", "missed"], "No design clearly meets the target: the result is inconclusive for b. c has"],
     [
       ["undecided", "met", "undecided"],
-      "b is the cheapest design that meets the target. a costs less, but its result is inconclusive. c has",
+      "Take b: it is the cheapest design that meets the target. a may be enough, but the result is inconclusive.",
     ],
   ])("comes first: %j", (verdicts, opening) => {
     const designs = verdicts.map((verdict, i) => design("abc"[i]!, 900 - 400 * i, 1000 * (i + 1), { verdict }));
@@ -131,7 +131,7 @@ describe("the conclusion of a comparison on targets", () => {
 
   it("names all the cheapest designs", () => {
     const designs = ["a", "b"].map((name) => design(name, 90, 1000, { verdict: "met" }));
-    expect(conclude(designs)).toMatch(/^The cheapest designs that meet the target are a and b\./);
+    expect(conclude(designs)).toMatch(/^Take a: it is the cheapest design that meets the target\. b costs the same,/);
   });
 });
 

@@ -48,8 +48,8 @@ describe("the default output of compare", () => {
     const [conclusion, table] = summary.split("\n\n");
     expect(conclusion).toMatch(/^active-passive misses its targets\.\nactive-active has less downtime than n\+1 /);
     expect(table!.split("\n").map((line) => line.trim().replace(/ {2,}/g, "|"))).toEqual([
-      "Design|Nodes|Cost/yr|p95 outage|Downtime/yr",
-      "n+1|6|$24,360|1m 15s|53m",
+      "Design|Servers|Total/yr|p95 outage|Downtime/yr",
+      "n+1|6|$24,400|1m 15s|53m",
       expect.stringMatching(/^active-passive\|10\|/),
       expect.stringMatching(/^active-active\|15\|.*\|<44s$/),
     ]);
@@ -115,7 +115,7 @@ describe("the detailed output of compare", () => {
     const output = formatComparisonDetails({ ...work, results, differences: [] }, { color: false, width: 160 });
     expect(output.match(/^Warning.*/gm)).toEqual([
       "Warning (n+1, active-passive): too few are left [overload]",
-      "Warning (n+m): too short [warmup]",
+      "Warning (n+2): too short [warmup]",
     ]);
   });
   it("shows the differences and marks those that are not significant", () => {
@@ -141,7 +141,7 @@ describe("targets in a comparison", () => {
 
   it("decide the first sentence and the marked row, and are listed by verdict", () => {
     const [conclusion, table, verdicts] = formatComparisonDetails(withObjectives, style).split("\n\n");
-    expect(conclusion).toMatch(/^n\+1 is the cheapest design that meets the targets\./);
+    expect(conclusion).toMatch(/^Take n\+1: for 5 services, it is the cheapest design that meets the targets\./);
     expect(table).toMatch(/^→ n\+1 /m);
     expect(verdicts!.split("\n")).toEqual([
       "  ✓ All targets met: n+1",

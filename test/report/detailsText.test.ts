@@ -28,7 +28,13 @@ const words = (text: string, heading: string): string => section(text, heading).
 
 test("the detailed output begins with the modeled design and has its sections in reading order", () => {
   const text = format(missedObjectivesResult);
-  const offsets = ["2-node active-passive cluster", "1 active + 1 standby", "Targets", "Warning:", "Metrics"]
+  const offsets = [
+    "2-node active-passive (1 active + 1 standby)",
+    "2-node active-passive cluster",
+    "Targets",
+    "Warning:",
+    "Metrics",
+  ]
     .concat(["Outage durations", "Downtime by cause", "Annual cost", "Defaults used", "Not modeled", "Notes", "Method"])
     .map((heading) => text.indexOf(`\n${heading}`));
   expect(offsets).not.toContain(-1);
@@ -38,7 +44,7 @@ test("the detailed output begins with the modeled design and has its sections in
 describe("objectives", () => {
   it("shows the verdict, target and result of each", () => {
     const text = format(missedObjectivesResult);
-    expect(text).toMatch(/FAIL: 1 of 2 targets missed \(cluster scope\)\n.*The cluster misses its RTO target\./s);
+    expect(text).toMatch(/The cluster misses its RTO target\..*FAIL: 1 of 2 targets missed \(cluster scope\)\n/s);
     expect(section(text, "Targets").split("\n")).toEqual([
       "Targets",
       "  ✓ Availability  99.966% to 99.97%  target 99.9%",

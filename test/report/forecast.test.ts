@@ -65,8 +65,8 @@ describe("the forecast of a cluster", () => {
     const text = formatRunResultDetails(result, STYLE);
     expect(text).toContain("Each active node runs one of 5 separate services.");
     // The zones add 15% of 8.8 h to the cluster's 52.6 min.
-    expect(unwrap(text)).toContain(
-      "Node failures cause 53m of downtime a year per service. With all 6 nodes in one zone, expect 2h 10m from the infrastructure",
+    expect(unwrap(text)).toMatch(
+      /server failures take each of 5 services down for 53m a year\..*All nodes are taken to be in one zone/,
     );
     expect(text).toMatch(/^→ Cluster +53m +99\.99% +node failures$/m);
     expect(text).toMatch(/^ {2}Infrastructure +2h 10m +99\.97\d*% +zone$/m);
@@ -97,7 +97,7 @@ describe("the forecast of a cluster", () => {
     const report = buildRunResultReport(atRisk);
     expect(report.conclusion.tone).toBe("warning");
     expect(await readFirstPage(report)).toMatch(
-      /meets its availability target on its own, but .*Server failures 53m 99\.99% ✓.*With releases ~8h 50m 99\.8997% ✗/,
+      /meets its availability target, counting only server failures.*may miss 99\.9%.*Server failures 53m 99\.99% ✓.*With releases ~8h 50m 99\.8997% ✗/,
     );
   });
 
@@ -217,11 +217,11 @@ it("the forecast of a stack opens its text output and its report", async () => {
   const result = stack("stack: {services: {api: {availability: 99.99%}}}\nobjectives: {availability: 99.985%}");
   for (const format of [formatServiceStackDetails, formatServiceStackDetails])
     expect(format(result, STYLE)).toMatch(
-      /^End-to-end availability is 99\.99%.*but\snot\sonce\sthe\sinfrastructure\scounts.*Cluster +53m +99\.99% +✓.*Production [^\n]*✗/ms,
+      /^The application is down 53m a year \(99\.99%\).*which misses 99\.985%.*Cluster +53m +99\.99% +✓.*Production [^\n]*✗/ms,
     );
   // 53m, plus the network (2h every 5y), the facility (3h 53m every 10y) and the rack (3h 33m every 10y), are 121m.
   expect(await readFirstPage(buildServiceStackReport(result))).toMatch(
-    /availability is 99\.99%.*Downtime per year 53m service failures.*With network, site and rack 2h 99\.98% ✗/,
+    /down 53m a year \(99\.99%\).*Downtime per year 53m service failures.*With network, site and rack 2h 99\.98% ✗/,
   );
 });
 

@@ -11,6 +11,7 @@ import { formatRoughDuration } from "../../src/input/units/duration.js";
 import { formatPlanAnswer } from "../../src/report/answer/planAnswer.js";
 import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { formatStackAnswer } from "../../src/report/answer/stackAnswer.js";
+import { nameArchitecture } from "../../src/report/comparison/shownDesigns.js";
 import type { TerminalStyle } from "../../src/report/format/renderDocument.js";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
@@ -60,7 +61,7 @@ describe("the default and detailed output", () => {
     const result = evaluateDesign(parsed, design, QUICK);
     expectRunFits(result);
     const text = formatRunResultDetails(result, PLAIN).toLowerCase();
-    for (const label of ["availability", "downtime", "outages", "annual cost", parsed.architecture]) {
+    for (const label of ["availability", "downtime", "outages", "annual cost", nameArchitecture(result)]) {
       expect(text).toContain(label);
     }
   };
@@ -145,9 +146,9 @@ sites: [${region("eu")}, ${region("us")}]`,
 
   it("states a conclusion without targets, and if no outage was observed", () => {
     expect(formatRunResultDetails(simulatedResult, PLAIN)).toMatch(
-      /No targets set\n.*\n\nExpect about 53m of downtime per service per year\./,
+      /each of 5 services down\sfor 53m a year\..*No targets set/s,
     );
-    expect(formatRunResultDetails(noOutageResult, PLAIN)).toContain("No outage was observed.\nExpect less than 44s");
+    expect(formatRunResultDetails(noOutageResult, PLAIN)).toMatch(/no outage was observed, so\sexpect\s<44s/);
   });
 
   it("lists shares that add up, and never shows 100% if there are others", () => {

@@ -1,16 +1,9 @@
-import { formatInteger } from "../../input/format/numbers.js";
 import { listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import {
-  areDowntimesPriced,
-  findRecommended,
-  hasTargets,
-  listComparedDesigns,
-  listNamedResults,
-} from "../../results/comparisonRows.js";
+import { areDowntimesPriced, hasTargets } from "../../results/comparisonRows.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import {
   collectDistinctTexts,
@@ -21,10 +14,15 @@ import {
 import { formatScopeDowntime } from "../assessment/assessmentText.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
-import { formatEstimatedAnnualCost, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
+import { listLeadingColumns, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
 import { explainHiddenMisses } from "../comparison/hiddenMisses.js";
 import { MAX_LISTED_SERVICES } from "../comparison/serviceDifferences.js";
-import { describeWorseDataLosses, listRecoveryColumnsOfDesigns } from "../comparison/suitability.js";
+import { findRecommendedRow, listShownDesigns, listShownResults } from "../comparison/shownDesigns.js";
+import {
+  describeWorseDataLosses,
+  explainLongRecovery,
+  listRecoveryColumnsOfDesigns,
+} from "../comparison/suitability.js";
 import {
   buildServiceDifferenceSections,
   describeLostTraffic,
@@ -55,10 +53,10 @@ import { listWarningCaveats } from "./warningCaveats.js";
 
 /** Builds the answer of `compare`. */
 export function buildComparisonAnswer(comparison: StackComparisonResult): Answer {
-  const designs = listComparedDesigns(comparison);
-  const choice = findRecommended(comparison, designs);
+  const designs = listShownDesigns(comparison);
+  const choice = designs[findRecommendedRow(comparison)];
   const warnings = groupRunResultsByWarning(
-    listNamedResults(comparison).map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
+    listShownResults(comparison).map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
   ).map(({ code, text, of }) => ({ code, text, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));
   const spares = buildSparesComparison(designs, choice);
   if (spares)
@@ -105,12 +103,7 @@ function buildTable(designs: readonly ComparedDesign[], choice: ComparedDesign |
   const targets: Column[] = designs.some(({ objectives }) => objectives.length > 0) ? [["Targets", formatVerdict]] : [];
   const recovery = listRecoveryColumnsOfDesigns(designs, designs.some(preparesForSiteLoss));
   const columns: Column[] = [
-    ["Design", ({ name }) => name],
-    ["Servers", ({ purchase }) => formatInteger(purchase.nodes)],
-    [
-      designs.some(({ purchase }) => purchase.cost.total) ? "Total/yr" : "Cost/yr",
-      ({ purchase }) => formatEstimatedAnnualCost(purchase.cost),
-    ],
+    ...listLeadingColumns(designs),
     ...recovery,
     ["Downtime/yr", (design) => POINT_FORMATTERS.seconds(getServiceDowntime(design))],
     ...targets,
@@ -129,6 +122,7 @@ function buildLegend(designs: readonly ComparedDesign[]): Block[] {
     ...(server
       ? [describeYearlyRecovery(designs[0]!.purchase.recovery!.serverFailure) ?? describePercentile(...shares)]
       : []),
+    ...(server ? explainLongRecovery(designs) : []),
     ...describeSimulatedDesigns(designs),
     ...explainHiddenMisses(designs, { server, site: designs.some(preparesForSiteLoss) }),
   ].map((text) => paragraph(muted(text), { indent: 2, hang: 2 }));

@@ -8,29 +8,28 @@ import {
   createCostGetter,
   hasFailover,
   hasTargets,
-  listComparedDesigns,
   sortByName,
 } from "../../results/comparisonRows.js";
 import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import { relateDowntime } from "../../results/relateDowntime.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describeCostRatio, describeDowntimeAndCost, describeTargets } from "../comparison/conclusion.js";
+import { listShownDesigns } from "../comparison/shownDesigns.js";
 import { formatCauseLabel, formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { qualifyPass } from "./downtimeByScope.js";
 
 /** Says which design to take and why, and then what its closest rival offers. */
 export function describeChoice(comparison: StackComparisonResult, choice: ComparedDesign | undefined): string[] {
-  const designs = sortByName(listComparedDesigns(comparison));
-  if (!choice)
-    return flattenAndDropFalsy(describeTargets(designs, undefined), describeDowntimeAndCost(comparison, designs));
+  const designs = sortByName(listShownDesigns(comparison));
+  if (!choice) return flattenAndDropFalsy(describeTargets(designs), describeDowntimeAndCost(comparison, designs));
   const getCost = createCostGetter(designs);
   const others = designs.filter(({ purchase }) => purchase !== choice.purchase);
   const open = others.filter(
     (design) => getOverallVerdict(design) === "undecided" && (!getCost || getCost(design) < getCost(choice)),
   );
   const { services } = comparison.unit;
-  const passedOver = others.find(({ name }) => name === comparison.passedOver);
+  const passedOver = others.find(({ purchase }) => purchase.name === (comparison.passedOver ?? null));
   const reason = passedOver ? explainPassingOver(comparison, choice, passedOver) : explainChoice(designs, others);
   return flattenAndDropFalsy(
     `Take ${choice.name}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${reason}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}.`,

@@ -98,6 +98,10 @@ export function describeWiderScope(assessment: Assessment, subject?: string): Ca
   );
 }
 
+/** Says which met targets more causes would put at risk; empty if none. */
+export const describeTargetsAtRisk = (assessment: Assessment): string[] =>
+  describeWiderScope(assessment).flatMap(({ text, isEssential }) => (isEssential ? text : []));
+
 /** Finds the availability target of the whole system, whose verdict the table of causes shows for each scope. */
 export const findAvailabilityTarget = ({ targets }: Assessment): AssessedTarget | undefined =>
   targets.find(({ name, service }) => name === "availability" && service === undefined);

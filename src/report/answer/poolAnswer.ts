@@ -1,14 +1,13 @@
 import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import type { PoolCapacityResult, PoolSize, PoolSizing } from "../../results/poolCapacityResultSchema.js";
+import type { PoolCapacityResult } from "../../results/poolCapacityResultSchema.js";
 import type { Section } from "../format/document.js";
 import { verdictMark } from "../format/document.js";
-import { buildPoolSizesTable, explainPoolSize, hasOwnPurchase } from "../plan/poolCapacityText.js";
-import { buildTable, formatPurchaseHeadline } from "../plan/purchaseText.js";
-import { formatSpares } from "../stack/poolsTable.js";
+import { concludePools, getRecommendedSize } from "../plan/poolCapacityConclusion.js";
+import { buildPoolSizesTable } from "../plan/poolCapacityText.js";
+import { buildTable } from "../plan/purchaseText.js";
 import { type Answer, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
-import { buildBudgetTable, describeLaterOrders, describeUnmetBudget } from "./purchaseParts.js";
+import { buildBudgetTable, describeLaterOrders } from "./purchaseParts.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
@@ -18,15 +17,7 @@ function buildPoolAnswer(result: PoolCapacityResult): Answer {
   const only = pools.length === 1 ? pools[0] : undefined;
   return {
     title: selectTitle(result.scenario),
-    conclusion: pools
-      .flatMap((pool) =>
-        flattenAndDropFalsy(
-          `Pool ${pool.name} needs ${formatCountWithNoun(pool.recommendation.hosts, "host")} (${formatSpares(pool.recommendation.spares)})${describeChange(pool)}.`,
-          (only || getRecommendedSize(pool).missed.length > 0) && explainPoolSize(result, pool).join(" "),
-          pool.purchase && hasOwnPurchase(pool) && `${formatPurchaseHeadline(pool.purchase)}.`,
-        ),
-      )
-      .concat(describeUnmetBudget(result.budget) ?? []),
+    conclusion: concludePools(result),
     tables: [only ? [buildPoolSizesTable(result, only)] : buildPoolsTable(result), buildBudgetTable(assessment)],
     caveats: [
       ...essential(only?.purchase && describeLaterOrders(only.purchase)),
@@ -38,14 +29,6 @@ function buildPoolAnswer(result: PoolCapacityResult): Answer {
 }
 
 export const formatPoolAnswer = createAnswerFormatter(buildPoolAnswer);
-
-const getRecommendedSize = ({ sizes, recommendation }: PoolSizing): PoolSize =>
-  sizes.find(({ hosts }) => hosts === recommendation.hosts)!;
-
-function describeChange({ recommendation, currentHosts }: PoolSizing): string {
-  const change = recommendation.hosts - (currentHosts ?? recommendation.hosts);
-  return change === 0 ? "" : `, ${Math.abs(change)} ${change > 0 ? "more" : "fewer"} than now`;
-}
 
 const buildPoolsTable = ({ pools, currency, targets }: PoolCapacityResult): Section => [
   buildTable(pools, [

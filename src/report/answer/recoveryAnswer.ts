@@ -4,22 +4,20 @@ import { maxBy } from "../../kernel/collections.js";
 import { type PlanWithRecovery, toStackPlan } from "../../results/convertPlanFormats.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { titledSection } from "../format/document.js";
-import { describeUncheckedRequirements, listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
 import { describeWhatToMeasure, listBottlenecks, listSavings } from "../recoveryPlan/adviceSentences.js";
 import { describeOptionalCost, describeRansomware } from "../recoveryPlan/ransomwareSentences.js";
+import { concludeRecovery } from "../recoveryPlan/recoveryConclusion.js";
 import {
   describeFirstCopy,
   describeNeeds,
   describeOmittedCosts,
-  describeOtherPlace,
-  describeRecommendation,
   describeToday,
   HOST_FAILURE_NOTE,
-  listObstacles,
 } from "../recoveryPlan/recoverySentences.js";
 import { buildTierTable } from "../recoveryPlan/recoveryTables.js";
 import { covers, describeEvents } from "../recoveryPlan/recoveryWords.js";
-import { describeBothHalves } from "../stackPlan/bothHalvesSentences.js";
+import { concludeStackPlan } from "../stackPlan/stackPlanConclusion.js";
 import { buildStackTargetsSection } from "../stackPlan/stackPlanTables.js";
 import {
   type Answer,
@@ -86,7 +84,7 @@ function describeLossWithoutRpo({ tiers }: SiteRecovery): string | undefined {
 export function buildBothHalvesAnswer(plan: PlanWithRecovery): Answer {
   const { disasterRecovery: recovery, today, changes } = plan;
   const answer = {
-    conclusion: [...describeUncheckedRequirements(plan), ...describeBothHalves(plan)],
+    conclusion: concludeStackPlan(plan),
     tables: [
       today.targets[0] ? titledSection("If a server fails", ...buildStackTargetsSection(plan, MAX_TARGETS)) : [],
       titledSection(`If ${describeEvents(recovery)}`, ...buildTierTable(recovery, MAX_TIERS)),
@@ -110,14 +108,8 @@ export function buildRecoveryAnswer(result: RecoveryPlanResult): Answer {
   const both = toStackPlan(result);
   if (both) return buildBothHalvesAnswer(both);
   const { disasterRecovery: plan } = result;
-  const context = [describeOtherPlace(plan), describeToday(plan)];
   const build = (kept: number): Answer => ({
-    conclusion: flattenAndDropFalsy(
-      describeUncheckedRequirements(result),
-      describeRecommendation(plan),
-      ...context.slice(0, kept),
-      listObstacles(plan),
-    ),
+    conclusion: concludeRecovery(result, kept),
     tables: [buildTierTable(plan, MAX_TIERS)],
     caveats: [
       ...listRecoveryCaveats(plan),

@@ -15,6 +15,7 @@ import { type Inline, table } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { describeRecoveryOutcome, describeServerRecovery, SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
+import { describeRareFailure } from "../run/assumedRates.js";
 import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
 import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
@@ -73,6 +74,9 @@ export function buildRunAnswer(result: RunResult): Answer {
         result.gpuJob &&
           result.objectives.some(({ verdict }) => verdict === "missed") &&
           "hasim plan chooses spares and checkpoints for your targets.",
+      ),
+      ...essential(
+        describeRareFailure(result.assumptions, result.serverFailure?.recoveryTime, result.perService.downtimePerYear),
       ),
       ...describeDefaults(result, showsDowntime ? describeDowntimeRange(result) : undefined),
       ...optional(isJudgedOnSimulatedDowntime(result) && "Downtime is simulated."),

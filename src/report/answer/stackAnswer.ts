@@ -11,9 +11,10 @@ import { buildHistorySections } from "../run/keyFacts.js";
 import { buildSloSections } from "../sloSections.js";
 import { buildServicesSection, isPortfolio } from "../stack/servicesTable.js";
 import { listSinglePointNames } from "../stack/singlePoints.js";
-import { describeServiceVerdicts, describeWorstServices, listStackConclusions } from "../stack/stackConclusions.js";
+import { describeServiceVerdicts, describeWorstServices, listPortfolioConclusions } from "../stack/stackConclusions.js";
 import { type Answer, createAnswerFormatter, essential, selectTitle } from "./answer.js";
 import {
+  describeTargetsAtRisk,
   describeWiderScope,
   findWidestCountedScope,
   formatExpectedDowntime,
@@ -40,7 +41,7 @@ export function buildStackAnswer(result: StackResult): Answer {
   return {
     title: selectTitle(result.scenario),
     verdict: labelVerdict(assessment),
-    conclusion: isSeparate ? listStackConclusions(result) : listConclusions(result),
+    conclusion: isSeparate ? listPortfolioConclusions(result) : listConclusions(result),
     tables: [
       buildServicesSection(result, isSeparate ? MAX_APPLICATIONS : MAX_SERVICES, true),
       [table([...listTargetRows(assessment.targets.length > MAX_TARGETS ? unmet : assessment.targets), ...costs])],
@@ -69,6 +70,12 @@ export function buildStackAnswer(result: StackResult): Answer {
 }
 
 export const formatStackAnswer = createAnswerFormatter(buildStackAnswer);
+
+/** Lists what the details and the report add to the conclusion, where the answer has no room for it. */
+export const listFurtherStackFindings = (result: StackResult): string[] =>
+  isPortfolio(result) || result.assessment.targets.length === 0
+    ? []
+    : flattenAndDropFalsy(describeTargetsAtRisk(result.assessment), describeWorstServices(result));
 
 /** This warning says why no redundancy meets the target, which belongs in the conclusion. */
 const isObstacle = ({ code }: ScenarioWarning): boolean => code === "out-of-reach";

@@ -1,15 +1,8 @@
-import { formatRoughMoney } from "../../input/format/numbers.js";
-import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { hasRecovery } from "../../results/convertPlanFormats.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
-import { describeUncheckedRequirements, listOtherWarnings } from "../format/uncheckedRequirements.js";
-import {
-  describeStackDecision,
-  describeStackPlanEffect,
-  isPortfolio,
-  listChangeNames,
-  listStackPlanReasons,
-} from "../stackPlan/stackPlanSentences.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { concludeStackPlan } from "../stackPlan/stackPlanConclusion.js";
+import { isPortfolio } from "../stackPlan/stackPlanSentences.js";
 import { buildChangesSection, buildStackTargetsSection } from "../stackPlan/stackPlanTables.js";
 import { type Answer, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
@@ -24,18 +17,12 @@ const MAX_TARGETS = 4;
 export function buildStackPlanAnswer(plan: StackPlanResult): Answer {
   if (hasRecovery(plan)) return buildBothHalvesAnswer(plan);
   const { recommendation: best, assessment, today } = plan;
-  const names = best ? listChangeNames(plan, best) : [];
-  const local = flattenAndDropFalsy(
-    describeStackDecision(plan, formatRoughMoney, MAX_CHANGES),
-    best && names.length > 0 ? describeStackPlanEffect(plan, best) : listStackPlanReasons(plan),
-  );
   const warnings = listWarningCaveats(listOtherWarnings(plan), true);
-  const unchecked = describeUncheckedRequirements(plan);
   const showsTargets = today.targets.some(
     ({ service, objective }) => service !== null || (!best && objective !== "availability"),
   );
   return {
-    conclusion: [...unchecked, local[0]!, local.slice(1).join(" ")].filter((text) => text !== ""),
+    conclusion: concludeStackPlan(plan),
     tables: [buildChangesSection(plan, MAX_CHANGES), showsTargets ? buildStackTargetsSection(plan, MAX_TARGETS) : []],
     caveats: [
       ...warnings,

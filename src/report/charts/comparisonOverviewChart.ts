@@ -1,16 +1,20 @@
 import { formatInteger } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { getServerRecoveryTime, listComparedDesigns } from "../../results/comparisonRows.js";
+import { getServerRecoveryTime } from "../../results/comparisonRows.js";
 import { getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
+import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
-import { formatEstimatedAnnualCost, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
-import { describeComparisonConclusion } from "../comparison/conclusion.js";
+import { formatEstimatedAnnualCost, preparesForSiteLoss, titleCosts } from "../comparison/comparedDesigns.js";
 import { formatFailoverTime, formatWorstDataLoss } from "../comparison/recoveryLabels.js";
+import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns.js";
+import { explainLongRecovery } from "../comparison/suitability.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
+import { SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { labelComparedDesigns } from "./designComparisonCharts.js";
@@ -28,6 +32,8 @@ import {
 const PANEL_SPACING = 16;
 /** The share of a panel that its longest bar fills. Only an unlimited value fills all of it. */
 const LONGEST_BAR = 0.85;
+/** Beside an unlimited value, a scale of time spans at least this range, so that a second looks small. */
+const RANGE_BESIDE_UNLIMITED = [1, YEAR];
 
 /** One figure of one design. `value` is infinite for "never" and "all data". */
 interface Figure {
@@ -57,13 +63,13 @@ function buildFigure(
   return { value: orUnlimited(value), ofSite: orUnlimited(ofSite), text: `${format(value)}; site: ${format(ofSite)}` };
 }
 
-const PANELS: readonly Panel[] = [
+const listPanels = (designs: readonly ComparedDesign[]): Panel[] => [
   {
-    title: "Annual cost",
+    title: titleCosts(designs),
     getFigure: ({ purchase: { cost } }) => ({ value: getMeanTotalCost(cost), text: formatEstimatedAnnualCost(cost) }),
   },
   {
-    title: "Downtime/year",
+    title: "Downtime/yr",
     objective: "availability",
     getFigure(design) {
       const downtime = getServiceDowntime(design);
@@ -72,7 +78,7 @@ const PANELS: readonly Panel[] = [
     },
   },
   {
-    title: "Failover time",
+    title: SERVER_FAILURE_TITLE,
     objective: "rto",
     getFigure({ purchase: { recovery, limits } }, withSite) {
       if (!recovery) return undefined;
@@ -102,25 +108,25 @@ const PANELS: readonly Panel[] = [
  * with the targets and their verdicts. A panel for which no design has a figure is left out.
  */
 export function createComparisonOverviewChart(comparison: StackComparisonResult): Chart {
-  const designs = listComparedDesigns(comparison);
+  const designs = listShownDesigns(comparison);
+  const chosen = findRecommendedRow(comparison);
   const rows = labelComparedDesigns(designs).map((name, i) => {
     const { copies } = designs[i]!.purchase;
-    return copies > 1 ? `${copies} × ${name}` : name;
+    return `${i === chosen ? "→ " : ""}${copies > 1 ? `${copies} × ` : ""}${name}`;
   });
-  const panels = PANELS.filter((panel) => designs.some((design) => panel.getFigure(design, false)));
+  const panels = listPanels(designs).filter((panel) => designs.some((design) => panel.getFigure(design, false)));
   const width = Math.floor((MAX_CHART_WIDTH - measureWidestLabel(rows) - 10) / panels.length) - PANEL_SPACING;
-  const chosen = rows.find((_, i) => designs[i]!.name === comparison.recommended);
   const { services } = comparison.unit;
   return {
     title: createChartTitle(
-      describeComparisonConclusion(comparison)[0]?.replace(/\.$/, "") ?? "Cost and availability of each design",
-      chosen !== undefined && `Recommended: ${chosen}`,
-      `Estimated costs${services > 1 ? ` for ${formatInteger(services)} services` : ""}${designs.some(({ cost }) => cost.total) ? ", with downtime" : ""}`,
+      buildComparisonAnswer(comparison).conclusion[0]?.replace(/\.$/, "") ?? "Cost and availability of each design",
       describeResultCauses(comparison.results),
       "Times are on log scales",
+      ...explainLongRecovery(designs),
+      `Estimated costs${services > 1 ? ` for ${formatInteger(services)} services` : ""}${designs.some(({ cost }) => cost.total) ? ", with downtime" : ""}`,
     ),
     spacing: PANEL_SPACING,
-    hconcat: panels.map((panel, i) => createPanel(panel, designs, rows, width, i === 0)),
+    hconcat: panels.map((panel, i) => createPanel(panel, designs, rows, width, i === 0, chosen)),
   };
 }
 
@@ -130,6 +136,7 @@ function createPanel(
   rows: readonly string[],
   width: number,
   hasNames: boolean,
+  chosen: number,
 ) {
   const withSite = designs.some(preparesForSiteLoss);
   const figures = designs.map((design) => getFigure(design, withSite));
@@ -181,6 +188,11 @@ function createPanel(
     width,
     height: { step: 38 },
     layer: [
+      createVegaLiteLayer(
+        chosen < 0 ? [] : [{ row: rows[chosen], whole: 1 }],
+        { type: "bar", style: "success", height: 36, opacity: 0.14 },
+        { y, x: at("whole") },
+      ),
       ...bars("toSite", 0.4),
       ...bars("to", 1),
       createVegaLiteLayer(
@@ -199,7 +211,8 @@ function createPanel(
 
 /** Returns a function from a value to its share of a panel's width. A logarithmic scale starts below the smallest one. */
 function createScale(values: readonly number[], isLogarithmic: boolean): (value: number) => number {
-  const finite = values.filter((value) => value > 0 && Number.isFinite(value));
+  const anchors = isLogarithmic && values.includes(Number.POSITIVE_INFINITY) ? RANGE_BESIDE_UNLIMITED : [];
+  const finite = [...values, ...anchors].filter((value) => value > 0 && Number.isFinite(value));
   const [start, end] = [Math.min(...finite) / 4, Math.max(...finite)];
   return (value) => {
     if (value <= 0) return 0;

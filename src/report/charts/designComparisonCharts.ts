@@ -6,6 +6,7 @@ import { type ComparableResult, includesStack, toComparableResult } from "../../
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { Estimate } from "../../results/runResult.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
+import { nameArchitecture } from "../comparison/shownDesigns.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { listDowntimePhaseShares } from "../run/downtimeCauses.js";
 import { truncateToPixels } from "./style/textWidth.js";
@@ -285,14 +286,12 @@ export function labelComparedDesigns(results: readonly ComparableResult[]): stri
   return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : `${i + 1}. ${name}`));
 }
 
-function labelDesign(
-  results: readonly ComparableResult[],
-  { architecture, nodes }: ComparableResult,
-  i: number,
-): string {
-  const similar = results.filter((other) => other.architecture === architecture);
+function labelDesign(results: readonly ComparableResult[], result: ComparableResult, i: number): string {
+  const { nodes } = result;
+  const architecture = nameArchitecture(result);
+  const similar = results.filter((other) => nameArchitecture(other) === architecture);
   if (similar.length === 1) return architecture;
-  const isSame = (other: ComparableResult) => other.architecture === architecture && other.nodes === nodes;
+  const isSame = (other: ComparableResult) => nameArchitecture(other) === architecture && other.nodes === nodes;
   const rank = results.slice(0, i + 1).filter(isSame).length;
   const isOnly = results.filter(isSame).length === 1;
   return `${architecture}, ${formatCountWithNoun(nodes, "node")}${isOnly ? "" : ` (${rank})`}`;

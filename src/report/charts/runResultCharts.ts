@@ -56,19 +56,28 @@ const PART_LABELS = ["hardware", "os", "application", "gpu", "gpuRestart", "cpu"
  */
 export function createDowntimeCausesChart(result: RunResult): Chart {
   const { downtimeByPhase, downtimeByOrigin, perService, method } = result;
+  const causes = listCauseBars(listDowntimeCauseShares(downtimeByOrigin));
+  const phases = listCauseBars(listDowntimePhaseShares(downtimeByPhase));
   const panels = [
-    { name: "By cause", causes: listCauseBars(listDowntimeCauseShares(downtimeByOrigin)) },
-    { name: "By phase", causes: listCauseBars(listDowntimePhaseShares(downtimeByPhase)) },
-  ].filter(({ causes }) => causes.length > 0);
-  const [largest] = listCauseBars(listDowntimeCauseShares(downtimeByOrigin));
+    { name: "By cause", causes },
+    { name: "By phase", causes: phases },
+  ].filter((panel) => panel.causes.length > 0);
   const title = createChartTitle(
-    largest
-      ? `${largest.text} of the downtime comes from ${largest.row}${PART_LABELS.includes(largest.row) ? " failures" : ""}`
-      : "No downtime was observed",
+    describeLargestShare(causes, phases),
     describeResultCauses([result]),
-    largest && method !== "exact" && "Lines show confidence intervals",
+    causes.length > 0 && method !== "exact" && "Lines show confidence intervals",
   );
   return drawCauses(title, panels, perService.services > 1 ? `, summed over ${perService.services} services` : "");
+}
+
+/** Names the largest cause. That a sole cause has all the downtime is no finding, so its largest phase is named instead. */
+function describeLargestShare([cause, ...others]: readonly CauseBar[], phases: readonly CauseBar[]): string {
+  if (!cause) return "No downtime was observed";
+  const name = `${cause.row}${PART_LABELS.includes(cause.row) ? " failures" : ""}`;
+  if (others.length > 0) return `${cause.text} of the downtime comes from ${name}`;
+  return phases.length > 1
+    ? `${phases[0]!.text} of the downtime from ${name} is spent in ${phases[0]!.row}`
+    : `The downtime from ${name} is ${formatRoughDuration(cause.mean)} a year`;
 }
 
 /** Creates a chart of the causes of one service's downtime in production. */

@@ -5,14 +5,15 @@ import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from
 import type { ComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { listNamedResults } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, groupRunResultsByWarning, type NamedRunResult } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
 import { muted, paragraph, type Section, warning } from "../format/document.js";
+import { createNameColumn, type TableColumn } from "../format/tableColumns.js";
+import { listShownResults, withShownName } from "./shownDesigns.js";
 
 /** Names a design with its number of clusters: "5 × active-passive". */
-export const formatPurchaseName = ({ name, purchase: { copies } }: ComparedDesign): string =>
-  copies > 1 ? `${formatInteger(copies)} × ${name}` : name;
+export const formatPurchaseName = (design: ComparedDesign): string =>
+  `${design.purchase.copies > 1 ? `${formatInteger(design.purchase.copies)} × ` : ""}${withShownName(design).name}`;
 
 /** Formats an annual cost without its confidence interval. It includes the downtime cost if downtime has a price. */
 export const formatAnnualCost = ({
@@ -27,6 +28,17 @@ export const formatAnnualCost = ({
 /** Formats an annual cost as the estimate that it is, with the cost of downtime if that has a price. */
 export const formatEstimatedAnnualCost = (cost: Parameters<typeof formatAnnualCost>[0]): string =>
   cost.total ? formatAnnualCost(cost) : formatRoughMoney(cost.infrastructure, cost.currency);
+
+/** Names the costs of these designs: a total includes downtime. */
+export const titleCosts = (designs: readonly ComparedDesign[]): string =>
+  designs.some(({ purchase }) => purchase.cost.total) ? "Total/yr" : "Cost/yr";
+
+/** Lists the columns with which the answer, the details and the report begin their table. */
+export const listLeadingColumns = (designs: readonly ComparedDesign[]): TableColumn<ComparedDesign>[] => [
+  createNameColumn("Design"),
+  ["Servers", ({ purchase }) => formatInteger(purchase.nodes)],
+  [titleCosts(designs), ({ purchase }) => formatEstimatedAnnualCost(purchase.cost)],
+];
 
 /** Says in a sentence whether the annual costs of these results include downtime. */
 export function describeCostScope(results: readonly Pick<ComparableResult, "cost">[]): string {
@@ -53,14 +65,14 @@ export function describeWorkload({ unit, purchases }: StackComparisonResult): st
 
 /** Lists the targets of all designs, each labeled with its design. */
 export const listObjectives = (comparison: StackComparisonResult) =>
-  listNamedResults(comparison).flatMap(({ name, objectives }) => objectives.map((one) => ({ ...one, design: name })));
+  listShownResults(comparison).flatMap(({ name, objectives }) => objectives.map((one) => ({ ...one, design: name })));
 
 /** Merges the warnings of all designs, so that each appears once, prefixed with the designs it applies to. */
 export const mergeWarnings = (
   comparison: StackComparisonResult,
   select = ({ warnings }: NamedRunResult) => warnings,
 ): RunResult["warnings"] =>
-  groupRunResultsByWarning(listNamedResults(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(
+  groupRunResultsByWarning(listShownResults(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(
     ({ code, text, of }) => ({ code, text: `${collectDistinctTexts(of, ({ name }) => name).join(", ")}: ${text}` }),
   );
 
@@ -69,7 +81,7 @@ export const buildDesignWarningsSection = (
   comparison: StackComparisonResult,
   select = ({ warnings }: NamedRunResult) => warnings,
 ): Section =>
-  groupRunResultsByWarning(listNamedResults(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(
+  groupRunResultsByWarning(listShownResults(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(
     ({ code, text, of }) => {
       const names = collectDistinctTexts(of, ({ name }) => name).join(", ");
       return paragraph([warning(`Warning (${names}):`), ` ${text} `, muted(`[${code}]`)], { hang: 2 });

@@ -1,40 +1,21 @@
-// Draws the conclusion of a comparison from its downtime differences, costs and verdicts.
+// What a comparison concludes if it recommends no design.
 
 import { formatInteger, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { minBy } from "../../kernel/collections.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import {
-  areDowntimesPriced,
-  createCostGetter,
-  findRecommended,
-  hasTargets,
-  listComparedDesigns,
-  sortByName,
-} from "../../results/comparisonRows.js";
+import { areDowntimesPriced, createCostGetter } from "../../results/comparisonRows.js";
 import { findLowestDowntimeResult, getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
 import type { DowntimeRelation } from "../../results/relateDowntime.js";
 import { NEGLIGIBLE_SHARE, relateDowntime } from "../../results/relateDowntime.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { qualifyPass } from "../answer/downtimeByScope.js";
 import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
-import { describeDowntimeGapAmongDesigns } from "../forecast/designComparison.js";
+import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { describeServiceDifferences } from "./serviceDifferences.js";
-
-/**
- * States the conclusion of a comparison in full sentences, the most important first: which design is the cheapest that
- * meets the targets, how downtime and cost compare, and whether the choice matters with the infrastructure.
- */
-export function describeComparisonConclusion(comparison: StackComparisonResult): string[] {
-  const designs = listComparedDesigns(comparison);
-  return flattenAndDropFalsy(
-    describeTargets(designs, findRecommended(comparison, designs)),
-    describeDowntimeAndCost(comparison, sortByName(designs)),
-    designs.every(({ assessment }) => assessment.scope === "cluster") && describeDowntimeGapAmongDesigns(designs),
-  );
-}
 
 /** Opens a sentence with the scope of all designs, if that adds the environment. */
 function introduceScope(designs: readonly ComparedDesign[]): string {
@@ -45,13 +26,13 @@ function introduceScope(designs: readonly ComparedDesign[]): string {
 
 const listNames = (designs: readonly ComparedDesign[]): string => joinWithAnd(designs.map(({ name }) => name));
 
-/** Says which designs meet their targets, and names the recommended one first. */
-export function describeTargets(designs: readonly ComparedDesign[], choice: ComparedDesign | undefined): string[] {
+/** Says which designs meet their targets. */
+export function describeTargets(designs: readonly ComparedDesign[]): string[] {
   if (designs.every(({ objectives }) => objectives.length === 0)) return [];
   const met = designs.filter((design) => getOverallVerdict(design) === "met");
   const atRisk = met.find(({ assessment }) => findWiderScopeAtRisk(assessment));
   const plural = designs.some(({ objectives }) => objectives.length > 1) ? "s" : "";
-  const targets = `the target${plural}${atRisk ? ` in the ${atRisk.assessment.scope} scope` : ""}`;
+  const targets = `the target${plural}${atRisk ? qualifyPass(atRisk.assessment, nameOwnFailures([atRisk.source])) : ""}`;
   const open = designs.filter((design) => getOverallVerdict(design) === "undecided");
   const judged = designs.filter(({ objectives }) => objectives.length > 0);
   if (met.length === 0 && judged.length < designs.length && open.length === 0)
@@ -61,17 +42,7 @@ export function describeTargets(designs: readonly ComparedDesign[], choice: Comp
     return [`No design clearly meets ${targets}: the result is inconclusive for ${listNames(open)}.`];
   if (met.length === 1 && designs.every((design) => design === met[0] || getOverallVerdict(design) === "missed"))
     return [`Only ${met[0]!.name} meets ${targets}.`];
-  const getCost = createCostGetter(designs);
-  if (!getCost || !choice) return [`${listNames(met)} ${met.length > 1 ? "meet" : "meets"} ${targets}.`];
-  const tied = met.filter((design) => design !== choice && getCost(design) === getCost(choice));
-  const cheaper = open.filter((design) => getCost(design) < getCost(choice));
-  return flattenAndDropFalsy(
-    tied.length > 0
-      ? `The cheapest designs that meet ${targets} are ${listNames([choice, ...tied])}.`
-      : `${choice.name} is the cheapest design that meets ${targets}.`,
-    cheaper.length > 0 &&
-      `${listNames(cheaper)} ${cheaper.length > 1 ? "cost less, but their results are" : "costs less, but its result is"} inconclusive.`,
-  );
+  return [`${listNames(met)} ${met.length > 1 ? "meet" : "meets"} ${targets}.`];
 }
 
 /**
@@ -100,21 +71,12 @@ export function describeDowntimeAndCost(
   const scope = `${services > 1 ? ` for ${formatInteger(services)} services` : ""}${isPriced ? ", including downtime cost" : ""}`;
   const contrast = (one: ComparedDesign, how: DowntimeRelation, other: ComparedDesign): string =>
     `${describeRelation(how, one, other)}${getCost ? ` and costs ${describeCostRatio(getCost(one), getCost(other))}${scope}` : ""}.`;
-  // With targets, another sentence names the recommended design, and this one says which would cost least without them.
-  const cheapest =
-    (hasTargets(designs) ? isPriced && getCost && minBy(designs, getCost) : findRecommended(comparison, designs)) ||
-    subject;
+  const cheapest = isPriced && getCost ? minBy(designs, getCost) : subject;
   const isCheaperThan = (named: ComparedDesign) => getCost !== undefined && getCost(cheapest) < getCost(named);
   // Of two designs, the sentence that contrasts them already says which is cheaper.
   const comesFirst = designs.length > 2 && isCheaperThan(subject);
-  const title =
-    comparison.passedOver !== undefined && !hasTargets(designs)
-      ? "is recommended"
-      : isPriced
-        ? "has the lowest total cost"
-        : "is the cheapest design with failover";
   const [first, ...rest] = flattenAndDropFalsy(
-    comesFirst && `${cheapest.name} ${title}.`,
+    comesFirst && `${cheapest.name} has the lowest total cost.`,
     comesFirst &&
       isCheaperThan(rival) &&
       `It ${contrast(cheapest, relateDowntime(comparison, cheapest, rival), rival)}`,

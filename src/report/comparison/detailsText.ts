@@ -10,8 +10,9 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
-import { listNamedResults, listPurchases } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/namedRunResults.js";
+import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
+import { layOutConclusion } from "../answer/conclusion.js";
 import { captionScope } from "../assessment/assessmentText.js";
 import {
   describeAtRiskDesigns,
@@ -40,19 +41,24 @@ import {
   describeWorkload,
   formatPurchaseName,
   listObjectives,
+  titleCosts,
 } from "./comparedDesigns.js";
+import { listShownDesigns, listShownPurchases, listShownResults } from "./shownDesigns.js";
 import { buildCostOrderSection, buildSuitabilitySection } from "./suitability.js";
 import {
-  buildComparisonConclusionSection,
   buildComparisonScopeSection,
   buildDesignTable,
   buildDesignVerdictsSection,
   buildServiceDifferenceSections,
+  weighInfrastructure,
 } from "./summaryText.js";
 
 /** Formats the detailed output of `compare`: the conclusion, then every metric with its confidence interval. */
 export const formatComparisonDetails = createDocumentFormatter<StackComparisonResult>((comparison) => [
-  buildComparisonConclusionSection(comparison),
+  [
+    ...layOutConclusion(buildComparisonAnswer(comparison)),
+    ...weighInfrastructure(comparison).map((text) => paragraph(text)),
+  ],
   [buildDesignTable(comparison)],
   buildDesignVerdictsSection(comparison),
   buildSuitabilitySection(comparison),
@@ -73,7 +79,7 @@ export const buildIntervalLegend = (): Section => [
 
 /** Builds the sections of `compare --details` that follow the conclusion, each with a heading. */
 export function buildComparisonDetailSections(comparison: StackComparisonResult): Section[] {
-  const results = listNamedResults(comparison);
+  const results = listShownResults(comparison);
   const byDesign = (...columns: TableColumn<NamedRunResult>[]): Block =>
     buildColumnTable(results, [createNameColumn("Design"), ...columns]);
   const note = (text: string): Block => paragraph(text, { indent: 2 });
@@ -113,7 +119,7 @@ export function buildComparisonDetailSections(comparison: StackComparisonResult)
     titledSection(`Difference from ${results[0]!.name}, ${scope}`, toTable(buildDifferenceRows(comparison))),
     ...buildServiceDifferenceSections(comparison),
     titledSection(
-      comparison.unit.services > 1 ? `All ${formatInteger(comparison.unit.services)} services` : "Nodes and cost",
+      comparison.unit.services > 1 ? `All ${formatInteger(comparison.unit.services)} services` : "Servers and cost",
       toTable(buildCombinedRows(comparison)),
       note(`${hasStack ? "" : `${describeWorkload(comparison)}. `}${describeCostScope(results)}`),
     ),
@@ -147,7 +153,7 @@ const buildObjectivesTable = (comparison: StackComparisonResult): Block =>
 
 /** Builds a header and one row per design with its paired difference from the first design. */
 function buildDifferenceRows(comparison: StackComparisonResult): string[][] {
-  const results = listNamedResults(comparison);
+  const results = listShownResults(comparison);
   return tabulate(
     comparison.differences.map((difference, i) => ({ ...difference, name: results[i + 1]!.name })),
     createNameColumn("Design"),
@@ -160,10 +166,10 @@ function buildDifferenceRows(comparison: StackComparisonResult): string[][] {
 function buildCombinedRows(comparison: StackComparisonResult): string[][] {
   const { services } = comparison.unit;
   const rows = tabulate(
-    listPurchases(comparison),
+    listShownPurchases(comparison),
     ["Design", formatPurchaseName],
-    ["Nodes", ({ purchase }) => formatInteger(purchase.nodes)],
-    ["Cost/yr", ({ purchase }) => formatTotalCost(purchase.cost)],
+    ["Servers", ({ purchase }) => formatInteger(purchase.nodes)],
+    [titleCosts(listShownDesigns(comparison)), ({ purchase }) => formatTotalCost(purchase.cost)],
     ["Services", ({ purchase }) => `${purchase.services} of ${services}`],
     ["Any service down", ({ purchase }) => formatDurationEstimate(purchase.allUp.downtimePerYear, "/year")],
     ["Outages", ({ purchase }) => formatYearlyRateEstimate(purchase.allUp.outagesPerYear)],

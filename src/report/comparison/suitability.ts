@@ -8,7 +8,7 @@ import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { CostOrder, DesignRecovery, StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { getServerRecoveryTime, listComparedDesigns } from "../../results/comparisonRows.js";
+import { getServerRecoveryTime } from "../../results/comparisonRows.js";
 import { paragraph, type Section, table, titledSection } from "../format/document.js";
 import {
   describeYearlyRecovery,
@@ -17,7 +17,9 @@ import {
   titleSiteLoss,
 } from "../format/recoveryPhrases.js";
 import { buildColumnTable, createNameColumn, type TableColumn } from "../format/tableColumns.js";
+import { describeRareFailure } from "../run/assumedRates.js";
 import { formatFailoverTime, formatWorstDataLoss } from "./recoveryLabels.js";
+import { listShownDesigns } from "./shownDesigns.js";
 
 const SECOND_SITE_NEEDS = {
   off: "site loss, at low cost",
@@ -86,7 +88,7 @@ export function listRecoveryColumnsOfDesigns(
 
 /** Builds the table of those columns and of each design's purpose, and says when the order of costs changes. */
 export function buildSuitabilitySection(comparison: StackComparisonResult): Section {
-  const designs = listComparedDesigns(comparison).filter(({ purchase }) => purchase.recovery);
+  const designs = listShownDesigns(comparison).filter(({ purchase }) => purchase.recovery);
   if (designs.length === 0) return [];
   const worstColumn: TableColumn<ComparedDesign> = [
     "Worst data loss",
@@ -133,6 +135,15 @@ export function explainRecovery(designs: readonly ComparedDesign[]): string | un
     `Times are until full service in ${share} of incidents, by repair or restore if there is no spare.`
   );
 }
+
+/** Says why a failure can take longer than the downtime of a year; empty if it does so in no design. */
+export const explainLongRecovery = (designs: readonly ComparedDesign[]): string[] =>
+  designs
+    .flatMap(
+      ({ assumptions, perService, purchase: { recovery } }) =>
+        describeRareFailure(assumptions, recovery && getServerRecoveryTime(recovery), perService.downtimePerYear) ?? [],
+    )
+    .slice(0, 1);
 
 type Workload = CostOrder["workloads"][number];
 

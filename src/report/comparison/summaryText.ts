@@ -9,15 +9,19 @@ import { unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { listComparedDesigns } from "../../results/comparisonRows.js";
 import {
   collectDistinctTexts,
   getOverallVerdict,
   getServiceDowntime,
   type NamedRunResult,
 } from "../../results/namedRunResults.js";
-import { describeAtRiskDesigns, describeMetricScope, listOtherScopeColumns } from "../forecast/designComparison.js";
-import { type Block, headline, list, paragraph, type Section, warning } from "../format/document.js";
+import {
+  describeAtRiskDesigns,
+  describeDowntimeGapAmongDesigns,
+  describeMetricScope,
+  listOtherScopeColumns,
+} from "../forecast/designComparison.js";
+import { type Block, list, paragraph, type Section, warning } from "../format/document.js";
 import { capitalize, formatTargetName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import {
@@ -29,26 +33,28 @@ import {
 } from "../format/tableColumns.js";
 import { markVerdict, VERDICT_LABELS } from "../format/verdictBlocks.js";
 import { buildApplicationsSection, describePortfolioDowntime } from "./applicationsTable.js";
-import { describeCostScope, describeWorkload, formatAnnualCost, formatPurchaseName } from "./comparedDesigns.js";
-import { describeComparisonConclusion } from "./conclusion.js";
+import { describeCostScope, describeWorkload, formatPurchaseName, listLeadingColumns } from "./comparedDesigns.js";
 import { buildServiceDifferencesSection } from "./serviceDifferences.js";
-import { explainRecovery } from "./suitability.js";
+import { findRecommendedRow, listShownDesigns } from "./shownDesigns.js";
+import { explainLongRecovery, explainRecovery } from "./suitability.js";
 
-/** Builds the section that opens the output: the main conclusion as a headline, then the others. */
-export const buildComparisonConclusionSection = (comparison: StackComparisonResult): Section =>
-  describeComparisonConclusion(comparison).map((text, i) => (i === 0 ? headline(text) : paragraph(text)));
+/** Says whether the choice matters once the infrastructure counts; empty if it counts already. */
+export function weighInfrastructure(comparison: StackComparisonResult): string[] {
+  const designs = listShownDesigns(comparison);
+  return flattenAndDropFalsy(
+    designs.every(({ assessment }) => assessment.scope === "cluster") && describeDowntimeGapAmongDesigns(designs),
+  );
+}
 
 /** Builds the table with one row per design. An arrow marks the recommended one. */
 export function buildDesignTable(comparison: StackComparisonResult): Block {
-  const designs = listComparedDesigns(comparison);
+  const designs = listShownDesigns(comparison);
   const others = listOtherScopeColumns(designs);
-  const highlight = designs.findIndex(({ name }) => name === comparison.recommended);
+  const highlight = findRecommendedRow(comparison);
   return buildColumnTable<ComparedDesign>(
     designs,
     [
-      createNameColumn("Design"),
-      ["Nodes", ({ purchase }) => formatInteger(purchase.nodes)],
-      ["Cost/yr", ({ purchase }) => formatAnnualCost(purchase.cost)],
+      ...listLeadingColumns(designs),
       // The availability follows from the downtime, and is shown only where 80 columns have room for it.
       ...(others.length > 0
         ? []
@@ -62,7 +68,7 @@ export function buildDesignTable(comparison: StackComparisonResult): Block {
 
 /** Builds one line each for the designs that meet every target, miss one, are inconclusive or are at risk. */
 export function buildDesignVerdictsSection(comparison: StackComparisonResult): Section {
-  const designs = listComparedDesigns(comparison);
+  const designs = listShownDesigns(comparison);
   const verdicts = (["met", "missed", "undecided"] as const).flatMap((verdict) => {
     const describe = (design: NamedRunResult): string[] => {
       if (verdict === "met") return getOverallVerdict(design) === "met" ? [design.name] : [];
@@ -86,7 +92,7 @@ export function buildDesignVerdictsSection(comparison: StackComparisonResult): S
  * in which the two differ.
  */
 export function buildServiceDifferenceSections(comparison: StackComparisonResult, max?: number): Section[] {
-  const designs = listComparedDesigns(comparison);
+  const designs = listShownDesigns(comparison);
   const [first, ...others] = designs.filter(({ services }) => services);
   return [
     buildApplicationsSection(designs, [createNameColumn("Design")], max),
@@ -96,7 +102,7 @@ export function buildServiceDifferenceSections(comparison: StackComparisonResult
 
 /** Says how the designs that share their load among all nodes run the services. */
 const describeLoadSharing = (comparison: StackComparisonResult): string[] =>
-  listComparedDesigns(comparison)
+  listShownDesigns(comparison)
     .filter(({ architecture }) => findArchitecture(architecture)?.sharesLoad)
     .flatMap(({ name, nodes, purchase: { copies, services } }) => {
       if (copies === 1 && services > 1) return `${name} runs all services on one pool of ${nodes} nodes.`;
@@ -132,7 +138,7 @@ export function describeUnequalCapacity(designs: readonly ComparedDesign[]): str
 
 /** Builds the section on what the table's numbers cover: the workload, the costs and the environment. */
 export function buildComparisonScopeSection(comparison: StackComparisonResult): Section {
-  const designs = listComparedDesigns(comparison);
+  const designs = listShownDesigns(comparison);
   const { services, state } = comparison.unit;
   const repeated = designs.filter(({ purchase }) => purchase.copies > 1).map(formatPurchaseName);
   const copies =
@@ -142,12 +148,12 @@ export function buildComparisonScopeSection(comparison: StackComparisonResult): 
   return [
     list(
       flattenAndDropFalsy(
-        comparison.recommended && `The marked design, ${comparison.recommended}, is recommended.`,
         !includesStack(designs) && `${describeWorkload(comparison)}.${copies}`,
         state ? describeLoadSharing(comparison) : describeUnequalCapacity(designs),
         describeMetricScope(designs, services > 1),
         describeLostTraffic(designs),
         explainRecovery(designs),
+        explainLongRecovery(designs),
         includesStack(designs) &&
           designs
             .filter(({ perService }) => perService.services > 1)

@@ -3,14 +3,24 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { listComparedDesigns, listNamedResults } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, type NamedRunResult } from "../../results/namedRunResults.js";
+import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
+import { groupForReport } from "../answer/conclusion.js";
 import { summarizeAssessment } from "../assessment/assessmentText.js";
-import { describeCostScope, formatEstimatedAnnualCost, mergeWarnings } from "../comparison/comparedDesigns.js";
-import { describeComparisonConclusion } from "../comparison/conclusion.js";
+import { describeCostScope, listLeadingColumns, mergeWarnings } from "../comparison/comparedDesigns.js";
 import { buildComparisonDetailSections, buildIntervalLegend } from "../comparison/detailsText.js";
+import {
+  findRecommendedRow,
+  listShownDesigns,
+  listShownResults,
+  nameArchitecture,
+} from "../comparison/shownDesigns.js";
 import { buildSuitabilitySection } from "../comparison/suitability.js";
-import { buildComparisonScopeSection, buildDesignVerdictsSection } from "../comparison/summaryText.js";
+import {
+  buildComparisonScopeSection,
+  buildDesignVerdictsSection,
+  weighInfrastructure,
+} from "../comparison/summaryText.js";
 import { describeMetricScope } from "../forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
 import { type Block, heading, list, type Section, type Tone, titledSection } from "../format/document.js";
@@ -36,13 +46,16 @@ const MAX_DESIGNS_WITH_CHART = 4;
 
 /** Builds the report of `compare`. */
 export function buildComparisonReport(comparison: StackComparisonResult): ReportDocument {
-  const results = listNamedResults(comparison);
+  const results = listShownResults(comparison);
   const clusters = results.flatMap(({ name, source }) => ("services" in source ? [] : [{ ...source, name }]));
   const hasRoomForChart = results.length <= MAX_DESIGNS_WITH_CHART;
   return {
     kind: "Design comparison",
     title: createTitle(results),
-    conclusion: { tone: getBestVerdictTone(results), sentences: describeComparisonConclusion(comparison) },
+    conclusion: {
+      tone: getBestVerdictTone(results),
+      sentences: groupForReport(buildComparisonAnswer(comparison).conclusion, weighInfrastructure(comparison)),
+    },
     firstPage: [
       heading("Designs compared"),
       buildDesignTable(comparison),
@@ -75,23 +88,16 @@ export function buildComparisonReport(comparison: StackComparisonResult): Report
 }
 
 function buildDesignTable(comparison: StackComparisonResult): Block {
-  const designs = listComparedDesigns(comparison);
-  const highlight = designs.findIndex(({ name }) => name === comparison.recommended);
-  return buildColumnTable<ComparedDesign>(
-    designs,
-    [
-      createNameColumn("Design"),
-      ["Nodes", ({ purchase }) => formatInteger(purchase.nodes)],
-      ["Annual cost", ({ purchase }) => formatEstimatedAnnualCost(purchase.cost)],
-      ...listDowntimeColumns(designs),
-    ],
-    { highlight },
-  );
+  const designs = listShownDesigns(comparison);
+  const highlight = findRecommendedRow(comparison);
+  return buildColumnTable<ComparedDesign>(designs, [...listLeadingColumns(designs), ...listDowntimeColumns(designs)], {
+    highlight,
+  });
 }
 
 /** Builds the notes on the table: those of the terminal, but with the report's own on its columns and costs. */
 function buildNotes(comparison: StackComparisonResult): Section {
-  const designs = listComparedDesigns(comparison);
+  const designs = listShownDesigns(comparison);
   const isPerService = comparison.unit.services > 1;
   const replaced: readonly unknown[] = [describeMetricScope(designs, isPerService), describeCostScope(designs)];
   const shared = buildComparisonScopeSection(comparison).flatMap((block) => (block.kind === "list" ? block.items : []));
@@ -107,7 +113,7 @@ function buildNotes(comparison: StackComparisonResult): Section {
 /** Returns the title that all designs share, or else names their architectures. */
 function createTitle(results: readonly NamedRunResult[]): string {
   const [scenario, ...others] = collectDistinctTexts(results, (result) => result.scenario);
-  const architectures = collectDistinctTexts(results, ({ architecture }) => architecture);
+  const architectures = collectDistinctTexts(results, nameArchitecture);
   const isNamed =
     !includesStack(results) && architectures.length === results.length && results.length <= MAX_NAMED_DESIGNS;
   return createReportTitle(

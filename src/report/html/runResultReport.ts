@@ -1,8 +1,10 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
-import { formatDesignName } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
+import { groupForReport } from "../answer/conclusion.js";
+import { describeTargetsAtRisk } from "../answer/downtimeByScope.js";
+import { buildRunAnswer } from "../answer/runAnswer.js";
 import { formatScopeAvailability, formatScopeDowntime } from "../assessment/assessmentText.js";
 import { describeResultCauses, nameCountedCauses, nameOwnFailures } from "../assessment/countedCauses.js";
 import {
@@ -13,13 +15,14 @@ import {
 } from "../forecast/phrases.js";
 import { muted, paragraph, type Section, type Tone, table, titledSection } from "../format/document.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
-import { getHeadlineVerdict, listRunConclusions } from "../run/conclusion.js";
+import { getHeadlineVerdict } from "../run/conclusion.js";
 import { describeAnnualCost } from "../run/costText.js";
 import { describeWorstDataLoss } from "../run/dataLossPhrases.js";
+import { describeTotalDataLossRisk } from "../run/dataThreatsText.js";
 import { buildRunAppendixSections } from "../run/detailsText.js";
 import { describeDowntimeRange } from "../run/influentialDefaults.js";
 import { describeOutages } from "../run/keyFacts.js";
-import { buildTargetsSection, describeModeledDesign } from "../run/objectiveVerdictText.js";
+import { buildTargetsSection, describeModeledDesign, nameDesign } from "../run/objectiveVerdictText.js";
 import { describeWhatMattersMost } from "../run/whatMattersMostText.js";
 import { buildWorkloadMetricRows } from "../run/workloadMetricRows.js";
 import { buildSloSections } from "../sloSections.js";
@@ -61,8 +64,15 @@ export function buildRunResultReport(result: RunResult): ReportDocument {
   const otherCharts = ["causes", "forecast", "outages", "years", "layout", "failover", "checkpoints", "levers"];
   return {
     kind: "Availability report",
-    title: createReportTitle(result.scenario, `Availability of the ${formatDesignName(result)} design`),
-    conclusion: { tone: getVerdictTone(result), sentences: listRunConclusions(result) },
+    title: createReportTitle(result.scenario, `Availability of the ${nameDesign(result)} design`),
+    conclusion: {
+      tone: getVerdictTone(result),
+      sentences: groupForReport(
+        buildRunAnswer(result).conclusion,
+        describeTargetsAtRisk(assessment),
+        describeTotalDataLossRisk(result.dataThreats),
+      ),
+    },
     firstPage: [
       buildKeyFigures(result),
       ...buildReportScopeTable(result),
@@ -104,7 +114,7 @@ export function buildKeyFigures(result: ForecastableResult): ReportBlock {
       infrastructureCost > 0 && {
         label: "Estimated annual cost",
         value: formatRoughMoney(infrastructureCost, currency),
-        note: losses >= 1 ? `plus ${formatRoughMoney(losses, currency)} for outages` : "without outages",
+        note: losses >= 1 ? `plus ${formatRoughMoney(losses, currency)} of expected losses` : "without outages",
       },
     ),
   );

@@ -1,4 +1,6 @@
 import type { StackResult } from "../../results/serviceStackResult.js";
+import { groupForReport } from "../answer/conclusion.js";
+import { buildStackAnswer, listFurtherStackFindings } from "../answer/stackAnswer.js";
 import { createDependencyChart } from "../charts/dependencyChart.js";
 import { buildIntervalLegend } from "../comparison/detailsText.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
@@ -7,7 +9,6 @@ import { buildSloSections } from "../sloSections.js";
 import { buildManagedServicesSection } from "../stack/managedServicesTable.js";
 import { buildPoolSections } from "../stack/poolsTable.js";
 import { buildServicesSection } from "../stack/servicesTable.js";
-import { listStackConclusions } from "../stack/stackConclusions.js";
 import { appendix, chart, printedAppendix, type ReportDocument } from "./reportDocument.js";
 import {
   buildKeyFigures,
@@ -29,7 +30,10 @@ export function buildServiceStackReport(result: StackResult): ReportDocument {
   return {
     kind: "Availability report",
     title: createReportTitle(result.scenario, "End-to-end availability of the service stack"),
-    conclusion: { tone: getVerdictTone(result), sentences: listStackConclusions(result) },
+    conclusion: {
+      tone: getVerdictTone(result),
+      sentences: groupForReport(buildStackAnswer(result).conclusion, listFurtherStackFindings(result)),
+    },
     firstPage: [
       buildKeyFigures(result),
       ...buildReportScopeTable(result),

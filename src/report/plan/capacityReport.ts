@@ -1,6 +1,9 @@
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
+import { isWithinScope } from "../../scenario/environment/scope.js";
+import { groupForReport } from "../answer/conclusion.js";
+import { describeTargetsAtRisk } from "../answer/downtimeByScope.js";
 import { SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { list, paragraph, table, titledSection } from "../format/document.js";
 import { buildDowntimeSection } from "../html/downtimeTables.js";
@@ -9,22 +12,21 @@ import {
   buildLimitsSection,
   buildMergedAssumptionSections,
   createReportTitle,
-  describeAdviceLimit,
   describeRelianceOnDefaults,
   getAdviceTone,
   listWarningSentences,
 } from "../html/sharedReportParts.js";
+import { concludeCapacity } from "./capacityConclusion.js";
 import {
   buildSpareCountSection,
   describeCapacityCost,
   describeFinalAvailability,
+  describeGrowth,
   describeZoneLossOptions,
-  explainNodeCount,
-  formatCapacityHeadline,
   LOAD_SHARING_EXPLANATIONS,
   listCapacityGrowthRows,
 } from "./capacityText.js";
-import { buildRemainingCausesSection, listOutOfReachConclusions } from "./outOfReachReport.js";
+import { buildRemainingCausesSection } from "./outOfReachReport.js";
 import { layOutPurchase, PURCHASE_COSTS_NOTE, roundPurchaseEstimates } from "./purchaseReport.js";
 import { buildOrdersSection } from "./purchaseText.js";
 
@@ -54,14 +56,11 @@ export function buildCapacityReport(exact: CapacityPlanResult): ReportDocument {
     title: createReportTitle(result.scenario, "How many nodes do we need, and when?"),
     conclusion: {
       tone: outOfReach ? "fail" : getAdviceTone(assessment),
-      sentences: outOfReach
-        ? listOutOfReachConclusions(result, outOfReach)
-        : flattenAndDropFalsy(
-            formatCapacityHeadline(result),
-            explainNodeCount(result),
-            describeAdviceLimit(assessment, "This size"),
-            assessment && describeCapacityCost(result),
-          ),
+      sentences: groupForReport(
+        concludeCapacity(exact),
+        outOfReach ? describeRemedy(result) : describeGrowth(result),
+        assessment && [...describeTargetsAtRisk(assessment), describeCapacityCost(result)],
+      ),
     },
     firstPage: [
       ...(outOfReach ? buildRemainingCausesSection(result) : (order?.page ?? [])),
@@ -95,6 +94,15 @@ export function buildCapacityReport(exact: CapacityPlanResult): ReportDocument {
       ),
     ],
   };
+}
+
+/** Says what to do about a target that is out of reach, unless the conclusion names a placement that meets it. */
+function describeRemedy({ outOfReach, assessment: { causes, scope } }: CapacityPlanResult): string | undefined {
+  if (outOfReach!.nodesInZones !== null) return undefined;
+  const largest = causes.find((cause) => isWithinScope(cause.scope, scope));
+  return outOfReach!.phase === undefined && largest?.scope === "production"
+    ? "Make changes safer, for example with canary releases and faster rollbacks, or lower the target."
+    : "Choose another design, or lower the target.";
 }
 
 /** A result that an earlier release stored has neither a purchase nor an assessment. */

@@ -1,8 +1,9 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
+import { groupForReport } from "../answer/conclusion.js";
 import { nameCountedCauses } from "../assessment/countedCauses.js";
 import { list } from "../format/document.js";
-import { describeUncheckedRequirements, listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
 import { buildDowntimeSection } from "../html/downtimeTables.js";
 import { appendix, chart, columns, type ReportDocument } from "../html/reportDocument.js";
 import {
@@ -15,11 +16,12 @@ import {
 import {
   buildClustersSection,
   describeInventoryRules,
-  listInventoryConclusions,
+  listInventoryFindings,
   listTotalsRead,
 } from "./inventoryCapacityText.js";
+import { concludeInventory } from "./inventoryConclusion.js";
 import { abridgeTables, layOutPurchase, PURCHASE_COSTS_NOTE, roundPurchaseEstimates } from "./purchaseReport.js";
-import { buildOrdersSection, buildSparesSection, describeOutOfReach } from "./purchaseText.js";
+import { buildOrdersSection, buildSparesSection } from "./purchaseText.js";
 
 /** The characters that half the width of the page has room for. */
 const LIST_ROOM = 620;
@@ -52,7 +54,11 @@ export function buildInventoryCapacityReport(exact: InventoryCapacityResult): Re
     ),
     conclusion: {
       tone: isUnsafe ? "fail" : undefined,
-      sentences: [...describeUncheckedRequirements(result), ...listConclusions(result)],
+      sentences: groupForReport(
+        concludeInventory(exact),
+        outOfReach && purchase && "This order covers only the load and host failures.",
+        listInventoryFindings(result),
+      ),
     },
     firstPage: [
       // A chart of orders would suggest that they meet the target.
@@ -81,12 +87,4 @@ export function buildInventoryCapacityReport(exact: InventoryCapacityResult): Re
       ),
     ],
   };
-}
-
-/** Lists the conclusions. A target that no order meets comes before the order, which then only covers the load. */
-function listConclusions({ outOfReach, ...result }: InventoryCapacityResult): string[] {
-  const [verdict, ...reasons] = listInventoryConclusions(result);
-  return outOfReach
-    ? [describeOutOfReach(outOfReach), `For the load and host failures alone: ${verdict}.`, ...reasons]
-    : [`${verdict}.`, ...reasons];
 }

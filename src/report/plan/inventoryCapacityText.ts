@@ -1,62 +1,44 @@
 import { formatInteger, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { HOSTS_OUT_OF_SERVICE } from "../../planner/sizing/purchase/inventoryNotes.js";
-import { STORAGE_LOST_WITH_ZONE } from "../../planner/sizing/purchase/storageRules.js";
 import type {
   ClusterCapacity,
   InventoryCapacityResult,
   TodaysDensity,
 } from "../../results/inventoryCapacityResultSchema.js";
-import { headline, muted, paragraph, type Section, verdictMark } from "../format/document.js";
+import { layOutConclusion } from "../answer/conclusion.js";
+import { muted, paragraph, type Section, verdictMark } from "../format/document.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
-import { buildUncheckedRequirementsSection, listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
+import { concludeInventory, qualifiesVerdict } from "./inventoryConclusion.js";
 import {
   buildOrdersSection,
   buildQuotesSection,
   buildSparesSection,
   buildTable,
   type Column,
-  describeOutOfReach,
-  describePurchasedHosts,
+  describeNewHosts,
   formatOffset,
-  formatPurchaseHeadline,
   formatResource,
   formatUtilization,
   getLimit,
 } from "./purchaseText.js";
 
 /** Formats the output of `hasim capacity --details` for an inventory. */
-export const formatInventoryDetails = createDocumentFormatter<InventoryCapacityResult>((result) => {
-  const [verdict, ...reasons] = listInventoryConclusions(result);
-  return [
-    [...buildUncheckedRequirementsSection(result), headline(verdict!), ...reasons.map((text) => paragraph(text))],
-    ...buildInventorySections(result),
-  ];
-});
+export const formatInventoryDetails = createDocumentFormatter<InventoryCapacityResult>((result) => [
+  layOutConclusion({ conclusion: concludeInventory(result) }),
+  listInventoryFindings(result).map((text) => paragraph(text)),
+  ...buildInventorySections(result),
+]);
 
-/** These warnings belong to the verdict. */
-export const qualifiesVerdict = ({ code }: { readonly code: string }): boolean =>
-  [STORAGE_LOST_WITH_ZONE, HOSTS_OUT_OF_SERVICE].includes(code);
-
-/** States the verdict, and then its reasons. */
-export const listInventoryConclusions = ({
-  purchase,
-  outOfReach,
-  clusters,
-  density,
-  assessment,
-  warnings = [],
-}: InventoryCapacityResult): string[] =>
+/** Lists what the details and the report add to the conclusion. */
+export const listInventoryFindings = ({ purchase, density, assessment }: InventoryCapacityResult): string[] =>
   flattenAndDropFalsy(
-    purchase ? formatPurchaseHeadline(purchase) : summarizeClusters(clusters),
-    warnings.filter(qualifiesVerdict).map(({ text }) => text),
     assessment?.targets.flatMap(({ name, asked, got, verdict }) =>
       name === "budget" ? `The budget of ${asked} is ${verdict}: ${got}.` : [],
     ),
     density && describeDensity(density),
-    purchase && describePurchasedHosts(purchase),
-    outOfReach && describeOutOfReach(outOfReach),
+    purchase && describeNewHosts(purchase),
   );
 
 /** Says what holds at today's density, if the assumed ratio leads to another size. */
@@ -84,14 +66,6 @@ export const listTotalsRead = ({ read, warnings = [] }: InventoryCapacityResult)
 
 export const describeInventoryRules = ({ rules }: InventoryCapacityResult): string =>
   rules.length > 0 ? `Sized with ${joinWithAnd(rules)}.` : "";
-
-/** Says which clusters are N+1 today. */
-export function summarizeClusters(clusters: readonly ClusterCapacity[]): string {
-  if (clusters.every(({ workloads }) => workloads.count === 0)) return "There are no running workloads to size";
-  const known = clusters.filter(({ today }) => today);
-  const safe = known.filter(({ today }) => today!.hasSpare).length;
-  return `${safe} of ${clusters.length} clusters ${safe === 1 ? "is" : "are"} N+1 today${known.length < clusters.length ? `; ${clusters.length - known.length} cannot be judged` : ""}`;
-}
 
 function describeRoom({ today }: ClusterCapacity): string {
   if (!today?.hasSpare) return "–";

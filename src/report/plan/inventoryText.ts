@@ -9,7 +9,7 @@ import type {
 import type { ColumnUse } from "../../importers/tables/columns.js";
 import { formatIsoDate } from "../../input/dates/calendar.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { formatInteger, formatNumber } from "../../input/format/numbers.js";
+import { formatDataSize, formatInteger, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval } from "../../input/units/duration.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
@@ -19,18 +19,16 @@ import { table, titledSection } from "../format/document.js";
 const formatCount = (count: number, noun: string): string =>
   `${count % 1 === 0 || count >= 100 ? formatInteger(count) : formatNumber(count)} ${noun}${count === 1 ? "" : "s"}`;
 
-const formatBytes = (bytes: number): string =>
-  bytes < 10 * 2 ** 40
-    ? formatCount(bytes / 2 ** 30, "GiB").replace(/s$/, "")
-    : `${formatNumber(bytes / 2 ** 40, 4)} TiB`;
+/** Memory is in GiB at any size, so that workloads and hosts compare. Disks are in decimal units, as they are priced. */
+export const formatGibibytes = (bytes: number): string => formatCount(bytes / 2 ** 30, "GiB").replace(/s$/, "");
 
 const formatTotals = (total: Resources & { count: number }, noun: string, coreNoun: string, gigahertz = 0): string =>
   `${formatCount(total.count, noun)} (${flattenAndDropFalsy(
     (total.cores > 0 || gigahertz === 0) && formatCount(total.cores, coreNoun),
     gigahertz > 0 && `${formatNumber(gigahertz, 4)} GHz`,
-    total.memoryBytes > 0 && `${formatBytes(total.memoryBytes)} of memory`,
+    total.memoryBytes > 0 && `${formatGibibytes(total.memoryBytes)} of memory`,
     total.gpus > 0 && formatCount(total.gpus, "GPU"),
-    total.storageBytes > 0 && `${formatBytes(total.storageBytes)} of disk`,
+    total.storageBytes > 0 && `${formatDataSize(total.storageBytes)} of disk`,
   ).join(", ")})`;
 
 /**
@@ -79,7 +77,7 @@ export function describeInventory(
     `Read ${joinWithAnd(totals)}${where}${sheets?.[0] ? ` from the sheet${sheets[1] ? "s" : ""} ${joinWithAnd(sheets)}` : ""}.`,
     overhead &&
       overhead.cores + overhead.memoryBytes > 0 &&
-      `DaemonSets take up to ${formatCount(overhead.cores, "CPU")} and ${formatBytes(overhead.memoryBytes)} of each node.`,
+      `DaemonSets take up to ${formatCount(overhead.cores, "CPU")} and ${formatGibibytes(overhead.memoryBytes)} of each node.`,
     reasons.length > 0 && `Left out: ${joinWithAnd(reasons)}.`,
     listInventoryWarnings(inventory),
   );

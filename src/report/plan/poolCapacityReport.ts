@@ -1,5 +1,6 @@
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { PoolCapacityResult, PoolSizing } from "../../results/poolCapacityResultSchema.js";
+import { groupForReport } from "../answer/conclusion.js";
 import { SERVICE_FAILURES } from "../assessment/countedCauses.js";
 import { nameDemandChart } from "../charts/chartsByCommand.js";
 import { heading, list, paragraph, titledSection } from "../format/document.js";
@@ -13,12 +14,12 @@ import {
   describeRelianceOnDefaults,
   listWarningSentences,
 } from "../html/sharedReportParts.js";
+import { concludePools } from "./poolCapacityConclusion.js";
 import {
   buildPoolTables,
   buildPurchaseSections,
+  compareNeighboringSizes,
   describePoolLoad,
-  formatPoolHeadline,
-  listPoolConclusions,
 } from "./poolCapacityText.js";
 import { roundPurchaseEstimates } from "./purchaseReport.js";
 
@@ -31,12 +32,12 @@ export function buildPoolCapacityReport(result: PoolCapacityResult): ReportDocum
     title: createReportTitle(result.scenario, "How many spare hosts do we need?"),
     conclusion: {
       tone: undefined,
-      sentences: pools.flatMap((pool) => [`${formatPoolHeadline(pool)}.`, listPoolConclusions(result, pool).join(" ")]),
+      sentences: groupForReport(concludePools(result)),
     },
     firstPage: [
       ...pools.flatMap((pool, i) => [
         heading(`Pool ${pool.name}`),
-        paragraph(describePoolLoad(pool)),
+        paragraph([describePoolLoad(pool), ...compareNeighboringSizes(result, pool)].join(" ")),
         ...[...buildPoolTables(result, pool), ...buildPurchaseSections(pool)].flat(),
         ...(pool.purchase?.growth ? [chart(nameDemandChart(i))] : []),
       ]),

@@ -3,13 +3,14 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { maxBy } from "../../kernel/collections.js";
 import type { PoolCapacityResult, PoolSize, PoolSizing } from "../../results/poolCapacityResultSchema.js";
-import type { PurchasePlan } from "../../results/purchaseSchema.js";
 import { formatPriority } from "../../study/stack/pools/poolNotes.js";
+import { selectTitle } from "../answer/answer.js";
+import { layOutConclusion } from "../answer/conclusion.js";
 import { buildScopeTable } from "../assessment/assessmentText.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import type { Block } from "../format/document.js";
 import {
-  headline,
+  heading,
   type Inline,
   list,
   muted,
@@ -19,22 +20,24 @@ import {
   titledSection,
   verdictMark,
 } from "../format/document.js";
-import { formatTargetName } from "../format/labels.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
-import { formatServiceNames, formatSpares, listUtilizations } from "../stack/poolsTable.js";
+import { formatServiceNames, listUtilizations } from "../stack/poolsTable.js";
 import {
-  buildOrdersSection,
-  buildQuotesSection,
-  describeOutOfReach,
-  describePurchasedHosts,
-  formatPurchaseHeadline,
-} from "./purchaseText.js";
+  concludePools,
+  describeMissed,
+  explainPoolSize,
+  hasOwnPurchase,
+  isExplainedInConclusion,
+  nameSize,
+} from "./poolCapacityConclusion.js";
+import { buildOrdersSection, buildQuotesSection, describeNewHosts, MAX_BREAK_EVEN } from "./purchaseText.js";
 
 /** Formats the output of `hasim capacity --details` for a stack with pools. */
 export const formatPoolDetails = createDocumentFormatter<PoolCapacityResult>((result) => [
-  ...result.pools.flatMap((pool, i) => buildPoolSections(result, pool, i === 0 ? result.scenario : "")),
+  layOutConclusion({ title: selectTitle(result.scenario), conclusion: concludePools(result) }),
+  ...result.pools.flatMap((pool) => buildPoolSections(result, pool)),
   [
     ...buildScopeTable(result.assessment, { subject: "Whole stack", own: "service failures", decides: "the size" }),
     paragraph(muted("The whole stack is down whenever any service that users see is down."), { indent: 2 }),
@@ -46,35 +49,25 @@ export const formatPoolDetails = createDocumentFormatter<PoolCapacityResult>((re
   ),
 ]);
 
-const nameSize = ({ spares }: PoolSize): string => formatSpares(spares);
-
 const findChosen = ({ sizes, recommendation }: PoolSizing): number =>
   sizes.findIndex(({ hosts }) => hosts === recommendation.hosts);
-
-/** States the recommended size of a pool: "Pool vmware: N+1, 9 hosts". */
-export const formatPoolHeadline = ({ name, recommendation: { spares, hosts } }: PoolSizing): string =>
-  `Pool ${name}: ${formatSpares(spares)}, ${formatCountWithNoun(hosts, "host")}`;
 
 /** Says what a pool holds, and how many hosts that takes. */
 export const describePoolLoad = ({ understood, minimumHosts }: PoolSizing): string =>
   `${understood}. With no host down, they need N = ${minimumHosts}.`;
 
-const buildPoolSections = (result: PoolCapacityResult, pool: PoolSizing, title: string): Section[] => [
-  [...(title === "" ? [] : [paragraph(title)]), headline(formatPoolHeadline(pool)), paragraph(describePoolLoad(pool))],
-  [paragraph(listPoolConclusions(result, pool).join(" "))],
+const buildPoolSections = (result: PoolCapacityResult, pool: PoolSizing): Section[] => [
+  [heading(`Pool ${pool.name}`), paragraph(describePoolLoad(pool))],
+  [paragraph(compareNeighboringSizes(result, pool).join(" "))],
   ...buildPoolTables(result, pool),
   ...buildPurchaseSections(pool),
 ];
-
-/** Whether there is a quote or growth. Otherwise the table of sizes says all about what to order. */
-export const hasOwnPurchase = ({ purchase }: PoolSizing): boolean =>
-  purchase !== undefined && (purchase.growth > 0 || purchase.billOfMaterials.every(({ kind }) => kind !== "other"));
 
 /** Builds what to order, if there is a quote or growth. */
 export function buildPurchaseSections(pool: PoolSizing): Section[] {
   const { purchase } = pool;
   if (!purchase || !hasOwnPurchase(pool)) return [];
-  const summary = paragraph(`${formatPurchaseHeadline(purchase)}. ${describePurchasedHosts(purchase)}`);
+  const summary = paragraph(describeNewHosts(purchase));
   return [[summary], buildQuotesSection(purchase), buildOrdersSection(purchase)];
 }
 
@@ -157,45 +150,10 @@ function describeColumns(pool: PoolSizing): string {
   ).join(" ");
 }
 
-function describeMissed({ missed }: PoolSize): string {
-  const owners = formatServiceNames([...new Set(missed.map(({ service }) => service ?? "the stack"))]);
-  const kinds = joinWithAnd([...new Set(missed.map(({ objective }) => formatTargetName(objective)))]);
-  return `the ${kinds} target${missed.length > 1 ? "s" : ""} of ${owners}`;
-}
-
-/** What the rules that can decide a size ensure. */
-const RULES: Partial<Record<PurchasePlan["basis"], string>> = {
-  spare: "runs everything while a host has failed or is patched (to go without, use --spares 0)",
-  quorum: "keeps its quorum and runs everything while a host is down",
-  ceiling: "stays within --max-utilization",
-  zone: "runs everything after the loss of a zone",
-};
-
-/** Says why a pool has its recommended size, or what keeps every size from meeting the targets. */
-export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, pool: PoolSizing): string[] {
-  const { sizes, recommendation } = pool;
-  const best = sizes[findChosen(pool)]!;
-  const isPriced = best.cost.downtime !== null;
-  const allTargets = targets > 1 ? "all targets" : "the target";
-  const rule = isPriced ? undefined : RULES[pool.purchase?.basis];
-  const verdicts: Record<PoolSizing["recommendation"]["basis"], string> = {
-    targets:
-      best.missed.length > 0
-        ? `${outOfReach ? describeOutOfReach(outOfReach, describeMissed(best)) : `No number of hosts meets ${describeMissed(best)}.`} ${nameSize(best)} gets nearly as close as any size.`
-        : `${nameSize(best)} ${isPriced ? `meets ${allTargets} at the lowest total cost` : `${rule ? "meets" : "is the smallest size that meets"} ${allTargets}`}.`,
-    cost: `${nameSize(best)} has the lowest total cost of hosts and downtime.`,
-    downtime: `Beyond ${nameSize(best)}, more hosts hardly reduce downtime. To weigh hosts against downtime, give the services objectives or a downtimeCost.`,
-  };
-  return flattenAndDropFalsy(
-    rule && `${nameSize(best)} is the smallest size that ${rule}.`,
-    !(rule && recommendation.basis === "downtime") && verdicts[recommendation.basis],
-  );
-}
-
-/** States the recommendation, then why not one size less and why not one size more. */
-export function listPoolConclusions(result: PoolCapacityResult, pool: PoolSizing): string[] {
+/** Says why not one size less and why not one size more. */
+export function compareNeighboringSizes(result: PoolCapacityResult, pool: PoolSizing): string[] {
   const chosen = findChosen(pool);
-  const { sizes, currentHosts } = pool;
+  const { sizes } = pool;
   const [smaller, best, larger] = [sizes[chosen - 1], sizes[chosen]!, sizes[chosen + 1]];
   const money = (amount: number) => formatRoughMoney(Math.max(0, amount), result.currency);
   const isPriced = best.cost.downtime !== null;
@@ -223,13 +181,10 @@ export function listPoolConclusions(result: PoolCapacityResult, pool: PoolSizing
   const whyNotLarger = (size: PoolSize): string =>
     `${nameSize(size)} costs ${money(size.cost.hosts - best.cost.hosts)} more per year and ${isPriced ? `avoids only ${money(getLoss(best) - getLoss(size))} of downtime` : compare(best, size)}.`;
   const pays = pool.purchase?.sizes[chosen + 1]?.paysAbovePerMinute;
-  const change = best.hosts - (currentHosts ?? best.hosts);
   return flattenAndDropFalsy(
-    explainPoolSize(result, pool),
-    change !== 0 &&
-      `That is ${formatCountWithNoun(Math.abs(change), "host")} ${change > 0 ? "more" : "fewer"} than now.`,
+    !isExplainedInConclusion(result, pool) && explainPoolSize(result, pool),
     smaller && whyNotSmaller(smaller),
     larger && whyNotLarger(larger),
-    !isPriced && pays ? `It pays if downtime costs over ${money(pays)} a minute.` : false,
+    !isPriced && pays && pays <= MAX_BREAK_EVEN ? `It pays if downtime costs over ${money(pays)} a minute.` : false,
   );
 }

@@ -7,7 +7,7 @@ import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTota
 import type { BillOfMaterialsLine, PurchasePlan } from "../../results/purchaseSchema.js";
 import { muted, paragraph, type Section, titledSection } from "../format/document.js";
 import { appendix, chart, columns, type ReportAppendix, type ReportBlock } from "../html/reportDocument.js";
-import { buildQuotesSection, buildTable, formatItemName, formatOrderTime } from "./purchaseText.js";
+import { buildQuotesSection, buildTable, formatItemName, formatOrderTime, MAX_BREAK_EVEN } from "./purchaseText.js";
 
 /** The rows of one table that a page has room for. */
 const MAX_ROWS = 6;
@@ -30,7 +30,8 @@ function describeNextSpare({ sizes, hosts, currency }: PurchasePlan): string | u
   const [size, next] = [sizes[chosen]!, sizes[chosen + 1]];
   if (!next || next.costPerYear <= size.costPerYear) return undefined;
   const cost = `N+${next.spares} costs ${formatRoughMoney(next.costPerYear - size.costPerYear, currency)} more a year`;
-  if (next.paysAbovePerMinute === null) return `${cost} and saves practically no downtime.`;
+  if (next.paysAbovePerMinute === null || next.paysAbovePerMinute > MAX_BREAK_EVEN)
+    return `${cost} and saves practically no downtime.`;
   const saved = formatRoughDuration(size.downtimePerYear - next.downtimePerYear);
   return `${cost} and saves ${saved} of downtime. It pays if downtime costs over ${formatRoughMoney(next.paysAbovePerMinute, currency)} a minute.`;
 }

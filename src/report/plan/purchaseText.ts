@@ -9,6 +9,7 @@ import type { PurchaseOrder, PurchasePlan, PurchaseSize } from "../../results/pu
 import { describeResources } from "../../study/stack/pools/poolNotes.js";
 import { type Inline, muted, paragraph, type Section, table, verdictMark } from "../format/document.js";
 import { formatCauseLabel } from "../format/labels.js";
+import { formatGibibytes } from "./inventoryText.js";
 import { formatPurchaseLabel } from "./planCosts.js";
 
 const RESOURCE_NAMES: Readonly<Record<string, string>> = { cores: "CPU", gpus: "GPU", requests: "load" };
@@ -85,7 +86,7 @@ const BASES: Readonly<Record<PurchasePlan["basis"], string>> = {
   downtime: ", beyond which downtime hardly falls",
 };
 
-/** Lists what a host has: "64 cores and 1 TiB", "4 GPUs". */
+/** Lists what a host has: "64 cores and 1,024 GiB", "4 GPUs". */
 export function listHostResources({
   cores,
   memoryBytes,
@@ -93,18 +94,17 @@ export function listHostResources({
   storageBytes,
 }: NonNullable<PurchasePlan["host"]>): string[] {
   return flattenAndDropFalsy(
-    describeResources({ cores: cores || undefined, memory: memoryBytes || undefined }),
+    describeResources({ cores: cores || undefined }),
+    memoryBytes > 0 && formatGibibytes(memoryBytes),
     gpus > 0 && formatCountWithNoun(gpus, "GPU"),
     storageBytes > 0 && `${formatNumber(storageBytes / 1e12)} TB of disk`,
   );
 }
 
-/** Says how many hosts carry the load, why the others are needed, and which resource is the limit. */
-export function describePurchasedHosts(purchase: PurchasePlan): string {
-  const { hosts, minimumHosts, hostsForGrowth = 0, hostsToRebuild, ownedHosts, basis, utilization, host } = purchase;
-  const spare = hosts - hostsForGrowth - minimumHosts;
+/** Says what decides the number of spares, what a new host has, and how full each resource is. */
+export function describeNewHosts(purchase: PurchasePlan): string {
+  const { hosts, hostsForGrowth = 0, hostsToRebuild, ownedHosts, basis, utilization, host } = purchase;
   const resources = host ? listHostResources(host) : [];
-  const limit = getLimit(purchase);
   const shares = Object.entries(utilization)
     .sort(([, a], [, b]) => b - a)
     .map(
@@ -112,15 +112,13 @@ export function describePurchasedHosts(purchase: PurchasePlan): string {
         `${formatResource(name)} ${i > 0 ? "" : name === "pods" ? "are " : "is "}at ${formatUtilization(share)}`,
     );
   const isForData = hosts - hostsForGrowth === hostsToRebuild && ["spare", "ceiling", "quorum"].includes(basis);
+  const reason = isForData ? ", so that the storage can rebuild its data" : BASES[basis];
   const growth = describeHostsForGrowth(purchase);
   return flattenAndDropFalsy(
-    `You need ${countHosts(hosts)}${ownedHosts > 0 ? ` and ${purchase.isRented ? "have" : "own"} ${ownedHosts}` : ""}:`,
-    `${minimumHosts} ${minimumHosts === 1 ? "carries" : "carry"} the load${growth ? "," : " and"} ${spare || "none"} ${spare > 1 ? "are" : "is"} spare${isForData ? ", so that the storage can rebuild its data" : BASES[basis]}${growth ? `, and ${growth}` : ""}.`,
-    resources.length > 0 && `A new one has ${joinWithAnd(resources)}.`,
-    limit &&
-      limit !== "requests" &&
-      !isForData &&
-      `The limit is ${limit === "pods" ? "the number of pods" : formatResource(limit)}.`,
+    ownedHosts > 0 && `You ${purchase.isRented ? "have" : "own"} ${countHosts(ownedHosts)}.`,
+    reason && `The plan has ${formatCountWithNoun(hosts - hostsForGrowth - purchase.minimumHosts, "spare")}${reason}.`,
+    growth && `Of the hosts, ${growth}.`,
+    resources.length > 0 && `A new host has ${joinWithAnd(resources)}.`,
     shares.length > 0 &&
       `With ${getChosenSize(purchase).spares > 0 ? "one host" : "no host"} down, ${joinWithAnd(shares)}.`,
   ).join(" ");
@@ -227,13 +225,27 @@ export const buildPriceColumn = ({ isRented, currency }: PurchasePlan): Column<P
   ({ price, costPerYear }) => formatMoneyAmount(isRented ? costPerYear : price, currency),
 ];
 
+/** A higher cost per minute stems from a saving too small to estimate. */
+export const MAX_BREAK_EVEN = 1e6;
+
+/** Builds the column of the cost of downtime at which each size pays. A size that a rule or a target requires need not pay. */
+export const buildBreakEvenColumn = ({ hosts, basis, currency }: PurchasePlan): Column<PurchaseSize> => [
+  "Pays above",
+  (size) => {
+    if (size.hosts === hosts && basis !== "cost") return "needed";
+    const cost = size.paysAbovePerMinute;
+    return cost
+      ? `${cost > MAX_BREAK_EVEN ? ">" : ""}${formatRoughMoney(Math.min(cost, MAX_BREAK_EVEN), currency)}/min`
+      : "–";
+  },
+];
+
 /**
  * Builds the table of N+0, N+1, N+2…, with the cost of downtime at which each pays.
  * @param unit what the downtime is that of, such as "an average VM".
  */
 export function buildSparesSection(purchase: PurchasePlan, unit: string): Section {
-  const { sizes, hosts, currency } = purchase;
-  const rough = (amount: number) => formatRoughMoney(amount, currency);
+  const { sizes, hosts } = purchase;
   const columns: (Column<(typeof sizes)[number]> | false)[] = [
     ["Size", ({ spares }) => `N+${spares}`],
     ["Hosts", (size) => `${size.hosts}`],
@@ -241,7 +253,7 @@ export function buildSparesSection(purchase: PurchasePlan, unit: string): Sectio
     ["Downtime/yr", ({ downtimePerYear }) => formatRoughDuration(downtimePerYear)],
     ["From hosts", ({ hostDowntimePerYear }) => formatRoughDuration(hostDowntimePerYear)],
     sizes[0]!.meetsTarget !== null && ["Target", ({ meetsTarget }) => verdictMark(meetsTarget)],
-    ["Pays above", ({ paysAbovePerMinute }) => (paysAbovePerMinute ? `${rough(paysAbovePerMinute)}/min` : "–")],
+    buildBreakEvenColumn(purchase),
   ];
   const legend = `Downtime is that of ${unit}, with the patching of hosts and failures during it. A size pays if a minute with everything down costs more than shown (--downtime-cost).`;
   const chosen = sizes.findIndex((size) => size.hosts === hosts);

@@ -18,7 +18,7 @@ import {
   SMALL_FONT_SIZE,
 } from "../charts/vegaLitePrimitives.js";
 import { capitalize } from "../format/labels.js";
-import { countAllSystems, covers, getCoveredRansomware } from "./recoveryWords.js";
+import { countAllSystems, covers, getCoveredRansomware, nameTier } from "./recoveryWords.js";
 
 const [WIDTH, HEIGHT] = [MAX_CHART_WIDTH - 80, 230];
 /** The most RTOs that are marked, and the height of a row of their labels in pixels. */
@@ -30,7 +30,7 @@ const TICKS = [
   ...[1, 2, 4, 7, 14, 30, 90, 365, 3650].map((days) => days * DAY),
 ];
 
-const formatTick = (time: number): string => (time >= DAY ? `${time / DAY}d` : formatDuration(time));
+const formatTick = (time: number): string => (time > 2 * DAY ? `${time / DAY}d` : formatDuration(time));
 
 type TimedTier = Pick<SiteRecovery["tiers"][number], "name" | "rto" | "recoveryTime">;
 
@@ -79,9 +79,9 @@ function labelRtos(tiers: readonly TimedTier[], toPixels: (seconds: number) => n
   return groups
     .filter((_, i) => i % Math.ceil(groups.length / MAX_MARKS) === 0)
     .map(([time, same]) => {
-      const names = same[1] ? `${same.length} tiers` : same[0].name.replace(/(?<=^.{17}).{2,}/su, "…");
+      const names = same[1] ? `${same.length} tiers` : nameTier(same[0].name).replace(/(?<=^.{17}).{2,}/su, "…");
       // A tier may be named by its targets.
-      const text = ` ${names}/`.includes(` ${formatDuration(time)}/`) ? names : `${names} ${formatDuration(time)}`;
+      const text = ` ${names}/`.includes(` ${formatDuration(time)}/`) ? names : `${names}: ${formatDuration(time)}`;
       const half = estimateTextWidth(text, SMALL_FONT_SIZE) / 2 + 4;
       const x = Math.min(WIDTH - half + 20, Math.max(half, toPixels(time)));
       // A phone shows the plot at less than half its width.
@@ -151,8 +151,8 @@ export function createRecoveryChart(plan: SiteRecovery): Chart {
   return {
     title: createChartTitle(
       describeCurves(plan),
-      `Lines hold in ${formatPercent(share)} of disasters, and bands show a lucky one`,
-      marks[0] && `Vertical lines are the targets (RTO)${plan.survive?.[1] ? ` for a lost ${lostPlace}` : ""}`,
+      `${formatPercent(share)} of recoveries beat the curve, most within its shading`,
+      marks[0] && `Labels mark the ${plan.survive?.[1] ? `RTOs for a lost ${lostPlace}` : "targets (RTO)"}`,
     ),
     width: WIDTH,
     height: HEIGHT,

@@ -1,11 +1,13 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
+import { layOutConclusion } from "../answer/conclusion.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import type { Section } from "../format/document.js";
-import { fail, headline, list, paragraph, titledSection } from "../format/document.js";
+import { headline, list, paragraph, titledSection } from "../format/document.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildUncheckedRequirementsSection, listOtherWarnings } from "../format/uncheckedRequirements.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
+import { concludeRecovery, summarizeRecovery } from "./recoveryConclusion.js";
 import {
   describeBasis,
   describeBottleneck,
@@ -15,7 +17,6 @@ import {
   describeOmittedCosts,
   describeOtherPlace,
   describeRecommendation,
-  describeToday,
   HOST_FAILURE_NOTE,
   listObstacles,
   listRecoveryFindings,
@@ -33,18 +34,14 @@ const NOT_EXHAUSTIVE_NOTE =
   "There are too many choices and orders to try them all, so a slightly better plan may exist.";
 
 /** Builds the answer of a plan for a whole site: today and the recommendation, the tiers, and what that takes. */
-export function buildRecoverySections(plan: SiteRecovery): Section[] {
+export function buildRecoverySections(plan: SiteRecovery, conclusion = summarizeRecovery(plan)): Section[] {
   const lines = flattenAndDropFalsy(
     listRecoveryFindings(plan),
     covers(plan, "site") && describeBottleneck(plan),
     describeBasis(plan),
   );
   return [
-    [
-      headline(describeRecommendation(plan)),
-      ...flattenAndDropFalsy(describeOtherPlace(plan), describeToday(plan)).map((text) => paragraph(text)),
-      ...listObstacles(plan).map((text) => paragraph(fail(text))),
-    ],
+    layOutConclusion({ conclusion }),
     buildTierTable(plan, Number.POSITIVE_INFINITY),
     lines.map((text) => paragraph(text)),
   ];
@@ -81,8 +78,7 @@ export function listRecoveryNotes({
 export const formatRecoveryPlanDetails = createDocumentFormatter((result: RecoveryPlanResult): Section[] => {
   const { disasterRecovery: plan, assumptions } = result;
   return [
-    buildUncheckedRequirementsSection(result),
-    ...buildRecoverySections(plan),
+    ...buildRecoverySections(plan, concludeRecovery(result)),
     buildWarningsSection(listOtherWarnings(result)),
     ...buildRecoveryDetailSections(plan),
     titledSection("Without a size", list(plan.withoutSize[0] ? [plan.withoutSize.join(", ")] : [])),

@@ -4,10 +4,11 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import { type PlanWithRecovery, toStackPlan } from "../../results/convertPlanFormats.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
+import { groupForReport } from "../answer/conclusion.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import type { Section } from "../format/document.js";
 import { list, paragraph, table, titledSection } from "../format/document.js";
-import { describeUncheckedRequirements, listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
 import type { ReportDocument } from "../html/reportDocument.js";
 import { appendix, chart, columns, printedAppendix } from "../html/reportDocument.js";
 import {
@@ -16,21 +17,14 @@ import {
   describeRelianceOnDefaults,
   listWarningSentences,
 } from "../html/sharedReportParts.js";
-import { describeBothHalves } from "../stackPlan/bothHalvesSentences.js";
 import {
   buildChangesSection,
   buildStackPurchaseTable,
   buildStackTargetsSection,
 } from "../stackPlan/stackPlanTables.js";
+import { concludeRecovery } from "./recoveryConclusion.js";
 import { listRecoveryNotes } from "./recoveryPlanText.js";
-import {
-  describeBasis,
-  describeOtherPlace,
-  describeRecommendation,
-  describeToday,
-  listObstacles,
-  listRecoveryFindings,
-} from "./recoverySentences.js";
+import { describeBasis, listRecoveryFindings } from "./recoverySentences.js";
 import {
   buildChanceTable,
   buildMeasurementTable,
@@ -50,17 +44,10 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
   const { tiers } = plan;
   const { verdict } = result.overall ?? plan;
   const both = toStackPlan(result);
-  const [decision, ...reasons] = both
-    ? describeBothHalves(both)
-    : flattenAndDropFalsy(
-        describeRecommendation(plan),
-        describeOtherPlace(plan),
-        describeToday(plan),
-        listObstacles(plan),
-      );
+  const conclusion = concludeRecovery(result);
   const findings = listRecoveryFindings(plan);
   const isCrowded =
-    [decision, ...reasons, ...findings].join(" ").length + ROW_ROOM * Math.min(tiers.length, FIRST_PAGE_ROWS) >
+    [...conclusion, ...findings].join(" ").length + ROW_ROOM * Math.min(tiers.length, FIRST_PAGE_ROWS) >
     FIRST_PAGE_ROOM;
   const limits = flattenAndDropFalsy(
     isCrowded && findings,
@@ -74,7 +61,7 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
     title: createReportTitle(result.scenario, `What is back by when if ${describeEvents(plan)}?`),
     conclusion: {
       tone: verdict === "met" ? "pass" : verdict === "missed" ? "fail" : "warning",
-      sentences: [decision!, [...describeUncheckedRequirements(result), ...reasons].join(" ")],
+      sentences: groupForReport(conclusion),
     },
     firstPage: [
       ...buildTierTable(plan, FIRST_PAGE_ROWS),

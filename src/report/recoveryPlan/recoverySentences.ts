@@ -4,8 +4,8 @@ import { formatDuration, formatRoughDuration } from "../../input/units/duration.
 import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy, maxBy, unique } from "../../kernel/collections.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
-import { formatMemory } from "../../study/stack/pools/poolNotes.js";
 import { capitalize } from "../format/labels.js";
+import { formatGibibytes } from "../plan/inventoryText.js";
 import { describeFix, describeWhatToMeasure, listBottlenecks, listSavings } from "./adviceSentences.js";
 import {
   describeCleanCopy,
@@ -189,7 +189,7 @@ export function describeNeeds(plan: SiteRecovery, isBrief = false): string {
     host &&
     !isBrief &&
     (host.isAssumed || host.name === "host"
-      ? `${host.cores} cores, ${formatMemory(host.memoryBytes)}${hosts > 1 ? " each" : ""}`
+      ? `${host.cores} cores, ${formatGibibytes(host.memoryBytes)}${hosts > 1 ? " each" : ""}`
       : host.name);
   const machines = `${formatCountWithNoun(hosts, host ? "host" : "server")}${model ? ` (${model})` : ""}`;
   const where = {

@@ -186,7 +186,7 @@ const ITEM_LABELS: Readonly<Record<string, string>> = {
   hardwareSupport: "hardware support",
   siteNetwork: "network at the place of recovery",
   cloudNetwork: "network in the cloud",
-  siteSpace: "rest of a cabinet",
+  siteSpace: "cabinet rent, less the servers' rack space",
   dataStorage: "storage, TB",
   cloudStorage: "storage of replicas, TB",
   backupStorage: "storage of backups, TB",
@@ -207,6 +207,9 @@ const ITEM_LABELS: Readonly<Record<string, string>> = {
   instance: "running instances",
 };
 
+/** One of each is bought. Their quantity only scales a list price. */
+const BOUGHT_WHOLE = ["siteLine", "siteBackupLine", "siteSpace"];
+
 /** Builds the table of what the plan buys, the largest cost first. */
 export function buildRecoveryPurchaseTable({ purchases, costPerYear, currency, systemKind }: SiteRecovery): Section {
   const unit = `, in units of ${USUAL_INSTANCE.cores} vCPUs and ${USUAL_INSTANCE.gigabytes} GB`;
@@ -217,7 +220,7 @@ export function buildRecoveryPurchaseTable({ purchases, costPerYear, currency, s
     .toSorted((a, b) => b.costPerYear - a.costPerYear)
     .map(({ item, quantity, price, costPerYear }) => [
       capitalize(label(item)),
-      formatNumber(/Line$/.test(item) ? 1 : quantity),
+      formatNumber(BOUGHT_WHOLE.includes(item) ? 1 : quantity),
       price === null ? "" : money(price),
       money(costPerYear),
     ]);

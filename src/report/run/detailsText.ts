@@ -1,30 +1,34 @@
 import { formatDurationEstimate, formatProbabilityEstimate } from "../../input/format/estimates.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
+import { isCluster } from "../../results/namedRunResults.js";
 import type { Estimate, RunResult } from "../../results/runResult.js";
+import { layOutConclusion } from "../answer/conclusion.js";
+import { describeTargetsAtRisk } from "../answer/downtimeByScope.js";
+import { buildRunAnswer } from "../answer/runAnswer.js";
 import {
   buildForecastAssumptionsSection,
   buildForecastDetailsSection,
   buildResultScopeTable,
 } from "../forecast/terminalText.js";
 import { buildCaveatSections, buildMethodSection } from "../format/assumptionsAndProvenance.js";
-import { paragraph, type Section, table, titledSection } from "../format/document.js";
+import { headline, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { describeSiteLoss, titleSiteLoss } from "../format/recoveryPhrases.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildOutlookSection } from "../outageHistoryText.js";
 import { buildSloSections } from "../sloSections.js";
-import { buildConclusionSection, buildRunHeaderSection } from "./conclusion.js";
+import { findEnclosure, getHeadlineVerdict } from "./conclusion.js";
 import { buildCostSection } from "./costText.js";
-import { buildDataThreatsSection } from "./dataThreatsText.js";
+import { buildDataThreatsSection, describeTotalDataLossRisk } from "./dataThreatsText.js";
 import { buildDowntimeCauseSections } from "./downtimeCauses.js";
-import { describeGpuSpares } from "./gpuJobPhrases.js";
 import { buildInfluentialDefaultsSection } from "./influentialDefaults.js";
 import { buildHistorySections, listKeyFactRows } from "./keyFacts.js";
 import { buildSensitivitySections } from "./markovAnalysisText.js";
 import { buildMetricsSection } from "./metricsText.js";
-import { buildRecoveryTimeSection, buildTargetsSection } from "./objectiveVerdictText.js";
+import { buildRecoveryTimeSection, buildTargetsSection, nameDesign } from "./objectiveVerdictText.js";
 import { buildDataLossSection, buildOutageDurationsSection } from "./outageDurationsText.js";
 import { buildStorageGroupsSection } from "./storageGroupsText.js";
 import { buildWhatMattersMostSection } from "./whatMattersMostText.js";
@@ -60,11 +64,31 @@ function buildSiteLossSection({ disasterRecovery: recovery }: RunResult): Sectio
   );
 }
 
+/** Builds the design with its count of verdicts, what its services and its place are taken to be, and the risk to its data. */
+function buildDesignSection(result: RunResult): Section {
+  const {
+    assessment,
+    layout,
+    nodes,
+    perService: { services },
+  } = result;
+  const enclosure = !layout && nodes > 1 && findEnclosure(assessment);
+  const facts = flattenAndDropFalsy(
+    services > 1 && `Each active node runs one of ${services} separate services.`,
+    enclosure && `All nodes are taken to be in one ${enclosure}.`,
+    describeTargetsAtRisk(assessment),
+    describeTotalDataLossRisk(result.dataThreats),
+  );
+  return [
+    headline(capitalize(nameDesign(result)) + (isCluster(result) ? " cluster" : ""), getHeadlineVerdict(result)),
+    ...facts.map((text) => paragraph(text)),
+  ];
+}
+
 /** Formats the output of `run --details` and `solve --details` for one cluster. */
 export const formatRunResultDetails = createDocumentFormatter<RunResult>((result) => [
-  buildRunHeaderSection(result),
-  result.gpuJob ? [paragraph(describeGpuSpares(result.gpuJob, result.unavailability))] : [],
-  buildConclusionSection(result),
+  layOutConclusion(buildRunAnswer(result)),
+  buildDesignSection(result),
   buildResultScopeTable(result),
   buildTargetsSection(result),
   buildStorageGroupsSection(result),

@@ -6,6 +6,7 @@ import type { ObjectiveRow, RtoResult, RtoResultPerDisruption } from "../../obje
 import { describeWhereRtoClockStops } from "../../objectives/rto.js";
 import { formatDesignName } from "../../results/namedRunResults.js";
 import type { RunResult, SolverMethod } from "../../results/runResult.js";
+import { nameArchitecture } from "../comparison/shownDesigns.js";
 import type { ForecastableResult } from "../forecast/phrases.js";
 import { formatClusterOnlyRtoHint } from "../forecast/phrases.js";
 import { withScope } from "../forecast/terminalText.js";
@@ -15,7 +16,11 @@ import { buildTargetTable } from "../format/verdictBlocks.js";
 
 /** Describes the design that was modeled: "6-node n+1 (5 active + 1 spare)". */
 export const describeModeledDesign = (result: RunResult): string =>
-  `${capitalize(formatDesignName(result))} (${result.understood})`;
+  `${capitalize(nameDesign(result))} (${result.understood})`;
+
+/** Names a design with its number of spares: "7-node n+2". */
+export const nameDesign = (result: RunResult): string =>
+  formatDesignName({ ...result, architecture: nameArchitecture(result) });
 
 /** Names the failure classes that have no RTO or RPO although others do. */
 function describeDisruptionsWithoutRtoRpo(

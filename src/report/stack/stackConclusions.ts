@@ -4,40 +4,21 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
-import type { DowntimeScope } from "../../scenario/environment/scope.js";
-import { describeTargetVerdict, findWiderScopeAtRisk, formatScopeAvailability } from "../assessment/assessmentText.js";
+import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { formatTargetName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { isPortfolio, listAssessedServices, rankServices } from "./servicesTable.js";
+import { listAssessedServices, rankServices } from "./servicesTable.js";
 
 const isOfStack = ({ service }: { readonly service?: string }): boolean => service === undefined;
 
-/**
- * States the end-to-end availability, whether the targets are met, and which service causes the most downtime. For a
- * portfolio, it states how the applications do instead.
- */
-export function listStackConclusions(result: StackResult): string[] {
-  if (isPortfolio(result))
-    return flattenAndDropFalsy(
-      describeServiceVerdicts(result),
-      describeApplications(result),
-      describeCostliest(result),
-      result.unmodeled && `This does not count ${formatNames(result.unmodeled)} (needed, but not modeled).`,
-    );
-  const { assessment } = result;
-  const format = (scope: DowntimeScope): string => formatScopeAvailability(assessment, scope);
-  const availability = {
-    cluster: `${format("cluster")}${format("cluster") === format("infrastructure") ? "" : ` counting only failures of its services, and ${format("infrastructure")} with the infrastructure`}`,
-    infrastructure: `${format("infrastructure")}${assessment.environment === "none" ? "" : " with the infrastructure"}`,
-    production: `${format("production")}${assessment.environment === "none" ? "" : " in production"}`,
-  }[assessment.scope];
-  return flattenAndDropFalsy(
-    `End-to-end availability is ${availability}${result.unmodeled ? `, not counting ${formatNames(result.unmodeled)} (needed, but not modeled)` : ""}.`,
-    describeTargetVerdict({ ...assessment, targets: assessment.targets.filter(isOfStack) }, "The stack"),
+/** States how the applications of a portfolio do. */
+export const listPortfolioConclusions = (result: StackResult): string[] =>
+  flattenAndDropFalsy(
     describeServiceVerdicts(result),
-    describeWorstServices(result),
+    describeApplications(result),
+    describeCostliest(result),
+    result.unmodeled && `This does not count ${formatNames(result.unmodeled)} (needed, but not modeled).`,
   );
-}
 
 const MAX_NAMED = 3;
 

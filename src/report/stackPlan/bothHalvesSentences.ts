@@ -10,10 +10,13 @@ import {
   listObstacles,
 } from "../recoveryPlan/recoverySentences.js";
 import { covers, nameEvents } from "../recoveryPlan/recoveryWords.js";
-import { findAlternative, formatExtraCost, listChangeNames, listStackPlanReasons } from "./stackPlanSentences.js";
-
-/** The most changes that a sentence names. */
-const MAX_NAMED = 3;
+import {
+  findAlternative,
+  formatExtraCost,
+  listChangeNames,
+  listStackPlanReasons,
+  MAX_NAMED_CHANGES,
+} from "./stackPlanSentences.js";
 
 const isOverBudget = ({ overall, budget }: PlanWithRecovery): boolean => overall.costPerYear > (budget ?? Infinity);
 
@@ -46,7 +49,7 @@ function describeOverall(plan: PlanWithRecovery): string {
 function describeLocalChanges(plan: PlanWithRecovery): string {
   const set = findLocalChanges(plan) ?? plan.closest!;
   const names = listChangeNames(plan, set);
-  const what = names.length > MAX_NAMED ? formatCountWithNoun(names.length, "change") : names.join("; ");
+  const what = names.length > MAX_NAMED_CHANGES ? formatCountWithNoun(names.length, "change") : names.join("; ");
   const action = names[0]
     ? what
     : plan.today.targets.length > 0

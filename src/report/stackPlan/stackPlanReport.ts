@@ -7,10 +7,11 @@ import { sumBy } from "../../kernel/collections.js";
 import { hasRecovery } from "../../results/convertPlanFormats.js";
 import type { ChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
+import { groupForReport } from "../answer/conclusion.js";
+import { describeTargetsAtRisk } from "../answer/downtimeByScope.js";
 import { SERVICE_FAILURES } from "../assessment/countedCauses.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { list, paragraph, titledSection } from "../format/document.js";
-import { describeUncheckedRequirements } from "../format/uncheckedRequirements.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildDowntimeSection } from "../html/downtimeTables.js";
 import {
@@ -27,7 +28,6 @@ import {
   buildShortList,
   COSTS_NOTE,
   createReportTitle,
-  describeAdviceLimit,
   describeRelianceOnDefaults,
   getAdviceTone,
   listWarningSentences,
@@ -37,13 +37,13 @@ import { buildInputsParagraph } from "../plan/planInputs.js";
 import { buildRecoverySections } from "../recoveryPlan/recoveryPlanText.js";
 import { describeRecommendation, describeToday } from "../recoveryPlan/recoverySentences.js";
 import { buildTierTable } from "../recoveryPlan/recoveryTables.js";
-import { describeBothHalves } from "./bothHalvesSentences.js";
 import { createPlannedSystemCharts } from "./plannedSystemCharts.js";
 import { roundStackPlanCosts } from "./roundedCosts.js";
+import { concludeStackPlan } from "./stackPlanConclusion.js";
 import {
-  describeStackDecision,
   formatExtraCost,
   isPortfolio,
+  justifyChanges,
   listStackPlanLimits,
   listStackPlanReasons,
 } from "./stackPlanSentences.js";
@@ -82,20 +82,17 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
   const breakEvens = recommendation?.wouldChangeIf.map(({ text }) => text) ?? [];
   const isNamedInDecision = recommendation !== null && changes.length === 1;
   const { verdict = "met" } = plan.overall ?? {};
-  const [decision, ...reasons] = hasRecovery(exact)
-    ? describeBothHalves(exact)
-    : [describeStackDecision(plan), ...listStackPlanReasons(plan)];
   return {
     kind: "Decision paper",
     title: createReportTitle(plan.scenario, "Where should we invest in availability?"),
     conclusion: {
       tone:
         !recommendation || verdict === "missed" ? "fail" : verdict === "met" ? getAdviceTone(assessment) : "warning",
-      sentences: [
-        ...describeUncheckedRequirements(plan),
-        decision!,
-        [...reasons, ...describeAdviceLimit(assessment, "The recommendation")].join(" "),
-      ],
+      sentences: groupForReport(
+        concludeStackPlan(exact),
+        !hasRecovery(exact) && justifyChanges(plan),
+        assessment ? describeTargetsAtRisk(assessment) : [],
+      ),
     },
     firstPage: [
       buildInputsParagraph(plan.asked, plan.today.loss !== null),
@@ -122,7 +119,7 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
       ),
       appendix(
         "Assumptions and limits",
-        list([...listStackPlanReasons(plan), ...listStackPlanLimits(plan)]),
+        list([...listStackPlanReasons(plan), ...justifyChanges(plan), ...listStackPlanLimits(plan)]),
         buildWarningsSection(warnings),
         titledSection("Defaults used", buildAssumptionList(assumptions)),
       ),
@@ -178,8 +175,26 @@ function listOptionAppendices(plan: StackPlanResult): ReportAppendix[] {
   ];
 }
 
+/** Lists what the recommended changes save, and their payback if they save anything. Empty if downtime has no price. */
+function listSavingFigures({ today, recommendation: best, currency }: StackPlanResult): KeyFigure[] {
+  if (!best?.changes[0] || today.loss === null) return [];
+  const saving = today.totalCost - best.totalCost;
+  if (saving <= 0)
+    return [
+      {
+        label: "Net cost per year",
+        value: formatRoughMoney(Math.abs(saving), currency),
+        note: "to meet the targets, downtime included",
+      },
+    ];
+  const purchases = best.purchases
+    .filter(({ quantity, every }) => quantity > 0 && every > YEAR)
+    .map(({ quantity, each, every }) => ({ price: quantity * each, every }));
+  return listReturnFigures({ currency, saving, purchases });
+}
+
 function listKeyFigures(plan: StackPlanResult, shown: ChangeSetResult): KeyFigure[] {
-  const { today, budget, currency, recommendation } = plan;
+  const { today, budget, currency } = plan;
   const compare = (label: string, format: (set: ChangeSetResult) => string): KeyFigure => ({
     label,
     value: format(shown),
@@ -191,15 +206,7 @@ function listKeyFigures(plan: StackPlanResult, shown: ChangeSetResult): KeyFigur
       value: formatExtraCost(shown.extraCost, currency),
       note: budget === null ? undefined : `budget ${formatExtraCost(budget, currency)}`,
     },
-    recommendation !== null &&
-      shown.changes.length > 0 &&
-      listReturnFigures({
-        currency,
-        saving: today.loss === null ? null : today.totalCost - shown.totalCost,
-        purchases: recommendation.purchases
-          .filter(({ quantity, every }) => quantity > 0 && every > YEAR)
-          .map(({ quantity, each, every }) => ({ price: quantity * each, every })),
-      }),
+    listSavingFigures(plan),
     !isPortfolio(plan) && [
       compare("Downtime per year", ({ downtimePerYear }) => formatRoughDuration(downtimePerYear)),
       ...(today.loss === null ? [compare("Availability", ({ availability }) => formatAvailability(availability))] : []),

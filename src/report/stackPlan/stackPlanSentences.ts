@@ -26,8 +26,11 @@ export const isPortfolio = ({ today }: StackPlanResult): boolean =>
   today.targets.some(({ service, objective }) => service !== null && objective !== "rpo") ||
   Object.values(today.services).filter(({ loss }) => loss > 0).length > 1;
 
-/** States the recommendation in one sentence. More than `maxNamed` changes are counted instead. */
-export function describeStackDecision(plan: StackPlanResult, formatCost = formatMoneyAmount, maxNamed = 1): string {
+/** More changes than this are counted in a sentence, not named. */
+export const MAX_NAMED_CHANGES = 3;
+
+/** States the recommendation in one sentence. */
+export function describeStackDecision(plan: StackPlanResult): string {
   const { recommendation: best, budget, currency } = plan;
   if (!best) {
     const targets = plan.today.targets.length > 1 ? "targets" : "target";
@@ -40,10 +43,10 @@ export function describeStackDecision(plan: StackPlanResult, formatCost = format
   const lead = listUncheckedRequirements(plan).length > 0 ? "For the requirements that were checked" : "Recommendation";
   if (best.changes.length === 0) return `${lead}: change nothing.`;
   const what =
-    best.changes.length <= maxNamed
+    best.changes.length <= MAX_NAMED_CHANGES
       ? joinWithAnd(listChangeNames(plan, best))
       : formatCountWithNoun(best.changes.length, "change");
-  const amount = `${formatCost(Math.abs(Math.round(best.extraCost)), currency)}/year`;
+  const amount = `${formatRoughMoney(Math.abs(Math.round(best.extraCost)), currency)}/year`;
   const cost =
     Math.abs(best.extraCost) < 0.5
       ? "at no extra cost"
@@ -80,18 +83,23 @@ export const findAlternative = (
   kind: AlternativeKind,
 ): ChangeSetResult | undefined => alternatives.find(({ is }) => is.includes(kind));
 
-/** Says what the recommendation achieves and why it is the best, or else what stands in the way of the targets. */
+/** Says what the recommendation achieves, or else what stands in the way of the targets. */
 export function listStackPlanReasons(plan: StackPlanResult): string[] {
   const { recommendation: best, closest } = plan;
   if (!best) return explainObstacle(plan, closest!);
-  if (listUncheckedRequirements(plan).length > 0)
-    return best.changes.length > 0 ? describeStackPlanEffect(plan, best) : [];
-  if (best.changes.length === 0) return explainNoChange(plan);
-  return flattenAndDropFalsy(describeStackPlanEffect(plan, best), describeGoal(plan), explainGreedyLoss(plan, best));
+  if (best.changes.length > 0) return describeStackPlanEffect(plan, best);
+  return listUncheckedRequirements(plan).length > 0 ? [] : explainNoChange(plan);
+}
+
+/** Says why the recommended changes are the best; empty if there are none, or a requirement is unchecked. */
+export function justifyChanges(plan: StackPlanResult): string[] {
+  const { recommendation: best } = plan;
+  if (!best?.changes[0] || listUncheckedRequirements(plan).length > 0) return [];
+  return flattenAndDropFalsy(describeGoal(plan), explainGreedyLoss(plan, best));
 }
 
 /** Says what a set of changes does to the downtime and its cost. */
-export function describeStackPlanEffect(plan: StackPlanResult, best: ChangeSetResult): string[] {
+function describeStackPlanEffect(plan: StackPlanResult, best: ChangeSetResult): string[] {
   const { today, currency } = plan;
   const [before, after] = [today, best].map(({ downtimePerYear }) => formatRoughDuration(downtimePerYear));
   const verb = best.downtimePerYear < today.downtimePerYear ? "falls" : "rises";

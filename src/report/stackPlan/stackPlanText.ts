@@ -1,5 +1,5 @@
 import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
 import { sumBy } from "../../kernel/collections.js";
@@ -7,10 +7,11 @@ import { describeSwitch } from "../../planner/stack/changeNames.js";
 import { countDefaults, describeDefaultCounts } from "../../results/assumptionSchemas.js";
 import { hasRecovery } from "../../results/convertPlanFormats.js";
 import type { ChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
+import { layOutConclusion } from "../answer/conclusion.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
-import { fail, headline, list, paragraph, type Section, table, titledSection } from "../format/document.js";
+import { headline, list, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { createDocumentFormatter, renderDocument, type TerminalStyle } from "../format/renderDocument.js";
-import { buildUncheckedRequirementsSection, listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { listOtherWarnings } from "../format/uncheckedRequirements.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildMeasuresSection } from "../plan/planDetailsText.js";
 import { buildChangedInputsSection } from "../plan/planDiffText.js";
@@ -21,15 +22,18 @@ import {
   buildRecoverySections,
   listRecoveryNotes,
 } from "../recoveryPlan/recoveryPlanText.js";
+import { describeToday } from "../recoveryPlan/recoverySentences.js";
 import { nameEvents } from "../recoveryPlan/recoveryWords.js";
 import { describeBothHalves } from "./bothHalvesSentences.js";
+import { concludeStackPlan, summarizeLocalChanges } from "./stackPlanConclusion.js";
 import {
   describeStackDecision,
   formatExtraCost,
   isPortfolio,
+  justifyChanges,
   listChangeNames,
   listStackPlanLimits,
-  listStackPlanReasons,
+  MAX_NAMED_CHANGES,
 } from "./stackPlanSentences.js";
 import {
   buildChangeSetsSection,
@@ -43,10 +47,9 @@ function buildDecisionSection(plan: StackPlanResult): Section {
   const { recommendation } = plan;
   const names = recommendation ? listChangeNames(plan, recommendation) : [];
   return [
-    ...buildUncheckedRequirementsSection(plan),
-    headline(recommendation ? describeStackDecision(plan) : fail(describeStackDecision(plan))),
-    list(names.length > 1 ? names : []),
-    paragraph(listStackPlanReasons(plan).join(" ")),
+    ...layOutConclusion({ conclusion: hasRecovery(plan) ? summarizeLocalChanges(plan) : concludeStackPlan(plan) }),
+    list(names.length > MAX_NAMED_CHANGES ? names : []),
+    ...justifyChanges(plan).map((text) => paragraph(text)),
   ];
 }
 
@@ -69,8 +72,7 @@ function buildSections(plan: StackPlanResult & { readonly read?: readonly string
   return [
     ...(recovery
       ? [
-          buildOverallSection(plan),
-          ...buildRecoverySections(recovery),
+          ...buildRecoverySections(recovery, flattenAndDropFalsy(concludeStackPlan(plan), describeToday(recovery))),
           ...buildRecoveryDetailSections(recovery),
           titledSection("About the recovery", list(listRecoveryNotes({ disasterRecovery: recovery, notes: [], read }))),
           [paragraph("The rest is about the local changes.")],

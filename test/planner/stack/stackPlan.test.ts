@@ -233,7 +233,8 @@ describe("hasim plan on a stack", () => {
 
   it("opens with the recommendation, and says that the greedy choice is worse", async () => {
     const { code, stdout } = await runHasim(["plan", "shop.yaml", "--details"], files);
-    expect([code, stdout.split("\n")[0]]).toEqual([0, "Recommendation: 2 changes, for $25,000/year more."]);
+    expect(code).toBe(0);
+    expect(unwrap(stdout)).toMatch(/^Recommendation: [^.]+ and [^.]+, for \$25,000\/year more\./);
     expect(unwrap(stdout)).toContain("Buying the changes with the best return first would cost");
     expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
   });

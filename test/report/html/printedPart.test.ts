@@ -57,7 +57,7 @@ it("a capacity report names the cause of a missed target first, and advises no o
     needs: { services, objectives: { availability: "99.95%" }, horizon: "1y" },
   });
   const html = await report(result);
-  expect(readPrintedText(html)).toMatch(/when\? Releases and config changes .* more nodes do not help/);
+  expect(readPrintedText(html)).toMatch(/when\? Releases and config changes rule out 99.95% with any number of nodes/);
   expect(readPrintedText(html)).not.toMatch(INSIDER_WORDS);
   expect(html).not.toMatch(/\b(Order|Buy|Run) \d+/);
 });

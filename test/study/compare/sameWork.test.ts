@@ -1,9 +1,9 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { buildComparisonAnswer } from "../../../src/report/answer/comparisonAnswer.js";
 import { createComparisonCharts } from "../../../src/report/charts/chartsByCommand.js";
 import { renderChartSvg } from "../../../src/report/charts/style/svg.js";
-import { describeComparisonConclusion } from "../../../src/report/comparison/conclusion.js";
 import type { ComparisonResult } from "../../../src/results/comparisonResultSchema.js";
 import { withRecommendation } from "../../../src/study/compare/recommendDesign.js";
 import { runHasim } from "../../cli/runCli.js";
@@ -52,8 +52,8 @@ describe("compare puts every architecture to the same work", () => {
           const inCompany = select(await compare(names, ...given.flat()), pair);
           expect(inCompany.unit).toEqual(alone.unit);
           expect(inCompany.purchases).toEqual(select(alone, pair).purchases);
-          expect(describeComparisonConclusion(select(inCompany, pair.toReversed()))).toEqual(
-            describeComparisonConclusion(select(alone, pair)),
+          expect(buildComparisonAnswer(select(inCompany, pair.toReversed())).conclusion).toEqual(
+            buildComparisonAnswer(select(alone, pair)).conclusion,
           );
         },
       ),
@@ -103,7 +103,7 @@ describe("the failover times of a comparison", () => {
     const [[name, chart]] = [...createComparisonCharts(comparison)] as [[string, Parameters<typeof renderChartSvg>[0]]];
     expect(name).toBe("overview");
     const svg = await renderChartSvg(chart);
-    for (const text of ["Annual cost", "Downtime/year", "Failover time", "all data", "target 1m", "8h"])
+    for (const text of ["Cost/yr", "Downtime/yr", "A server fails", "all data", "target 1m", "8h"])
       expect(svg).toContain(text);
   });
 

@@ -1,0 +1,75 @@
+import { formatInteger } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { HOSTS_OUT_OF_SERVICE } from "../../planner/sizing/purchase/inventoryNotes.js";
+import { STORAGE_LOST_WITH_ZONE } from "../../planner/sizing/purchase/storageRules.js";
+import type { ClusterCapacity, InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
+import type { PurchasePlan } from "../../results/purchaseSchema.js";
+import { describeUnmetBudget } from "../answer/purchaseParts.js";
+import { capitalize } from "../format/labels.js";
+import { describeUncheckedRequirements, listOtherWarnings } from "../format/uncheckedRequirements.js";
+import {
+  describeOutOfReach,
+  formatPurchaseHeadline,
+  formatResource,
+  formatUtilization,
+  getChosenSize,
+  getLimit,
+} from "./purchaseText.js";
+
+/** States what to buy for an inventory, or which clusters are N+1. The answer, the details and the report open with it. */
+export function concludeInventory(result: InventoryCapacityResult): string[] {
+  const { purchase, clusters, outOfReach } = result;
+  return flattenAndDropFalsy(
+    describeUncheckedRequirements(result),
+    outOfReach && describeOutOfReach(outOfReach),
+    purchase ? describePurchase(purchase, describeUnmetBudget(result.budget)) : `${summarizeClusters(clusters)}.`,
+    listOtherWarnings(result)
+      .filter(qualifiesVerdict)
+      .map(({ text }) => text),
+  );
+}
+
+/** These warnings belong to the verdict. */
+export const qualifiesVerdict = ({ code }: { readonly code: string }): boolean =>
+  [STORAGE_LOST_WITH_ZONE, HOSTS_OUT_OF_SERVICE].includes(code);
+
+/** Says which clusters are N+1 today. */
+function summarizeClusters(clusters: readonly ClusterCapacity[]): string {
+  if (clusters.every(({ workloads }) => workloads.count === 0)) return "There are no running workloads to size";
+  const known = clusters.filter(({ today }) => today);
+  const safe = known.filter(({ today }) => today!.hasSpare).length;
+  return `${safe} of ${clusters.length} clusters ${safe === 1 ? "is" : "are"} N+1 today${known.length < clusters.length ? `; ${clusters.length - known.length} cannot be judged` : ""}`;
+}
+
+/** What the hosts beyond those that the load fills are for, if they are more than spares. */
+const PURPOSES: Partial<Record<PurchasePlan["basis"], string>> = {
+  zone: "to survive a lost zone",
+  ceiling: "for failover and headroom",
+};
+
+/** Says what to buy now, what the hosts are for, and which resource is the limit. */
+function describePurchase(purchase: PurchasePlan, ofBudget: string | undefined): string[] {
+  const { hosts, minimumHosts, hostsForGrowth = 0, ownedHosts, utilization, zoneLossUtilization, basis } = purchase;
+  const spare = hosts - hostsForGrowth - minimumHosts;
+  const parts = flattenAndDropFalsy(
+    `${formatInteger(minimumHosts)} for the load`,
+    spare === 0
+      ? "no spare"
+      : PURPOSES[basis]
+        ? `${formatInteger(spare)} ${PURPOSES[basis]}`
+        : formatCountWithNoun(spare, "spare"),
+    hostsForGrowth > 0 && `${formatInteger(hostsForGrowth)} for growth`,
+  );
+  const limit = getLimit(purchase);
+  // Storage is not rebuilt after the loss of a zone, so its limit is the loss of a host.
+  const withoutZone = limit === "storage" ? undefined : zoneLossUtilization;
+  const share = limit === null ? undefined : (withoutZone ?? utilization)[limit];
+  const lost = withoutZone ? "one zone" : getChosenSize(purchase).spares > 0 ? "one host" : "no host";
+  const resource = limit === "pods" ? "The number of pods" : capitalize(formatResource(limit));
+  const total = ownedHosts > 0 ? `. You need ${formatInteger(hosts)} in all` : "";
+  return flattenAndDropFalsy(
+    `${formatPurchaseHeadline(purchase)}${total}: ${joinWithAnd(parts)}.`,
+    ofBudget,
+    share !== undefined && `${resource} is the limit, at ${formatUtilization(share)} with ${lost} down.`,
+  );
+}

@@ -1,0 +1,72 @@
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import type { PoolCapacityResult, PoolSize, PoolSizing } from "../../results/poolCapacityResultSchema.js";
+import type { PurchasePlan } from "../../results/purchaseSchema.js";
+import { describeUnmetBudget } from "../answer/purchaseParts.js";
+import { formatTargetName } from "../format/labels.js";
+import { formatServiceNames, formatSpares } from "../stack/poolsTable.js";
+import { describeOutOfReach, formatPurchaseHeadline } from "./purchaseText.js";
+
+/** States how many hosts each pool needs. The answer, the details and the report open with it. */
+export const concludePools = (result: PoolCapacityResult): string[] =>
+  result.pools
+    .flatMap((pool) =>
+      flattenAndDropFalsy(
+        `Pool ${pool.name} needs ${formatCountWithNoun(pool.recommendation.hosts, "host")} (${formatSpares(pool.recommendation.spares)})${describeChange(pool)}.`,
+        isExplainedInConclusion(result, pool) && explainPoolSize(result, pool).join(" "),
+        pool.purchase && hasOwnPurchase(pool) && `${formatPurchaseHeadline(pool.purchase)}.`,
+      ),
+    )
+    .concat(describeUnmetBudget(result.budget) ?? []);
+
+/** Of several pools, the conclusion explains only those that miss a target. */
+export const isExplainedInConclusion = ({ pools }: PoolCapacityResult, pool: PoolSizing): boolean =>
+  pools.length === 1 || getRecommendedSize(pool).missed.length > 0;
+
+export const getRecommendedSize = ({ sizes, recommendation }: PoolSizing): PoolSize =>
+  sizes.find(({ hosts }) => hosts === recommendation.hosts)!;
+
+function describeChange({ recommendation, currentHosts }: PoolSizing): string {
+  const change = recommendation.hosts - (currentHosts ?? recommendation.hosts);
+  return change === 0 ? "" : `, ${Math.abs(change)} ${change > 0 ? "more" : "fewer"} than now`;
+}
+
+export const nameSize = ({ spares }: PoolSize): string => formatSpares(spares);
+
+/** Whether there is a quote or growth. Otherwise the table of sizes says all about what to order. */
+export const hasOwnPurchase = ({ purchase }: PoolSizing): boolean =>
+  purchase !== undefined && (purchase.growth > 0 || purchase.billOfMaterials.every(({ kind }) => kind !== "other"));
+
+export function describeMissed({ missed }: PoolSize): string {
+  const owners = formatServiceNames([...new Set(missed.map(({ service }) => service ?? "the stack"))]);
+  const kinds = joinWithAnd([...new Set(missed.map(({ objective }) => formatTargetName(objective)))]);
+  return `the ${kinds} target${missed.length > 1 ? "s" : ""} of ${owners}`;
+}
+
+/** What the rules that can decide a size ensure. */
+const RULES: Partial<Record<PurchasePlan["basis"], string>> = {
+  spare: "runs everything while a host has failed or is patched (to go without, use --spares 0)",
+  quorum: "keeps its quorum and runs everything while a host is down",
+  ceiling: "stays within --max-utilization",
+  zone: "runs everything after the loss of a zone",
+};
+
+/** Says why a pool has its recommended size, or what keeps every size from meeting the targets. */
+export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, pool: PoolSizing): string[] {
+  const { recommendation } = pool;
+  const best = getRecommendedSize(pool);
+  const isPriced = best.cost.downtime !== null;
+  const allTargets = targets > 1 ? "all targets" : "the target";
+  const rule = isPriced ? undefined : RULES[pool.purchase?.basis];
+  const verdicts: Record<PoolSizing["recommendation"]["basis"], string> = {
+    targets:
+      best.missed.length > 0
+        ? `${outOfReach ? describeOutOfReach(outOfReach, describeMissed(best)) : `No number of hosts meets ${describeMissed(best)}.`} ${nameSize(best)} gets nearly as close as any size.`
+        : `${nameSize(best)} ${isPriced ? `meets ${allTargets} at the lowest total cost` : `${rule ? "meets" : "is the smallest size that meets"} ${allTargets}`}.`,
+    cost: `${nameSize(best)} has the lowest total cost of hosts and downtime.`,
+    downtime: `Beyond ${nameSize(best)}, more hosts hardly reduce downtime. To weigh hosts against downtime, give the services objectives or a downtimeCost.`,
+  };
+  return flattenAndDropFalsy(
+    rule && `${nameSize(best)} is the smallest size that ${rule}.`,
+    !(rule && recommendation.basis === "downtime") && verdicts[recommendation.basis],
+  );
+}

@@ -1,0 +1,34 @@
+// The rates of rare events that a result rests on, if they are defaults.
+
+import { DATA_THREAT_LABELS, DATA_THREAT_NAMES } from "../../cluster/disruption/dataThreatSections.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { HOUR } from "../../input/units/timeConstants.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { ReportedAssumption } from "../../results/runResult.js";
+
+type Assumptions = readonly Pick<ReportedAssumption, "what" | "value">[];
+
+/** Returns the default time between events, such as "10 years"; undefined if the user stated it, or they are not modeled. */
+const findInterval = (assumptions: Assumptions, field: string): string | undefined =>
+  assumptions.find(({ what }) => what === field)?.value.match(/^exponential, mean (.+)/)?.[1];
+
+/** Says how seldom hardware fails, if one failure takes hours and longer than the downtime of an average year. */
+export function describeRareFailure(
+  assumptions: Assumptions,
+  recoveryTime: number | null | undefined,
+  downtimePerYear: Estimate,
+): string | undefined {
+  const interval = findInterval(assumptions, "failures.hardware.life");
+  return interval && (recoveryTime ?? 0) > Math.max(HOUR, downtimePerYear.high)
+    ? `A server's hardware fails once in ${interval}.`
+    : undefined;
+}
+
+/** States the guessed rates of ransomware and silent corruption; undefined if there are none. */
+export function describeGuessedDisasters(assumptions: Assumptions): string | undefined {
+  const rates = DATA_THREAT_NAMES.flatMap((name) => {
+    const interval = findInterval(assumptions, `${name}.every`);
+    return interval ? `${DATA_THREAT_LABELS[name]} once in ${interval}` : [];
+  });
+  return rates[0] && `This rests on a guess: ${joinWithAnd(rates)}.`;
+}

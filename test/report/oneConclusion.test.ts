@@ -1,0 +1,110 @@
+import { describe, expect, it } from "vitest";
+import { memoize } from "../../src/kernel/memoize.js";
+import { formatCapacityAnswer } from "../../src/report/answer/capacityAnswer.js";
+import { formatComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
+import { formatInventoryAnswer } from "../../src/report/answer/inventoryAnswer.js";
+import { formatPoolAnswer } from "../../src/report/answer/poolAnswer.js";
+import { formatRecoveryAnswer } from "../../src/report/answer/recoveryAnswer.js";
+import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
+import { formatStackAnswer } from "../../src/report/answer/stackAnswer.js";
+import { formatStackPlanAnswer } from "../../src/report/answer/stackPlanAnswer.js";
+import { getChartAndReportBuilders } from "../../src/report/chartAndReportBuilders.js";
+import { createComparisonOverviewChart } from "../../src/report/charts/comparisonOverviewChart.js";
+import { formatComparisonDetails } from "../../src/report/comparison/detailsText.js";
+import { layOutReport } from "../../src/report/html/layOutReport.js";
+import { formatCapacityDetails } from "../../src/report/plan/capacityText.js";
+import { formatInventoryDetails } from "../../src/report/plan/inventoryCapacityText.js";
+import { formatPoolDetails } from "../../src/report/plan/poolCapacityText.js";
+import { formatRecoveryPlanDetails } from "../../src/report/recoveryPlan/recoveryPlanText.js";
+import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
+import { formatServiceStackDetails } from "../../src/report/serviceStackOutput.js";
+import { formatStackPlanDetails } from "../../src/report/stackPlan/stackPlanText.js";
+import { runHasim } from "../cli/runCli.js";
+
+const FILES = {
+  "vms.csv": "Name,vCPUs,Memory GB,Disk GB,Tier,RTO\na,4,16,5440,1,4h\nb,8,32,30000,2,30d\n",
+  "stack.yaml": `downtimeCost: $5000/h
+stack: {services: {db: {architecture: single, ransomware: {}, backup: {every: 24h}}}}
+needs: {constraints: {maxNodes: 1}}`,
+  "rented.yaml": `downtimeCost: $1/h
+objectives: {availability: 99.5%}
+stack: {services: {api: {availability: 99%, outage: 1h}}}
+needs: {upgrades: [{name: A better plan, price: $9000/y, replace: {api: {availability: 99.99%, outage: 1h}}}]}`,
+  "pool.yaml": "stack: {pools: {hosts: {memory: 32GB}}, services: {app: {pool: hosts, count: 3, memory: 16GB}}}",
+};
+
+const unwrap = (text: string) => text.replace(/\s+/g, " ").trim();
+const toText = (html: string) =>
+  unwrap(
+    html
+      .replace(/<[^>]*>/g, " ")
+      .replaceAll("&quot;", '"')
+      .replaceAll("&#39;", "'"),
+  );
+
+const WRITERS = {
+  result: [formatRunAnswer, formatRunResultDetails],
+  stack: [formatStackAnswer, formatServiceStackDetails],
+  comparison: [formatComparisonAnswer, formatComparisonDetails],
+  capacity: [formatCapacityAnswer, formatCapacityDetails],
+  poolCapacity: [formatPoolAnswer, formatPoolDetails],
+  inventoryCapacity: [formatInventoryAnswer, formatInventoryDetails],
+  recoveryPlan: [formatRecoveryAnswer, formatRecoveryPlanDetails],
+  stackPlan: [formatStackPlanAnswer, formatStackPlanDetails],
+};
+
+const compute = memoize(async (command: string) => {
+  const { stdout, stderr } = await runHasim([...command.split(" "), "--json"], FILES);
+  expect(stderr).toBe("");
+  return JSON.parse(stdout);
+});
+
+const COMPARE = "compare --arch single,n+2 --services 2";
+
+describe("the answer, the details and the report", () => {
+  // After each command: what its printed report and charts must say, and what they must not.
+  it.each<[keyof typeof WRITERS, string, RegExp, RegExp?]>([
+    ["result", "solve --arch n+2 --nodes 3 --mtbf 1y --availability 99%", /3-node n\+2/, /100% of the downtime/],
+    ["stack", "run rented.yaml", /misses its availability target/],
+    ["comparison", COMPARE, /hardware fails once in 34.5 years.*→ n\+2/, /n\+m/],
+    ["capacity", "capacity --demand 900/s --capacity-per-node 600/s --availability 99.9%", /You need 3 nodes/],
+    ["poolCapacity", "capacity pool.yaml", /Pool hosts needs/],
+    ["inventoryCapacity", "capacity vms.csv --host cores=32,memory=1TB,price=$9000", /needed.*38.1 TB of disk/, /TiB/],
+    [
+      "recoveryPlan",
+      "plan vms.csv --survive site --recovery-place second-site",
+      /rack space 1 .*tier 1: 4h/,
+      /TiB|guess/,
+    ],
+    ["recoveryPlan", "plan vms.csv --survive ransomware --set dataValue=$90000000", /ransomware once in 10 years/],
+    ["stackPlan", "plan stack.yaml", /ransomware once in 10 years.*Payback/],
+    ["recoveryPlan", "plan stack.yaml --survive site --rto site=8h", /For a lost site/],
+    ["stackPlan", "plan rented.yaml", /Net cost/, /Payback|guess:/],
+  ])("of a %s open with the same conclusion: %s", async (kind, command, said, unsaid = /undefined/) => {
+    const result = await compute(command);
+    const [answer, details] = WRITERS[kind].map((write) => write(result, { color: false, width: 80 }));
+    const [opening] = answer!.split("\n\n");
+    expect(details!.slice(0, opening!.length)).toBe(opening);
+    const { report, charts } = getChartAndReportBuilders(kind);
+    const html = layOutReport(report(result), new Map()).split(/<div class="conclusion[^>]*>|<details/)[1]!;
+    const printed = toText(html) + JSON.stringify([...charts(result)]);
+    // A report has no verdict in capitals, and names no flag.
+    const conclusion = unwrap(opening!).replace(/^(PASS|FAIL): | \([^()]*--[^()]*\)/g, "");
+    expect(printed.slice(0, conclusion.length)).toBe(conclusion);
+    expect(printed).toMatch(said);
+    expect(printed).not.toMatch(unsaid);
+  });
+});
+
+describe("a comparison", () => {
+  it("keeps the architecture's own name in JSON", async () => expect((await compute(COMPARE)).recommended).toBe("n+m"));
+
+  it("draws a second of lost data as a sliver of all data", async () => {
+    const comparison = structuredClone(await compute(COMPARE));
+    comparison.purchases[1].recovery.dataLoss = 1;
+    const { hconcat } = JSON.parse(JSON.stringify(createComparisonOverviewChart(comparison)));
+    const [all, second] = hconcat.at(-1).layer.at(-1).data.values;
+    expect([all.text, second.text]).toEqual(["all data", "1s"]);
+    expect(second.to / all.to).toBeLessThan(0.1);
+  });
+});
