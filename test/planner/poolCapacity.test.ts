@@ -63,7 +63,7 @@ describe("the capacity of a pool", () => {
     const result = size(
       stack("memory: 32GB", "pool: p, architecture: active-passive, memory: 16GB", "downtimeCost: $1/min"),
     );
-    expect(formatPoolDetails(result, { color: false, width: 80 })).toContain("N+1, 2 hosts");
+    expect(formatPoolDetails(result, { color: false, width: 80 })).toContain("2 hosts (N+1)");
   });
 
   it("includes the size that survives the loss of a site", () => {

@@ -22,7 +22,8 @@ import { formatStackPlanDetails } from "../../src/report/stackPlan/stackPlanText
 import { runHasim } from "../cli/runCli.js";
 
 const FILES = {
-  "vms.csv": "Name,vCPUs,Memory GB,Disk GB,Tier,RTO\na,4,16,5440,1,4h\nb,8,32,30000,2,30d\n",
+  "vms.csv": "Name,vCPUs,Memory GB,Disk GB,Tier\na,4,16,5440,1\nb,8,32,30000,2\n",
+  "tiers.csv": "Tier,RTO\n1,4h\n2,30d\n",
   "stack.yaml": `downtimeCost: $5000/h
 stack: {services: {db: {architecture: single, ransomware: {}, backup: {every: 24h}}}}
 needs: {constraints: {maxNodes: 1}}`,
@@ -72,11 +73,15 @@ describe("the answer, the details and the report", () => {
     ["inventoryCapacity", "capacity vms.csv --host cores=32,memory=1TB,price=$9000", /needed.*38.1 TB of disk/, /TiB/],
     [
       "recoveryPlan",
-      "plan vms.csv --survive site --recovery-place second-site",
+      "plan vms.csv --tiers tiers.csv --recovery-place second-site",
       /rack space 1 .*tier 1: 4h/,
       /TiB|guess/,
     ],
-    ["recoveryPlan", "plan vms.csv --survive ransomware --set dataValue=$90000000", /ransomware once in 10 years/],
+    [
+      "recoveryPlan",
+      "plan vms.csv --rto 30d --survive ransomware --set dataValue=$90000000",
+      /ransomware once in 10 years/,
+    ],
     ["stackPlan", "plan stack.yaml", /ransomware once in 10 years.*Payback/],
     ["recoveryPlan", "plan stack.yaml --survive site --rto site=8h", /For a lost site/],
     ["stackPlan", "plan rented.yaml", /Net cost/, /Payback|guess:/],

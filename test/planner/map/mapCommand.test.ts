@@ -23,7 +23,7 @@ describe("the map of hasim plan", () => {
     const { code, stdout, read } = await runPlan(SHOP, `${flags} ${file}`);
     expect(code).toBe(0);
     expect(planResultSchema.shape.map.parse(JSON.parse(stdout).map).designs.length).toBeGreaterThan(1);
-    expect(read(file)).toContain(">You<");
+    expect(read(file)).toContain("Yours is framed");
     expect(read(file)).toContain("&lt;b&gt;R&amp;D");
     expect(read(file)).not.toContain("<b>R");
   });

@@ -173,7 +173,7 @@ it("draws curves that end at the times of the table", async () => {
   const { progress, tiers, restoreOnly } = result.disasterRecovery;
   expect(progress.map(({ late }) => late)).toEqual(tiers.map(({ recoveryTime }) => recoveryTime));
   expect(restoreOnly.progress.at(-1)).toMatchObject({ systems: 3, late: restoreOnly.recoveryTime });
-  expect(JSON.stringify(charts(result).recovery)).toContain("Core 1h");
+  expect(JSON.stringify(charts(result).recovery)).toContain("Core: 1h");
 });
 
 describe("a stack", () => {

@@ -27,7 +27,7 @@ const AXES: Readonly<Record<string, readonly string[]>> = {
   downtime: ["Downtime/year (log scale)", "Downtime by phase"],
   cost: ["Annual cost (USD)"],
   front: ["Infrastructure cost (USD/year)", "Downtime/year per service (log scale)", "Inconclusive", "Misses a target"],
-  map: ["Recovery time objective (RTO)", "Cost of an hour of downtime", "You"],
+  map: ["Recovery time objective (RTO)", "Cost of an hour of downtime", "Cost a year, without downtime"],
   changes: ["Extra cost (USD/year)", "Downtime (hours/year)", "Budget $25,000", "Recommended", "Today"],
   after: ["Users", "failover 5m", "single point of failure"],
   sweep: ["coverage", "Downtime/year per service (log scale)"],
@@ -37,7 +37,7 @@ const AXES: Readonly<Record<string, readonly string[]>> = {
   clusters: ["Limiting resource in use (%)"],
   timeline: [expect.stringMatching(/^Requests( per second)?$/), "Time since the drill began (minutes)"],
   recovery: ["Time from the fault until service is restored (seconds)", "Trials"],
-  "recovery of a site": ["Time since the loss of the site", "VMs that are back (%)", "Today", "Core 1h"],
+  "recovery of a site": ["Time since the loss of the site", "VMs that are back (%)", "Today", "Core: 1h"],
 };
 
 /** A finding has a verb or a figure, which the name of a topic, such as "Cost against downtime", has not. */
