@@ -1,6 +1,7 @@
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
+import { toNamedRunResults } from "../../results/namedRunResults.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
 import type { PoolCapacityResult } from "../../results/poolCapacityResultSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
@@ -10,7 +11,7 @@ import type { StackResult } from "../../results/serviceStackResult.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import type { SweepResult } from "../../results/sweepResultSchema.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
-import { listShownResults } from "../comparison/shownDesigns.js";
+import { withShownName } from "../comparison/shownDesigns.js";
 import { rankDesignsByForecast } from "../forecast/designComparison.js";
 import { createRecoveryChart } from "../recoveryPlan/recoveryChart.js";
 import { createChangeFrontChart } from "../stackPlan/changeFrontChart.js";
@@ -80,7 +81,7 @@ const createOutageCharts = (result: RunResult | StackResult) => ({
 
 /** Creates the charts of `compare`. The forecast chart shows the design that does best in production. */
 export function createComparisonCharts(comparison: ComparisonChartInput): ChartsByName {
-  const [best] = rankDesignsByForecast(listShownResults(comparison));
+  const [best] = rankDesignsByForecast(toNamedRunResults(comparison).map(withShownName));
   return collectCharts({
     overview: isWholeComparison(comparison) && createComparisonOverviewChart(comparison),
     downtime: createDowntimeComparisonChart(comparison),
