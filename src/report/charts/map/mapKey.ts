@@ -18,7 +18,7 @@ export interface MapKeyEntry {
   readonly color: string;
   readonly strategy: string;
   readonly outline: string;
-  /** Its settings, as in " (sync replica)", if they tell it from another entry of the same outline; otherwise empty. */
+  /** Its settings, as in " (sync replica)", if nothing else tells it from another entry; otherwise empty. */
   readonly variant: string;
   /** The annual cost without downtime: "$26,400", or "$26,400 to $28,000" if the settings change it. */
   readonly cost: string;
@@ -47,7 +47,7 @@ const describeRisks = ({ risks = [] }: MappedDesign): string =>
 const identify = ({ strategy, outline, risks }: MappedDesign): string => JSON.stringify([strategy, outline, risks]);
 
 function describeVariant(designs: readonly MappedDesign[], all: readonly MappedDesign[]): string {
-  const hasNamesake = all.some((other) => other.outline === designs[0]!.outline && !designs.includes(other));
+  const hasNamesake = all.some((other) => identify(other) === identify(designs[0]!) && !designs.includes(other));
   const [details, ...others] = unique(designs.map((design) => design.details));
   return hasNamesake && details && others.length === 0 ? ` (${details})` : "";
 }
