@@ -237,6 +237,7 @@ module.exports = {
           "^src/input/units/",
           "^src/input/format/",
           "^src/architectures/commonChoices\\.ts$",
+          "^src/report/charts/map/mapKey\\.ts$",
         ],
         dependencyTypesNot: ["type-only"],
       },

@@ -11,6 +11,7 @@ import type { SloMetrics, SloResult } from "../results/sloResultSchema.js";
 import type { SweepResult } from "../results/sweepResultSchema.js";
 import type { DowntimeScope } from "../scenario/environment/scope.js";
 import { MAX_SHARE_OF_SLO_WINDOWS_MISSED } from "../study/slo/estimateSlo.js";
+import { withShownName } from "./comparison/shownDesigns.js";
 import { describeDeployFrequencyForSlo } from "./deployFrequencyForSlo.js";
 import { fail, heading, muted, paragraph, pass, type Section, type Span, table, warning } from "./format/document.js";
 import { capitalize, formatCauseLabel, formatShareList } from "./format/labels.js";
@@ -48,7 +49,9 @@ export function buildSloSections(result: ResultWithSlo): Section[] {
 function summarize(result: ResultWithSlo): SloSummary | undefined {
   if (!("results" in result || "points" in result))
     return result.slo && summarizeOne(result.slo, result.assessment.scope);
-  const rows = toNamedRunResults(result).flatMap(({ slo, name, at }) => (slo ? [{ slo, name, at }] : []));
+  const rows = toNamedRunResults(result)
+    .map((row) => ("results" in result ? withShownName(row) : row))
+    .flatMap(({ slo, name, at }) => (slo ? [{ slo, name, at }] : []));
   if (rows.length === 0) return undefined;
   if ("results" in result)
     return summarizeMany(

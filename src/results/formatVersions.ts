@@ -157,7 +157,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.5",
       since: "0.6.0",
-      adds: "the gpuJob of a candidate, cheaperWithRisk, writeLatency and purchases.size in recommendation, setWith in its decisive assumptions, missReasons and missReason in comparison.rows, disasterRecovery.slowLink, the share and shareOfYears of a serverFailure",
+      adds: "map.designs.risks, the gpuJob of a candidate, cheaperWithRisk, writeLatency and purchases.size in recommendation, setWith in its decisive assumptions, missReasons and missReason in comparison.rows, disasterRecovery.slowLink, the share and shareOfYears of a serverFailure",
     },
   ],
   "stack-plan": [

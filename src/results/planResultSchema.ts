@@ -48,6 +48,10 @@ const candidateName = z.object(candidateSummary);
 const strategy = z.enum(["none", "dr", "ha", "ha+dr"]);
 const objective = z.enum(OBJECTIVE_NAMES);
 
+const designRisk = z
+  .enum(["async-failover", "sync-writes"])
+  .describe("It fails over to an async replica in another site by itself, or each write waits for a distant site.");
+
 const winningDesign = z.object({
   ...candidateSummary,
   strategy,
@@ -55,6 +59,7 @@ const winningDesign = z.object({
     .exactOptional()
     .describe("How it comes back from the loss that the targets cover."),
   infrastructure: numberSchema.describe("Its cost per year, without downtime."),
+  risks: z.array(designRisk).exactOptional().describe("Its risks that a plan considers only for tight targets."),
 });
 
 const decisionMap = z.object({
@@ -114,9 +119,7 @@ const nearMissSchema = z.object({
 
 const cheaperWithRiskSchema = z.object({
   id: stringSchema,
-  risk: z
-    .enum(["async-failover", "sync-writes"])
-    .describe("It fails over to an async replica in another site by itself, or each write waits for a distant site."),
+  risk: designRisk,
   totalPerYear: numberSchema,
   savingPerYear: numberSchema,
   text: stringSchema,

@@ -50,7 +50,7 @@ export function createPlanJudge(request: PlanRequest, cache: DesignCache): PlanJ
     const { chosen, requirements } = recommendRetargeted(unwrapOrThrowInputError(problem), context);
     if (!chosen) return null;
     return {
-      ...toWinningDesign(chosen.candidate),
+      ...toWinningDesign(chosen.candidate, requirements),
       name: formatCandidate(chosen.candidate),
       currency: context.base.prices.currency,
       totalCost: conservativeTotalCost(chosen, requirements),

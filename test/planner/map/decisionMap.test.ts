@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { toPlanRequest, unwrapOrThrowScenarioError } from "../../../src/api/argumentValidation.js";
-import { mapDecisions } from "../../../src/planner/advice/map/decisionMap.js";
+import { mapDecisions, toWinningDesign } from "../../../src/planner/advice/map/decisionMap.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import type { ScenarioOverrides } from "../../../src/scenario/commandLineOverrides.js";
 import { sampleCases } from "../../releaseRun.js";
@@ -61,4 +61,13 @@ describe("the decision map", () => {
     },
     300_000,
   );
+
+  it.each([
+    [{}, ["async-failover"]],
+    [{ "needs.constraints.automaticSiteFailover": "true" }, undefined],
+  ])("names a risk only if the targets force it, given %j", (flags, risks) => {
+    const targets = { "objectives.rto": "30m", "objectives.rpo": "15m", "needs.survive": "site" };
+    const { chosen, requirements } = search({ ...targets, ...flags });
+    expect(toWinningDesign(chosen!.candidate, requirements).risks).toEqual(risks);
+  });
 });

@@ -16,8 +16,10 @@ import { computeAnnualCostPerNode } from "../../../study/annualCost.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
+import { listAcceptedRisks, listDesignRisks } from "../../judgment/designRisks.js";
 import { rejectRtoRpoOnExternalOutages } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import { type PlanRequirements, withoutObjective } from "../../request/planRequirements.js";
 import type { PlanProblem } from "../../search/planProblem.js";
 import { recommendRetargeted } from "../../search/retarget.js";
 import { extractCandidateIdentity } from "../explanation/candidateResult.js";
@@ -87,7 +89,9 @@ export function mapDecisions(
     (a, b) => a.winner?.id === b.winner?.id && a.isCloseCall === b.isCloseCall,
   );
   const winners = new Map(grid.flat().flatMap(({ winner }) => (winner ? [[winner.id, winner]] : [])));
-  const designs = [...winners.values()].map(toWinningDesign).sort((a, b) => a.infrastructure - b.infrastructure);
+  const designs = [...winners.values()]
+    .map((winner) => toWinningDesign(winner, requirements))
+    .sort((a, b) => a.infrastructure - b.infrastructure);
   return {
     map: {
       rtos: columns.values,
@@ -133,14 +137,17 @@ function listTargetAxis(objectives: Objectives, name: "rto" | "rpo", listUsual: 
   };
 }
 
-/** Returns the identity, strategy and price of a candidate. */
-export function toWinningDesign(candidate: PlanCandidate): WinningDesign {
+/** Returns the identity, strategy, price and risks of a candidate. */
+export function toWinningDesign(candidate: PlanCandidate, requirements: PlanRequirements): WinningDesign {
+  const acceptedAnyway = listAcceptedRisks(withoutObjective(withoutObjective(requirements, "rto"), "rpo"));
+  const risks = listDesignRisks(candidate, requirements).filter((risk) => !acceptedAnyway.includes(risk));
   const [lostPlace] = candidate.scenario.objectives.lostPlaces ?? [];
   return {
     ...extractCandidateIdentity(candidate),
     strategy: candidate.strategy,
     ...(lostPlace && { recovery: assessSiteLoss(candidate, lostPlace).strategy }),
     infrastructure: candidate.infrastructure,
+    ...(risks.length > 0 && { risks }),
   };
 }
 
