@@ -66,7 +66,11 @@ export interface ShareLinkState {
 }
 
 /** When `ShareLinkState` changes incompatibly, add a migration from the previous version here. */
-const MIGRATIONS: readonly ((old: never) => unknown)[] = [migratePanelsToTabs];
+const MIGRATIONS: readonly ((old: never) => unknown)[] = [
+  migratePanelsToTabs,
+  // Version 3 only adds fields. An earlier page must refuse them, or it would answer another question.
+  (state) => state,
+];
 const VERSION = MIGRATIONS.length + 1;
 
 const pipeThrough = (bytes: BlobPart, stream: CompressionStream | DecompressionStream): Response =>

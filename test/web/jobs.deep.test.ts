@@ -15,6 +15,7 @@ import {
   openPage,
   readInnerText,
   servePage,
+  skipDecisionMap,
   unfold,
   waitForFinalMetrics,
   waitForPlayback,
@@ -63,7 +64,7 @@ async function expectSameAsCommand(page: Page, files: Record<string, string> = {
   const [, ...args] = command.match(/'[^']*'|\S+/g).map((word) => word.replace(/^'|'$/g, ""));
   const { stdout, stderr } = await runHasim(args, files);
   const sentences = await page
-    .locator(":is(.lead:not(:has(~ * .map)) .conclusion > *, .figures > .conclusion)")
+    .locator(":is(.lead:not(:has(~ * [aria-label=Reasons])) .conclusion > *, .figures > .conclusion)")
     .allInnerTexts();
   const figures = await page.locator(".tables td.number").allInnerTexts();
   expect(sentences.length * figures.length).toBeGreaterThan(0);
@@ -138,6 +139,15 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(await mtbf.inputValue()).toBe("banana");
 
     await useDarkPhone(page);
+    const top = await page.getByLabel("Architecture").evaluate((list) => list.getBoundingClientRect().top + scrollY);
+    expect(top).toBeLessThan(800);
+    const own = page.locator(".own-values input").first();
+    for (const text of ["77s", ""]) {
+      await own.fill(text);
+      await own.blur();
+      await waitForPlayback(page);
+      expect((await page.getByLabel("Scenario text").inputValue()).includes("77s")).toBe(text !== "");
+    }
     await findButton(page, "Add to Compare").click();
     await page.getByLabel("Architecture").selectOption("single");
     await waitForPlayback(page);
@@ -212,6 +222,58 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await expectLinkToRestore(page, "Downtime cost", "x");
     await findButton(page, "Watch it fail").click();
     await expect.poll(() => page.getByLabel("Scenario text").inputValue(), { timeout: 60_000 }).toContain("rto: 96h");
+  });
+
+  it("takes a whole question in the notation of the flags, and plays the loss of the site", async () => {
+    const page = await openTab({ tab: "decide", decide: { service: { rto: "?", rpo: "5m", "data-size": "4TB" } } });
+    await skipDecisionMap(page);
+    const waitForCommand = (hasText: string) => page.locator(".shell", { hasText }).waitFor({ state: "attached" });
+    await field(page, "What you run today").fill("single");
+    await field(page, "Price of a server").fill("$22k");
+    await field(page, "Back within (RTO)").fill("node=1m,site=4h");
+    await field(page, "Back within (RTO)").blur();
+    expect(await field(page, "Site back within").inputValue()).toBe("4h");
+    await waitForCommand("--rto node=1m,site=4h --rpo 5m --survive site --data-size 4TB --today single --server-price");
+    const own = page.locator(".own-values input").first();
+    const example = (await own.getAttribute("placeholder")).replace("such as ", "");
+    await own.fill(example);
+    await waitForCommand(`=${example}`);
+    await expectSameAsCommand(page);
+    expect(await page.locator(".own-values :focus").inputValue()).toBe(example);
+    expect(Object.values((await copyLink(page)).decide.service)).toEqual(
+      expect.arrayContaining(["4h", "$22k", example]),
+    );
+
+    await findButton(page, "Watch it fail").click();
+    await page.getByLabel("Playback time").fill("1");
+    expect(await page.locator(".server.bad .name").allTextContents()).toEqual(["node-1", "node-2"]);
+    expect(await page.locator(".server.good .name").allTextContents()).toEqual(["pilot light"]);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
+    await page.getByRole("tab", { name: "Decide" }).click();
+    await page.getByRole("switch", { name: "Survive the loss" }).click();
+    expect(await field(page, "Site back within").inputValue()).toBe("");
+  });
+
+  it("starts the user's files from the command's defaults, and keeps what was entered for them", async () => {
+    const page = await openTab({ tab: "buy" });
+    const vms = { "vms.csv": "Name,vCPUs,RAM (GB),Disk (GB),Tier\nledger,4,16,100,ERP\nwiki,2,8,60,Archive\n" };
+    await waitForFinalMetrics(page);
+    await drop(page, vms);
+    expect(await field(page, "Growth a year").inputValue()).toBe("");
+    expect(await page.locator(".lead").textContent()).toMatch(/^vms\.csv .*quotes.*No answer yet$/);
+
+    await page.getByRole("tab", { name: "Decide" }).click();
+    await findButton(page, "A whole site").click();
+    await field(page, "Restore rate").fill("1GB/s");
+    await drop(page, vms);
+    expect(await page.locator(".shell").textContent()).toMatch(/tiers\.csv --survive site --restore-rate 1GB\/s$/);
+    expect(await readDownload(page, "Save tiers.csv")).toMatch(/\sArchive,+\s+ERP,+\s*$/);
+
+    const link = await encodeShareLink({ tab: "buy", buy: { inventory: { growth: "10%" }, hadFiles: true } });
+    await page.evaluate((hash) => (location.hash = hash), link.replace(/^#v\d+/, "#v2"));
+    await field(page, "Growth a year").waitFor();
+    await drop(page, { "again.csv": vms["vms.csv"] });
+    expect(await field(page, "Growth a year").inputValue()).toBe("10%");
   });
 
   it("plans the recovery of a site from dropped files, with edited tiers", async () => {

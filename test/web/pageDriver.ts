@@ -37,6 +37,15 @@ function stopMetricsWorker(): void {
   };
 }
 
+/** Keeps Decide from drawing its map, which takes most of that tab's computing. */
+export const skipDecisionMap = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (call) {
+      postMessage.call(this, call[0] === "extendMap" ? ["ping", []] : call);
+    };
+  });
+
 /** Opens the page, by default with reduced motion, and collects its console messages, errors and network requests. */
 export async function visitPage(
   browser: Browser,

@@ -3,6 +3,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { estimateStackFigures } from "../../jobs/run/estimateStackFigures.js";
 import type { RunRequest } from "../../jobs/run.js";
 import { createRunRequest, runJob } from "../../jobs/run.js";
+import { shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { explainScopes, labelTargets, listScopeRows, type ScopeRow } from "../../report/assessment/assessmentText.js";
 import { formatResultsCsv } from "../../report/csv.js";
 import {
@@ -28,6 +29,8 @@ export interface DisplayedAvailabilityMetrics
     DisplayedAssessment {
   readonly services: number;
   readonly cost: Pick<StackResult["cost"], "outage">;
+  /** The yearly cost beyond the infrastructure: downtime, SLA credits, lost data and a lost site. Null if downtime has no price. */
+  readonly losses: StackResult["cost"]["outage"];
   /** How often per year an active node is falsely declared dead, because it stalls or its heartbeats are lost. */
   readonly falseFailovers: number;
   /** For a stack, the services, sites and pools that its downtime comes from. */
@@ -119,16 +122,24 @@ function estimateMetrics(
 
 type DisplayedFigures = Omit<DisplayedAvailabilityMetrics, keyof DisplayedAssessment | "warnings">;
 
+/** Returns the expected losses that the answer's table states, with the uncertainty of their main part. */
+const estimateLosses = (
+  { outage }: Pick<StackResult["cost"], "outage">,
+  { annualCost, infrastructureCost }: Assessment,
+): DisplayedFigures["losses"] => outage && shiftEstimate(outage, annualCost - infrastructureCost - (outage.mean ?? 0));
+
 const displayStack = (figures: StackResult | ReturnType<typeof estimateStackFigures>): DisplayedFigures => ({
   ...figures,
+  losses: estimateLosses(figures.cost, figures.assessment),
   services: 1,
   falseFailovers: 0,
   causes: listDowntimeCauses(figures),
 });
 
-const displayCluster = ({ perService, cost }: RunResult, scenario: Scenario): DisplayedFigures => ({
+const displayCluster = ({ perService, cost, assessment }: RunResult, scenario: Scenario): DisplayedFigures => ({
   ...perService,
   cost,
+  losses: estimateLosses(cost, assessment),
   falseFailovers: countFalseFailovers(scenario),
 });
 

@@ -14,11 +14,12 @@ import { getPreferredKey } from "../../input/document/synonyms.js";
 import { resolveClusterOrStackOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
-import { applyScenarioOverrides, getValueAtPath } from "../../scenario/commandLineOverrides.js";
+import { applyScenarioOverrides, getValueAtPath, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { SET_PATH_PREFIX } from "../forms/defaultFields.js";
 import { getFencing } from "./diagramModel.js";
 import {
   parseScenarioOrThrow,
@@ -255,7 +256,14 @@ function setAnyKey(text: string, setting: string): string {
   const [, name, value] = /^\s*(?:--set\s+)?([^=]+?)\s*=(.+)$/.exec(setting) ?? [];
   if (value === undefined)
     throw createInputError(SET_FLAG, `${quoteValueForMessage(setting)} is not in the form key=value`);
-  const overrides = { [`platform.settings.${name}`]: value };
+  return writeOverrides(text, { [SET_PATH_PREFIX + name]: value });
+}
+
+/**
+ * Returns the text of a scenario that means the same as this one with these flags.
+ * @throws InputError
+ */
+export function writeOverrides(text: string, overrides: ScenarioOverrides): string {
   const parsed = unwrapOrThrowInputError(parseScenario(text, "", loadPresetCatalog(), overrides));
   resolveClusterOrStackOrThrow(parsed);
   const { expect, ...root } = parsed.document as UnvalidatedScenarioObject;

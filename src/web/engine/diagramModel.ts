@@ -15,12 +15,14 @@ export interface DiagramNode extends ComponentStateTimeline {
   readonly votes: number;
   /** The faults injected into the node, with times in seconds. `detectedAt` is null for one that was never detected. */
   readonly hits: readonly { kind: string; from: number; to: number; detectedAt: number | null }[];
+  /** True if it stands for all servers at a place of recovery, which take no faults. */
+  readonly isRecoveryPlace?: true;
 }
 
 export interface DiagramFailureDomain {
   readonly name: string;
-  /** The fault target that affects all nodes in this domain. */
-  readonly target: string | readonly string[];
+  /** The fault target that affects all nodes in this domain, if a click may inject one. */
+  readonly target?: string | readonly string[];
 }
 
 /** How a cluster keeps a node that is cut off from writing. With self-fencing, the node stops as soon as it loses quorum. */
@@ -32,6 +34,8 @@ export const getFencing = ({ fencing, quorum }: ClusterSpec): Fencing =>
 /** Everything that the cluster diagram shows. */
 export interface ClusterDiagram {
   readonly actors: readonly DiagramNode[];
+  /** The lanes of the timeline: the nodes, and whatever else changes. */
+  readonly lanes: readonly ComponentStateTimeline[];
   readonly witness: boolean;
   readonly fencing: Fencing;
   readonly data: string;
@@ -82,6 +86,7 @@ export function buildClusterDiagram(
     }));
   return {
     actors,
+    lanes: lanes.filter(({ name, spans }) => name.startsWith("node") || (name !== "writers" && spans.length > 1)),
     witness: spec.quorum?.witness !== undefined,
     fencing: getFencing(spec),
     data: scenario.state === "stateless" ? "stateless" : DATA_LABELS[design.recoveryPoint],

@@ -36,6 +36,8 @@ import {
   serializeEditedScenario,
   type UnvalidatedScenarioObject,
 } from "./parseScenarioText.js";
+import { showRecoveryPlace } from "./recoveryPlace.js";
+import { describeSiteLoss, hasSecondPlace } from "./siteLossFault.js";
 
 /** One simulated experiment, with everything that the diagram, the timeline and the controls show. */
 export interface ExperimentPlayback extends ClusterDiagram {
@@ -60,6 +62,8 @@ export interface ExperimentPlayback extends ClusterDiagram {
   readonly stateLabels: typeof TIMELINE_STATE_LABELS;
   /** The injected faults, each with the second at which it first occurs. */
   readonly faults: readonly { readonly at: number; readonly fault: ScheduledFault }[];
+  /** The fault that takes its site, if that is worth playing. */
+  readonly siteLoss: ScheduledFault | undefined;
   /**
    * Whether the nodes decide among themselves, so that a partition can be simulated. `isSplitBrainGuarded` is true if
    * both majority quorum and fencing are on.
@@ -120,11 +124,12 @@ export function simulateExperimentPlayback(
   const injected =
     setting.faults?.filter(({ kind }) => canPartition || cluster.experiment || kind !== "partition") ??
     hits.flatMap((hit) => (hit.service === service ? hit.fault : [])).slice(0, 1);
-  const { drill, faults, scenario, design } = buildExperiment(cluster, { ...setting, faults: injected }, lasts);
-  const result = simulateChaosExperiment(scenario, design, scenario.experiment!);
+  const { drill, faults, scenario, design, result } = runExperiment(cluster, { ...setting, faults: injected }, lasts);
   const { neverWorks } = scenario.spec;
   const diagram = buildClusterDiagram({ scenario, design }, result, cluster);
-  return {
+  // A stack's own diagram fails its sites, and single requests take too long to simulate for days.
+  const canLoseSite = !stack && !result.overload && hasSecondPlace(parsed.scenario);
+  const play: ExperimentPlayback = {
     ...diagram,
     setting: { ...setting, service },
     title: root.title,
@@ -143,6 +148,7 @@ export function simulateExperimentPlayback(
     })),
     stateLabels: TIMELINE_STATE_LABELS,
     faults: faults.map((fault, i) => ({ at: result.experiment.faults[i].at, fault })),
+    siteLoss: canLoseSite ? describeSiteLoss(parsed.scenario, cluster) : undefined,
     canPartition,
     isSplitBrainGuarded: cluster.quorum?.policy === "majority" && diagram.fencing === "on",
     timeout: getDetectionTimeout(scenario),
@@ -150,6 +156,24 @@ export function simulateExperimentPlayback(
     controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),
     notes: (result.warnings ?? []).map(({ text }) => `Warning: ${text}.`),
   };
+  return showRecoveryPlace(play, scenario);
+}
+
+/** How long a playback shows a service running after a recovery that would have ended it. */
+const SECONDS_AFTER_RECOVERY = 10;
+
+function runExperiment(
+  cluster: UnvalidatedScenarioObject,
+  setting: PlaybackScenarioAndFaults,
+  lasts: number | undefined,
+): ReturnType<typeof buildExperiment> & { result: ChaosExperimentResult } {
+  const built = buildExperiment(cluster, setting, lasts);
+  const result = simulateChaosExperiment(built.scenario, built.design, built.scenario.experiment!);
+  const backAt = Math.max(...result.faults.map(({ at, recoveredAfter }) => (recoveredAfter ? at + recoveredAfter : 0)));
+  const isCutShort = lasts === undefined && setting.faults?.length && backAt > result.experiment.lasts - 1;
+  return isCutShort
+    ? runExperiment(cluster, setting, Math.ceil(backAt + SECONDS_AFTER_RECOVERY))
+    : { ...built, result };
 }
 
 /** Converts a platform drill into a scenario with the first architecture that the platform can run. */

@@ -1,4 +1,4 @@
-import { failClusters } from "./jobs/failClusters.js";
+import { failClusters, setUpFailure } from "./jobs/failClusters.js";
 import "../../input/disableZodJit.js";
 import { applyFixes } from "../../api/fixableScenario.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
@@ -14,6 +14,7 @@ import { answerComparison } from "./jobs/compare.js";
 import { answerService, extendMap, findServiceCaveats, judgeService, planServiceWithMap } from "./jobs/decide.js";
 import { readTables, recognizeTables } from "./jobs/readTables.js";
 import { answerSiteRecovery } from "./jobs/recoverSite.js";
+import { labelDefault, writeStatedDefaults } from "./statedDefaults.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
   const end = performance.now() + milliseconds;
@@ -33,12 +34,15 @@ const CALLS = {
   computeQuickMetrics,
   computeRefinedMetrics,
   computeWebAvailabilityMetrics: computeDisplayedMetrics,
+  labelDefault,
+  writeStatedDefaults,
   applyFixes,
   importConfigFiles,
   findConfigText,
   reviewConfigFiles,
   answerComparison,
   failClusters,
+  setUpFailure,
   judgeService,
   extendMap,
   answerService,

@@ -5,6 +5,7 @@ import { parseMoneyRate } from "../../input/units/money.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
 import type { Field, Form } from "./field.js";
+import { splitTarget } from "./siteTargets.js";
 
 const getValue = <Value>(parsed: QuantityParseResult<Value>): Value | undefined =>
   "value" in parsed ? parsed.value : undefined;
@@ -43,6 +44,7 @@ const BACKUP_EVERY: Field = {
   hint: "such as 24h",
 };
 const MTBF: Field = { name: "mtbf", label: "MTBF of a server", path: "mtbf", hint: "such as 2y" };
+const FAILOVER_TIME: Field = { name: "failover-time", label: "Failover time", path: "failover", hint: "such as 30s" };
 const PRICES: Field = {
   ...{ name: "prices", label: "Prices", path: "prices" },
   options: [
@@ -99,22 +101,43 @@ export const COMPARE_FIELDS: readonly Field[] = fold(
   AVAILABILITY,
   { ...RTO, stops: [] },
   MTBF,
-  { name: "failover-time", label: "Failover time", path: "failover", hint: "such as 30s" },
+  FAILOVER_TIME,
   PRICES,
   EXCHANGE_RATE,
   scope("cluster"),
 );
 export const COMPARE_EXAMPLE: Form = { arch: "n+1,active-passive,active-active", services: "5" };
 
+const [SERVER_RTO, SITE_RTO] = splitTarget(RTO, "Site back within");
+const [SERVER_RPO, SITE_RPO] = splitTarget(RPO, "Data lost with the site");
+export const TODAY: Field = {
+  name: "today",
+  label: "What you run today",
+  path: "needs.today",
+  hint: "such as single",
+};
+export const SERVER_PRICE: Field = {
+  name: "server-price",
+  label: "Price of a server",
+  path: "prices.server",
+  hint: "such as $22k",
+};
+const DATA_SIZE: Field = { name: "data-size", label: "Data size", path: "needs.data.size", hint: "typical" };
+const PEOPLE: Field = { name: "people", label: "People at work", path: "recovery.people", hint: "typical" };
+
 export const SERVICE_FIELDS: readonly Field[] = [
-  RTO,
-  RPO,
+  SERVER_RTO,
+  SERVER_RPO,
+  { name: "survive", label: "Survive the loss of the site", path: "needs.survive", whenOn: "site" },
+  SITE_RTO,
+  SITE_RPO,
   DOWNTIME_COST,
   {
-    ...{ name: "data-size", label: "Data size", path: "needs.data.size", hint: "typical" },
+    ...DATA_SIZE,
     ...slider("50GB 100GB 250GB 500GB 1TB 2TB 4TB 10TB 20TB 50TB", (text) => getValue(parseDataSize(text))),
   },
-  { name: "survive", label: "Survive the loss of the site", path: "needs.survive", whenOn: "site" },
+  TODAY,
+  SERVER_PRICE,
   ...fold(
     AVAILABILITY,
     { name: "budget", label: "Budget", path: "needs.budget", hint: "such as $50k/y" },
@@ -149,7 +172,7 @@ export const SITE_FIELDS: readonly Field[] = [
       getValue(parseDataRate(text)),
     ),
   },
-  { name: "people", label: "People at work", path: "recovery.people", hint: "typical" },
+  PEOPLE,
   RECOVERY_PLACE,
   ...fold(
     { name: "start-rate", label: "Start rate of VMs", path: "recovery.startRate", hint: "such as 500/h" },
@@ -238,4 +261,26 @@ export const LOAD_UNIT: Field = {
 export const TABLE_FIELDS: readonly Field[] = [
   { name: "columns", label: "Columns" },
   { name: "sheet", label: "Sheet" },
+];
+
+/** Marks a field that answers name by an alias, while its problems have the flag's main name. */
+const asAliasOf = (flagName: string, field: Field): Field => ({
+  ...field,
+  part: { flagName, getValue: (form) => form[field.name], hasPath: () => true },
+});
+
+/** The defaults that have a flag of their own. Any tab gets these fields when its answer names them. */
+export const FLAGGED_DEFAULTS: readonly Field[] = [
+  DATA_SIZE,
+  RESTORE_RATE,
+  DAILY_CHANGE,
+  PEOPLE,
+  SERVER_PRICE,
+  FAILOVER_TIME,
+  { name: "restart-time", label: "Restart time", path: "restartTime" },
+  { name: "reboot-time", label: "Reboot time", path: "defaults.failures\\.os\\.repair" },
+  asAliasOf("repair", { name: "mttr", label: "Time to repair (MTTR)", path: "repair" }),
+  { name: "detection", label: "Time to detect a failure", path: "detection" },
+  { name: "write-peak", label: "Peak of writes, times the average", path: "needs.data.writePeak" },
+  asAliasOf("coverage", { name: "failover-success", label: "Failover success rate", path: "coverage" }),
 ];

@@ -51,3 +51,16 @@ export const EXAMPLE_TIERS: readonly TierRow[] = [
   toTierRow("Office", "Folder=/office/*", "24h", "24h", "$1500/h", "Core", "no"),
   toTierRow("Other", "*", "4d", "48h", "$200/h", "Core", "no"),
 ];
+
+/** Removes the tiers that still have the name and the rule of one in the example, and the references to them. */
+export function omitExampleTiers(rows: readonly TierRow[]): TierRow[] {
+  const own = rows.filter((row) => !EXAMPLE_TIERS.some(({ tier, match }) => tier === row.tier && match === row.match));
+  const isRemoved = (name: string): boolean => rows.some((row) => row.tier === name.trim() && !own.includes(row));
+  return own.map((row) => ({
+    ...row,
+    after: row.after
+      .split(";")
+      .filter((name) => !isRemoved(name))
+      .join(";"),
+  }));
+}

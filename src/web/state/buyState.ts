@@ -8,6 +8,7 @@ import { HOST_FIELDS, INVENTORY_EXAMPLE, LOAD_EXAMPLE } from "../forms/jobFields
 import type { BuyLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
+import { ExampleValues } from "./exampleValues.js";
 import { LiveResult } from "./liveResult.js";
 import { OpenTables } from "./openTables.js";
 
@@ -19,6 +20,19 @@ export const buyTables = new OpenTables(
   ["inventory", "load", "quotes"],
   () => activeTab.value === "buy",
 );
+const exampleValues = {
+  inventory: new ExampleValues(buyForms.inventory, INVENTORY_EXAMPLE),
+  load: new ExampleValues(buyForms.load, LOAD_EXAMPLE),
+};
+buyTables.onOwnSubject(({ kind }) => exampleValues[kind].clear());
+
+export function showPurchaseExample(): void {
+  batch(() => {
+    buyTables.showExample();
+    exampleValues.inventory.refill();
+  });
+}
+
 /** The cluster to size, or "" for all. No link carries its name. */
 export const chosenCluster = signal("");
 
@@ -64,7 +78,7 @@ export const purchases = {
   load: createPurchase("load", "answerLoadPurchase"),
 };
 
-/** Opens an inventory, a history of load or quotes. A history replaces the peak and the growth of the example. */
+/** Opens an inventory, a history of load or quotes. */
 export async function openPurchaseFiles(files: readonly File[]): Promise<void> {
   activeTab.value = "buy";
   const hadQuotes = buyTables.files.value.some(({ kind }) => kind === "quotes");
@@ -73,9 +87,6 @@ export async function openPurchaseFiles(files: readonly File[]): Promise<void> {
     const subject = kinds.includes("subject") ? tables?.subject?.kind : undefined;
     if (subject) buySubject.value = subject;
     const form = buyForms[buySubject.value];
-    const isExample = (name: string) => form.value[name] === LOAD_EXAMPLE[name];
-    if (subject === "load")
-      for (const name of ["demand", "growth"].filter(isExample)) form.value = { ...form.value, [name]: "" };
     // A quote that was chosen before any was open comes from a link.
     const keepsQuote = !hadQuotes && /^\d+$/.test(form.value[MODEL] ?? "");
     if (kinds.includes("quotes") && tables?.quotes && !keepsQuote)
@@ -90,8 +101,8 @@ export function captureBuy(): BuyLink {
 }
 
 export function restoreBuy({ inventory, load, shows, hadFiles }: BuyLink): void {
-  if (inventory) buyForms.inventory.value = inventory;
-  if (load) buyForms.load.value = load;
+  if (inventory) exampleValues.inventory.restore(inventory, hadFiles);
+  if (load) exampleValues.load.restore(load, hadFiles);
   buySubject.value = shows ?? (load ? "load" : "inventory");
   if (hadFiles) buyTables.closeExample();
   else if (buyTables.files.value !== CLUSTER_EXAMPLE_FILES) buyTables.showExample();

@@ -6,10 +6,19 @@ import { toKey } from "../exampleAnswers.js";
 import { SITE_EXAMPLE_FILES } from "../forms/exampleTables.js";
 import type { Field, Form } from "../forms/field.js";
 import { DOWNTIME_COST, RPO, RTO, SERVICE_EXAMPLE, SITE_EXAMPLE } from "../forms/jobFields.js";
-import { completeTierRow, EXAMPLE_TIERS, omitVmNames, type TierRow, toTierRow } from "../forms/tierRows.js";
+import { clearSiteTargets, hasSiteTarget, separateSiteTargets } from "../forms/siteTargets.js";
+import {
+  completeTierRow,
+  EXAMPLE_TIERS,
+  omitExampleTiers,
+  omitVmNames,
+  type TierRow,
+  toTierRow,
+} from "../forms/tierRows.js";
 import type { DecideLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
+import { ExampleValues } from "./exampleValues.js";
 import { LiveResult } from "./liveResult.js";
 import { OpenTables } from "./openTables.js";
 
@@ -20,6 +29,15 @@ const isShown = (subject: typeof decideSubject.value) =>
 export const serviceForm = signal<Form>(SERVICE_EXAMPLE);
 /** The scenario that the form overrides, if there is one. */
 export const needsText = signal<string>();
+
+/** Keeps the site's targets and its switch in step after an edit: such a target means that the site's loss must be survived. */
+export function settleSiteTargets(wasSwitched: boolean): void {
+  const form = separateSiteTargets(serviceForm.value);
+  if (form.survive || !hasSiteTarget(form)) serviceForm.value = form;
+  else if (wasSwitched) serviceForm.value = clearSiteTargets(form);
+  // The switch would override what a scenario has to survive.
+  else serviceForm.value = needsText.value === undefined ? { ...form, survive: "site" } : form;
+}
 
 const question = computed((): ServiceQuestion | undefined =>
   isShown("service") ? { form: serviceForm.value, needs: needsText.value } : undefined,
@@ -138,15 +156,12 @@ export const siteRecovery = new LiveResult(
   { restarts: true, files: siteTables },
 );
 
-/** The tiers to start from: those that the VMs name, and one for the rest. VMs with targets of their own need none. */
+/** The tiers to start from, without targets: those that the VMs name, and one for the rest. VMs with targets of their own need none. */
 function suggestTiers({ listedVms = [] }: Inventory): TierRow[] {
   if (listedVms.some((vm) => (vm.rto ?? vm.rpo ?? vm.ransomwareRto ?? vm.ransomwareRpo) !== undefined)) return [];
   const named = [...new Set(listedVms.flatMap(({ tier }) => tier || []))].sort();
   const hasRest = named.length === 0 || listedVms.some(({ tier }) => !tier);
-  return [
-    ...named.map((name) => toTierRow(name, "", "24h")),
-    ...(hasRest ? [toTierRow(named[0] ? "Other" : "All", "*", "24h")] : []),
-  ];
+  return [...named.map((name) => toTierRow(name)), ...(hasRest ? [toTierRow(named[0] ? "Other" : "All", "*")] : [])];
 }
 
 /** The rows that were last read from a file. Reading it again must not undo their edits. */
@@ -160,17 +175,33 @@ effect(() => {
   rowsFromFile = JSON.stringify(tiers);
 });
 
+const exampleValues = new ExampleValues(siteForm, SITE_EXAMPLE);
+/** Whether the tiers were written for the example's VMs. */
+let areTiersForExample = true;
+/** The tiers that the last inventory gave. Unless they were edited, the next one replaces them. */
+let suggestedTiers: readonly TierRow[] | undefined;
+
+siteTables.onOwnSubject((inventory) => {
+  exampleValues.clear();
+  const isReplaceable = areTiersForExample || tierRows.value === suggestedTiers;
+  const own = areTiersForExample ? omitExampleTiers(tierRows.value) : [];
+  areTiersForExample = false;
+  if (!isReplaceable || siteTables.opened.value!.tables.tiers) return;
+  suggestedTiers = suggestTiers(inventory as Inventory);
+  tierRows.value = own.length > 0 ? own : suggestedTiers;
+});
+
 export async function openSiteFiles(files: readonly File[]): Promise<void> {
   decideSubject.value = "site";
-  const { kinds, tables } = await siteTables.open(files);
-  if (kinds.includes("subject") && tables?.subject?.kind === "inventory" && tierRows.value === EXAMPLE_TIERS)
-    tierRows.value = suggestTiers(tables.subject);
+  await siteTables.open(files);
 }
 
 export function showSiteExample(): void {
   batch(() => {
     siteTables.showExample();
+    exampleValues.refill();
     tierRows.value = EXAMPLE_TIERS;
+    areTiersForExample = true;
   });
 }
 
@@ -188,7 +219,8 @@ export function restoreDecide({ service, needs, site, tiers, hadFiles }: DecideL
     needsText.value = needs;
     return;
   }
-  siteForm.value = site;
+  exampleValues.restore(site, hadFiles);
+  areTiersForExample = !hadFiles || !tiers;
   tierRows.value = tiers?.map(completeTierRow) ?? EXAMPLE_TIERS;
   if (hadFiles) siteTables.closeExample();
   else siteTables.showExample();

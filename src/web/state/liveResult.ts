@@ -31,7 +31,7 @@ const MAX_KEPT_OUTCOMES = 40;
  * turn are skipped.
  */
 export class LiveResult<Result> {
-  /** The latest result. It stays while the next is computed, and if the inputs become invalid. */
+  /** The latest result. It stays while the next is computed, and if the fields become invalid for the same files. */
   readonly result = signal<Result>();
   readonly problems = signal<readonly Problem[]>([]);
   readonly isBusy = signal(false);
@@ -39,6 +39,8 @@ export class LiveResult<Result> {
   private readonly outcomes = new Map<string, Outcome<Result>>();
   private wanted: Question<Result> | undefined;
   private awaitsFiles = false;
+  /** Whether the files have changed since the result on display. */
+  private isOfOtherFiles = false;
   private running: Question<Result> | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -78,6 +80,8 @@ export class LiveResult<Result> {
     batch(() => {
       this.isBusy.value = wanted ? !known : this.awaitsFiles;
       if (known && "result" in known) this.result.value = known.result;
+      else if (known && this.isOfOtherFiles) this.result.value = undefined;
+      this.isOfOtherFiles = !known && (this.isOfOtherFiles || this.awaitsFiles);
       this.problems.value = known && "problems" in known ? known.problems : [];
     });
     if (!wanted || known) return;

@@ -1,4 +1,4 @@
-import { batch, computed, signal } from "@preact/signals";
+import { batch, computed, effect, signal, untracked } from "@preact/signals";
 import type { ReadTables, readTables, TableFile, TableKind } from "../engine/jobs/readTables.js";
 import type { TableNames } from "../engine/jobs/tableArguments.js";
 import { EngineWorker } from "../engineWorker.js";
@@ -53,6 +53,15 @@ export class OpenTables {
   }
 
   isExample = (file: TableFile): boolean => this.example.some(({ bytes }) => bytes === file.bytes);
+
+  /** Calls `listener` whenever the files have been read, if the subject among them is the user's own. */
+  onOwnSubject(listener: (subject: NonNullable<ReadTables["subject"]>) => void): void {
+    effect(() => {
+      const subject = this.opened.value?.tables.subject;
+      const isOwn = !this.files.peek().some((file) => file.kind === "subject" && this.isExample(file));
+      if (subject && isOwn) untracked(() => listener(subject));
+    });
+  }
 
   private replace(files: readonly TableFile[]): void {
     batch(() => {

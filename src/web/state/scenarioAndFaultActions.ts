@@ -1,6 +1,7 @@
 import { batch, signal } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { FirstScreen } from "../engine/firstScreen.js";
+import type { ComparedCluster } from "../engine/jobs/compare.js";
 import { type EngineError, EngineWorker } from "../engineWorker.js";
 import { EXAMPLES } from "../examples.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault, ShareLinkState } from "../shareLink.js";
@@ -93,6 +94,13 @@ export async function openInSimulate(setting: PlaybackScenarioAndFaults): Promis
   scrollTo(0, 0);
 }
 
+/** Shows in Simulate the worst failure that a recommended design is meant to survive. */
+export async function watchFailure(design: ComparedCluster): Promise<void> {
+  await quickCallEngineWorker.call("setUpFailure", design).then(openInSimulate, showError);
+  // On a phone, the diagram is below the first screen.
+  requestAnimationFrame(() => document.querySelector(".theatre .stage")?.scrollIntoView({ block: "nearest" }));
+}
+
 /** Counts the setups that have replaced the one before, as opposed to changing it. */
 export const openedSetupCount = signal(0);
 
@@ -117,6 +125,13 @@ export const applyScenarioText = (scenario: string): Promise<void> =>
       currentPlayback.value,
       0,
     );
+  });
+
+/** Plays the scenario that `write` returns, if any, beside the present one and with the same faults. */
+export const rewriteScenario = (write: () => Promise<string | undefined>): Promise<void> =>
+  enqueue(async () => {
+    const scenario = await write();
+    if (scenario) await loadSetup({ ...currentPlayback.value!.setting, scenario }, currentPlayback.value);
   });
 
 /** Injects a fault at the current playback time, replacing all later faults. */

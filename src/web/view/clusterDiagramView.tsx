@@ -61,7 +61,7 @@ export function ClusterDiagramAt({
           <Target
             key={`${x} ${y}`}
             label={`${selectedFaultOption.value.verb} ${domain.name}`}
-            onActivate={() => injectSelectedFault(domain.target)}
+            onActivate={domain.target ? () => injectSelectedFault(domain.target!) : undefined}
           >
             <rect class="touch" x={x} y={y} width={width} height="26" rx="12" />
             <text class="heading" x={x + 10} y={y + 14} {...fitText(domain.name, width - 20, 7.5)}>
@@ -72,7 +72,7 @@ export function ClusterDiagramAt({
         {positions.map(({ actor: node, x, y }) => (
           <g key={node.name} transform={`translate(${x} ${y})`}>
             <Server node={node} now={now} play={play} width={cell} />
-            {positions.length > 1 && <Link node={node} now={now} beat={beat} />}
+            {play.result.experiment.nodes > 1 && !node.isRecoveryPlace && <Link node={node} now={now} beat={beat} />}
           </g>
         ))}
       </svg>
@@ -142,7 +142,10 @@ function Server({
   };
   return (
     <>
-      <Target label={`${selectedFaultOption.value.verb} ${name} (${label})`} onActivate={inject}>
+      <Target
+        label={`${selectedFaultOption.value.verb} ${name} (${label})`}
+        onActivate={node.isRecoveryPlace ? undefined : inject}
+      >
         <g class={`server ${tone}`}>
           <circle class="touch" r="41" />
           <circle class="body" r="29" />
@@ -167,7 +170,7 @@ function Server({
       )}
       <Target
         label={`${STORAGE_DISCONNECT_FAULT_OPTION.verb} ${name}`}
-        onActivate={() => inject(STORAGE_DISCONNECT_FAULT_OPTION)}
+        onActivate={node.isRecoveryPlace ? undefined : () => inject(STORAGE_DISCONNECT_FAULT_OPTION)}
       >
         <g class={hasDisk ? "disk idle" : "disk bad"} transform="translate(37 29)">
           <circle class="touch" r="14" />
@@ -205,7 +208,16 @@ function Link({ node, now, beat }: { node: DiagramNode; now: number; beat: numbe
 }
 
 /** Wraps a part of the drawing in which a fault can be injected, by mouse or keyboard. */
-function Target({ label, onActivate, children }: { label: string; onActivate(): void; children: ComponentChildren }) {
+function Target({
+  label,
+  onActivate,
+  children,
+}: {
+  label: string;
+  onActivate: (() => void) | undefined;
+  children: ComponentChildren;
+}) {
+  if (!onActivate) return <g>{children}</g>;
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Enter" && event.key !== " ") return;
     event.preventDefault();
@@ -238,6 +250,7 @@ function ClusterStatus({
     .filter(({ spans }) => findTimelineSpanAt(spans, now).state === "to be fenced")
     .map(({ name }) => name);
   const { nodes } = result.experiment;
+  const drawn = actors.filter(({ isRecoveryPlace }) => !isRecoveryPlace).length;
   return (
     <ul class="facts">
       {network === "divided" && <li class="doubt">network partitioned</li>}
@@ -251,9 +264,9 @@ function ClusterStatus({
         <li class="idle">{FENCING_LABELS[fencing]}</li>
       )}
       <li class="idle">{data}</li>
-      {nodes > actors.length && (
+      {nodes > drawn && (
         <li class="idle">
-          {actors.length} of {nodes} nodes shown
+          {drawn} of {nodes} nodes shown
         </li>
       )}
     </ul>

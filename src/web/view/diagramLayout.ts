@@ -41,6 +41,7 @@ export function layOutClusterDiagram(nodes: readonly DiagramNode[], width: numbe
   }
   const spine = rows > 1 ? left - 2 : positions[0].x;
   const network = positions
+    .filter(({ actor }) => !actor.isRecoveryPlace)
     .map(({ x, y }) => `M${spine} ${rowCenter(0) + NODE_TO_NETWORK_PX}V${y + NODE_TO_NETWORK_PX}H${x}`)
     .join("");
   return { positions, frames, network, cell, height: CLIENTS_HEIGHT + rows * pitch - 8 };

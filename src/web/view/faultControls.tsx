@@ -72,7 +72,11 @@ const EXAMPLES = {
 };
 
 /** Shows buttons that each play one example fault and, for a stack, a selector for the service. */
-export function ExampleFaultButtons({ play: { setting, services, canPartition } }: { play: ExperimentPlayback }) {
+export function ExampleFaultButtons({
+  play: { setting, services, canPartition, siteLoss },
+}: {
+  play: ExperimentPlayback;
+}) {
   return (
     <div class="row">
       {Object.entries(EXAMPLES).map(([name, { kind, lasts }]) => (
@@ -87,6 +91,11 @@ export function ExampleFaultButtons({ play: { setting, services, canPartition } 
           {name}
         </button>
       ))}
+      {siteLoss && (
+        <button type="button" onClick={() => playScenarioFromStart({ ...setting, faults: [siteLoss] })}>
+          Lose the site
+        </button>
+      )}
       {services.length > 0 && (
         <label class="row last">
           Service

@@ -8,11 +8,20 @@ import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { JobAnswer } from "../engine/jobs/jobAnswer.js";
 import { formatPreliminary, formatPreliminaryAvailability } from "../formatPreliminaryDuration.js";
 import { describeMetricsChange, formatDowntime } from "../formatTimeAndMetricChanges.js";
+import { listStatedDefaults } from "../forms/defaultFields.js";
+import { withDefaultLabel } from "../state/defaultLabels.js";
 import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/longRunMetrics.js";
 import { currentPlayback, previousPlayback } from "../state/playbackState.js";
 import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
+import {
+  applySimulatedDefaults,
+  baseScenario,
+  simulatedDefaultProblems,
+  simulatedDefaults,
+} from "../state/simulatedDefaults.js";
 import { ReviewCaveat } from "./configFindings.js";
-import { AnswerTables, Caveats, DownloadButtons, LiveCard, VerdictBadge } from "./parts/answerParts.js";
+import { AnswerTables, Caveats, DownloadButtons, InputProblems, LiveCard, VerdictBadge } from "./parts/answerParts.js";
+import { OwnValues } from "./parts/ownValues.js";
 import { renderInline } from "./renderInline.js";
 
 /** Returns a scenario's metrics. While a slider moves, the previous ones stay until the next arrive. */
@@ -66,13 +75,28 @@ export function LongRunAnswer({ play }: { play: ExperimentPlayback }) {
 /** Shows the table and the caveats of `hasim run`, once the metrics are final. */
 export function LongRunEvidence({ play }: { play: ExperimentPlayback }) {
   const answer = metricsByScenario.value.get(play.setting.scenario)?.printed?.answer;
-  if (!answer) return null;
+  const problems = simulatedDefaultProblems.value;
+  const stated = listStatedDefaults([], simulatedDefaults.value).map(withDefaultLabel);
   return (
-    <section class="card long-run" aria-label="In the long run">
-      <h2>In the long run</h2>
-      <AnswerTables {...answer} />
-      <Caveats {...answer} />
-    </section>
+    <>
+      {answer && (
+        <section class="card long-run" aria-label="In the long run">
+          <h2>In the long run</h2>
+          <AnswerTables {...answer} />
+          <Caveats {...answer} />
+        </section>
+      )}
+      <OwnValues
+        key={baseScenario.value}
+        answer={answer}
+        fields={[]}
+        form={simulatedDefaults}
+        problems={problems}
+        onChange={applySimulatedDefaults}
+      >
+        <InputProblems problems={problems} fields={stated} />
+      </OwnValues>
+    </>
   );
 }
 
@@ -118,7 +142,7 @@ export function ScopeChooser({ play }: { play: ExperimentPlayback }) {
 }
 
 function HeadlineMetrics(metrics: DisplayedAvailabilityMetrics) {
-  const { unavailability, outagesPerYear, cost, services, falseFailovers, printed } = metrics;
+  const { unavailability, outagesPerYear, losses, services, falseFailovers, printed } = metrics;
   const { infrastructureCost, currency } = metrics.assessment;
   const all = services > 1 ? `, all ${services} services` : "";
   const estimate = printed ? formatPointEstimate : formatPreliminary;
@@ -136,10 +160,10 @@ function HeadlineMetrics(metrics: DisplayedAvailabilityMetrics) {
       />
       <Metric name={services > 1 ? "downtime/year per service" : "downtime/year"} text={formatDowntime(metrics)} />
       <Metric name={`infrastructure cost/year${all}`} text={formatMoneyAmount(infrastructureCost, currency)} />
-      {cost.outage ? (
+      {losses ? (
         <Metric
-          name={`downtime cost/year${all}`}
-          text={estimate(cost.outage, (amount) => formatRoughMoney(amount, currency))}
+          name={`expected losses/year${all}`}
+          text={estimate(losses, (amount) => formatRoughMoney(amount, currency))}
         />
       ) : (
         <Metric name="outages" text={estimate(outagesPerYear, formatYearlyRate)} />

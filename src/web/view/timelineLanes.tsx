@@ -31,9 +31,7 @@ export function TimelineLanes({
   other: ExperimentPlayback | undefined;
   children: ComponentChildren;
 }) {
-  const all = play.result.lanes.filter(
-    ({ name, spans }) => name.startsWith("node") || (name !== "writers" && spans.length > 1),
-  );
+  const all = play.lanes;
   const lanes = [
     ...all.slice(0, MAX_LANES).map(({ name, spans }) => ({
       name: name.replace(" to node-", "–"),

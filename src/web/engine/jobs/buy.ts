@@ -12,9 +12,11 @@ import type { Money } from "../../../input/units/money.js";
 import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
 import { sizeJob } from "../../../jobs/size.js";
 import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
-import { type Field, type Form, listEntered, toArguments, toFlag, toOverrides } from "../../forms/field.js";
+import { withStatedDefaults } from "../../forms/defaultFields.js";
+import { type Field, type Form, isProblemOf, listEntered, toArguments, toFlag } from "../../forms/field.js";
 import { HOST_FIELDS, INVENTORY_FIELDS, LOAD_FIELDS, LOAD_UNIT, TABLE_FIELDS } from "../../forms/jobFields.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
+import { readOverrides } from "./readOverrides.js";
 import type { ReadTables } from "./readTables.js";
 import { listFileArguments, type TableNames, toOptions, toTableAccount } from "./tableArguments.js";
 
@@ -71,6 +73,29 @@ function describeHost({ form, tables, model }: PurchaseQuestion, fields: readonl
   throw createInputError("--host", `this quote has a rent or a license, so it cannot be chosen here; ${remedy}`);
 }
 
+/**
+ * Sizes an inventory. If that fails while nothing says how large a host is, the error asks for it in the page's terms.
+ * @throws InputError
+ */
+function sizeOrAskForHost<Outcome>({ form, tables, names, model }: PurchaseQuestion, size: () => Outcome): Outcome {
+  try {
+    return size();
+  } catch (error) {
+    const [cores, memory, price] = HOST_FIELDS;
+    const hosts = (tables.subject as Inventory).clusters.flatMap((cluster) => cluster.hosts);
+    const isTyped = listEntered([cores, memory], form).length === 2;
+    const isKnown = model !== "typed" || isTyped || hosts.some(({ memoryBytes }) => memoryBytes > 0);
+    const isOfField = extractInputProblems(error).some((one) =>
+      INVENTORY_FIELDS.some((field) => isProblemOf(field, one)),
+    );
+    if (isKnown || isOfField) throw error;
+    throw createInputError(
+      "",
+      `${names.subject?.[0] ?? "The inventory"} does not say how large a host is. Open a file of quotes, or fill in “${cores.label}”, “${memory.label}” and “${price.label}”.`,
+    );
+  }
+}
+
 const HOST_MODEL = { name: "host", label: "Host model" };
 const OTHER_FIELDS: readonly Field[] = [HOST_MODEL, { name: "cluster", label: "Cluster" }, ...TABLE_FIELDS];
 
@@ -82,13 +107,16 @@ export function answerInventoryPurchase(question: PurchaseQuestion): JobAnswer {
   const { form, tables, names, cluster, model } = question;
   const host = describeHost(question, HOST_FIELDS);
   const quotes = model === "cheapest" ? tables.quotes : undefined;
-  const outcome = sizeJob({
-    kind: "inventoryCapacity",
-    inventory: tables.subject as Inventory,
-    scenario: { catalog: loadPresetCatalog(), overrides: toOverrides(INVENTORY_FIELDS, form) },
-    purchase: { ...toOptions(INVENTORY_FIELDS, form), host, quotes, cluster: cluster || undefined },
-    account: toTableAccount(tables, quotes ? ["subject", "quotes"] : ["subject"]),
-  });
+  const fields = withStatedDefaults(INVENTORY_FIELDS, form);
+  const outcome = sizeOrAskForHost(question, () =>
+    sizeJob({
+      kind: "inventoryCapacity",
+      inventory: tables.subject as Inventory,
+      scenario: { catalog: loadPresetCatalog(), overrides: readOverrides(fields, form) },
+      purchase: { ...toOptions(INVENTORY_FIELDS, form), host, quotes, cluster: cluster || undefined },
+      account: toTableAccount(tables, quotes ? ["subject", "quotes"] : ["subject"]),
+    }),
+  );
   const { result } = outcome;
   // The page shows the totals beside each file, but not those of one cluster.
   const shown = cluster ? result : { ...result, read: [] };
@@ -100,7 +128,7 @@ export function answerInventoryPurchase(question: PurchaseQuestion): JobAnswer {
       ...["capacity", ...listFileArguments({ ...names, quotes: quotes && names.quotes }, tables)],
       ...(cluster ? ["--cluster", cluster] : []),
       ...(host ? ["--host", host] : []),
-      ...toArguments(INVENTORY_FIELDS, form),
+      ...toArguments(fields, form),
     ],
     files: [],
   };
@@ -127,11 +155,12 @@ export function answerLoadPurchase(question: PurchaseQuestion): JobAnswer {
     question,
     HOST_FIELDS.filter(({ name }) => name !== "memory"),
   );
+  const fields = withStatedDefaults(LOAD_FIELDS, form);
   const options = toOptions(LOAD_FIELDS, form);
   const fileName = names.subject?.[0] ?? "capacity";
   const outcome = sizeJob({
     kind: "capacity",
-    scenario: { text: "needs: {}", fileName, catalog, overrides: toOverrides(LOAD_FIELDS, form) },
+    scenario: { text: "needs: {}", fileName, catalog, overrides: readOverrides(fields, form) },
     history,
     zones: parsePurchaseOptions({ zones: options.zones }).zones,
     purchase: { ...options, host },
@@ -144,7 +173,7 @@ export function answerLoadPurchase(question: PurchaseQuestion): JobAnswer {
     command: [
       ...["capacity", ...(history ? listFileArguments({ subject: names.subject }, tables) : [])],
       ...(host ? ["--host", host] : []),
-      ...toArguments([...LOAD_FIELDS, ...(history ? [LOAD_UNIT] : [])], form),
+      ...toArguments([...fields, ...(history ? [LOAD_UNIT] : [])], form),
     ],
     files: [],
   };

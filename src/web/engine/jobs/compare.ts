@@ -23,14 +23,18 @@ import type { ComparedScenario } from "../../../study/compare/comparedScenario.j
 import type { ComparisonExtent } from "../../../study/compare/comparisonExtent.js";
 import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../study/method/solverRunOptions.js";
-import { type Form, toArguments, toOverrides } from "../../forms/field.js";
+import { withStatedDefaults } from "../../forms/defaultFields.js";
+import { type Form, toArguments } from "../../forms/field.js";
 import { ARCHITECTURES_FIELD, COMPARE_FIELDS, WORK_FIELDS } from "../../forms/jobFields.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
+import { readOverrides } from "./readOverrides.js";
 
 /** A cluster of a comparison, which can be played. */
 export interface ComparedCluster {
   readonly name: string;
   readonly scenario: string;
+  /** How many of it the design has. Default: 1. */
+  readonly copies?: number;
 }
 
 export interface ComparisonAnswer extends JobAnswer {
@@ -59,9 +63,10 @@ export function answerComparison(
   extent: ComparisonExtent = "all",
 ): ComparisonAnswer {
   const catalog = loadPresetCatalog();
-  const fields = scenarios ? COMPARE_FIELDS : [ARCHITECTURES_FIELD, ...WORK_FIELDS, ...COMPARE_FIELDS];
+  const usual = scenarios ? COMPARE_FIELDS : [ARCHITECTURES_FIELD, ...WORK_FIELDS, ...COMPARE_FIELDS];
+  const fields = withStatedDefaults(usual, form);
   const files = (scenarios ?? []).map((text, i) => ({ name: `design-${i + 1}.yaml`, text }));
-  const stated = toOverrides(fields, form);
+  const stated = readOverrides(fields, form);
   const parse = (name: string, text: string, overrides: ScenarioOverrides) =>
     unwrapOrThrowInputError(parseScenario(text, name, catalog, overrides));
   const write = (text: string, overrides: ScenarioOverrides) =>
@@ -104,7 +109,9 @@ export function answerComparison(
     command: ["compare", ...files.map(({ name }) => name), ...toArguments(fields, form)],
     files,
     clusters: listComparedDesigns(result).flatMap((design) =>
-      design.services ? [] : { name: formatPurchaseName(design), scenario: texts[design.purchase.design] },
+      design.services
+        ? []
+        : { name: formatPurchaseName(design), scenario: texts[design.purchase.design], copies: design.purchase.copies },
     ),
   };
 }

@@ -16,8 +16,10 @@ import { yieldCaveatsSoFar } from "../../../report/answer/stagedAnswer.js";
 import { formatRecommendedScenario } from "../../../report/plan/recommendedScenario.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { SummarizedPlan } from "../../../results/planSummary.js";
-import { type Field, type Form, toArguments, toOverrides } from "../../forms/field.js";
+import { withStatedDefaults } from "../../forms/defaultFields.js";
+import { type Field, type Form, toArguments } from "../../forms/field.js";
 import { DOWNTIME_COST, RPO, RTO, SERVICE_FIELDS } from "../../forms/jobFields.js";
+import { blameSetKeys } from "./blameSetKeys.js";
 import {
   type DisplayedCaveats,
   type DisplayedOpening,
@@ -25,6 +27,7 @@ import {
   displayOpening,
   type Reproduction,
 } from "./jobAnswer.js";
+import { readOverrides } from "./readOverrides.js";
 
 /** The fields of a decision, and the scenario that they override, if there is one. */
 export interface ServiceQuestion {
@@ -37,7 +40,7 @@ const NEEDS_FILE = "needs.yaml";
 const JUDGED_FIELDS = SERVICE_FIELDS.filter(({ name }) =>
   [RTO.name, RPO.name, DOWNTIME_COST.name, "availability", "budget", "prices", "exchange"].includes(name),
 );
-const BUILT_IN_FIELDS = SERVICE_FIELDS.filter((field) => !JUDGED_FIELDS.includes(field));
+const listFields = ({ form }: ServiceQuestion): Field[] => withStatedDefaults(SERVICE_FIELDS, form);
 
 /** Every question of this worker shares it, so that no model is solved twice. */
 const cache = createDesignCache();
@@ -50,11 +53,11 @@ const toRequest = ({ form, needs }: ServiceQuestion, fields: readonly Field[]): 
   text: needs ?? "needs: {}",
   fileName: needs === undefined ? "plan" : NEEDS_FILE,
   catalog: loadPresetCatalog(),
-  overrides: toOverrides(fields, form),
+  overrides: readOverrides(fields, form),
 });
 
-const identify = ({ form, needs }: ServiceQuestion, fields = SERVICE_FIELDS): string =>
-  JSON.stringify([needs, toOverrides(fields, form)]);
+const identify = (question: ServiceQuestion, fields: readonly Field[] = listFields(question)): string =>
+  JSON.stringify([question.needs, readOverrides(fields, question.form)]);
 
 /** A design, with its name in two parts. */
 export interface NamedDesign extends JudgedDesign {
@@ -79,10 +82,10 @@ function nameDesign(design: JudgedDesign): NamedDesign {
  */
 export const judgeService = (question: ServiceQuestion): { readonly chosen: NamedDesign | null } =>
   getOrCompute(verdicts, identify(question), () => {
-    const judge = getOrCompute(judges, identify(question, BUILT_IN_FIELDS), () =>
-      createPlanJudge(toRequest(question, BUILT_IN_FIELDS), cache),
-    );
-    const chosen = judge(toOverrides(JUDGED_FIELDS, question.form));
+    const builtIn = listFields(question).filter((field) => !JUDGED_FIELDS.includes(field));
+    const request = toRequest(question, builtIn);
+    const judge = getOrCompute(judges, identify(question, builtIn), () => createPlanJudge(request, cache));
+    const chosen = blameSetKeys(request, () => judge(readOverrides(JUDGED_FIELDS, question.form)));
     return { chosen: chosen && nameDesign(chosen) };
   });
 
@@ -120,10 +123,12 @@ export function extendMap({ form, needs }: ServiceQuestion, rowField: string): M
  * @throws InputError
  */
 export const planService = (question: ServiceQuestion, map?: "ifPossible"): JobOutcome<"plan", PlanResult> =>
-  planJob({ kind: "plan", scenario: toRequest(question, SERVICE_FIELDS) }, { map, cache });
+  planJob({ kind: "plan", scenario: toRequest(question, listFields(question)) }, { map, cache });
 
 const summarizeService = (question: ServiceQuestion): SummarizedPlan =>
-  getOrCompute(summaries, identify(question), () => summarizePlanJob(toRequest(question, SERVICE_FIELDS), { cache }));
+  getOrCompute(summaries, identify(question), () =>
+    summarizePlanJob(toRequest(question, listFields(question)), { cache }),
+  );
 
 export interface ServiceAnswer extends DisplayedOpening, Reproduction {
   /** The scenario of the recommended design; null if there is none. */
@@ -139,7 +144,7 @@ export function answerService(question: ServiceQuestion): ServiceAnswer {
   const files = question.needs === undefined ? [] : [{ name: NEEDS_FILE, text: question.needs }];
   return {
     ...displayOpening(stagePlanAnswer(plan).opening, SERVICE_FIELDS),
-    command: ["plan", ...files.map(({ name }) => name), ...toArguments(SERVICE_FIELDS, question.form)],
+    command: ["plan", ...files.map(({ name }) => name), ...toArguments(listFields(question), question.form)],
     files,
     scenario: formatRecommendedScenario(plan.summary),
   };

@@ -1,12 +1,12 @@
-import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import { formatNodeName } from "../../../cluster/trace/traceEvent.js";
 import { formatDuration } from "../../../input/units/duration.js";
-import { DAY, MINUTE } from "../../../input/units/timeConstants.js";
+import { MINUTE } from "../../../input/units/timeConstants.js";
 import { range } from "../../../kernel/collections.js";
 import { prepareChaosExperiment } from "../../../study/drill/prepareExperiment.js";
-import type { ScheduledFault } from "../../shareLink.js";
+import type { PlaybackScenarioAndFaults, ScheduledFault } from "../../shareLink.js";
 import { buildExperiment, type ExperimentPlayback, simulateExperimentPlayback } from "../experimentPlayback.js";
 import { parseScenarioOrThrow, parseScenarioUnvalidated, serializeEditedScenario } from "../parseScenarioText.js";
+import { describeSiteLoss, FAULT_AT, FAULT_SECONDS } from "../siteLossFault.js";
 import type { ComparedCluster } from "./compare.js";
 
 /** What fails in every design at once. */
@@ -21,21 +21,10 @@ export interface FailedCluster extends ComparedCluster {
   readonly outcome: string;
 }
 
-/** The fault lasts so long that any design which can recover without a repair does. */
-const [FAULT_AT, FAULT_SECONDS] = [2, 2 * DAY];
-
-/** Describes the loss of the first server or site. A cluster without sites is all in one, which its recovery may replace. */
-function describeFault(scenario: string, fault: SharedFault): ScheduledFault {
-  const [at, lasts] = [`${FAULT_AT}s`, `${FAULT_SECONDS}s`];
-  if (fault === "server") return { at, kind: "shutdown", target: formatNodeName(0), for: lasts };
-  const [site] = listSitesWithNodes(parseScenarioOrThrow(scenario).scenario.spec.sites ?? []);
-  if (!site) return { at, kind: "zoneDown", target: "all", destroys: true };
-  if (parseScenarioUnvalidated(scenario).sites)
-    return { at, kind: "zoneDown", target: `zone:${site.name}`, for: lasts };
-  // A fault cannot name the sites that an architecture has by default.
-  const target = range(site.end - site.first).map((i) => formatNodeName(site.first + i));
-  return { at, kind: "shutdown", target, for: lasts };
-}
+const describeFault = (scenario: string, fault: SharedFault): ScheduledFault =>
+  fault === "site"
+    ? describeSiteLoss(parseScenarioOrThrow(scenario).scenario, parseScenarioUnvalidated(scenario))
+    : { at: `${FAULT_AT}s`, kind: "shutdown", target: formatNodeName(0), for: `${FAULT_SECONDS}s` };
 
 const TRIALS = 9;
 
@@ -68,6 +57,24 @@ function playMedianTrial(text: string, fault: ScheduledFault): ExperimentPlaybac
   return play(seed, seconds);
 }
 
+/** Counts the requests of a design's other clusters too, so that a failing share means the same for every design. */
+function addHealthyCopies(play: ExperimentPlayback, { copies = 1 }: ComparedCluster): ExperimentPlayback {
+  const requests = play.result.requests.map((interval) => ({ ...interval, offered: copies * interval.offered }));
+  return { ...play, result: { ...play.result, requests } };
+}
+
+/** Sets up a typical trial of a design: the loss of its site if its targets cover that, and otherwise that of a server. */
+export function setUpFailure({ name, scenario }: ComparedCluster): PlaybackScenarioAndFaults {
+  const fault = parseScenarioOrThrow(scenario).scenario.objectives.lostPlaces?.length ? "site" : "server";
+  const titled = serializeEditedScenario(
+    { title: `Recommended: ${name}`, ...parseScenarioUnvalidated(scenario) },
+    scenario,
+  );
+  // Single requests take too long to simulate for days, so such a design keeps the usual, brief fault.
+  if (simulateExperimentPlayback({ scenario })!.result.overload) return { scenario: titled };
+  return playMedianTrial(titled, describeFault(scenario, fault)).setting;
+}
+
 /**
  * Plays a typical trial of the same fault in each cluster.
  * @throws Error if one cannot have it.
@@ -80,7 +87,11 @@ export function failClusters(clusters: readonly ComparedCluster[], fault: Shared
     if (play.faults[0].fault !== injected)
       throw new Error(`The loss of a ${fault} cannot be played for ${cluster.name}.`);
     const [{ recoveredAfter }] = play.result.faults;
-    const common = { ...cluster, play, repairAt: FAULT_AT + FAULT_SECONDS };
+    const common = {
+      ...cluster,
+      play: fault === "server" ? addHealthyCopies(play, cluster) : play,
+      repairAt: FAULT_AT + FAULT_SECONDS,
+    };
     if (recoveredAfter === null || recoveredAfter >= FAULT_SECONDS)
       return {
         ...common,

@@ -2,10 +2,13 @@ import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import type { Inventory } from "../../../importers/inventory/inventoryTypes.js";
 import { planJob } from "../../../jobs/plan.js";
 import { formatRunbookCsv } from "../../../report/recoveryPlan/runbookCsv.js";
-import { type Form, toArguments, toOverrides } from "../../forms/field.js";
+import { withStatedDefaults } from "../../forms/defaultFields.js";
+import { type Form, toArguments } from "../../forms/field.js";
 import { SITE_FIELDS, TABLE_FIELDS } from "../../forms/jobFields.js";
 import type { TierRow } from "../../forms/tierRows.js";
+import { blameSetKeys } from "./blameSetKeys.js";
 import { displayAnswer, type JobAnswer } from "./jobAnswer.js";
+import { readOverrides } from "./readOverrides.js";
 import type { ReadTables } from "./readTables.js";
 import { listFileArguments, type TableNames, toOptions, toTableAccount } from "./tableArguments.js";
 import { parseTierRows } from "./tierTable.js";
@@ -23,7 +26,7 @@ export async function answerSiteRecovery(
 ): Promise<JobAnswer> {
   const form = { ...entered, survive: entered.survive || "site" };
   const { subject, quotes, restores, tierDoubts } = tables;
-  const fields = SITE_FIELDS.filter(({ name }) => !restores || name !== "restore-rate");
+  const fields = withStatedDefaults(SITE_FIELDS, form).filter(({ name }) => !restores || name !== "restore-rate");
   const parsed = rows[0] && (await parseTierRows(rows));
   const tiers = parsed && {
     ...parsed.tiers,
@@ -31,13 +34,21 @@ export async function answerSiteRecovery(
     warnings: [...(tierDoubts?.warnings ?? []), ...parsed.tiers.warnings],
   };
   const edited = { ...tables, columnUses: { ...tables.columnUses, tiers: parsed?.columns ?? [] } };
-  const outcome = planJob({
-    kind: "recoveryPlan",
-    scenario: { text: "{}", fileName: "plan", catalog: loadPresetCatalog(), overrides: toOverrides(fields, form) },
-    inventory: subject as Inventory,
-    recovery: { ...toOptions(fields, form), tiers, restores, quotes },
-    account: toTableAccount(edited, ["tiers", "restores", "quotes", "subject"]),
-  });
+  const scenario = {
+    text: "{}",
+    fileName: "plan",
+    catalog: loadPresetCatalog(),
+    overrides: readOverrides(fields, form),
+  };
+  const outcome = blameSetKeys(scenario, () =>
+    planJob({
+      kind: "recoveryPlan",
+      scenario,
+      inventory: subject as Inventory,
+      recovery: { ...toOptions(fields, form), tiers, restores, quotes },
+      account: toTableAccount(edited, ["tiers", "restores", "quotes", "subject"]),
+    }),
+  );
   return {
     ...displayAnswer(outcome, [...fields, ...TABLE_FIELDS]),
     csv: formatRunbookCsv(outcome.result.disasterRecovery),

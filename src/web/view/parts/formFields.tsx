@@ -40,14 +40,14 @@ export function FormFields({ fields, form, problems, children }: FormProps & { c
   );
 }
 
-function FormField({ field, fields, form, problems }: FormProps & { field: Field }) {
+export function FormField(props: FormProps & { field: Field; id?: string }) {
+  const { field, fields, form, problems, id = `field-${field.name}` } = props;
   const { name, label, hint, stops = [], options, whenOn } = field;
   const value = form.value[name] ?? "";
   const problem = problems.find((one) => isProblemOf(field, one));
   const enter = (text: string) => {
     form.value = { ...form.value, [name]: text };
   };
-  const id = `field-${name}`;
   const control = { id, "aria-invalid": problem !== undefined, "aria-describedby": problem && `${id}-problem` };
   const stop = findNearestStop(field, value);
   return (

@@ -1,8 +1,11 @@
-import type { ReadonlySignal } from "@preact/signals";
+import type { ReadonlySignal, Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { JobAnswer } from "../../engine/jobs/jobAnswer.js";
-import type { Field } from "../../forms/field.js";
+import { withStatedDefaults } from "../../forms/defaultFields.js";
+import type { Field, Form } from "../../forms/field.js";
+import { withDefaultLabel } from "../../state/defaultLabels.js";
 import type { LiveResult } from "../../state/liveResult.js";
+import type { OpenTables } from "../../state/openTables.js";
 import {
   AnswerTables,
   Caveats,
@@ -12,6 +15,7 @@ import {
   InputProblems,
   LiveCard,
 } from "./answerParts.js";
+import { OwnValues } from "./ownValues.js";
 import { ResultChart } from "./resultChart.js";
 
 interface JobProps {
@@ -21,12 +25,13 @@ interface JobProps {
     readonly result: ReadonlySignal<JobAnswer | undefined>;
   };
   readonly fields: readonly Field[];
+  readonly form: Signal<Form>;
   readonly inputs: ComponentChildren;
   /** What the tab says until its first answer. */
   readonly waiting: string;
   /** What it says in place of an answer, if it lacks a file. */
   readonly lacks?: string | false;
-  readonly isReading?: boolean;
+  readonly tables?: OpenTables;
   readonly actions?: ComponentChildren;
   /** Cards above and below the chart. */
   readonly above?: ComponentChildren;
@@ -35,14 +40,19 @@ interface JobProps {
 
 /** Lays out a tab: its inputs, and beside them the conclusion, the chart, the table and the caveats. */
 export function JobLayout(props: JobProps) {
-  const { name, job, fields, inputs, waiting, lacks, isReading, actions, above, below } = props;
+  const { name, job, fields, form, inputs, waiting, lacks, tables, actions, above, below } = props;
   const answer = lacks ? undefined : job.result.value;
-  const problems = job.problems.value;
-  const state = { isBusy: job.isBusy.value || isReading === true, isOutdated: problems.length > 0 };
+  // A problem of a whole file has no other subject than that file.
+  const problems = job.problems.value.map((problem) =>
+    !problem.line && !problem.path && tables?.files.value.some(({ name }) => name === problem.file)
+      ? { ...problem, path: problem.file }
+      : problem,
+  );
+  const state = { isBusy: job.isBusy.value || tables?.isBusy.value === true, isOutdated: problems.length > 0 };
   return (
     <div class="job">
       <LiveCard label="Answer" class="lead" {...state}>
-        <InputProblems problems={problems} fields={fields} />
+        <InputProblems problems={problems} fields={withStatedDefaults(fields, form.value).map(withDefaultLabel)} />
         {answer ? (
           <Conclusion {...answer} />
         ) : (
@@ -67,6 +77,7 @@ export function JobLayout(props: JobProps) {
             <Caveats {...answer} />
           </LiveCard>
         )}
+        <OwnValues answer={answer} fields={fields} form={form} problems={problems} />
         {below}
         {answer && <CommandFold {...answer} />}
       </div>

@@ -10,6 +10,7 @@ import {
   MODEL,
   openPurchaseFiles,
   purchases,
+  showPurchaseExample,
 } from "../../state/buyState.js";
 import { FormFields, SubjectSwitch } from "../parts/formFields.js";
 import { JobLayout } from "../parts/jobLayout.js";
@@ -17,6 +18,8 @@ import { FilePicker, ReadFiles } from "../parts/tableFiles.js";
 
 /** Lists the fields for the model of host: the choice among quotes, if there are any, and a host to describe. */
 function listHostFields(isLoad: boolean): Field[] {
+  const subject = buyTables.reading.result.value?.tables.subject;
+  const hasHosts = subject?.kind === "inventory" && subject.clusters.some(({ hosts }) => hosts.length > 0);
   const quotes =
     (isLoad && !buyTables.hasOwnFiles.value ? undefined : buyTables.reading.result.value?.tables.quotes) ?? [];
   const model = hostModel.value;
@@ -29,7 +32,7 @@ function listHostFields(isLoad: boolean): Field[] {
   ];
   const typed = isLoad
     ? [HOST_FIELDS[2], { ...HOST_FIELDS[0], isFolded: true as const }]
-    : HOST_FIELDS.map((field) => (field.name === "price" ? field : { ...field, hint: "as today" }));
+    : HOST_FIELDS.map((field) => (field.name === "price" || !hasHosts ? field : { ...field, hint: "as today" }));
   return [...(quotes[0] ? [{ name: MODEL, label: "Host model", options }] : []), ...(model === "typed" ? typed : [])];
 }
 
@@ -51,8 +54,9 @@ export function BuyTab() {
       key={subject}
       name="purchase"
       {...{ job, fields }}
+      form={buyForms[subject]}
       waiting="Sizing the hosts…"
-      isReading={buyTables.isBusy.value}
+      tables={buyTables}
       lacks={
         !isLoad && !buyTables.isBusy.value && read?.kind !== "inventory" && "Drop an inventory here to see what to buy."
       }
@@ -68,7 +72,7 @@ export function BuyTab() {
             }
             hidesExample={isLoad}
             onOpen={openPurchaseFiles}
-            onExample={buyTables.showExample}
+            onExample={showPurchaseExample}
           />
           {!isLoad && read?.kind === "inventory" && read.clusters[1] && (
             <Choice

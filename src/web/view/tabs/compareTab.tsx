@@ -24,6 +24,7 @@ export function CompareTab() {
       name="comparison"
       job={shownComparison}
       fields={[chooser, ...fields]}
+      form={compareForm}
       waiting="Evaluating each design…"
       inputs={
         <>

@@ -2,14 +2,25 @@ import { useSignal } from "@preact/signals";
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import { formatRoughDuration } from "../../../input/units/duration.js";
 import type { NamedDesign } from "../../engine/jobs/decide.js";
+import { withStatedDefaults } from "../../forms/defaultFields.js";
 import type { Field } from "../../forms/field.js";
 import { SERVICE_FIELDS } from "../../forms/jobFields.js";
 import { userNoticeMessage } from "../../state/activeTab.js";
-import { caveats, decideSubject, needsText, reasons, serviceForm, verdict } from "../../state/decideState.js";
-import { openInSimulate } from "../../state/scenarioAndFaultActions.js";
+import {
+  caveats,
+  decideSubject,
+  needsText,
+  reasons,
+  serviceForm,
+  settleSiteTargets,
+  verdict,
+} from "../../state/decideState.js";
+import { withDefaultLabel } from "../../state/defaultLabels.js";
+import { watchFailure } from "../../state/scenarioAndFaultActions.js";
 import type { Takeaway } from "../../state/takeAway.js";
 import { AnswerTables, Caveats, CommandFold, DownloadButtons, InputProblems, LiveCard } from "../parts/answerParts.js";
 import { FormFields, SubjectSwitch } from "../parts/formFields.js";
+import { OwnValues } from "../parts/ownValues.js";
 import { DecisionMap, STRATEGY_NAMES } from "./decisionMap.js";
 import { SiteRecovery } from "./siteRecovery.js";
 
@@ -17,7 +28,8 @@ export function DecideTab() {
   const chooser = <SubjectSwitch subject={decideSubject} labels={{ service: "One service", site: "A whole site" }} />;
   if (decideSubject.value === "site") return <SiteRecovery chooser={chooser} />;
   const problems = verdict.problems.value;
-  const fields = needsText.value === undefined ? SERVICE_FIELDS : SERVICE_FIELDS.map(withScenarioHint);
+  const usual = needsText.value === undefined ? SERVICE_FIELDS : SERVICE_FIELDS.map(withScenarioHint);
+  const fields = withStatedDefaults(usual, serviceForm.value).map(withDefaultLabel);
   const answer = reasons.result.value;
   const isOutdated = problems.length > 0;
   return (
@@ -30,9 +42,13 @@ export function DecideTab() {
           <h1 class="muted">{isOutdated ? "No answer yet" : "Evaluating the designs…"}</h1>
         )}
       </LiveCard>
-      <section class="card inputs" aria-label="Inputs">
+      <section
+        class="card inputs"
+        aria-label="Inputs"
+        onChange={({ target }) => settleSiteTargets((target as HTMLElement).id === "field-survive")}
+      >
         {chooser}
-        <FormFields fields={fields} form={serviceForm} problems={problems} />
+        <FormFields fields={usual} form={serviceForm} problems={problems} />
       </section>
       <div class="evidence">
         <DecisionMap isOutdated={isOutdated} />
@@ -47,6 +63,7 @@ export function DecideTab() {
             </>
           )}
         </LiveCard>
+        <OwnValues answer={caveats.result.value} fields={usual} form={serviceForm} problems={problems} />
         <CommandFold title="Scenario and command" command={answer?.command ?? []} files={answer?.files ?? []}>
           <label class="stack">
             Further requirements, as a scenario. The fields override it.
@@ -100,7 +117,8 @@ function Recommendation({ design }: { design: NamedDesign | null }) {
   const watch = async () => {
     isWaiting.value = true;
     const scenario = (await reasons.whenCurrent())?.scenario;
-    if (scenario) await openInSimulate({ scenario });
+    const name = (await verdict.whenCurrent())?.chosen?.outline;
+    if (scenario && name) await watchFailure({ name, scenario });
     else userNoticeMessage.value = "There is no recommended design to play.";
     isWaiting.value = false;
   };

@@ -80,7 +80,7 @@ function Playback({ clusters }: { clusters: readonly FailedCluster[] }) {
         />
       </div>
       <div class="clusters">
-        {clusters.map(({ name, play, backAt, outcome }, i) => {
+        {clusters.map(({ name, play, backAt, outcome, copies = 1 }, i) => {
           const isKnown = now >= (backAt ?? scale.moments.at(-2)!);
           return (
             <article key={`${i} ${name}`}>
@@ -99,6 +99,7 @@ function Playback({ clusters }: { clusters: readonly FailedCluster[] }) {
               <div inert>
                 <ClusterDiagramAt play={play} now={now} scale={scale} />
               </div>
+              {copies > 1 && <small>1 of {copies} clusters shown. The requests are those of all.</small>}
             </article>
           );
         })}

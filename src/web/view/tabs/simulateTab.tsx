@@ -25,13 +25,19 @@ export function SimulateTab() {
           <div class="job">
             <LongRunAnswer play={play} />
             {play.application && <ApplicationPanel application={play.application} setting={play.setting} />}
-            {play.hasCluster && <ClusterPanel play={play} />}
             <section class="card inputs design" aria-label="Design">
-              {play.application && play.hasCluster && <h2>Design of {play.setting.service}</h2>}
-              <DesignControls play={play} />
-              <ScopeChooser play={play} />
-              <AddToCompare scenario={play.setting.scenario} />
+              {play.hasCluster && (
+                <div class="stack">
+                  {play.application && <h2>Design of {play.setting.service}</h2>}
+                  <DesignControls play={play} />
+                </div>
+              )}
+              <div class="stack secondary">
+                <ScopeChooser play={play} />
+                <AddToCompare scenario={play.setting.scenario} />
+              </div>
             </section>
+            {play.hasCluster && <ClusterPanel play={play} />}
             <div class="evidence">
               <LongRunEvidence play={play} />
               <ScenarioEditAndExportPanel play={play} />

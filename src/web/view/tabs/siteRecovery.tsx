@@ -9,6 +9,7 @@ import {
   TIER_COLUMN_NAMES,
   TIER_HEADERS,
   type TierColumn,
+  type TierRow,
   toTierRow,
 } from "../../forms/tierRows.js";
 import {
@@ -37,9 +38,10 @@ export function SiteRecovery({ chooser }: { chooser: ComponentChildren }) {
     <JobLayout
       name="recovery"
       job={siteRecovery}
-      fields={[...fields, ...cells]}
+      fields={[...SITE_FIELDS, ...cells]}
+      form={siteForm}
       waiting="Simulating the recovery…"
-      isReading={siteTables.isBusy.value}
+      tables={siteTables}
       lacks={!siteTables.isBusy.value && !read?.subject && "Drop an inventory here to see when each tier is back."}
       inputs={
         <>
@@ -64,6 +66,13 @@ export function SiteRecovery({ chooser }: { chooser: ComponentChildren }) {
   );
 }
 
+function explainTiers(rows: readonly TierRow[]): string {
+  if (rows.length === 0) return "VMs with the same RTO and RPO in their list form a tier.";
+  return rows.some((row) => row.rto || row.rpo || row.downtimeCost || row.ransomwareRto || row.ransomwareRpo)
+    ? "A VM joins the first tier that matches it, such as erp-* or Folder=/apps/*."
+    : "No tier has a target yet. Enter an RTO, such as 4h, for those that must be back first.";
+}
+
 function TierEditor() {
   const rows = tierRows.value;
   const adder = useRef<HTMLButtonElement>(null);
@@ -86,11 +95,7 @@ function TierEditor() {
     <section class="card tiers" aria-label="Tiers">
       <div class="row">
         <h2>Tiers</h2>
-        <span class="aside">
-          {rows[0]
-            ? "A VM joins the first tier that matches it, such as erp-* or Folder=/apps/*."
-            : "VMs with the same RTO and RPO in their list form a tier."}
-        </span>
+        <span class="aside">{explainTiers(rows)}</span>
         <button ref={adder} type="button" class="small last" onClick={add}>
           Add a tier
         </button>

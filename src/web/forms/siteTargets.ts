@@ -1,0 +1,58 @@
+// An RTO or RPO in two fields, for a server and for the site, which share one flag.
+import type { Field, Form } from "./field.js";
+
+const nameSiteTarget = (name: string): string => `site-${name}`;
+
+/** Writes both targets as the flag takes them. The first may already be one per class of failure, in either notation. */
+function joinTargets(server: string, site: string): string {
+  if (!site || /\bsite\s*=/.test(server)) return server;
+  const classes = server.replace(/^\{(.*)\}$/, (_, block: string) => block.replace(/:\s*/g, "="));
+  return `${server && `${classes.includes("=") ? classes : `node=${server}`},`}site=${site}`;
+}
+
+/** Splits the field of a target in two. While the second is blank, the first covers the site too. */
+export function splitTarget(field: Field, siteLabel: string): [server: Field, site: Field] {
+  const { name: flagName } = field;
+  const name = nameSiteTarget(flagName);
+  const isOfSite = (path: string): boolean => /\b(?:site|region)$/.test(path);
+  return [
+    {
+      ...field,
+      part: {
+        flagName,
+        getValue: (form) => joinTargets(form[flagName]?.trim() ?? "", form[name]?.trim() ?? ""),
+        hasPath: (path) => !isOfSite(path),
+      },
+    },
+    {
+      name,
+      label: siteLabel,
+      hint: "as for a server",
+      part: { flagName, getValue: () => undefined, hasPath: isOfSite },
+    },
+  ];
+}
+
+const TARGET_NAMES: readonly string[] = ["rto", "rpo"];
+
+export const hasSiteTarget = (form: Form): boolean => TARGET_NAMES.some((name) => form[nameSiteTarget(name)]?.trim());
+
+export const clearSiteTargets = (form: Form): Form => ({
+  ...form,
+  ...Object.fromEntries(TARGET_NAMES.map((name) => [nameSiteTarget(name), ""])),
+});
+
+/** Moves the site's part of `node=10m,site=8h` to its own field, so that the slider and the map can show the other. */
+export function separateSiteTargets(form: Form): Form {
+  const changes = TARGET_NAMES.flatMap((name) => {
+    const parts = (form[name] ?? "").split(/,(?=\s*[\w-]+\s*=)/).map((part) => part.trim().replace(/\s*=\s*/, "="));
+    const site = parts.find((part) => /^site=./.test(part));
+    if (!site) return [];
+    const others = parts.filter((part) => part !== site).join();
+    return [
+      [name, others.replace(/^node=(?=[^=]+$)/, "")],
+      [nameSiteTarget(name), site.slice("site=".length)],
+    ];
+  });
+  return changes.length > 0 ? { ...form, ...Object.fromEntries(changes) } : form;
+}
