@@ -20,6 +20,7 @@ import { renderDocument, type TerminalStyle } from "../../report/format/renderDo
 import { type ChaosExperimentResult, drillResultSchema, type PlatformDrillResult } from "../../results/drillResult.js";
 import { createJsonFormatter } from "../../results/json.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { flagValueToYaml } from "../../scenario/overrides/flagNotation.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../../study/drill/simulatePlatformDrill.js";
@@ -37,12 +38,7 @@ import {
 } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
-import {
-  flagValueToYaml,
-  listScenarioFlagNames,
-  readScenarioOverrides,
-  withScenarioFlags,
-} from "../flags/scenarioFlags.js";
+import { listScenarioFlagNames, readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { warnOfUnusedFlags, warnOfUnusedSetKeys } from "../flags/unusedFlags.js";
 import { readLoadTestLogFile } from "../loadTestLogFile.js";

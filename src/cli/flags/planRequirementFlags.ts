@@ -3,6 +3,7 @@ import { costBudgetObjective } from "../../objectives/costBudget.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { writeLatencyObjective } from "../../objectives/writeLatency.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { candidateIdToYaml } from "../../scenario/overrides/flagNotation.js";
 import { type Flags, stringFlag } from "./flagHelpers.js";
 import { DISASTER_RECOVERY_GROUP } from "./scenarioFlags.js";
 
@@ -15,13 +16,6 @@ interface NeedFlag {
   readonly isList?: true;
   /** Converts the flag's value, if its notation differs from the field's. */
   toYaml?(text: string): string;
-}
-
-/** Converts a candidate ID such as `active-passive/2/next-business-day` to the equivalent block of a scenario file. */
-function candidateIdToYaml(text: string): string {
-  const [architecture = "", nodes, repairContract, settings] = text.split("/");
-  const count = nodes && Number.isFinite(Number(nodes)) ? Number(nodes) : nodes;
-  return JSON.stringify({ architecture: architecture.replace(/^\d+x-/, ""), nodes: count, repairContract, settings });
 }
 
 /** The flags for fields that only a plan reads, most of them under `needs:`. Objectives and similar fields already have scenario flags. */

@@ -1,12 +1,8 @@
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { type Money, parseMoney, parseMoneyRate } from "../../input/units/money.js";
+import { type Money, parseMoney } from "../../input/units/money.js";
 import { parseAllowingLegacyAmbiguity } from "../../input/units/quantityParser.js";
 import { formatExchangeRateFlag } from "../../scenario/prices/exchangeRate.js";
-
-/** Returns the field that `--server-price` sets. A price per unit of time is a rent. */
-export const chooseServerPriceField = (text: string): string =>
-  "value" in parseAllowingLegacyAmbiguity(parseMoneyRate, text) ? "prices.instance" : "prices.server";
 
 function readPositiveAmount(text: string): Money | undefined {
   const parsed = parseAllowingLegacyAmbiguity(parseMoney, text.trim());

@@ -12,11 +12,12 @@ import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schema
 import { REBOOT_TIME_FIELD } from "../../scenario/cliFlagForField.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
+import { chooseServerPriceField, flagValueToYaml, toYamlBlock } from "../../scenario/overrides/flagNotation.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { MAX_HORIZON_SECONDS } from "../../scenario/semanticChecks.js";
 import { listFlagNames } from "./flagAliases.js";
 import { booleanFlag, type Flags, parseSetFlagOverrides, setFlag, stringFlag } from "./flagHelpers.js";
-import { chooseServerPriceField, exchangeRateToYaml } from "./priceFlags.js";
+import { exchangeRateToYaml } from "./priceFlags.js";
 import { readSloFlags } from "./sloFlags.js";
 
 /** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */
@@ -295,13 +296,6 @@ export const withScenarioFlags = <T>(
       ),
     )
     .option("set", setFlag("Design:")) as Argv<T>;
-
-/** Converts `node=30s,region=2h` to the YAML block `{node: 30s, region: 2h}`. */
-const toYamlBlock = (text: string): string => (/^\s*[\w-]+\s*=/.test(text) ? `{${text.replaceAll("=", ": ")}}` : text);
-
-/** Converts a flag's value to YAML. Only objectives by disruption class need it, as they become blocks. */
-export const flagValueToYaml = (field: string, text: string): string =>
-  field.startsWith("objectives.") ? toYamlBlock(text) : text;
 
 /**
  * Converts the scenario flags of a command line to overrides.

@@ -7,12 +7,10 @@ import { createDesignCache, createPlanJudge, type JudgedDesign } from "../../../
 import { planJob, summarizePlanJob } from "../../../jobs/plan.js";
 import { BoundedCache, getOrCompute } from "../../../kernel/memoize.js";
 import { fillGrid } from "../../../planner/advice/map/fillGrid.js";
-import { formatCandidate } from "../../../planner/designs/candidateNames.js";
-import { isPlacement, isRecovery } from "../../../planner/designs/choices/designFeature.js";
-import { getFeatures } from "../../../planner/designs/settingLabels.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import { stagePlanAnswer } from "../../../report/answer/planAnswer.js";
 import { yieldCaveatsSoFar } from "../../../report/answer/stagedAnswer.js";
+import { type DesignOutline, outlineDesign } from "../../../report/charts/map/designOutline.js";
 import { formatRecommendedScenario } from "../../../report/plan/recommendedScenario.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { SummarizedPlan } from "../../../results/planSummary.js";
@@ -60,21 +58,7 @@ const identify = (question: ServiceQuestion, fields: readonly Field[] = listFiel
   JSON.stringify([question.needs, readOverrides(fields, question.form)]);
 
 /** A design, with its name in two parts. */
-export interface NamedDesign extends JudgedDesign {
-  /** Its cluster, placement and recovery: "2-node active-passive, in 2 racks, pilot light in a cloud". */
-  readonly outline: string;
-  /** Its other settings and its repair contract. */
-  readonly details: string;
-}
-
-function nameDesign(design: JudgedDesign): NamedDesign {
-  const features = getFeatures(design);
-  const isMain = (feature: (typeof features)[number]) => isPlacement(feature) || isRecovery(feature);
-  const plain = { ...design, settings: null, features: [], practices: [] };
-  const outline = formatCandidate({ ...plain, features: features.filter(isMain) }, plain);
-  const others = formatCandidate({ ...design, features: features.filter((feature) => !isMain(feature)) });
-  return { ...design, outline, details: others.slice(formatCandidate(plain, plain).length + ", ".length) };
-}
+export type NamedDesign = JudgedDesign & DesignOutline;
 
 /**
  * Returns the design that `hasim plan` recommends; null if none meets the targets.
@@ -86,12 +70,12 @@ export const judgeService = (question: ServiceQuestion): { readonly chosen: Name
     const request = toRequest(question, builtIn);
     const judge = getOrCompute(judges, identify(question, builtIn), () => createPlanJudge(request, cache));
     const chosen = blameSetKeys(request, () => judge(readOverrides(JUDGED_FIELDS, question.form)));
-    return { chosen: chosen && nameDesign(chosen) };
+    return { chosen: chosen && outlineDesign(chosen) };
   });
 
 /** A cell of the map: its design, null if there is none, or undefined while it is unknown. */
 export type MapCell =
-  | Pick<NamedDesign, "outline" | "name" | "strategy" | "infrastructure" | "currency">
+  | Pick<NamedDesign, "outline" | "details" | "name" | "strategy" | "infrastructure" | "currency" | "risks">
   | null
   | undefined;
 

@@ -1,8 +1,12 @@
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
+import {
+  candidateIdToYaml,
+  chooseServerPriceField,
+  flagValueToYaml,
+} from "../../../scenario/overrides/flagNotation.js";
 import { SET_PATH_PREFIX } from "../../forms/defaultFields.js";
 import { type Field, type Form, toOverrides } from "../../forms/field.js";
 import { SERVER_PRICE, TODAY } from "../../forms/jobFields.js";
-import { candidateIdToYaml, chooseServerPriceField, flagValueToYaml } from "./flagNotation.js";
 
 function readOverride([path, text]: [string, string]): [path: string, yaml: string] {
   if (path.startsWith(SET_PATH_PREFIX)) return [path, text.slice(text.indexOf("=") + 1)];

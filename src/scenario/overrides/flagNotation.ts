@@ -1,9 +1,10 @@
 // The flags whose notation differs from that of their field in a scenario.
-import { parseMoneyRate } from "../../../input/units/money.js";
-import { parseAllowingLegacyAmbiguity } from "../../../input/units/quantityParser.js";
+import { parseMoneyRate } from "../../input/units/money.js";
+import { parseAllowingLegacyAmbiguity } from "../../input/units/quantityParser.js";
 
 /** Converts `node=30s,region=2h` to the YAML block `{node: 30s, region: 2h}`. */
-const toYamlBlock = (text: string): string => (/^\s*[\w-]+\s*=/.test(text) ? `{${text.replaceAll("=", ": ")}}` : text);
+export const toYamlBlock = (text: string): string =>
+  /^\s*[\w-]+\s*=/.test(text) ? `{${text.replaceAll("=", ": ")}}` : text;
 
 /** Converts a flag's value to YAML. Only objectives by disruption class need it, as they become blocks. */
 export const flagValueToYaml = (field: string, text: string): string =>
