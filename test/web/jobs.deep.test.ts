@@ -197,8 +197,8 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
       await expectSameAsCommand(page);
       const [shown] = await page.locator(".tables .chosen td").allInnerTexts();
       expect(await page.locator(".lead .conclusion b").first().innerText()).toBe(shown);
-      const letter = await readInnerText(page, ".cell[aria-current=true]");
-      const outline = await page.locator(`.key-list li:has(i:text-is("${letter}")) span`).innerText();
+      const number = await readInnerText(page, ".cell[aria-current=true]");
+      const outline = await page.locator(`.key-list li:has(i:text-is("${number}")) span`).innerText();
       expect(await readInnerText(page, "h1")).toContain(outline);
     };
     await expectReadable(page);

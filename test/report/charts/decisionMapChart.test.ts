@@ -47,8 +47,8 @@ describe("the key of a decision map", () => {
     expect(
       buildMapKey([tuned, pair, { ...pair, infrastructure: 900, risks: ["async-failover"] }], "USD"),
     ).toMatchObject([
-      { letter: "A", cost: "$900", caution: expect.stringContaining("loses the last writes") },
-      { letter: "B", cost: "$2,000 to $2,500", caution: "" },
+      { number: "1", cost: "$900", caution: expect.stringContaining("loses the last writes") },
+      { number: "2", cost: "$2,000 to $2,500", caution: "" },
     ]);
   });
 });

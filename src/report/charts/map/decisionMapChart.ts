@@ -35,7 +35,7 @@ interface Tile {
 /** Returns the pixels that a cell, or a rectangle of cells, covers. */
 type Locate = (first: MapCell, last?: MapCell) => DiagramBox;
 
-/** Creates the decision map: the letter of the design that wins at each RTO and downtime cost or RPO, and a key. */
+/** Creates the decision map: the number of the design that wins at each RTO and downtime cost or RPO, and a key. */
 export function createDecisionMapChart(
   map: DecisionMap,
   { scenario, currency }: Pick<PlanResult, "scenario" | "currency">,
@@ -68,6 +68,8 @@ export function createDecisionMapChart(
       describeMapFinding(map, currency),
       `Each cell shows the best design for its targets${map.downtimeCostsPerHour.some((cost) => cost > 0) ? ", counting the cost of downtime" : ""}`,
       "Yours is framed",
+      entries.some((entry) => entry.designs.length > 1) &&
+        "Settings, such as how often to back up, vary within a color",
       getScenarioTitle(scenario),
     ),
     ...createBoxAndLineDiagram(MAX_CHART_WIDTH, key.bottom, [
@@ -100,7 +102,7 @@ const drawTiles = (tiles: readonly Tile[]): DiagramShapes[] => [
     mark: { ...(color ? { color } : { style: "quiet" }), opacity: 0.45, cornerRadius: 2 },
   })),
   ...drawText(
-    tiles.map(({ box, entry, isOwn = false }) => ({ ...getCenter(box), text: entry?.letter ?? "–", isBold: isOwn })),
+    tiles.map(({ box, entry, isOwn = false }) => ({ ...getCenter(box), text: entry?.number ?? "–", isBold: isOwn })),
   ),
 ];
 

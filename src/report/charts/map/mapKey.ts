@@ -11,10 +11,11 @@ interface MappedDesign extends Pick<WinningDesign, "strategy" | "infrastructure"
   readonly risks?: readonly DesignRisk[];
 }
 
-/** Designs that differ only in their settings and follow each other in cost, and so share a letter. */
+/** Designs that differ only in their settings and follow each other in cost, and so share a number. */
 export interface MapKeyEntry {
   readonly designs: readonly MappedDesign[];
-  readonly letter: string;
+  /** Letters are taken by the options on the first page of the paper. */
+  readonly number: string;
   readonly color: string;
   readonly strategy: string;
   readonly outline: string;
@@ -42,7 +43,7 @@ const RISKS: Readonly<Record<DesignRisk, string>> = {
 };
 
 const describeRisks = ({ risks = [] }: MappedDesign): string =>
-  risks.length > 0 ? `Considered only for tight targets: ${risks.map((risk) => RISKS[risk]).join(", and ")}.` : "";
+  risks.length > 0 ? `Chosen only where the targets force it: ${risks.map((risk) => RISKS[risk]).join(", and ")}.` : "";
 
 const identify = ({ strategy, outline, risks }: MappedDesign): string => JSON.stringify([strategy, outline, risks]);
 
@@ -52,7 +53,7 @@ function describeVariant(designs: readonly MappedDesign[], all: readonly MappedD
   return hasNamesake && details && others.length === 0 ? ` (${details})` : "";
 }
 
-/** Gives the designs of a map their letters and colors, the cheapest first. */
+/** Gives the designs of a map their numbers and colors, the cheapest first. */
 export function buildMapKey(winners: readonly MappedDesign[], currency: string): MapKeyEntry[] {
   const sorted = winners.toSorted(
     (a, b) => a.infrastructure - b.infrastructure || identify(a).localeCompare(identify(b), "en"),
@@ -65,7 +66,7 @@ export function buildMapKey(winners: readonly MappedDesign[], currency: string):
   }
   return groups.map((designs, i) => ({
     designs,
-    letter: String.fromCharCode(65 + i),
+    number: `${i + 1}`,
     color: COLORS[i % COLORS.length]!,
     strategy: STRATEGY_TITLES[designs[0].strategy],
     outline: designs[0].outline,

@@ -29,7 +29,7 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
   const own = [rowField, RTO].map((field) => findNearestStop(field, serviceForm.value[field.name]));
   const found = cells.flat().filter((cell) => cell !== null && cell !== undefined);
   const entries = found[0] ? buildMapKey(found, found[0].currency) : [];
-  const getLetter = (cell: MapCell): string | undefined => findKeyEntry(entries, cell)?.letter;
+  const getNumber = (cell: MapCell): string | undefined => findKeyEntry(entries, cell)?.number;
   const choose = (row: number, column: number) => {
     serviceForm.value = { ...serviceForm.value, [rowField.name]: rows[row], [RTO.name]: columns[column] };
   };
@@ -67,13 +67,13 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
                   class={cell ? "cell" : `cell ${cell === null ? "infeasible" : "unknown"}`}
                   style={{ "--hue": findKeyEntry(entries, cell)?.color }}
                   title={cell?.name}
-                  aria-label={`${RTO.label} ${columns[column]}, ${rowField.label} ${rowStop}: ${cell ? `${getLetter(cell)}, ${cell.name}` : cell === null ? "no design" : "not known yet"}`}
+                  aria-label={`${RTO.label} ${columns[column]}, ${rowField.label} ${rowStop}: ${cell ? `${getNumber(cell)}, ${cell.name}` : cell === null ? "no design" : "not known yet"}`}
                   aria-current={row === own[0] && column === own[1]}
                   tabIndex={row === (own[0] ?? 0) && column === (own[1] ?? 0) ? 0 : -1}
                   onClick={() => choose(row, column)}
                   onKeyDown={(event) => move(event, row, column)}
                 >
-                  {getLetter(cell)}
+                  {getNumber(cell)}
                 </button>
               )),
             ])
@@ -88,10 +88,10 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
         </div>
         <div class="key-list">
           <ul>
-            {entries.map(({ letter, color, strategy, outline, variant, cost, caution }) => (
-              <li key={letter}>
+            {entries.map(({ number, color, strategy, outline, variant, cost, caution }) => (
+              <li key={number}>
                 <i class="cell" style={{ "--hue": color }}>
-                  {letter}
+                  {number}
                 </i>
                 <div>
                   {strategy}: <span>{outline}</span>
