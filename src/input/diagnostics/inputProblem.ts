@@ -1,3 +1,5 @@
+import type { MessagePart } from "../format/messages/message.js";
+
 /** An error in the user's input, with its source location, a message and possibly a suggestion. */
 export interface Problem {
   /** The file as the user named it, or the flag ("--nodes"). */
@@ -10,14 +12,19 @@ export interface Problem {
   /** The offending value; absent if it is missing or unreadable. */
   readonly value?: unknown;
   readonly message: string;
+  /** The parts of the message, if it names a flag or gives advice. */
+  readonly parts?: readonly MessagePart[] | undefined;
   /** What to write instead. */
   readonly suggestion?: string | undefined;
+  /** The parts of the suggestion, if it names a flag. */
+  readonly suggestionParts?: readonly MessagePart[];
 }
 
 /** A problem reported by a check, before its field path is resolved to a source location. */
 export interface ValidationFinding {
   readonly path: readonly FieldPathSegment[];
   readonly message: string;
+  readonly parts?: Problem["parts"];
   readonly suggestion?: string | undefined;
   /** An example of a valid value, for when the intended one cannot be guessed. */
   readonly example?: string | undefined;
