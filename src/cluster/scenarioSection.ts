@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import type { ValidationFinding } from "../input/diagnostics/inputProblem.js";
 import type { DistributionNotation } from "../input/distributions/notationSchema.js";
+import type { TypedText } from "../input/format/messages/message.js";
 import type { PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
 import type { Distribution } from "../kernel/distributions/distribution.js";
 import type { ArchitectureTraitsLookup } from "./architectureTraits.js";
@@ -80,9 +81,8 @@ export interface ScenarioWarningContext extends ArchitectureTraitsLookup {
   readonly unavailability: number;
 }
 
-export interface ScenarioWarning {
+export interface ScenarioWarning extends TypedText {
   readonly code: string;
-  readonly text: string;
   /** For an input that has no effect, its path. */
   readonly field?: string;
 }

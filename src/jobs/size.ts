@@ -2,6 +2,8 @@
 
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
+import { flag, say } from "../input/format/messages/message.js";
+import { restoreMessages, storeMessages } from "../input/format/messages/storedMessages.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
 import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
 import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
@@ -103,8 +105,11 @@ function sizeLoad({ kind, scenario, history, purchase, account, ...options }: Lo
   const { result: planned, document } = unwrapOrThrowInputError(planCapacity(load, { ...options, purchase: terms }));
   const result = {
     ...addColumnUses(planned, account),
-    warnings: [...warnOfDoubts(history?.doubts ?? []), ...(planned.warnings ?? [])],
-    notes: [...(history ? describeLoadHistory(history) : []), ...planned.notes],
+    warnings: [...warnOfDoubts(restoreMessages(history, history?.doubts)), ...(planned.warnings ?? [])],
+    ...storeMessages(
+      { notes: [...(history ? restoreMessages(history, describeLoadHistory(history)) : []), ...planned.notes] },
+      planned,
+    ),
   };
   return { kind, result, document, areTargetsMet: meetsTargets(result.assessment) };
 }
@@ -132,7 +137,10 @@ function sizeInventory({
   const { cluster, quotes } = purchase;
   const terms = parsePurchaseOptions(purchase, readExchangeRate({ catalog, overrides }));
   const clusters = cluster === undefined ? inventory.clusters : [selectCluster(inventory, cluster)];
-  const doubts = [...listInventoryWarnings(inventory), ...terms.models.flatMap(({ warnings = [] }) => warnings)];
+  const doubts = [
+    ...restoreMessages(inventory, listInventoryWarnings(inventory)),
+    ...terms.models.flatMap((model) => restoreMessages(model, model.warnings)),
+  ];
   const { result: planned, document } = unwrapOrThrowWithDoubts(
     planInventory({ ...inventory, clusters }, terms, { catalog, overrides }),
     inventory.file,
@@ -156,6 +164,6 @@ function rejectUnjudgedFields(overrides: ScenarioOverrides): void {
   const unjudged = Object.keys(overrides).find((path) =>
     /^(objectives\.(?!availability$)|service\.|needs\.)/.test(path),
   );
-  const message = "does not apply to an inventory, which is sized by --availability and --downtime-cost; remove it";
+  const message = say`does not apply to an inventory, which is sized by ${flag("--availability")} and ${flag("--downtime-cost")}; remove it`;
   if (unjudged) throw createInputError(nameOverride(unjudged), message);
 }

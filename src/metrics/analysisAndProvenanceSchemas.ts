@@ -6,6 +6,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { partsField } from "./messageSchemas.js";
 
 /** The distribution of downtime in a single year, averaged over the services. */
 export const yearlyDowntimeDistributionSchema = z.object({
@@ -89,6 +90,7 @@ export const solverProvenanceSchema = z.object({
     z.object({
       code: stringSchema,
       text: stringSchema,
+      parts: partsField,
       field: stringSchema
         .exactOptional()
         .describe("The input that has no effect, or the requirement that was not checked, such as needs.sites.max."),

@@ -5,6 +5,7 @@ import {
   numberSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { messagesField } from "../metrics/messageSchemas.js";
 import { assessmentField } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { budgetField } from "./budgetSchema.js";
@@ -98,6 +99,7 @@ export const capacityPlanResultSchema = z.object({
     .describe("Headroom for a zone outage compared with launching nodes on demand, at the last step."),
   warnings: unusedInputWarningsField,
   notes: z.array(stringSchema).describe("What the sizing leaves out."),
+  messages: messagesField,
   assumptions: runResultSchema.shape.assumptions,
   defaultCounts: defaultCountsField,
 });

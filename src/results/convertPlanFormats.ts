@@ -13,7 +13,7 @@ export const hasRecovery = (plan: StackPlanResult): plan is PlanWithRecovery =>
 /** Converts a `stack-plan` to a `recovery-plan`. */
 export function toRecoveryPlan(plan: PlanWithRecovery, read: readonly string[]): RecoveryPlanResult {
   const { formatVersion, release, scenario, disasterRecovery, overall, ...rest } = plan;
-  const { warnings, notes, assumptions, defaultCounts, ...localChanges } = rest;
+  const { warnings, notes, messages, assumptions, defaultCounts, ...localChanges } = rest;
   return {
     formatVersion,
     ...(release && { release }),
@@ -24,6 +24,7 @@ export function toRecoveryPlan(plan: PlanWithRecovery, read: readonly string[]):
     overall,
     warnings,
     notes,
+    ...(messages && { messages }),
     assumptions: assumptions.map((one) => assumptionSchema.parse(one)),
     ...(defaultCounts && { defaultCounts }),
   };

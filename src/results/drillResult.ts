@@ -9,6 +9,7 @@ import {
   quantilesSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { partsField } from "../metrics/messageSchemas.js";
 import { type ObjectiveVerdict, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { measuredDrillSchema } from "./measuredDrillSchema.js";
@@ -231,7 +232,7 @@ const experimentSchema = z
     defaultCounts: defaultCountsField,
     notes: z.array(stringSchema),
     warnings: z
-      .array(z.object({ code: stringSchema, text: stringSchema }))
+      .array(z.object({ code: stringSchema, text: stringSchema, parts: partsField }))
       .exactOptional()
       .describe(
         "What to know before relying on the result, such as a fault that the platform's model does not cover. Absent if there is none.",

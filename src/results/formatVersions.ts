@@ -52,7 +52,7 @@ const RESULT_1_4 = {
 };
 const WITH_APPROXIMATION = {
   since: "0.6.0",
-  adds: "approximation, isClosedForm, hasBadWeeks, usefulShare and costPerUsefulGpuHour in gpuJob, whatMattersMost, rto.lacks, disasterRecovery.slowLink, the downtimeRange and serverFailure of a cluster",
+  adds: "warnings.parts, approximation, isClosedForm, hasBadWeeks, usefulShare and costPerUsefulGpuHour in gpuJob, whatMattersMost, rto.lacks, disasterRecovery.slowLink, the downtimeRange and serverFailure of a cluster",
 };
 const WITH_RECOMMENDED = {
   ...WITH_APPROXIMATION,
@@ -60,7 +60,7 @@ const WITH_RECOMMENDED = {
 };
 const SITE_RECOVERY_KEYS_0_6_0 =
   "in disasterRecovery survive, ransomware, today, startRate, people, bottleneck, fixes, toMeasure, notVaried, costPerYearAtSecondSite, movesToCloud, costLeavesOut, link.faster, ifRunTwice and tiers.runsTwice";
-const WITH_BUDGET = { since: "0.6.0", adds: "budget" };
+const WITH_BUDGET = { since: "0.6.0", adds: "budget, warnings.parts" };
 const RESULT_1_5 = { ...WITH_APPROXIMATION, version: "1.5" };
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
@@ -136,6 +136,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.4",
       adds: `${WITH_DEFAULT_COUNTS.adds}, allDataLost, overload.policy.proxy, the remedy maxFails, measured.predictedTimeline`,
     },
+    { version: "1.5", since: "0.6.0", adds: "warnings.parts" },
   ],
   plan: [
     INITIAL_VERSION,
@@ -171,7 +172,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.3",
       since: "0.6.0",
-      adds: `overall, isSimulated, and ${SITE_RECOVERY_KEYS_0_6_0}`,
+      adds: `warnings.parts, messages, overall, isSimulated, and ${SITE_RECOVERY_KEYS_0_6_0}`,
     },
   ],
   "recovery-plan": [
@@ -179,7 +180,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.1",
       since: "0.6.0",
-      adds: `localChanges, overall, and ${SITE_RECOVERY_KEYS_0_6_0}`,
+      adds: `warnings.parts, messages, localChanges, overall, and ${SITE_RECOVERY_KEYS_0_6_0}`,
     },
   ],
   "stack-compare": [
@@ -202,7 +203,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { version: "1.1", since: "0.3.0", adds: "capacityPerNode, minimumServed" },
     { ...WITH_ASSESSMENT, version: "1.2", adds: `${WITH_ASSESSMENT.adds}, outOfReach, headroom, purchase` },
     { ...WITH_WARNINGS, version: "1.3", adds: `${WITH_WARNINGS.adds}, steps.minimumNodes, ${PURCHASE_KEYS_0_5_0}` },
-    { ...WITH_BUDGET, version: "1.4", adds: `${WITH_BUDGET.adds}, solver, nodesWithoutSpare` },
+    { ...WITH_BUDGET, version: "1.4", adds: `${WITH_BUDGET.adds}, messages, solver, nodesWithoutSpare` },
   ],
   "pool-capacity": [
     { ...INITIAL_VERSION, since: "0.3.0" },
@@ -221,7 +222,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.1",
       adds: `${WITH_WARNINGS.adds}, density, today.density, today.canRebuild, today.isLimitedByPods, purchase.zoneLossUtilization, ${PURCHASE_KEYS_0_5_0}`,
     },
-    { ...WITH_BUDGET, version: "1.2" },
+    { ...WITH_BUDGET, version: "1.2", adds: `${WITH_BUDGET.adds}, messages` },
   ],
   verify: [INITIAL_VERSION],
   check: [

@@ -5,6 +5,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { messagesField } from "../metrics/messageSchemas.js";
 import { assessmentSchema } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { budgetField } from "./budgetSchema.js";
@@ -85,6 +86,7 @@ export const inventoryCapacityResultSchema = z.object({
   rules: stringListSchema.describe("The overcommit, overhead and other rules that the sizes follow."),
   warnings: unusedInputWarningsField,
   notes: stringListSchema.describe("Quotes that were rejected, and what the plan leaves out."),
+  messages: messagesField,
   assumptions: runResultSchema.shape.assumptions,
   defaultCounts: defaultCountsField,
 });

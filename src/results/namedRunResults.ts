@@ -4,6 +4,7 @@
 
 import { findArchitecture } from "../architectures/registry.js";
 import { STRATEGY_BY_SECOND_SITE } from "../cluster/siteRecovery/recoveryStrategy.js";
+import { type TypedText, toTypedText } from "../input/format/messages/message.js";
 import { formatInteger } from "../input/format/numbers.js";
 import { minBy, unique } from "../kernel/collections.js";
 import type { ObjectiveVerdict } from "../objectives/objectiveResultSchemas.js";
@@ -120,10 +121,11 @@ export const getOverallVerdict = (output: Pick<RunResult, "objectives">): Object
 export function groupRunResultsByWarning(
   rows: readonly NamedRunResult[],
 ): (NamedRunResult["warnings"][number] & { readonly of: readonly NamedRunResult[] })[] {
-  const concerned = new Map<string, { code: string; text: string; of: NamedRunResult[] }>();
+  const concerned = new Map<string, TypedText & { code: string; of: NamedRunResult[] }>();
   for (const row of rows) {
-    for (const { code, text } of row.warnings) {
-      const warning = concerned.get(`${code} ${text}`) ?? { code, text, of: [] };
+    for (const found of row.warnings) {
+      const { code, text } = found;
+      const warning = concerned.get(`${code} ${text}`) ?? { code, ...toTypedText(found), of: [] };
       if (warning.of.at(-1) !== row) warning.of.push(row);
       concerned.set(`${code} ${text}`, warning);
     }

@@ -9,6 +9,7 @@ import {
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
 import { solverProvenanceSchema } from "../metrics/analysisAndProvenanceSchemas.js";
+import { partsField } from "../metrics/messageSchemas.js";
 import { objectiveRowSchema, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
@@ -100,6 +101,7 @@ const decidingFactor = z.object({
     .nullable()
     .describe("The id of the recommendation without this factor; null if nothing costs less."),
   text: stringSchema,
+  parts: partsField,
 });
 
 const closeCallSchema = z.object({
@@ -123,6 +125,7 @@ const cheaperWithRiskSchema = z.object({
   totalPerYear: numberSchema,
   savingPerYear: numberSchema,
   text: stringSchema,
+  parts: partsField,
 });
 
 const writeLatencySchema = z.object({
@@ -130,6 +133,7 @@ const writeLatencySchema = z.object({
   distance: numberSchema.describe("In meters."),
   isDistanceAssumed: z.boolean(),
   text: stringSchema,
+  parts: partsField,
 });
 
 const crossCheckSchema = z.object({
@@ -137,6 +141,7 @@ const crossCheckSchema = z.object({
   solvedDowntimePerYear: estimateSchema.describe("Of the cluster alone, without the environment and data threats."),
   simulatedDowntimePerYear: estimateSchema,
   text: stringSchema,
+  parts: partsField,
 });
 
 const breakEvenPoint = z.object({
@@ -446,6 +451,7 @@ export const planResultSchema = z
           .nullable()
           .describe("Where the search for larger clusters stopped; null if the node count was set."),
         text: stringSchema,
+        parts: partsField,
       })
       .nullable()
       .describe("Null unless no option is feasible."),

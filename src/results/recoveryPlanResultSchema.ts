@@ -2,6 +2,7 @@ import { z } from "zod";
 import { LOST_PLACES, RECOVERY_PLACES } from "../cluster/siteRecovery/recoveryStrategy.js";
 import type { InferReadonlySchemaType } from "../kernel/statistics/estimateSchemas.js";
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
+import { messagesField } from "../metrics/messageSchemas.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
 import { releaseSchema } from "./formatVersions.js";
@@ -295,6 +296,7 @@ export const recoveryPlanResultSchema = z.object({
   overall: overallSchema.exactOptional(),
   warnings: runResultSchema.shape.warnings,
   notes: stringListSchema.describe("What the plan takes for granted, or leaves out."),
+  messages: messagesField,
   assumptions: runResultSchema.shape.assumptions,
   defaultCounts: defaultCountsField,
 });

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { InferReadonlySchemaType } from "../kernel/statistics/estimateSchemas.js";
+import { messagesField } from "../metrics/messageSchemas.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { releaseSchema } from "./formatVersions.js";
 import {
@@ -21,6 +22,7 @@ export const stackPlanResultSchema = z
     ...localChangesSchema.shape,
     warnings: runResultSchema.shape.warnings,
     notes: runResultSchema.shape.notes,
+    messages: messagesField,
     disasterRecovery: siteRecoverySchema
       .exactOptional()
       .describe(

@@ -9,6 +9,8 @@ import {
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { type CanonicalSpellingsByField, normalizeInputSpelling } from "../input/document/normalizeSpelling.js";
 import { mapSpellingsToEnumValues } from "../input/document/synonyms.js";
+import { say } from "../input/format/messages/message.js";
+import { getProblemMessage, toProblemText } from "../input/format/messages/problemText.js";
 import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
 import { getOrCompute } from "../kernel/memoize.js";
 import {
@@ -100,15 +102,14 @@ export function parseAndNormalizeScenario(
     const rawPath = merged?.sourcePath(finding.path) ?? finding.path;
     if (flag === undefined)
       return { ...locate({ ...finding, path: file.sourcePath(expanded.sourcePath(rawPath)) }), value };
-    const { message } = finding;
+
     const suggestion = finding.suggestion === undefined ? undefined : rewriteYamlHintAsCliFlag(finding.suggestion);
     const path = formatFieldPath(toOverrideSpelling(finding.path, flag, spellings.get(flag)));
     return {
       file: spellings.has(flag) ? getFlagOfRespelled(flag, spellings.get(flag)!) : getFlagOfOverride(flag),
       path,
       value,
-      message,
-      suggestion,
+      ...toProblemText(getProblemMessage(finding), suggestion),
     };
   };
   const problems = [
@@ -167,7 +168,10 @@ function withExample({ example, ...finding }: ValidationFinding, isFlag: boolean
   if (example === undefined) return finding;
   return {
     ...finding,
-    message: `${finding.message} (such as ${isFlag ? rewriteYamlHintAsCliFlag(example) : example})`,
+    ...toProblemText(
+      say`${getProblemMessage(finding)} (such as ${isFlag ? rewriteYamlHintAsCliFlag(example) : example})`,
+      finding.suggestion,
+    ),
   };
 }
 

@@ -23,7 +23,13 @@ export function redactSecretsInProblems(
   if (!problems.some(({ file }) => file === fileName)) return problems;
   if (!resemblesScenario(text, fileName, catalog))
     return [{ file: fileName, line: 1, column: 1, path: "", message: NOT_A_SCENARIO }];
-  return problems.map((problem) => (problem.file === fileName ? redactKey(redactValue(problem)) : problem));
+  return problems.map((problem) => (problem.file === fileName ? redact(problem) : problem));
+}
+
+/** The parts of a message repeat it, so one that is redacted loses them. */
+function redact(problem: Problem): Problem {
+  const { parts, ...redacted } = redactKey(redactValue(problem));
+  return parts && redacted.message === problem.message ? { ...redacted, parts } : redacted;
 }
 
 function redactValue(problem: Problem): Problem {

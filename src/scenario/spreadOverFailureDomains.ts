@@ -1,5 +1,7 @@
 import type { RawFailureDomain } from "../cluster/failureDomains/sitesSection.js";
 import { quoteValueForMessage, type ValidationFinding } from "../input/diagnostics/inputProblem.js";
+import { advice, say, setFlag } from "../input/format/messages/message.js";
+import { toProblemText } from "../input/format/messages/problemText.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { getPreset } from "../input/presets/defaultsTracker.js";
 import { evenSplitPartSize, isObject, range } from "../kernel/collections.js";
@@ -55,8 +57,8 @@ function rejectSiteCount(data: object): ReturnType<typeof spreadOverFailureDomai
   const { sites, ...rest } = data as { sites?: unknown };
   const [count] = [sites].flat();
   if (typeof count !== "number") return { data, findings: [] };
-  const message = `must be a list such as [{name: a, kind: zone, nodes: 1}], not a number; or remove it and use --zones ${count}`;
-  return { data: rest, findings: [{ path: ["sites"], message }] };
+  const message = say`must be a list such as [{name: a, kind: zone, nodes: 1}], not a number${advice`; or remove it and ${setFlag("--zones", count)}`}`;
+  return { data: rest, findings: [{ path: ["sites"], ...toProblemText(message) }] };
 }
 
 /** Moves a finding about the generated `sites` to the override that generated them. */

@@ -1,4 +1,5 @@
 import { getPreferredKey } from "../input/document/synonyms.js";
+import { flag, forTerminal, type Message } from "../input/format/messages/message.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import { getFlagOfOverride, getFlagOfRespelled, SET_FLAG } from "./overrides/flaggedFields.js";
 
@@ -8,6 +9,12 @@ export interface StatedInput {
   readonly name: string;
   /** As it was written. Empty for a block or a list. */
   readonly value: string;
+}
+
+/** Refers in a message to the name of an input: a flag, `--set` with its key, a path or a file. */
+export function nameInput(name: string): Message {
+  if (name.startsWith(`${SET_FLAG} `)) return forTerminal(name, name.slice(SET_FLAG.length + 1));
+  return name.startsWith("--") ? flag(name) : name;
 }
 
 /** The fields that the user has set, by their dotted path. It leaves out what is inside `stack:`. */
@@ -44,10 +51,10 @@ function joinSurvived({ "needs.surviveRansomware": ransomware, ...fields }: Stat
  * @param spelling the name that `--set` was given, if that is known.
  */
 export function nameOverride(path: string, spelling?: string): string {
-  const flag =
+  const name =
     spelling === undefined ? (PREFERRED_FLAGS[path] ?? getFlagOfOverride(path)) : getFlagOfRespelled(path, spelling);
   const keys = path.replace(/^(defaults|platform\.settings)\.|\\/g, "").split(".");
-  return flag === SET_FLAG ? `${flag} ${spelling ?? keys.map(getPreferredKey).join(".")}` : flag;
+  return name === SET_FLAG ? `${name} ${spelling ?? keys.map(getPreferredKey).join(".")}` : name;
 }
 
 /** Lists the fields of a normalized scenario document and those that flags set. */

@@ -1,4 +1,6 @@
 import type { ScenarioWarning } from "../cluster/scenarioSection.js";
+import { say, toTypedText } from "../input/format/messages/message.js";
+import { getProblemMessage } from "../input/format/messages/problemText.js";
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import { formatPercent } from "../input/units/fraction.js";
 import type { RpoResult, RtoResult } from "../objectives/objectiveResultSchemas.js";
@@ -12,7 +14,10 @@ export const ASSUMED_INPUT_WARNING_CODE = "assumed-input";
 
 /** Converts a scenario's input warnings to result warnings, each prefixed with the path of its field. */
 export const listAmbiguousInputWarnings = ({ inputWarnings = [] }: Scenario): ScenarioWarning[] =>
-  inputWarnings.map(({ path, message }) => ({ code: AMBIGUOUS_INPUT_WARNING_CODE, text: `${path}: ${message}` }));
+  inputWarnings.map((problem) => ({
+    code: AMBIGUOUS_INPUT_WARNING_CODE,
+    ...toTypedText(say`${problem.path}: ${getProblemMessage(problem)}`),
+  }));
 
 /**
  * Warns if an RTO or RPO is not met in the given share of incidents but is met in that share of years. Release 0.1.0

@@ -4,6 +4,7 @@ import { findArchitecture } from "../architectures/registry.js";
 import { servesFromAllSites } from "../cluster/architectureTraits.js";
 import { listSeparateSites } from "../cluster/failureDomains/separateSites.js";
 import type { ScenarioWarning } from "../cluster/scenarioSection.js";
+import { advice, forTerminal, type Message, say, toTypedText } from "../input/format/messages/message.js";
 import { formatDuration } from "../input/units/duration.js";
 import { formatPlatformName } from "../platforms/productNames.js";
 import { getPlatform, type PlatformName } from "../platforms/registry.js";
@@ -17,10 +18,10 @@ interface PlatformLimit {
   /** The limit, as a clause. */
   readonly why: string;
   /** How to change a scenario so that it keeps to it, as a sentence. */
-  readonly fix: string;
+  readonly fix: Message;
 }
 
-const USE_STANDBY = "use one site with --recovery-strategy warm-standby";
+const USE_STANDBY = say`use one site with ${forTerminal("--recovery-strategy warm-standby", "the recovery strategy warm-standby")}`;
 
 /**
  * Finds what a platform cannot do of a design whose nodes are in several sites or regions.
@@ -35,11 +36,14 @@ export function findPlatformLimit(
   const design = findArchitecture(architecture)!;
   const { acrossSites, runs, writtenEverywhere } = getPlatform(name);
   const { stretchesOver, replication } = acrossSites;
-  const limit = (what: string, fix: string): PlatformLimit => ({ why: `${formatPlatformName(name)} ${what}`, fix });
+  const limit = (what: string, fix: Message): PlatformLimit => ({ why: `${formatPlatformName(name)} ${what}`, fix });
   const hasReplica = state === "stateful" && spec.replication !== undefined;
   const isSync = hasReplica && spec.replication.stall !== undefined;
   if (servesFromAllSites(design) && hasReplica && !writtenEverywhere && replication !== "none")
-    return limit("does not accept writes in several sites at once", "Use --arch warm-standby");
+    return limit(
+      "does not accept writes in several sites at once",
+      say`Use ${forTerminal("--arch", "the architecture")} warm-standby`,
+    );
   // Each site of such a design runs a cluster of its own, unless their writes wait for each other.
   const hasClusterPerSite = design.secondSite !== undefined || servesFromAllSites(design);
   if (hasClusterPerSite && !isSync) return undefined;
@@ -49,26 +53,26 @@ export function findPlatformLimit(
     return limit("has no synchronous standby outside its quorum", "Use replication: {mode: async}");
   const fix = hasClusterPerSite ? "use replication: {mode: async}" : USE_STANDBY;
   if (stretchesOver === "zones")
-    return limit("spans only the zones of one region", `If these are zones, give them kind: zone. Otherwise ${fix}`);
+    return limit("spans only the zones of one region", say`If these are zones, give them kind: zone. Otherwise ${fix}`);
   const max = getMaxRoundTrip(acrossSites);
   if (stretchesOver === "nearby sites") {
     const nearby = `spans only sites within a round trip of ${formatDuration(max)}`;
-    if (roundTrip > max) return limit(`${nearby}, not ${formatDuration(roundTrip)}`, `Move them closer, or ${fix}`);
+    if (roundTrip > max) return limit(`${nearby}, not ${formatDuration(roundTrip)}`, say`Move them closer, or ${fix}`);
     if (listSeparateSites(spec.sites, (kind) => kind === "region").length > 0)
-      return limit(`${nearby}, not regions`, `If these are that close, give them kind: site. Otherwise ${fix}`);
+      return limit(`${nearby}, not regions`, say`If these are that close, give them kind: site. Otherwise ${fix}`);
   }
   return hasReplica && !isSync && replication === "sync"
-    ? limit("does not fail over to an async replica by itself", `Use replication: {mode: sync}, or ${USE_STANDBY}`)
+    ? limit("does not fail over to an async replica by itself", say`Use replication: {mode: sync}, or ${USE_STANDBY}`)
     : undefined;
 }
 
 /** Says what a scenario's own platform cannot do across its sites, and how to change that; undefined if it can do all. */
-export function explainPlatformLimit(scenario: Scenario): string | undefined {
+export function explainPlatformLimit(scenario: Scenario): Message | undefined {
   const limit = scenario.platform && findPlatformLimit(scenario.platform.name, scenario);
-  return limit && `${limit.why}, so this design cannot be built. ${limit.fix}`;
+  return limit && say`${limit.why}, so this design cannot be built${advice`. ${limit.fix}`}`;
 }
 
 export function warnOfPlatformLimit(scenario: Scenario): ScenarioWarning[] {
   const text = explainPlatformLimit(scenario);
-  return text === undefined ? [] : [{ code: BEYOND_PLATFORM_WARNING_CODE, text }];
+  return text === undefined ? [] : [{ code: BEYOND_PLATFORM_WARNING_CODE, ...toTypedText(text) }];
 }

@@ -5,6 +5,7 @@ import { meanConcurrentRepairs } from "../cluster/repair/crewLoad.js";
 import type { ScenarioWarning, ScenarioWarningContext } from "../cluster/scenarioSection.js";
 import { MECHANISM_SCENARIO_SECTIONS } from "../cluster/scenarioSectionRegistry.js";
 import { keepsReplica } from "../cluster/siteRecovery/recoveryStrategy.js";
+import { advice, forTerminal, type Message, say, toText, toTypedText } from "../input/format/messages/message.js";
 import { formatNumber } from "../input/format/numbers.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../input/units/duration.js";
@@ -88,7 +89,9 @@ function warnOfManagedDatabaseAsCluster({ platform, prices }: Scenario): Scenari
   return [
     {
       code: "managed-as-cluster",
-      text: `platform ${platform.name} sets only the failover time: its nodes fail like servers that you run yourself, and are ${charges}. For the service's own outages and price, use stack: {services: {db: {managed: ${managed}}}}`,
+      ...toTypedText(
+        say`platform ${platform.name} sets only the failover time: its nodes fail like servers that you run yourself, and are ${charges}${advice`. For the service's own outages and price, use stack: {services: {db: {managed: ${managed}}}}`}`,
+      ),
     },
   ];
 }
@@ -103,7 +106,7 @@ function warnOfRepairBacklog({ spec }: Scenario): ScenarioWarning[] {
   return [
     {
       code: "repairs-pile-up",
-      text: `${summary}, so failed nodes pile up. Set crews: ${Math.floor(concurrent) + 1}`,
+      ...toTypedText(say`${summary}, so failed nodes pile up${advice`. Set crews: ${Math.floor(concurrent) + 1}`}`),
     },
   ];
 }
@@ -118,12 +121,14 @@ function warnOfUnusedSettings({ general, spec, platform }: Scenario): ScenarioWa
     const key = field === "repair" ? "mttr" : field;
     const instead =
       platform && field === "detection"
-        ? `the settings of ${formatPlatformName(platform.name)} determine the detection time. Change them with platform.settings or --set`
-        : `every failure mode has its own value. Set it per failure mode, as in failures: {${mode}: {${key}: VALUE}}`;
+        ? say`the settings of ${formatPlatformName(platform.name)} determine the detection time${advice`. Change them with platform.settings${forTerminal(" or --set")}`}`
+        : say`every failure mode has its own value${advice`. Set it per failure mode, as in failures: {${mode}: {${key}: VALUE}}`}`;
     return [
       {
         code: OVERRIDDEN_SETTING_WARNING_CODE,
-        text: `the top-level ${field === "repair" ? "repair time (mttr)" : field} has no effect, because ${instead}`,
+        ...toTypedText(
+          say`the top-level ${field === "repair" ? "repair time (mttr)" : field} has no effect, because ${instead}`,
+        ),
         field,
       },
     ];
@@ -140,30 +145,34 @@ function warnOfUnusedSwitchover({ spec }: Scenario, { model }: ClusterDesign): S
 function warnOfSlowDetection(scenario: Scenario): ScenarioWarning[] {
   const { objectives, spec } = scenario;
   if (objectives.rtoFrom === "declaration" || findStatedRerouting(scenario)) return [];
-  const modesByText = new Map<string, string[]>();
+  const modesByText = new Map<string, { times: Message; names: Set<string> }>();
   for (const { name, detection, disruption = "node" } of spec.classes.flatMap((kind) => kind.modes)) {
     const rto = getRecoveryTargetForDisruption(objectives.rto, disruption);
     if (rto === undefined || detection.mean <= rto) continue;
-    const times = `takes ${formatDuration(detection.mean)}, which alone exceeds the RTO of ${formatDuration(rto)}. ${suggestFix(scenario, name, rto)}`;
-    modesByText.set(times, [...new Set([...(modesByText.get(times) ?? []), name])]);
+    const times = say`takes ${formatDuration(detection.mean)}, which alone exceeds the RTO of ${formatDuration(rto)}${suggestFix(scenario, name, rto)}`;
+    const names = modesByText.get(toText(times))?.names ?? new Set<string>();
+    modesByText.set(toText(times), { times, names: names.add(name) });
   }
-  return [...modesByText].map(([times, names]) => {
-    return { code: "detection-exceeds-rto", text: `detecting ${joinWithAnd(names, "or")} failures ${times}` };
+  return [...modesByText.values()].map(({ times, names }) => {
+    return {
+      code: "detection-exceeds-rto",
+      ...toTypedText(say`detecting ${joinWithAnd([...names], "or")} failures ${times}`),
+    };
   });
 }
 
-function suggestFix({ platform, spec, objectives }: Scenario, mode: string, rto: number): string {
+function suggestFix({ platform, spec, objectives }: Scenario, mode: string, rto: number): Message {
   const fault = spec.nodes > 1 ? platform?.faults[mode] : undefined;
   if (platform && fault) {
     const setting = suggestShorterTimeout(platform, fault, rto, objectives.rtoAt);
     return setting
-      ? `To meet it, use --set ${setting}`
-      : `No single ${formatPlatformName(platform.name)} setting can fix that`;
+      ? advice`. To meet it, use ${forTerminal("--set ")}${setting}`
+      : `. No single ${formatPlatformName(platform.name)} setting can fix that`;
   }
   const takeover = spec.nodes > 1 ? spec.takeover.law.mean : 0;
-  if (takeover >= rto) return `The failover time of ${formatDuration(takeover)} must also be shorter`;
+  if (takeover >= rto) return `. The failover time of ${formatDuration(takeover)} must also be shorter`;
   const every = serializeDuration(roundDurationDown((rto - takeover) / 3));
-  return `The slowest heartbeat that meets it is detection: {heartbeat: {every: ${every}, misses: 3}}`;
+  return advice`. The slowest heartbeat that meets it is detection: {heartbeat: {every: ${every}, misses: 3}}`;
 }
 
 /** Warns that a lost disk loses the data, even if the user asks only about uptime. */
@@ -173,7 +182,9 @@ function warnOfNoDataCopy({ state, spec, siteLoss }: Scenario, { recoveryPoint }
   return [
     {
       code: "no-copy",
-      text: "the data has no backup or replica, so a disk failure loses it permanently. Add a backup section, or set state: stateless",
+      ...toTypedText(
+        say`the data has no backup or replica, so a disk failure loses it permanently${advice`. Add a backup section, or set state: stateless`}`,
+      ),
     },
   ];
 }
@@ -183,9 +194,8 @@ function warnOfOrdinaryServers({ spec, assumptions }: Scenario): ScenarioWarning
   const isAssumed = assumptions.some(({ what }) => what === "failures.hardware.life");
   const hasGpus = spec.classes.some(({ modes }) => modes.some(({ name }) => /gpu/i.test(name)));
   if (spec.checkpoints === undefined || !isAssumed || hasGpus) return [];
-  const text =
-    "the failure rates are those of ordinary servers, but GPU servers fail 27 times as often. Give the number of GPUs instead of nodes, such as --gpus 1024, for their failures, prices and spares";
-  return [{ code: "no-gpu-failures", text }];
+  const text = say`the failure rates are those of ordinary servers, but GPU servers fail 27 times as often${advice`. Give the number of GPUs instead of nodes${forTerminal(", such as --gpus 1024,")} for their failures, prices and spares`}`;
+  return [{ code: "no-gpu-failures", ...toTypedText(text) }];
 }
 
 /** Warns of objectives for disruption classes that the model lacks, which are neither met nor missed. */

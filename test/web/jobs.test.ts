@@ -118,7 +118,9 @@ describe("a bad value", { tags: "deep" }, () => {
       const [fields, answer] = JOBS[job];
       const form = { "downtime-cost": "€2000/h", price: "€9000" };
       const { problems } = await (async () => answer(form))().catch((thrown) => thrown);
-      expect(describeProblem(problems[0], fields)).toMatch(/fill in “Value of one dollar”$/);
+      expect(describeProblem(problems[0], fields)).toMatch(
+        /convert the prices with “Value of one dollar” set to €[\d.]+$/,
+      );
       expect(JSON.stringify(await answer({ ...form, exchange: "0,90 €" }))).toContain('"currency":"EUR"');
     },
   );

@@ -1,5 +1,6 @@
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { toText } from "../../input/format/messages/message.js";
 import { type Money, parseMoney } from "../../input/units/money.js";
 import { parseAllowingLegacyAmbiguity } from "../../input/units/quantityParser.js";
 import { formatExchangeRateFlag } from "../../scenario/prices/exchangeRate.js";
@@ -23,6 +24,6 @@ export function exchangeRateToYaml(text: string): string {
   throw createInputError(
     "--exchange-rate",
     `${quoteValueForMessage(text)} is not the value of one dollar in another currency (such as 0.9EUR, or 1EUR=1.1USD)`,
-    formatExchangeRateFlag(other?.currency ?? "EUR"),
+    toText(formatExchangeRateFlag(other?.currency ?? "EUR")),
   );
 }

@@ -5,6 +5,7 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema, positiveDistributionSchema } from "../../input/distributions/notationSchema.js";
 import { positiveIntegerSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
+import { forTerminal, say, toTypedText } from "../../input/format/messages/message.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import type { DisruptionSpec } from "../disruption/serviceWideDisruptionSpec.js";
 import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../scenarioSection.js";
@@ -71,10 +72,8 @@ const schema = z
     "Planned maintenance, such as patching. Each node is taken down in turn, after a switchover to another node. Default: none.",
   );
 
-const AGES_WARNING =
-  "the exact solver treats age-based replacement as random in time, so it hits the active node up to twice as often. Use hasim run to simulate the real schedule";
-const HOURS_WARNING =
-  "the exact solver treats quiet hours as ending at random times, so some maintenance falls into busy hours. Use hasim run to simulate the real schedule";
+const AGES_WARNING = say`the exact solver treats age-based replacement as random in time, so it hits the active node up to twice as often${forTerminal(". Use hasim run to simulate the real schedule")}`;
+const HOURS_WARNING = say`the exact solver treats quiet hours as ending at random times, so some maintenance falls into busy hours${forTerminal(". Use hasim run to simulate the real schedule")}`;
 const FAILED_MOVES_OMISSION = "failed planned switchovers (the failover success rate applies only to failures)";
 
 const NO_HOURS = {
@@ -123,9 +122,9 @@ export const maintenanceSection = defineScenarioSection({
     if (!isSolved) return [];
     const isAgeBased = ({ replaces, every }: MaintenanceSpec) => replaces.length > 0 && every.kind !== "exponential";
     return [
-      ...(nodes > 1 && plans.some(isAgeBased) ? [{ code: "ages-solved-as-random", text: AGES_WARNING }] : []),
+      ...(nodes > 1 && plans.some(isAgeBased) ? [{ code: "ages-solved-as-random", ...toTypedText(AGES_WARNING) }] : []),
       ...(plans.some(({ inQuietHours }) => inQuietHours)
-        ? [{ code: "hours-solved-as-random", text: HOURS_WARNING }]
+        ? [{ code: "hours-solved-as-random", ...toTypedText(HOURS_WARNING) }]
         : []),
     ];
   },

@@ -1,4 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
+import type { Message } from "../../input/format/messages/message.js";
+import { storeMessages } from "../../input/format/messages/storedMessages.js";
 import { groupBy, omitUndefined, sumBy, unique } from "../../kernel/collections.js";
 import type { Inventory, InventoryCluster, InventoryHost, InventoryWorkload, LeftOutItems } from "./inventoryTypes.js";
 
@@ -9,7 +12,7 @@ export class InventoryBuilder {
   readonly hosts: [cluster: string, host: InventoryHost][] = [];
   readonly workloads: [cluster: string, workload: InventoryWorkload][] = [];
   readonly leftOut: LeftOutItems[] = [];
-  readonly warnings: string[] = [];
+  readonly warnings: Message[] = [];
   /** By cluster. */
   readonly unlisted = new Map<string, InventoryWorkload>();
   private readonly idleHosts: [cluster: string, host: InventoryHost][] = [];
@@ -48,7 +51,7 @@ export class InventoryBuilder {
         ...omitUndefined({ idleHosts: idle.get(name)?.map(([, host]) => host), unlisted: this.unlisted.get(name) }),
       })),
       leftOut: [...alike.values()].map((items) => ({ ...items[0], count: sumBy(items, (item) => item.count) })),
-      warnings: unique(this.warnings),
+      ...storeMessages({ warnings: uniqueMessages(this.warnings) }),
     };
   }
 }

@@ -2,10 +2,11 @@
 
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, say } from "../../input/format/messages/message.js";
 import { minBy, sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Candidate } from "../tables/assignRoles.js";
-import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
+import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { matchesAny, NO_VALUE } from "../tables/columns.js";
 import { contradicts, settleRivals, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
@@ -146,6 +147,6 @@ function addParts(
   table.chosen.push(...added.map((column) => ({ role: "storage", column })));
   const smallest = minBy(added, (column) => sumAmounts(read(column)));
   table.warnings.push(
-    `${table.describeColumns(added)} were added up as separate disks. If one is part of another, leave it out, as in ${formatColumnChoice(IGNORED_ROLE, table.identify(smallest))}.`,
+    say`${table.describeColumns(added)} were added up as separate disks.${advice` If one is part of another, leave it out, as in ${columnChoice(IGNORED_ROLE, table.identify(smallest))}.`}`,
   );
 }

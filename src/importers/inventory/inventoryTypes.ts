@@ -1,3 +1,4 @@
+import type { WithMessages } from "../../input/format/messages/storedMessages.js";
 import type { Money } from "../../input/units/money.js";
 import type { Candidate } from "../tables/assignRoles.js";
 import type { RansomwareTargets, RecoveryTargets } from "../tables/targetColumns.js";
@@ -105,7 +106,7 @@ export interface VmSource {
 }
 
 /** The machines that a file lists. */
-export interface Inventory {
+export interface Inventory extends WithMessages {
   readonly kind: "inventory";
   readonly file: string;
   readonly format: "RVTools" | "Live Optics" | "table" | "Proxmox" | "Kubernetes";
@@ -125,7 +126,7 @@ export interface Inventory {
 }
 
 /** A host model with its price. `storageBytes` is decimal, as disks are sold, and `memoryBytes` binary. */
-export interface HostQuote extends Resources {
+export interface HostQuote extends Resources, WithMessages {
   readonly name: string;
   readonly sockets?: number | undefined;
   readonly vendor?: string | undefined;
@@ -145,7 +146,7 @@ export interface HostQuote extends Resources {
 }
 
 /** What a history of load shows. Rates are per second. */
-export interface LoadHistory {
+export interface LoadHistory extends WithMessages {
   readonly kind: "load";
   readonly file: string;
   /** Whether the values were counts per interval or rates. */

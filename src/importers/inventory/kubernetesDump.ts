@@ -1,5 +1,6 @@
 import { formatSourceLocation, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, sumBy } from "../../kernel/collections.js";
 import {
@@ -141,7 +142,7 @@ function listWarnings(
   workloads: readonly KubernetesWorkload[],
   nodes: readonly KubernetesNode[],
   all: readonly KubernetesManifest[],
-): string[] {
+): Message[] {
   const confined = workloads.filter(
     (one) =>
       // A pod that runs names its node, which is no rule.
@@ -151,7 +152,7 @@ function listWarnings(
   const extra = sumBy(workloads, (one) => Math.max(0, (one.maxReplicas ?? 0) - countPods(one, all)));
   return [
     confined[0]
-      ? `The sizing ignores the placement rules of ${formatCountWithNoun(confined.length, "workload")}; hasim check covers them.`
+      ? say`The sizing ignores the placement rules of ${formatCountWithNoun(confined.length, "workload")}${forTerminal("; hasim check covers them")}.`
       : [],
     extra > 0 ? `Autoscalers can add ${formatCountWithNoun(extra, "pod")}, which the totals do not include.` : [],
   ].flat();

@@ -2,6 +2,7 @@
 
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { type Message, toText } from "../../input/format/messages/message.js";
 import { MINUTE } from "../../input/units/timeConstants.js";
 import { maxBy, sumBy } from "../../kernel/collections.js";
 import { isOnlyTotal, saysTotal } from "../tables/totalRows.js";
@@ -61,7 +62,7 @@ function addByTime(series: readonly LoadSeries[]): Map<number, number> {
 const TOLERANCE = 0.02;
 
 /** Adds up series. One that is the sum of the others is their total if its name is empty or says so. */
-function addSeries(series: readonly LoadSeries[], warnings: string[]): { sum: readonly LoadSample[]; parts: number } {
+function addSeries(series: readonly LoadSeries[], warnings: Message[]): { sum: readonly LoadSample[]; parts: number } {
   const aligned = alignTimes(series);
   const sums = addByTime(aligned);
   const isSum = ({ samples }: LoadSeries): boolean =>
@@ -91,12 +92,16 @@ export function summarizeSeries(
   file: string,
   given: readonly LoadSeries[],
   unit: "count" | number,
-  notes: readonly string[],
+  notes: readonly Message[],
 ): LoadHistory {
   const warnings = [...notes];
   const series = given.flatMap(({ name, samples }) => (samples[0] ? { name, samples: sortByTime(samples) } : []));
   const { sum, parts } = series[1] ? addSeries(series, warnings) : { sum: series[0]?.samples ?? [], parts: 1 };
   if (sum.length < 2 || !sum.some(([, value]) => value > 0))
     throw new UnparsableFileError({ file }, "shows no load; a history needs at least two samples, and a value above 0");
-  return { ...summarizeLoad(file, sum, unit, warnings), doubts: warnings, ...(parts > 1 && { series: parts }) };
+  return {
+    ...summarizeLoad(file, sum, unit, warnings),
+    doubts: warnings.map(toText),
+    ...(parts > 1 && { series: parts }),
+  };
 }

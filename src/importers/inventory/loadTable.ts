@@ -2,12 +2,14 @@
 
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
+import { advice, flag, forTerminal, say, setFlag } from "../../input/format/messages/message.js";
 import { formatNumber } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval } from "../../input/units/duration.js";
 import { groupBy, maxBy, sumBy, unique } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
-import { type ColumnChoices, formatColumnChoice } from "../tables/columnChoices.js";
+import { type ColumnChoices, columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { hasWord, isNumericCell, NO_VALUE, splitWords } from "../tables/columns.js";
 import { isSummary } from "../tables/sheetChoices.js";
@@ -143,7 +145,7 @@ function chooseLoadColumns(table: LoadTable, free: readonly Column[], first: She
   throw table.createError(
     table.headerRow,
     other,
-    `may be the load, as may ${quoteValueForMessage(column!.header)}; choose one with ${formatColumnChoice("load", other.header)}, or repeat load= to add them up`,
+    say`may be the load, as may ${quoteValueForMessage(column!.header)}${advice`; choose one with ${columnChoice("load", other.header)}${forTerminal(", or repeat load= to add them up")}`}`,
   );
 }
 
@@ -232,15 +234,15 @@ function readLoad(
   const [inCells] = periods;
   if (inCells) for (const sample of bare) sample[1] /= typeof stated === "number" ? stated : inCells;
   if (inCells && unit !== undefined && unit !== inCells)
-    table.warnings.push("The cells state their own unit, which replaces --load-unit.");
+    table.warnings.push(say`The cells state their own unit, which replaces ${flag("--load-unit")}.`);
   if (loads[1])
     table.warnings.push(
-      `The columns ${joinWithAnd(
+      say`The columns ${joinWithAnd(
         loads
           .filter(({ header }) => !saysTotal(header))
           .slice(0, 5)
           .map(({ header }) => quoteValueForMessage(header)),
-      )}${loads[5] ? " and more" : ""} were read as parts of one load${inCells || stated ? "" : ", in requests per second"}. To change that, use --columns load=HEADER${inCells || stated ? "" : " or --load-unit"}.`,
+      )}${loads[5] ? " and more" : ""} were read as parts of one load${inCells || stated ? "" : ", in requests per second"}.${advice` To change that, use ${flag("--columns", "load=HEADER")}${inCells || stated ? "" : say` or ${flag("--load-unit")}`}.`}`,
     );
   const read = inCells ? 1 : (stated ?? (loads[1] ? 1 : undefined));
   const merged = [...series.values()].map(({ name, samples }) => ({ name, samples: mergeRepeats(table, samples) }));
@@ -249,7 +251,9 @@ function readLoad(
     unit === undefined &&
     merged.every(({ samples }) => samples.length > 12 && looksLikeCounter(samples))
   )
-    table.warnings.push("The values only rise. If they are a running total, add --load-unit counter.");
+    table.warnings.push(
+      say`The values only rise.${advice` If they are a running total, ${setFlag("--load-unit", "counter", "add")}.`}`,
+    );
   const unitName = inCells ? "" : typeof read === "number" ? `per ${formatInterval(read)}` : (read ?? "");
   for (const { index } of loads) table.units.set(index, unitName);
   reading.account([table], UNUSED_COLUMNS);
@@ -258,7 +262,7 @@ function readLoad(
     table.sheet.file,
     all,
     read === "counter" ? 1 : (read ?? 1),
-    unique(reading.warnings),
+    uniqueMessages(reading.warnings),
   );
   const skippedRows = { totals: table.rows.filter(isFooter).length, remarks: table.remarks };
   if (read !== undefined) return { ...history, skippedRows };
@@ -266,7 +270,6 @@ function readLoad(
   throw table.createError(
     table.headerRow,
     loads[0],
-    `may hold counts per ${formatInterval(interval)}, with a peak of ${formatNumber(peak / interval)}/s, or rates, with a peak of ${formatNumber(peak)}; ` +
-      'say which with --load-unit count or --load-unit /s, or name the column "count" or "requests/s"',
+    say`may hold counts per ${formatInterval(interval)}, with a peak of ${formatNumber(peak / interval)}/s, or rates, with a peak of ${formatNumber(peak)}; ${advice`say which with ${flag("--load-unit")}${forTerminal(" count or --load-unit /s")}, or `}name the column "count" or "requests/s"`,
   );
 }

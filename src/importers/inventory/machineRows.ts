@@ -2,8 +2,9 @@
 
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, say } from "../../input/format/messages/message.js";
 import { unique } from "../../kernel/collections.js";
-import { formatColumnChoice } from "../tables/columnChoices.js";
+import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { contradicts, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
@@ -71,7 +72,7 @@ export function createSizeOfOneReader(
   const isDivided = isClear || (column === total && isEven && size !== "storage");
   if (!isClear)
     table.warnings.push(
-      `${table.describeColumn(column!)} was read as the ${isDivided ? "sum over a row's machines" : "size of each machine in a row"}. If it is ${isDivided ? "the size of each" : "their sum"}, use ${formatColumnChoice(isDivided ? size : TOTALS[size], column!.header)}.`,
+      say`${table.describeColumn(column!)} was read as the ${isDivided ? "sum over a row's machines" : "size of each machine in a row"}.${advice` If it is ${isDivided ? "the size of each" : "their sum"}, use ${columnChoice(isDivided ? size : TOTALS[size], column!.header)}.`}`,
     );
   return (row) => {
     const amount = read(row);

@@ -1,6 +1,7 @@
 // Decides which sheets list machines, and which of their rows are hosts.
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, flag, say } from "../../input/format/messages/message.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import { findTable } from "../tables/findTable.js";
@@ -48,7 +49,11 @@ export function chooseMachineSheets(sheets: readonly Sheet[], reading: TableRead
       return { sheet: table.sheet, table, vmRows: rows.get(false), hostRows: rows.get(true) };
     });
   if (sized[0] && !all[0])
-    throw sized[0].createError(sized[0].headerRow, undefined, "has prices, so it lists quotes; pass it with --quotes");
+    throw sized[0].createError(
+      sized[0].headerRow,
+      undefined,
+      say`has prices, so it lists quotes${advice`; pass it with ${flag("--quotes")}`}`,
+    );
   if (!all[0]) return undefined;
   const lists = [...groupBy(all, ({ sheet }) => sheet.file).values()].flatMap((same) => chooseInFile(same, reading));
   const format = detectFormat(lists.map(({ table }) => table));
@@ -60,7 +65,7 @@ export function chooseMachineSheets(sheets: readonly Sheet[], reading: TableRead
   const unread = offered.filter(({ file, rows }) => rows[1] && !lists.some(({ sheet }) => sheet.file === file));
   if (unread[0])
     reading.warnings.push(
-      `No list of VMs or hosts was found in ${joinWithAnd(unread.map((sheet) => quoteValueForMessage(getSheetName(sheet))))}. If there is one, name its columns with --columns cores=HEADER,memory=HEADER.`,
+      say`No list of VMs or hosts was found in ${joinWithAnd(unread.map((sheet) => quoteValueForMessage(getSheetName(sheet))))}.${advice` If there is one, name its columns with ${flag("--columns", "cores=HEADER,memory=HEADER")}.`}`,
     );
   return { format, lists, details: tables.filter(({ sheet }) => isDetail(sheet)) };
 }

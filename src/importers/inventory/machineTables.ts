@@ -1,5 +1,6 @@
 // Reads the VMs and hosts in the sheets of RVTools, of Live Optics, or of anyone's own making.
 
+import { advice, flag, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ColumnChoices } from "../tables/columnChoices.js";
@@ -61,7 +62,7 @@ export function readMachineTables(
   const vmSheets = lists.flatMap(({ sheet, vmRows }) => (vmRows ? sheet : []));
   if (vmSheets[1] && !vmSheets.every(reading.sheets.has))
     found.warnings.push(
-      `The VMs of the sheets ${joinWithAnd(vmSheets.map(getSheetName))} were added up.${vmSheets[0]!.file === vmSheets[1].file ? " To read only one, name it with --sheet." : ""}`,
+      say`The VMs of the sheets ${joinWithAnd(vmSheets.map(getSheetName))} were added up.${vmSheets[0]!.file === vmSheets[1].file ? advice` To read only one, name it with ${flag("--sheet")}.` : ""}`,
     );
   found.warnings.push(...reading.warnings);
   const findCluster = createClusterFinder([...hosts, ...vms], isVmware);

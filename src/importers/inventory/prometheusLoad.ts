@@ -1,6 +1,7 @@
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments } from "../../input/configFiles/yamlConfigTree.js";
+import { advice, type Message, say, setFlag } from "../../input/format/messages/message.js";
 import { hasPrometheusWarnings, listPrometheusSeries } from "../outages/prometheus/parseResponse.js";
 import type { LoadHistory } from "./inventoryTypes.js";
 import { looksLikeCounter, summarizeSeries, toRates } from "./loadSeries.js";
@@ -17,7 +18,7 @@ export const isPrometheusText = ({ text }: ImportedTextFile): boolean =>
  */
 export function readPrometheusLoad(source: ImportedTextFile, unit: LoadUnit | undefined): LoadHistory {
   const documents = parseYamlConfigDocuments(source);
-  const warnings = documents.some(hasPrometheusWarnings)
+  const warnings: Message[] = documents.some(hasPrometheusWarnings)
     ? ["Prometheus attached a warning, so the result may be partial."]
     : [];
   const series = documents.flatMap((document) => listPrometheusSeries(source, document));
@@ -48,8 +49,8 @@ export function readPrometheusLoad(source: ImportedTextFile, unit: LoadUnit | un
   if (unit === undefined && !isNamedCounter)
     warnings.push(
       read === "counter"
-        ? "The values only rise, so they were read as a counter. If they are rates, add --load-unit /s."
-        : `The values were read as rates per second, as rate() gives them. If they ${keepsRising ? "are a counter, add --load-unit counter" : "come from increase(), add --load-unit count"}.`,
+        ? say`The values only rise, so they were read as a counter.${advice` If they are rates, ${setFlag("--load-unit", "/s", "add")}.`}`
+        : say`The values were read as rates per second, as rate() gives them.${advice` If they ${keepsRising ? say`are a counter, ${setFlag("--load-unit", "counter", "add")}` : say`come from increase(), ${setFlag("--load-unit", "count", "add")}`}.`}`,
     );
   const labeled = samples.map((one, i) => ({
     name: `series ${i + 1}`,

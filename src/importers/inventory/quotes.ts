@@ -1,8 +1,11 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
+import { advice, say } from "../../input/format/messages/message.js";
+import { storeMessages } from "../../input/format/messages/storedMessages.js";
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { findWattsPerUnit } from "../../input/units/power.js";
-import { omitUndefined, unique } from "../../kernel/collections.js";
-import { formatColumnChoice } from "../tables/columnChoices.js";
+import { omitUndefined } from "../../kernel/collections.js";
+import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { nameColumns } from "../tables/columns.js";
 import { settleRivals } from "../tables/rivalColumns.js";
@@ -58,7 +61,7 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
     const [count, price] = [columns.count, findPriceColumn(table)!];
     if (count.sample.some((cell) => Number(cell) !== 1))
       table.warnings.push(
-        `${table.describeColumn(price)} was read as the price of one host. If it is for all under ${nameColumns([count])}, use ${formatColumnChoice("totalPrice", table.identify(price))}.`,
+        say`${table.describeColumn(price)} was read as the price of one host.${advice` If it is for all under ${nameColumns([count])}, use ${columnChoice("totalPrice", table.identify(price))}.`}`,
       );
     table.explained.add(count.index);
     delete columns.count;
@@ -138,7 +141,7 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   });
   if (columns.threads)
     table.warnings.push(
-      `${table.describeColumn(columns.threads)} counts threads, so ${table.readCount(priced[0].row, columns.threads, shared.MAX_CORES)} were taken as ${quotes[0]!.cores} cores. If each is a whole core, use ${formatColumnChoice("cores", table.identify(columns.threads))}.`,
+      say`${table.describeColumn(columns.threads)} counts threads, so ${table.readCount(priced[0].row, columns.threads, shared.MAX_CORES)!} were taken as ${quotes[0]!.cores} cores.${advice` If each is a whole core, use ${columnChoice("cores", table.identify(columns.threads))}.`}`,
     );
   warnOfImplausibleSizes(
     table,
@@ -148,8 +151,8 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   );
   table.units.set(findPriceColumn(table)!.index, quotes[0]!.price.currency);
   reading.account([table], UNUSED_QUOTE_COLUMNS);
-  const warnings = unique(reading.warnings);
-  return warnings[0] ? quotes.with(0, { ...quotes[0]!, warnings }) : quotes;
+  const warnings = uniqueMessages(reading.warnings);
+  return warnings[0] ? quotes.with(0, { ...quotes[0]!, ...storeMessages({ warnings }) }) : quotes;
 }
 
 function readWatts(table: QuoteTable, row: SheetRow): number | undefined {

@@ -7,6 +7,7 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently, detectEncoding } from "../../input/configFiles/decodeText.js";
+import { advice, flag, forTerminal, say } from "../../input/format/messages/message.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import type { InputFile, Sheet } from "../tables/sheets.js";
 import { isWorkbook, readCsv, readWorkbook } from "../tables/sheets.js";
@@ -82,7 +83,7 @@ export async function readInventoryOrLoad(
   if (!isOnlyTable) return undefined;
   throw new UnparsableFileError(
     { file: name },
-    "has no table of VMs, hosts or load; for VMs, name the columns in a header, or with --columns cores=HEADER,memory=HEADER (totalCores and totalMemory for sums)",
+    say`has no table of VMs, hosts or load; for VMs, name the columns in a header${advice`, or with ${flag("--columns", "cores=HEADER,memory=HEADER")}${forTerminal(" (totalCores and totalMemory for sums)")}`}`,
     "name,vcpus,memory_gb",
   );
 }

@@ -1,6 +1,7 @@
 // Holds the VMs of a cluster against what its hosts report.
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, flag, type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../input/units/fraction.js";
@@ -16,7 +17,7 @@ import type { Usage } from "./vmUsage.js";
 export interface ReconciledWorkloads {
   readonly workloads: readonly InventoryWorkload[];
   readonly unlisted: InventoryWorkload | undefined;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Message[];
 }
 
 /** The share of their memory or cores that hosts may use beyond their VMs: for the hypervisor, and for storage that they serve. */
@@ -36,7 +37,7 @@ export function reconcileWithHosts(
   vms: readonly VmRow[],
   hosts: readonly HostRow[],
 ): ReconciledWorkloads {
-  const warnings: string[] = [];
+  const warnings: Message[] = [];
   const unlisted = findUnlisted(vms, hosts);
   if (unlisted) {
     const { count, memoryBytes } = sumResources(vms.map(({ workload }) => workload));
@@ -57,7 +58,7 @@ export function reconcileWithHosts(
     if (share === 1) continue;
     workloads = workloads.map((vm) => (vm[key] ? { ...vm, [key]: vm[key] * share } : vm));
     warnings.push(
-      `The VMs' ${name} peaks in ${quoteValueForMessage(cluster)} add up to more than its hosts have, so they did not coincide. --measured-use counts ${formatPercent(share, 2)} of each.`,
+      say`The VMs' ${name} peaks in ${quoteValueForMessage(cluster)} add up to more than its hosts have, so they did not coincide.${advice` ${flag("--measured-use")} counts ${formatPercent(share, 2)} of each.`}`,
     );
   }
   const shared = shareHostUsage(unlisted ? [...workloads, unlisted] : workloads, hosts);

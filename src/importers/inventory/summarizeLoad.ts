@@ -1,4 +1,6 @@
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { storeMessages } from "../../input/format/messages/storedMessages.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatInterval } from "../../input/units/duration.js";
 import { HOUR, WEEK, YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, maxBy, sum } from "../../kernel/collections.js";
@@ -31,7 +33,7 @@ export function summarizeLoad(
   file: string,
   given: readonly LoadSample[],
   unit: "count" | number,
-  notes: readonly string[],
+  notes: readonly Message[],
 ): LoadHistory {
   const interval = findUsualInterval(given);
   const period = unit === "count" ? interval : unit;
@@ -41,13 +43,14 @@ export function summarizeLoad(
   const [peakTime, peak] = maxBy(samples, ([, rate]) => rate);
   const missing = Math.round((end - start) / interval) + 1 - samples.length;
   const growth = estimateGrowth(samples, interval);
-  const warnings = [
-    ...notes,
+  const warnings = flattenAndDropFalsy(
+    notes,
     missing > 0 && interval < 4 * WEEK && `The history lacks ${formatCountWithNoun(missing, "sample")}.`,
     interval >= HOUR && `The samples are ${formatInterval(interval)} apart, so shorter peaks may be higher.`,
-    !growth && "The history is too short to show growth, which takes six months, so only --growth counts.",
+    !growth &&
+      say`The history is too short to show growth, which takes six months, so only ${forTerminal("--growth", "the stated growth")} counts.`,
     growth?.isSeasonal === false && "The history is too short to tell growth from seasons, which takes 15 months.",
-  ].filter((warning) => typeof warning === "string");
+  );
   return {
     kind: "load",
     file,
@@ -57,7 +60,7 @@ export function summarizeLoad(
     mean: sum(rates) / rates.length,
     p95: findQuantile(rates, 0.95),
     growthPerYear: growth?.perYear,
-    warnings,
+    ...storeMessages({ warnings }),
   };
 }
 

@@ -1,6 +1,7 @@
 // Decides which columns give the count, the CPUs and the memory of VMs.
 
-import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
+import { advice, say } from "../../input/format/messages/message.js";
+import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { matchesAny, nameColumns } from "../tables/columns.js";
 import { settleRivals } from "../tables/rivalColumns.js";
@@ -33,7 +34,7 @@ function settleCountOfGuests(table: VmTable): void {
     );
   } else if (countsPods || (isNumbered && isLarge))
     table.warnings.push(
-      `${table.describeColumn(count)} multiplies the sizes in each row. If it counts what runs on one machine, use ${formatColumnChoice(IGNORED_ROLE, table.identify(count))}.`,
+      say`${table.describeColumn(count)} multiplies the sizes in each row.${advice` If it counts what runs on one machine, use ${columnChoice(IGNORED_ROLE, table.identify(count))}.`}`,
     );
 }
 
@@ -53,7 +54,7 @@ export function findCoreFactor(table: VmTable): Column | undefined {
   if (factor.key.endsWith("vcpu") || factors.some((by, i) => counts[i]! % by! > 0)) {
     table.chosen.push({ role: patterns === SOCKET_PATTERNS ? "sockets" : "coresPerSocket", column: factor });
     table.warnings.push(
-      `${start} was multiplied by ${name}. If it has all vCPUs already, use ${formatColumnChoice("cores", table.identify(cores))}.`,
+      say`${start} was multiplied by ${name}.${advice` If it has all vCPUs already, use ${columnChoice("cores", table.identify(cores))}.`}`,
     );
     return factor;
   }

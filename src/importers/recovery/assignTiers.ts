@@ -1,9 +1,10 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { type Message, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
-import { formatColumnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
+import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import { nameAllTargets, nameTargets } from "../tables/targetColumns.js";
 import { RuleTester, type TierCandidate } from "./ruleTests.js";
 import { readStatedTiers } from "./statedTiers.js";
@@ -37,7 +38,7 @@ export function assignTiers(
   vms: readonly TierCandidate[],
   table: TierTable,
   noun: string,
-): { readonly assigned: (string | undefined)[]; readonly warnings: string[] } {
+): { readonly assigned: (string | undefined)[]; readonly warnings: Message[] } {
   const tester = new RuleTester(vms, table.file, noun);
   const implied = listImpliedRules(table);
   const last = table.rules.findIndex(({ text }) => text === "*");
@@ -60,11 +61,11 @@ export function assignTiers(
     const { row, name, header, text } = strays[0];
     const more = strays[1] ? `, and ${strays.length - 1} more rows have unknown tiers too` : "";
     const fix = table.rules[0]
-      ? `, add that tier, or use ${formatColumnChoice(IGNORED_ROLE, header)}`
+      ? say`, add that tier, or use ${columnChoice(IGNORED_ROLE, header)}`
       : ", or add that tier";
     throw new UnparsableFileError(
       { file: row.table.file },
-      `row ${row.line}: ${quoteValueForMessage(name)} is in the tier ${quoteValueForMessage(text)}, which ${table.file} does not have${more}; correct it${fix}`,
+      say`row ${row.line}: ${quoteValueForMessage(name)} is in the tier ${quoteValueForMessage(text)}, which ${table.file} does not have${more}; correct it${fix}`,
       findClosestMatch(
         text,
         table.tiers.map((tier) => tier.name),

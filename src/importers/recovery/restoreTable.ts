@@ -1,5 +1,6 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { storeMessages, type WithMessages } from "../../input/format/messages/storedMessages.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { maxBy, minBy, sumBy } from "../../kernel/collections.js";
@@ -13,7 +14,7 @@ import { isOnlyTotal } from "../tables/totalRows.js";
 import { createUnfinishedFinder } from "./restoreStates.js";
 
 /** What a table of timed restores shows. Rates are in bytes per second. */
-export interface MeasuredRestores {
+export interface MeasuredRestores extends WithMessages {
   readonly kind: "restores";
   readonly file: string;
   readonly count: number;
@@ -120,6 +121,8 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
   );
   return {
     ...{ kind: "restores", file, count: restores.length, bytes, rate: bytes / sumBy(restores, (one) => one.seconds) },
-    ...{ slowest: slowest.rate, fastest: fastest.rate, warnings },
+    slowest: slowest.rate,
+    fastest: fastest.rate,
+    ...storeMessages({ warnings }),
   };
 }

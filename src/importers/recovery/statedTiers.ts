@@ -1,10 +1,11 @@
 // Reads the tier that a list of VMs states for each of them.
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, type Message, say } from "../../input/format/messages/message.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ListedRow, VmSource } from "../inventory/inventoryTypes.js";
-import { formatColumnChoice } from "../tables/columnChoices.js";
+import { columnChoice } from "../tables/columnChoices.js";
 import { NO_VALUE } from "../tables/columns.js";
 import { ALL_TARGET_KINDS } from "../tables/targetColumns.js";
 import { listRows, type RuleTester, readCell, type TierCandidate } from "./ruleTests.js";
@@ -22,8 +23,8 @@ export function readStatedTiers(
   vms: readonly TierCandidate[],
   { tiers, rules }: TierTable,
   tester: RuleTester,
-): { readonly stated: StatedTierOfVm[]; readonly warnings: string[] } {
-  const warnings: string[] = [];
+): { readonly stated: StatedTierOfVm[]; readonly warnings: Message[] } {
+  const warnings: Message[] = [];
   const findTier = createTierFinder(tiers.map(({ name }) => name));
   const needsColumn = tiers.some(({ name }) => !rules.some(({ tier }) => tier === name));
   const tested = unique(rules.flatMap(({ conditions }) => conditions.flatMap(({ column }) => column ?? [])));
@@ -62,14 +63,14 @@ export function readStatedTiers(
       "or",
     );
     const better = others.find((one) => fitting.includes(one));
-    const hint = better ? ` To change that, use ${formatColumnChoice("tier", header[better.index]!)}.` : "";
+    const hint = better ? advice` To change that, use ${columnChoice("tier", header[better.index]!)}.` : "";
     if (used && (others[0] || used.match === "similar"))
       warnings.push(
-        `The VMs' tiers were read from the column ${quoteValueForMessage(header[used.index])}${names && `, and not from ${names}`}.${hint}`,
+        say`The VMs' tiers were read from the column ${quoteValueForMessage(header[used.index])}${names && `, and not from ${names}`}.${hint}`,
       );
     else if (others[0])
       warnings.push(
-        `The VMs' tiers were not read from the column ${names}${better ? "" : ", which names tiers that the table of tiers lacks"}.${hint}`,
+        say`The VMs' tiers were not read from the column ${names}${better ? "" : ", which names tiers that the table of tiers lacks"}.${hint}`,
       );
     return used?.index;
   };

@@ -1,10 +1,13 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
+import { advice, say } from "../../input/format/messages/message.js";
+import { storeMessages, type WithMessages } from "../../input/format/messages/storedMessages.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { formatColumnChoice } from "../tables/columnChoices.js";
+import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
@@ -43,7 +46,7 @@ export interface StatedTier extends RansomwareTargets {
 }
 
 /** The tiers of a site, and the rules that select their VMs. */
-export interface TierTable {
+export interface TierTable extends WithMessages {
   readonly kind: "tiers";
   readonly file: string;
   readonly tiers: readonly StatedTier[];
@@ -129,11 +132,18 @@ export function readTierTableWithRows(
   );
   const doubts = unread.map(
     (column) =>
-      `${table.describeColumn(column)} names tiers, but was not used. If they must be back first, use ${formatColumnChoice("after", column.header)}.`,
+      say`${table.describeColumn(column)} names tiers, but was not used.${advice` If they must be back first, use ${columnChoice("after", column.header)}.`}`,
   );
-  const warnings = unique([...reading.warnings, ...doubts]);
+  const warnings = uniqueMessages([...reading.warnings, ...doubts]);
   return {
-    table: { kind: "tiers", file, tiers, rules, warnings, ...(unreadTargets[0] && { unreadTargets }) },
+    table: {
+      kind: "tiers",
+      file,
+      tiers,
+      rules,
+      ...storeMessages({ warnings }),
+      ...(unreadTargets[0] && { unreadTargets }),
+    },
     rows: named,
   };
 }

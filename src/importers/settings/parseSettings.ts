@@ -131,7 +131,7 @@ const pickTargets = (scenario: unknown): object =>
   );
 
 /** Problems end up in CI logs, so they must not repeat a password that was pasted into the file. */
-const withoutValue = ({ value: _value, message, suggestion, ...problem }: Problem): Problem => ({
+const withoutValue = ({ value: _value, parts: _parts, message, suggestion, ...problem }: Problem): Problem => ({
   ...problem,
   message: maskSecrets(message),
   suggestion: suggestion && maskSecrets(suggestion),

@@ -1,6 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { createMessage, type Message } from "../../input/format/messages/message.js";
 import { secondsPerTimeUnit } from "../../input/units/duration.js";
 import type { ChosenColumn, Column, ColumnUse } from "./columns.js";
 import { splitWords, toColumn } from "./columns.js";
@@ -17,12 +18,14 @@ const normalize = (text: string): string => splitWords(text).join("");
 const reject = (message: string, suggestion?: string) =>
   new UnparsableFileError({ file: "--columns" }, message, suggestion);
 
-/** Returns the flag that gives a column a role, for a message. */
-export const formatColumnChoice = (role: string, header: string): string =>
-  `--columns ${role}='${header
+/** Refers in a message to the choice of a role for a column. */
+export function columnChoice(role: string, header: string, unit?: string): Message {
+  const shown = header
     .replaceAll("'", "")
     .replace(/[\p{Cc}\s]+/gu, " ")
-    .slice(0, 60)}'`;
+    .slice(0, 60);
+  return createMessage([{ kind: "column", role, header: shown, ...(unit && { unit }) }]);
+}
 
 /** The roles that the user gives to columns. Each applies to every table of a command that has such a column. */
 export class ColumnChoices {

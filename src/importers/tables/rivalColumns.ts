@@ -1,9 +1,10 @@
 // Decides between columns that fit the same role, and names them if they differ.
 
+import { advice, say } from "../../input/format/messages/message.js";
 import { maxBy, sumBy } from "../../kernel/collections.js";
 import type { Candidate } from "./assignRoles.js";
 import { compareCandidates } from "./assignRoles.js";
-import { formatColumnChoice } from "./columnChoices.js";
+import { columnChoice } from "./columnChoices.js";
 import type { Column } from "./columns.js";
 import { nameColumns } from "./columns.js";
 import type { NumberReader, Table } from "./table.js";
@@ -34,10 +35,10 @@ export function warnOfRivals(
   others: readonly Pick<Candidate, "column" | "fits">[],
 ): void {
   const fitting = others.find(({ fits }) => fits)?.column;
-  const hint = fitting ? ` To change that, use ${formatColumnChoice(role, table.identify(fitting))}.` : "";
+  const hint = fitting ? advice` To change that, use ${columnChoice(role, table.identify(fitting))}.` : "";
   if (others[0])
     table.warnings.push(
-      `${table.describeColumn(used)} was used, and not ${nameColumns(
+      say`${table.describeColumn(used)} was used, and not ${nameColumns(
         others.map(({ column }) => column),
         "or",
       )}, which ${others[1] ? "differ" : "differs"}.${hint}`,

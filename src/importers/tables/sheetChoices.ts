@@ -1,6 +1,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, flag, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { Sheet } from "./sheets.js";
@@ -46,15 +47,15 @@ export class SheetChoices {
    * @param contents what was read, such as "tiers".
    * @param fitting the sheets that could be read instead.
    */
-  account(contents: string, all: readonly Sheet[], read: readonly Sheet[], fitting: readonly Sheet[]): string[] {
+  account(contents: string, all: readonly Sheet[], read: readonly Sheet[], fitting: readonly Sheet[]): Message[] {
     for (const { name } of all) if (name !== undefined) this.seen.add(name);
     for (const { name = "" } of read) this.used.add(fold(name));
     return [...groupBy(read, ({ file }) => file)].flatMap(([file, same]) => {
       const others = all.filter((sheet) => sheet.file === file && sheet.rows[1] && !read.includes(sheet));
       if (same.some(this.has) || (!others[0] && !same[0].isHidden)) return [];
       const other = others.find((sheet) => fitting.includes(sheet) && !/['\p{Cc}]/u.test(sheet.name!));
-      const hint = other ? ` To read another, use --sheet '${other.name}'.` : "";
-      return `Read the ${contents} from the sheet${same[1] ? "s" : ""} ${nameSheets(same)} of ${getFileName(same[0])}${others[0] ? `, and none from ${nameSheets(others)}` : ""}.${hint}`;
+      const hint = other ? advice` To read another, use ${flag("--sheet", `'${other.name}'`)}.` : "";
+      return say`Read the ${contents} from the sheet${same[1] ? "s" : ""} ${nameSheets(same)} of ${getFileName(same[0])}${others[0] ? `, and none from ${nameSheets(others)}` : ""}.${hint}`;
     });
   }
 
@@ -63,11 +64,11 @@ export class SheetChoices {
     const unused = this.names.find((name) => !this.used.has(fold(name)));
     if (unused === undefined) return;
     const known = [...this.seen];
-    const reject = (message: string, fix?: string) => new UnparsableFileError({ file: "--sheet" }, message, fix);
+    const reject = (message: Message, fix?: string) => new UnparsableFileError({ file: "--sheet" }, message, fix);
     if (!known[0]) throw reject("applies to a workbook, but none was given; remove the flag");
     if (known.some((name) => fold(name) === fold(unused)))
       throw reject(
-        `${quoteValueForMessage(unused)} has no table that this command needs; name its columns with --columns, or remove the flag`,
+        say`${quoteValueForMessage(unused)} has no table that this command needs${advice`; name its columns with ${flag("--columns")}${forTerminal(", or remove the flag")}`}`,
       );
     const names = known.map((name) => quoteValueForMessage(name));
     throw reject(

@@ -2,12 +2,13 @@
 
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, flag, type Message, say, toText } from "../../input/format/messages/message.js";
 import { listSome } from "../../input/format/wordingHelpers.js";
 import { normalizeQuantityText, parseLeadingNumber } from "../../input/units/parseNumber.js";
 import { sum, unique } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { assignRoles, type Candidate, type RoleRules } from "./assignRoles.js";
-import { type ColumnChoices, formatColumnChoice } from "./columnChoices.js";
+import { type ColumnChoices, columnChoice } from "./columnChoices.js";
 import type { ChosenColumn, Column } from "./columns.js";
 import { formatColumnIndex, isNumericCell, NO_VALUE, nameColumns, readHeader, splitWords } from "./columns.js";
 import { AMBIGUOUS_NUMBER, describeAmbiguity, findDecimalMark } from "./decimalMarks.js";
@@ -61,7 +62,7 @@ export class Table<Role extends string> {
   readonly rows: readonly SheetRow[];
   /** The number of rows that are remarks. */
   readonly remarks: number;
-  readonly warnings: string[] = [];
+  readonly warnings: Message[] = [];
   /** The columns that the user, or a reader, has given a role. Several may have the same. */
   readonly chosen: ChosenColumn[];
   /** By index, the units that were taken for columns whose headers state none. */
@@ -147,12 +148,12 @@ export class Table<Role extends string> {
 
   /** Checks that these columns exist, and that no row has more cells than the header. */
   require(examples: Partial<Record<Role, string>>): this {
-    for (const [role, example] of Object.entries(examples))
-      if (!this.columns[role as Role])
+    for (const [role, example] of Object.entries(examples) as [Role, string][])
+      if (!this.columns[role])
         throw this.createError(
           this.headerRow,
           undefined,
-          `the header has no column such as "${example}"; add one, or name it with --columns ${role}=HEADER`,
+          say`the header has no column such as "${example}"; add one${advice`, or name it with ${flag("--columns", `${role}=HEADER`)}`}`,
         );
     const wide = this.rows.find(({ cells }) => cells.some((cell, i) => i >= this.header.length && cell !== ""));
     if (wide)
@@ -164,11 +165,13 @@ export class Table<Role extends string> {
     return this;
   }
 
-  createError({ line }: SheetRow, column: Column | undefined, message: string): UnparsableFileError {
+  createError({ line }: SheetRow, column: Column | undefined, message: Message): UnparsableFileError {
     const sheet = this.sheet.name === undefined ? "" : `sheet ${quoteValueForMessage(this.sheet.name)}, `;
     const cell = column ? `, column ${formatColumnIndex(column.index)} (${quoteValueForMessage(column.header)})` : "";
-    const error = new UnparsableFileError({ file: this.sheet.file }, `${sheet}row ${line}${cell}: ${message}`);
-    return column ? Object.assign(error, { cell: { line, columnIndex: column.index, message } }) : error;
+    const error = new UnparsableFileError({ file: this.sheet.file }, say`${sheet}row ${line}${cell}: ${message}`);
+    return column
+      ? Object.assign(error, { cell: { line, columnIndex: column.index, message: toText(message) } })
+      : error;
   }
 
   /** Creates the error that a cell's value has a problem. */
@@ -314,9 +317,9 @@ export class Table<Role extends string> {
     const role = this.findUse(column)?.role ?? "";
     // Naming one of several columns that are added up would drop the others.
     const isAlone = this.chosen.filter((one) => one.role === role).length < 2;
-    const fix = isAlone ? `use ${formatColumnChoice(role, `${column.header} (${unit})`)}` : "add it to the header";
+    const fix = isAlone ? say`use ${columnChoice(role, column.header, unit)}` : "add it to the header";
     this.warnings.push(
-      `${this.describeColumn(column)} states no unit and was read as ${unit}. To state that or another, ${fix}.`,
+      say`${this.describeColumn(column)} states no unit and was read as ${unit}.${advice` To state that or another, ${fix}.`}`,
     );
     return unit.toLowerCase();
   }

@@ -1,6 +1,7 @@
+import { advice, type Message, say } from "../../input/format/messages/message.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import type { RoleRules } from "./assignRoles.js";
-import { ColumnChoices, formatColumnChoice, IGNORED_ROLE } from "./columnChoices.js";
+import { ColumnChoices, columnChoice, IGNORED_ROLE } from "./columnChoices.js";
 import { formatColumnIndex } from "./columns.js";
 import { findTable } from "./findTable.js";
 import { isSummary, SheetChoices } from "./sheetChoices.js";
@@ -12,7 +13,7 @@ import { warnOfUnusedColumns } from "./unusedColumns.js";
 /** Accounts for the sheets, columns and rows of some files: what was used for what, and what is in doubt. */
 export class TableReading {
   /** Whole sentences. */
-  readonly warnings: string[] = [];
+  readonly warnings: Message[] = [];
   /** Likewise, but these quote the name of a row. */
   readonly rowWarnings: string[] = [];
   /** The rows that are no entries. */
@@ -76,9 +77,9 @@ export class TableReading {
   }
 }
 
-const warnOfGuesses = (table: Table<string>): string[] =>
+const warnOfGuesses = (table: Table<string>): Message[] =>
   Object.entries(table.columns).flatMap(([role, column]) =>
     column && table.isGuessed(role) && !table.isChosen(role)
-      ? `${table.describeColumn(column)} was read as the ${camelCaseToWords(role).replace(/\b(?:r[tp]o|mtpd|wrt)$/, (name) => name.toUpperCase())}. To confirm that, use ${formatColumnChoice(role, table.identify(column))}; if it is wrong, use the role ${IGNORED_ROLE}.`
+      ? say`${table.describeColumn(column)} was read as the ${camelCaseToWords(role).replace(/\b(?:r[tp]o|mtpd|wrt)$/, (name) => name.toUpperCase())}.${advice` To confirm that, use ${columnChoice(role, table.identify(column))}; if it is wrong, use the role ${IGNORED_ROLE}.`}`
       : [],
   );

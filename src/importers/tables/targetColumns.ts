@@ -1,11 +1,12 @@
 // Reads recovery targets, which a table of tiers and a list of VMs state in the same way.
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, say } from "../../input/format/messages/message.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Candidate, RoleRule } from "./assignRoles.js";
-import { formatColumnChoice } from "./columnChoices.js";
+import { columnChoice } from "./columnChoices.js";
 import type { Column } from "./columns.js";
 import { isNumericCell, isPercentage } from "./columns.js";
 import { contradicts, warnOfRivals } from "./rivalColumns.js";
@@ -179,7 +180,7 @@ function createRoleReader(table: TargetTable, role: TargetRole): NumberReader {
   for (const { column } of all) table.explained.add(column.index);
   if (isAchieved(first))
     table.warnings.push(
-      `${table.describeColumn(first.column)} was read as the target, since no other states one. To confirm that, use ${formatColumnChoice(role, table.identify(first.column))}.`,
+      say`${table.describeColumn(first.column)} was read as the target, since no other states one.${advice` To confirm that, use ${columnChoice(role, table.identify(first.column))}.`}`,
     );
   const parts = selectTimeParts(table, [first.column, ...all.flatMap((one) => (one === first ? [] : one.column))]);
   const use = (columns: readonly Column[]) => table.chosen.push(...columns.map((column) => ({ role, column })));
@@ -203,7 +204,7 @@ function createRoleReader(table: TargetTable, role: TargetRole): NumberReader {
   if (used[1]) {
     use(used);
     table.warnings.push(
-      `${table.describeColumns(used)} differ, so each row takes ${peers[0] ? "the stricter one" : "the first that has a time"}. To take only one, use ${formatColumnChoice(role, table.identify(used[1]))}.`,
+      say`${table.describeColumns(used)} differ, so each row takes ${peers[0] ? "the stricter one" : "the first that has a time"}.${advice` To take only one, use ${columnChoice(role, table.identify(used[1]))}.`}`,
     );
   }
   const others = rivals.filter(({ column }) => !used.includes(column));

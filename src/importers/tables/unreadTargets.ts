@@ -1,4 +1,5 @@
-import { formatColumnChoice, IGNORED_ROLE } from "./columnChoices.js";
+import { advice, say, type TypedText, toTypedText } from "../../input/format/messages/message.js";
+import { columnChoice, IGNORED_ROLE } from "./columnChoices.js";
 import { NO_VALUE } from "./columns.js";
 import {
   isAboutRansomware,
@@ -11,7 +12,7 @@ import {
 import { holdsDurations } from "./timeCells.js";
 
 /** Targets that a table seems to state, and that were not read. */
-export interface UnreadTargets {
+export interface UnreadTargets extends TypedText {
   /** Which they may be. */
   readonly kinds: readonly TargetKind[];
   /** A sentence without its final period. */
@@ -52,14 +53,15 @@ export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): 
     const remedy = !hasTimes
       ? "write times such as 4h"
       : named[0] && kinds.length === 1
-        ? `use ${formatColumnChoice(kinds[0]!, name)}`
+        ? say`use ${columnChoice(kinds[0]!, name)}`
         : `call it ${kinds.map((kind) => TARGET_LABELS[kind]).join(" or ")}`;
     const [text, dismiss] = [
-      `${table.describeColumn(column)} looks like a target, but was not used.`,
-      formatColumnChoice(IGNORED_ROLE, name),
+      `${table.describeColumn(column)} looks like a target, but was not used`,
+      columnChoice(IGNORED_ROLE, name),
     ];
-    if (kinds[0] && isLikely) return { kinds, text: `${text} If it is one, ${remedy}; if not, use ${dismiss}` };
-    table.warnings.push(`${text} If that is right, use ${dismiss}.`);
+    if (kinds[0] && isLikely)
+      return { kinds, ...toTypedText(say`${text}${advice`. If it is one, ${remedy}; if not, use ${dismiss}`}`) };
+    table.warnings.push(say`${text}.${advice` If that is right, use ${dismiss}.`}`);
     return [];
   });
 }

@@ -1,7 +1,9 @@
 // Names the columns that were not used, and could change the answer.
 
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { advice, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { formatColumnChoice, IGNORED_ROLE } from "./columnChoices.js";
+import { columnChoice, IGNORED_ROLE } from "./columnChoices.js";
 import type { Column } from "./columns.js";
 import { hasByteUnit, matchesAny, nameColumns } from "./columns.js";
 import type { Table } from "./table.js";
@@ -32,13 +34,16 @@ function holdsAmounts(table: Table<string>, column: Column): boolean {
 }
 
 /** Returns the flags that give a column a role, if its header and its values fit one. */
-function suggestRole(table: Table<string>, column: Column, { additive = [] }: UnusedColumnRules): string | undefined {
+function suggestRole(table: Table<string>, column: Column, { additive = [] }: UnusedColumnRules): Message | undefined {
   const role = Object.keys(table.candidates).find((one) =>
     table.candidates[one]!.some((candidate) => candidate.column.index === column.index && candidate.fits),
   );
   if (!role) return undefined;
   const kept = additive.includes(role) ? table.header.filter((one) => table.findUse(one)?.role === role) : [];
-  return [...kept, column].map((one) => formatColumnChoice(role, table.identify(one))).join(" ");
+  return joinMessages(
+    [...kept, column].map((one) => columnChoice(role, table.identify(one))),
+    forTerminal(" ", " and "),
+  );
 }
 
 const MAX_HINTS = 2;
@@ -51,7 +56,7 @@ export function warnOfUnusedColumns(
   views: readonly Table<string>[],
   unused: readonly Column[],
   rules: UnusedColumnRules,
-): string[] {
+): Message[] {
   const table = views[0]!;
   const couldMatter = (view: Table<string>, column: Column): boolean =>
     !matchesAny(column, rules.harmless) && (holdsAmounts(view, column) || rules.matters?.(column, view) === true);
@@ -64,9 +69,9 @@ export function warnOfUnusedColumns(
   return flattenAndDropFalsy(
     hinted.map(
       ({ column, hint }) =>
-        `${table.describeColumn(column)} was not used. If it should be, use ${hint}; if not, use the role ${IGNORED_ROLE}.`,
+        say`${table.describeColumn(column)} was not used.${advice` If it should be, use ${hint!}; if not, use the role ${IGNORED_ROLE}.`}`,
     ),
     rest[0] &&
-      `${table.describeColumn(rest[0])} was not used${rest[1] ? `, nor ${rest[2] ? "were" : "was"} ${nameColumns(rest.slice(1))}` : ""}. If that is right, use ${formatColumnChoice(IGNORED_ROLE, table.identify(rest[0]))}${rest[1] ? ", and so on" : ""}.`,
+      say`${table.describeColumn(rest[0])} was not used${rest[1] ? `, nor ${rest[2] ? "were" : "was"} ${nameColumns(rest.slice(1))}` : ""}.${advice` If that is right, use ${columnChoice(IGNORED_ROLE, table.identify(rest[0]))}${rest[1] ? ", and so on" : ""}.`}`,
   );
 }

@@ -1,4 +1,6 @@
 import type { Problem } from "../diagnostics/inputProblem.js";
+import { type Message, toText } from "../format/messages/message.js";
+import { toProblemText } from "../format/messages/problemText.js";
 import { unwrapCodeFence } from "../yaml/cleanPastedText.js";
 
 /**
@@ -44,9 +46,14 @@ export class UnparsableFileError extends Error {
   /** The cell of a table that it is about, and the message without that place. */
   declare readonly cell?: { readonly line: number; readonly columnIndex: number; readonly message: string };
 
-  constructor(at: SourceLocation | { readonly file: string }, message: string, suggestion?: string) {
-    super(message);
-    this.problem = { file: at.file, line: "line" in at ? at.line : undefined, path: "", message, suggestion };
+  constructor(at: SourceLocation | { readonly file: string }, message: Message, suggestion?: string) {
+    super(toText(message));
+    this.problem = {
+      file: at.file,
+      line: "line" in at ? at.line : undefined,
+      path: "",
+      ...toProblemText(message, suggestion),
+    };
   }
 }
 

@@ -1,3 +1,5 @@
+import type { Message } from "../format/messages/message.js";
+import { toProblemText } from "../format/messages/problemText.js";
 import type { InvalidInputResult, Problem } from "./inputProblem.js";
 
 /** Thrown to end a command because of invalid user input. It carries all problems at once, and leads to exit code 2. */
@@ -61,8 +63,8 @@ export async function runStepsCollectingProblemsAsync<Results extends unknown[]>
 }
 
 /** Creates an `InputError` with a single problem about a flag or a whole file. */
-export function createInputError(file: string, message: string, suggestion?: string): InputError {
-  return new InputError([{ file, path: "", message, suggestion }]);
+export function createInputError(file: string, message: Message, suggestion?: Message): InputError {
+  return new InputError([{ file, path: "", ...toProblemText(message, suggestion) }]);
 }
 
 /**

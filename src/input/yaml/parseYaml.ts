@@ -119,8 +119,10 @@ function parseText(text: string, file: string, limits: YamlSizeLimits): ParsedYa
         : INVALID_MERGE;
     return createFailedYamlParse([...problems, at(findFirstAlias(document), message)]);
   }
-  const locate = (finding: ValidationFinding) =>
-    at(findYamlFieldOffset(document, finding), finding.message, finding.path, finding.suggestion);
+  const locate = (finding: ValidationFinding) => ({
+    ...at(findYamlFieldOffset(document, finding), finding.message, finding.path, finding.suggestion),
+    ...(finding.parts && { parts: finding.parts }),
+  });
   return { data, problems, locate, textAt: (path) => getYamlScalarSourceText(document, path) };
 }
 

@@ -10,6 +10,9 @@ import {
   unwrapOrThrowInputError,
 } from "../../input/diagnostics/inputError.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { say } from "../../input/format/messages/message.js";
+import { getProblemMessage } from "../../input/format/messages/problemText.js";
+import { restoreMessages, storeMessages } from "../../input/format/messages/storedMessages.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { parseDataRate } from "../../input/units/dataSize.js";
@@ -28,6 +31,7 @@ import { type PlanWithRecovery, toRecoveryPlan } from "../../results/convertPlan
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { filterOverrides } from "../../scenario/commandLineOverrides.js";
+import { nameInput } from "../../scenario/statedInputs.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
@@ -120,7 +124,7 @@ function recoverInventory(
     scenario.overrides ?? {},
     (path) => recovery[HOST_OPTIONS_BY_FIELD[path]] === undefined,
   );
-  const doubts = listInventoryWarnings(inventory);
+  const doubts = restoreMessages(inventory, listInventoryWarnings(inventory));
   const plan = unwrapOrThrowWithDoubts(
     planInventoryRecovery(
       { ...inventory, clusters },
@@ -195,8 +199,9 @@ export function createStackPlanWithRecovery(
     if (!(error instanceof InputError)) throw error;
     const plan = createStackPlan(omitSiteWideFlags(inputs.scenario), progress);
     if ("problems" in plan) throw error;
-    const [{ file, message }] = error.problems as [Problem];
-    return { ...plan, notes: [...plan.notes, `No recovery from a lost site was planned (${file}: ${message}).`] };
+    const [problem] = error.problems as [Problem];
+    const note = say`No recovery from a lost site was planned (${nameInput(problem.file)}: ${getProblemMessage(problem)}).`;
+    return { ...plan, ...storeMessages({ notes: [...plan.notes, note] }, plan) };
   }
   return planBoth(progress);
 }

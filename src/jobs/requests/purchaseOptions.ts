@@ -1,6 +1,7 @@
 import type { HostQuote } from "../../importers/inventory/inventoryTypes.js";
 import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { say } from "../../input/format/messages/message.js";
 import { parseLicense } from "../../input/units/license.js";
 import type { Money } from "../../input/units/money.js";
 import {
@@ -166,6 +167,6 @@ export function parsePurchaseOptions(options: PurchaseOptions, exchangeRate?: Mo
   if (twice) throw createInputError(source, `two models are named ${quoteValueForMessage(twice.name)}; rename one`);
   const currencies = listCurrencies(request);
   if (currencies.length < 2) return request;
-  const message = `the quotes, licenses and power are priced in ${currencies.join(" and ")}; ${adviseOneCurrency(currencies)}`;
+  const message = say`the quotes, licenses and power are priced in ${currencies.join(" and ")}; ${adviseOneCurrency(currencies)}`;
   throw createInputError(source, message);
 }

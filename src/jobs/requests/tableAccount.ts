@@ -2,6 +2,8 @@ import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
 import type { ColumnUse } from "../../importers/tables/columns.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
+import type { Message } from "../../input/format/messages/message.js";
+import { toProblemText } from "../../input/format/messages/problemText.js";
 
 /** How the tables of a question were read. The library is given tables that are parsed already, and so has no account. */
 export interface TableAccount {
@@ -21,12 +23,12 @@ export const addColumnUses = <Result extends object>(result: Result, { columns =
 export function unwrapOrThrowWithDoubts<Plan extends object>(
   plan: Plan | InvalidInputResult,
   file: string,
-  doubts: readonly string[],
+  doubts: readonly Message[],
 ): Plan {
   if (!("problems" in plan)) return plan;
   const isAboutSizes = plan.problems.some((problem) => [file, "--host", "--quotes"].includes(problem.file));
   throw new InputError([
     ...plan.problems,
-    ...(isAboutSizes ? doubts : []).map((message) => ({ file, path: "", message })),
+    ...(isAboutSizes ? doubts : []).map((message) => ({ file, path: "", ...toProblemText(message) })),
   ]);
 }

@@ -1,6 +1,7 @@
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
 import { countNodesForLoad } from "../../cluster/workload/loadPeriods.js";
+import { type Message, say, toText } from "../../input/format/messages/message.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { LoadSharingMode } from "../../results/capacityResultSchema.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
@@ -35,7 +36,8 @@ export function explainOverloadExclusion(
   const after = limit && computeLoadAfterFailure(scenario, design);
   if (!after) return undefined;
   const isBinding = limit.isStated || after.collapsesAbove !== undefined || canSpreadLoad(context);
-  return isBinding ? explainOverload(scenario.spec, after) : undefined;
+  const overload = isBinding ? explainOverload(scenario.spec, after) : undefined;
+  return overload && toText(overload);
 }
 
 const canSpreadLoad = (context: ParsedPlanRequest): boolean =>
@@ -58,11 +60,11 @@ export function describeHeadroom({ scenario, design }: ScenarioWithDesign): stri
 }
 
 /** Explains why a recommended cluster cannot have a node less, if that is for lack of headroom. */
-export function explainSmallestSafeSize({ scenario: { spec, architecture } }: ScenarioWithDesign): string | undefined {
+export function explainSmallestSafeSize({ scenario: { spec, architecture } }: ScenarioWithDesign): Message | undefined {
   const { load, nodes, utilizationLimit } = spec;
   if (!load || !utilizationLimit || nodes < 3 || !findArchitecture(architecture)?.sharesLoad) return undefined;
   const overload = explainOverload(spec, computeLoadOnSurvivors(spec, load, "node", nodes - 2, 1));
-  return overload && `Why not ${nodes - 1} nodes? They cost less, but ${overload}.`;
+  return overload && say`Why not ${nodes - 1} nodes? They cost less, but ${overload}.`;
 }
 
 /** What a load requires of a cluster, whatever its availability target. */

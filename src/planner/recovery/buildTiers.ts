@@ -5,6 +5,9 @@ import type { TierTable } from "../../importers/recovery/tierTable.js";
 import type { RansomwareTargets, RecoveryTargets } from "../../importers/tables/targetColumns.js";
 import type { UnreadTargets } from "../../importers/tables/unreadTargets.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { mapOpening } from "../../input/format/messages/combineMessages.js";
+import { forTerminal, type Message, say, toTypedText } from "../../input/format/messages/message.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, formatCountWithNoun, listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
@@ -32,7 +35,7 @@ export interface TieredSite {
   readonly restoreRate?: number | undefined;
   readonly withoutTier: readonly string[];
   readonly warnings: readonly ScenarioWarning[];
-  readonly notes: readonly string[];
+  readonly notes: readonly Message[];
   readonly assumptions: RecoveryPlanResult["assumptions"];
 }
 
@@ -91,14 +94,17 @@ export const warnOfUnreadTargets = (
   others: readonly (RecoveryTargets & RansomwareTargets)[],
   { survive }: RecoveryTerms,
 ): ScenarioWarning[] =>
-  unread.flatMap(({ kinds, text }) =>
+  unread.flatMap(({ kinds, ...message }) =>
     kinds.every(
       (kind) =>
         (kind.startsWith("ransomware") && !survive.includes("ransomware")) ||
         others.some((targets) => targets[kind] !== undefined),
     )
-      ? warnOfDoubts([`${text}.`])
-      : { code: UNCHECKED_REQUIREMENT_CODE, text: text.replace(/^./, (letter) => letter.toLowerCase()) },
+      ? warnOfDoubts([say`${message}.`])
+      : {
+          code: UNCHECKED_REQUIREMENT_CODE,
+          ...toTypedText(mapOpening(message, (words) => words.replace(/^./, (letter) => letter.toLowerCase()))),
+        },
   );
 
 /**
@@ -137,12 +143,15 @@ export function fillTiers(
     .map(({ system }) => system);
   const count = sumBy(left, (system) => system.count);
   const withoutTier = left.map(({ name }) => name);
-  const targets = (terms.rto ?? terms.rpo) === undefined ? "without targets" : "with the targets of --rto and --rpo";
+  const targets =
+    (terms.rto ?? terms.rpo) === undefined
+      ? "without targets"
+      : say`with ${forTerminal("the targets of --rto and --rpo", "the general targets")}`;
   const doubts = flattenAndDropFalsy(
-    table.warnings,
+    restoreMessages(table, table.warnings),
     found.warnings,
     count > 0 &&
-      `${formatCountWithNoun(count, noun)} ${count === 1 ? "is" : "are"} in no tier, and recovered ${targets}: ${nameSystems(withoutTier)}. A rule * takes all that are left.`,
+      say`${formatCountWithNoun(count, noun)} ${count === 1 ? "is" : "are"} in no tier, and recovered ${targets}: ${nameSystems(withoutTier)}. A rule * takes all that are left.`,
   );
   // Those that are left may well be the ones that an empty tier was meant for.
   const empty = table.tiers.filter(

@@ -3,6 +3,8 @@ import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { advice, flag, say } from "../../input/format/messages/message.js";
+import { storeMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -60,7 +62,7 @@ export function planInventoryRecovery(
   const rate =
     prices &&
     !request.purchase.exchangeRate &&
-    `Prices that your quotes do not give are converted at $1 = ${prices.exchange}. Give your rate with --exchange-rate.`;
+    say`Prices that your quotes do not give are converted at $1 = ${prices.exchange}.${advice` Give your rate with ${flag("--exchange-rate")}.`}`;
   return planRecoveryOfSite({ site: { ...site, notes: flattenAndDropFalsy(site.notes, rate) }, terms, request });
 }
 
@@ -175,15 +177,17 @@ function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
       isExhaustive: isExhaustive && protection.isExhaustive,
     },
     warnings,
-    notes: flattenAndDropFalsy(
-      site.notes,
-      place === "cloud" &&
-        link.bytes > 0 &&
-        protection.strategies.some(keepsReplica) &&
-        (tiers.some(({ systems }) => systems.some(({ provisionedBytes }) => provisionedBytes))
-          ? "Replicas are priced at the provisioned size of their disks, as a cloud bills them."
-          : "Replicas are priced at the stated sizes. A cloud bills the provisioned size of each disk, which may be more."),
-    ),
+    ...storeMessages({
+      notes: flattenAndDropFalsy(
+        site.notes,
+        place === "cloud" &&
+          link.bytes > 0 &&
+          protection.strategies.some(keepsReplica) &&
+          (tiers.some(({ systems }) => systems.some(({ provisionedBytes }) => provisionedBytes))
+            ? "Replicas are priced at the provisioned size of their disks, as a cloud bills them."
+            : "Replicas are priced at the stated sizes. A cloud bills the provisioned size of each disk, which may be more."),
+      ),
+    }),
     ...reportDefaults([
       ...new Map(assumptions.map((one) => [`${one.what} ${one.value}`, assumptionSchema.parse(one)])).values(),
     ]),

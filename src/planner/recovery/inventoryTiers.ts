@@ -6,6 +6,7 @@ import { TARGET_KINDS } from "../../importers/tables/targetColumns.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, flag, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { maxBy, sumBy } from "../../kernel/collections.js";
@@ -30,7 +31,7 @@ function listVms({ listedVms, clusters }: Inventory): ListedVm[] {
 }
 
 /** What is assumed for the VMs without a size, and the end of a sentence that says so. */
-type AssumedSize = Pick<RecoveredSystem, "bytes" | "maxBytes"> & { readonly reason: string };
+type AssumedSize = Pick<RecoveredSystem, "bytes" | "maxBytes"> & { readonly reason: Message };
 
 /** Assumes the mean of the other VMs, or an equal share of what `--data-size` leaves. */
 function assumeSize(vms: readonly ListedVm[], { scenario }: RecoveryTerms): AssumedSize {
@@ -39,13 +40,17 @@ function assumeSize(vms: readonly ListedVm[], { scenario }: RecoveryTerms): Assu
   const { size, isSizeAssumed } = scenario.spec.backup.data;
   if (!isSizeAssumed && size > known.storageBytes) {
     const bytes = (size - known.storageBytes) / (all.count - known.count);
-    return { bytes, maxBytes: bytes, reason: `an equal share of ${sized[0] ? "the rest of " : ""}--data-size` };
+    return {
+      bytes,
+      maxBytes: bytes,
+      reason: say`an equal share of ${sized[0] ? "the rest of " : ""}${forTerminal("--data-size", "the stated data size")}`,
+    };
   }
   if (sized[0]) {
     const maxBytes = maxBy(sized, ({ storageBytes }) => storageBytes).storageBytes;
     return { bytes: known.storageBytes / known.count, maxBytes, reason: "the mean of the others" };
   }
-  const reason = "a guess. Add a column such as Disk (GB), or give their total with --data-size";
+  const reason = say`a guess${advice`. Add a column such as Disk (GB)`}${advice`, or give their total with ${flag("--data-size")}`}`;
   return { bytes: size, maxBytes: Number.POSITIVE_INFINITY, reason };
 }
 
@@ -95,18 +100,21 @@ export function buildInventoryTiers(
   const tierColumn = vms.find(({ tier }) => tier)?.row?.table.tierHeader;
   const doubts = flattenAndDropFalsy(
     count > 0 &&
-      `${formatCountWithNoun(count, "VM")} ${count === 1 ? "has" : "have"} no size: ${nameSystems(unsized.map(({ name }) => name))}. Each counts as ${formatDataSize(assumed.bytes)}, ${reason}.`,
+      say`${formatCountWithNoun(count, "VM")} ${count === 1 ? "has" : "have"} no size: ${nameSystems(unsized.map(({ name }) => name))}. Each counts as ${formatDataSize(assumed.bytes)}, ${reason}.`,
     deviating[0] &&
       `The list of VMs gives ${nameSystems(deviating.map(({ name }) => name))} other targets than the table of tiers does. The stricter ones count.`,
     untargeted &&
-      `No RTO or RPO was read for ${nameSystems(untargeted.systems.map(({ name }) => name))}. Empty cells take --rto and --rpo.`,
+      say`No RTO or RPO was read for ${nameSystems(untargeted.systems.map(({ name }) => name))}.${advice` Empty cells take ${flag("--rto")} and ${flag("--rpo")}.`}`,
     ownKinds
       .filter((kind) => vms.some((vm) => vm[kind]! > terms[kind]!))
-      .map((kind) => `Each VM's own ${kind.toUpperCase()} replaces --${kind}, even where it is longer.`),
+      .map(
+        (kind) =>
+          say`Each VM's own ${kind.toUpperCase()} replaces ${forTerminal(`--${kind}`, "the general one")}, even where it is longer.`,
+      ),
     !table &&
       !ownKinds[0] &&
       tierColumn &&
-      `The column ${quoteValueForMessage(tierColumn)} was not used, so all VMs are in one tier. Give the targets of each tier with --tiers.`,
+      say`The column ${quoteValueForMessage(tierColumn)} was not used, so all VMs are in one tier.${advice` Give the targets of each tier with ${flag("--tiers")}.`}`,
   );
   const unused = findUnusedInputs(terms.scenario.statedInputs, {
     "needs.data.size": !isSizeUsed && `the inventory has the sizes, ${formatDataSize(storageBytes)} in all`,

@@ -6,6 +6,9 @@ import type {
   ListedVm,
 } from "../../importers/inventory/inventoryTypes.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
+import { joinMessagesWithAnd } from "../../input/format/messages/combineMessages.js";
+import { say } from "../../input/format/messages/message.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { maxBy } from "../../kernel/collections.js";
 import { findRoughExchangeRate } from "../../scenario/prices/pricesSchema.js";
@@ -105,9 +108,9 @@ export function sizeRecoveryHosts(
       minimum: purchase!.minimumHosts,
       model: { name: model, cores: host!.cores, memoryBytes: host!.memoryBytes, isAssumed },
     },
-    warnings: [...warnOfDoubts(request.models.flatMap((one) => one.warnings ?? [])), ...warnings],
+    warnings: [...warnOfDoubts(request.models.flatMap((one) => restoreMessages(one, one.warnings))), ...warnings],
     notes: flattenAndDropFalsy(
-      `The hosts are sized with ${joinWithAnd(rules)}.`,
+      say`The hosts are sized with ${joinMessagesWithAnd(restoreMessages(plan.result, rules))}.`,
       count > 0 &&
         `${formatCountWithNoun(count, "VM")} without CPUs or memory take as much room as the mean of the others.`,
       unpriced[0] && `The cost leaves out the ${joinWithAnd(unpriced)} of the hosts, which the quote does not state.`,

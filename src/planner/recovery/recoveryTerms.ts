@@ -6,6 +6,8 @@ import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.
 import type { LostPlace, RecoveryPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { advice, flag, type Message, say } from "../../input/format/messages/message.js";
+import { toProblemText } from "../../input/format/messages/problemText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { overridePreset } from "../../input/presets/catalog.js";
@@ -114,8 +116,8 @@ function buildTerms(
   const { objectives, prices, spec } = scenario;
   const recovery = siteRecoverySection.schema.parse(stated.recovery ?? {});
   const [lostPlace] = objectives.lostPlaces ?? [];
-  const reject = (file: string, message: string, suggestion?: string) => ({
-    problems: [{ file, path: "", message, suggestion }],
+  const reject = (file: string, message: Message, suggestion?: string) => ({
+    problems: [{ file, path: "", ...toProblemText(message, suggestion) }],
   });
   if (!lostPlace) return reject("--survive", "is none, but this plans for the loss of a site", "site");
   if (recovery.strategy === "none")
@@ -129,7 +131,7 @@ function buildTerms(
   if (takes > every)
     return reject(
       "--backup-every",
-      `is less than the ${formatDuration(takes)} that a backup takes; add --backup-takes`,
+      say`is less than the ${formatDuration(takes)} that a backup takes${advice`; add ${flag("--backup-takes")}`}`,
     );
   return {
     ...given,

@@ -1,5 +1,7 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { ALL_TARGET_KINDS, TARGET_LABELS } from "../../importers/tables/targetColumns.js";
+import { advice, flag, forTerminal, type Message, say, setFlag } from "../../input/format/messages/message.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
@@ -17,7 +19,7 @@ import { findRansomwareTarget } from "./recoveryTerms.js";
 /** Lists the warnings about the inputs of a plan for a whole site. */
 export const listRecoveryWarnings = (question: RecoveryQuestion): ScenarioWarning[] => [
   ...warnOfUnusedInputs(listUnusedRecoveryInputs(question)),
-  ...warnOfDoubts(question.request.restores?.warnings ?? []),
+  ...warnOfDoubts(restoreMessages(question.request.restores, question.request.restores?.warnings)),
   ...question.site.warnings,
   ...listDoubts(question),
   ...(question.terms.survive.includes("site") ? warnOfTighterTargets(question.site.tiers) : []),
@@ -36,23 +38,22 @@ function listUnusedRecoveryInputs({ terms, request: { restores, spent } }: Recov
   const { objectives } = scenario;
   const isAlone = spent === undefined;
   const others = listStatedInputs({}, isAlone ? otherOverrides : {});
-  const reason = `this plan covers only ${survive.includes("ransomware") ? "disasters" : "the loss of a site"}, and a failed host is a matter for hasim capacity`;
+  const reason = say`this plan covers only ${survive.includes("ransomware") ? "disasters" : "the loss of a site"}, and a failed host is a matter for ${forTerminal("hasim capacity", "capacity planning")}`;
   const uncovered = (["site", "ransomware"] as const).filter((event) => isAlone && !survive.includes(event));
-  const toCover = `it applies only with --survive ${lostPlace},ransomware`;
+  const toCover = say`it applies only with ${flag("--survive", `${lostPlace},ransomware`)}`;
   const listUnusedTargets = (target: "rto" | "rpo"): UnusedInput[] => {
     const classes = listRtoRpoTargets(omitSiteLossTargets(objectives[target], objectives)).map(({ of }) => of);
-    const describe = (name: string, why: string) => ({
+    const describe = (qualifier: string, why: Message) => ({
       field: `objectives.${target}`,
-      name,
+      name: `--${target}`,
+      qualifier,
       value: "",
       reason: why,
       target,
     });
     return flattenAndDropFalsy(
-      classes.some((of) => of && of !== "corruption") && describe(`--${target} for other failures`, reason),
-      classes.includes("corruption") &&
-        uncovered.includes("ransomware") &&
-        describe(`--${target} for corruption`, toCover),
+      classes.some((of) => of && of !== "corruption") && describe("for other failures", reason),
+      classes.includes("corruption") && uncovered.includes("ransomware") && describe("for corruption", toCover),
     );
   };
   return findUnusedInputs(
@@ -62,7 +63,7 @@ function listUnusedRecoveryInputs({ terms, request: { restores, spent } }: Recov
       ...Object.fromEntries(uncovered.flatMap((event) => FIELDS_BY_EVENT[event].map((field) => [field, toCover]))),
       "needs.data.restoreRate": restores && "the measured restores replace it",
       "ransomware.restore":
-        isAlone && "a whole site takes ransomware.contain, ransomware.check and --restore-rate instead",
+        isAlone && say`a whole site takes ransomware.contain, ransomware.check and ${flag("--restore-rate")} instead`,
     },
   ).concat(isAlone ? (["rto", "rpo"] as const).flatMap(listUnusedTargets) : []);
 }
@@ -92,14 +93,14 @@ function listDoubts({ site, terms, request: { purchase, tiers } }: RecoveryQuest
         "The stated hosts were not used, because ransomware leaves the present ones.",
       downtimeCurrency !== prices.currency &&
         survive.includes("ransomware") &&
-        `Downtime costs in ${downtimeCurrency} were weighed against prices in ${prices.currency} at a guessed rate. Use one currency, with --exchange-rate if need be.`,
+        say`Downtime costs in ${downtimeCurrency} were weighed against prices in ${prices.currency} at a guessed rate. Use one currency${advice`, with ${flag("--exchange-rate")} if need be`}.`,
       hasOwn &&
         site.systemKind === "VM" &&
         !survive.includes("ransomware") &&
-        `The targets for ransomware were not checked. Add --survive ${lostPlace},ransomware.`,
+        say`The targets for ransomware were not checked.${advice` ${setFlag("--survive", `${lostPlace},ransomware`, "Add")}.`}`,
       rpo !== undefined &&
         !survive.includes("site") &&
-        `The RPO does not apply after ransomware. If it should, use --rpo corruption=${formatDuration(rpo).replace(" ", "")}.`,
+        say`The RPO does not apply after ransomware.${advice` If it should, ${setFlag("--rpo", `corruption=${formatDuration(rpo).replace(" ", "")}`)}.`}`,
     ),
   );
 }

@@ -6,6 +6,7 @@ import type { TierTable } from "../../importers/recovery/tierTable.js";
 import { findCycle } from "../../importers/recovery/tierTable.js";
 import { findStrictest } from "../../importers/tables/targetColumns.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { advice, flag, say } from "../../input/format/messages/message.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -173,7 +174,7 @@ export function buildStackTiers(
   if (!table && entries.length > MAX_TIERS)
     throw new UnparsableFileError(
       { file },
-      `has ${entries.length} services, but a recovery has at most ${MAX_TIERS} tiers; group them with --tiers`,
+      say`has ${entries.length} services, but a recovery has at most ${MAX_TIERS} tiers${advice`; group them with ${flag("--tiers")}`}`,
     );
   const services = new Map(entries.map((entry) => [entry.name, describeService(query, entry, terms)]));
   // A table's own targets replace those of the whole stack.
@@ -213,7 +214,7 @@ export function buildStackTiers(
       warnOfDoubts(
         flattenAndDropFalsy(
           unsized[0] &&
-            `No size is stated for ${nameSystems(unsized)}, so each counts as ${formatDataSize(terms.scenario.spec.backup.data.size)}. Set dataSize in a service, or --data-size for each of them.`,
+            say`No size is stated for ${nameSystems(unsized)}, so each counts as ${formatDataSize(terms.scenario.spec.backup.data.size)}.${advice` Set dataSize in a service, or ${flag("--data-size")} for each of them.`}`,
         ),
       ),
       stack.unmodeled && {

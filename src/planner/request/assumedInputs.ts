@@ -1,4 +1,5 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { advice, flag, say, toTypedText } from "../../input/format/messages/message.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker, getPreset } from "../../input/presets/defaultsTracker.js";
@@ -20,7 +21,10 @@ export function assumeHorizon(catalog: PresetCatalog): AssumedInput {
   return {
     overrides: { "needs.horizon": value },
     assumptions: defaults.assumptions,
-    warning: { code: ASSUMED_INPUT_WARNING_CODE, text: `the growth is assumed to last ${value}; set --horizon` },
+    warning: {
+      code: ASSUMED_INPUT_WARNING_CODE,
+      ...toTypedText(say`the growth is assumed to last ${value}${advice`; set ${flag("--horizon")}`}`),
+    },
   };
 }
 
@@ -32,6 +36,9 @@ export function assumeAvailability(catalog: PresetCatalog): AssumedInput {
   return {
     overrides: { "objectives.availability": value },
     assumptions: defaults.assumptions,
-    warning: { code: ASSUMED_INPUT_WARNING_CODE, text: `a target of ${value} is assumed; set --availability` },
+    warning: {
+      code: ASSUMED_INPUT_WARNING_CODE,
+      ...toTypedText(say`a target of ${value} is assumed${advice`; set ${flag("--availability")}`}`),
+    },
   };
 }

@@ -1,4 +1,6 @@
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
+import { flag, say } from "../../input/format/messages/message.js";
+import { toProblemText } from "../../input/format/messages/problemText.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
@@ -16,8 +18,8 @@ export function convertSpreadToSites(
   const { zones, regions } = overrides;
   if (zones === undefined && regions === undefined) return { overrides };
   if (zones !== undefined && regions !== undefined) {
-    const message = "cannot be combined with --regions in a plan; keep one of them";
-    return { problems: [{ file: "--zones", path: "", message }] };
+    const message = say`cannot be combined with ${flag("--regions")} in a plan; keep one of them`;
+    return { problems: [{ file: "--zones", path: "", ...toProblemText(message) }] };
   }
   const sites = getValueAtPath(parseAndNormalizeScenario(text, fileName, catalog, overrides).data, ["sites"]);
   return { overrides: { ...omitSpreadOverrides(overrides), sites: JSON.stringify(sites) } };

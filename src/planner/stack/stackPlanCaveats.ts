@@ -1,3 +1,5 @@
+import { advice, flag, forTerminal, say, toTypedText } from "../../input/format/messages/message.js";
+import { storeMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
@@ -27,7 +29,7 @@ export function listStackPlanCaveats(
   singles: readonly SingleChange[],
   skipped: readonly string[],
   unused: readonly UnusedInput[],
-): Pick<StackPlanResult, "notCountedPerYear" | "warnings" | "notes" | "assumptions" | "defaultCounts"> {
+): Pick<StackPlanResult, "notCountedPerYear" | "warnings" | "notes" | "messages" | "assumptions" | "defaultCounts"> {
   const { scenario } = today;
   const notCounted = listEnvironmentOutages(scenario).filter(({ isModeled }) => !isModeled);
   const instant = singles
@@ -60,15 +62,19 @@ export function listStackPlanCaveats(
       })),
       scenario.slaCredit && {
         code: "credits-not-planned",
-        text: "the plan does not count SLA credits; hasim run reports them for the file that --out writes",
+        ...toTypedText(
+          say`the plan does not count SLA credits${forTerminal("; hasim run reports them for the file that --out writes")}`,
+        ),
       },
       warnOfSeveralServices(planned),
     ),
-    notes: flattenAndDropFalsy(
-      usesRecords && describeRecordsBasis([today.stack, planned.stack]),
-      skipped.length > 0 &&
-        `No changes were considered for the ${formatCountWithNoun(skipped.length, "service")} with the least impact.${needs.thorough ? "" : " --thorough considers more."}`,
-    ),
+    ...storeMessages({
+      notes: flattenAndDropFalsy(
+        usesRecords && describeRecordsBasis([today.stack, planned.stack]),
+        skipped.length > 0 &&
+          say`No changes were considered for the ${formatCountWithNoun(skipped.length, "service")} with the least impact.${needs.thorough ? "" : advice` ${flag("--thorough")} considers more.`}`,
+      ),
+    }),
     ...reportDefaults(listDefaultsUsedByStack(planned).map(({ services: _, ...assumption }) => assumption)),
   };
 }

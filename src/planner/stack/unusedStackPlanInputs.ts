@@ -1,5 +1,6 @@
 import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
 import { listEnclosingDomains, listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { advice, flag, forTerminal, say } from "../../input/format/messages/message.js";
 import { unique } from "../../kernel/collections.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { findUnusedInputs, type UnusedInput } from "../../study/unusedInputs/findUnusedInputs.js";
@@ -11,9 +12,8 @@ import {
 import { listRequestInputs } from "../request/requestInputs.js";
 import { describesSeveralSites, isSite, type ParsedStackPlanRequest } from "./stackPlanRequest.js";
 
-const NO_SITES =
-  "the plan for a stack adds no site. Describe the sites under stack.sites, or plan one service with --service";
-const NO_DISTANCES = "a stack has no distances between its sites. Plan one service with --service";
+const NO_SITES = say`the plan for a stack adds no site${forTerminal(". Describe the sites under stack.sites, or plan one service with --service")}`;
+const NO_DISTANCES = say`a stack has no distances between its sites${advice`. Plan one service with ${flag("--service")}`}`;
 
 const USED_BY_RECOVERY = ["objectives.compliance", "objectives.rtoFrom", "needs.constraints.automaticSiteFailover"];
 
@@ -78,7 +78,7 @@ export function listUnusedStackPlanInputs(
     dataValue: noThreat,
     "needs.immutableCopy": noThreat,
     horizon: !hasThreat && "the plan for a stack compares annual figures",
-    slo: "only hasim run reads it (a plan takes --availability)",
+    slo: say`only ${forTerminal("hasim run", "the evaluation of one design")} reads it${advice` (a plan takes ${flag("--availability")})`}`,
     ...(hasRecovery && Object.fromEntries(USED_BY_RECOVERY.map((field) => [field, false]))),
   });
 }

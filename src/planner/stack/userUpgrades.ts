@@ -1,4 +1,6 @@
 import type { FieldPathSegment, Problem, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { say } from "../../input/format/messages/message.js";
+import { getProblemMessage, toProblemText } from "../../input/format/messages/problemText.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
 import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
@@ -48,6 +50,11 @@ function locateInUpgrade(finding: ValidationFinding, patch: StackPatch, index: n
   if (edit && getValueAtPath(patch, [edit, name, ...rest]) !== undefined)
     return { ...finding, path: [...upgrade, edit, name, ...rest] };
   const field = (section === "services" ? [name, ...rest] : finding.path).join(".");
-  const message = `with this upgrade, ${field} is invalid: ${finding.message}`;
-  return { ...finding, path: [...upgrade, ...(edit ? [edit, name] : ["name"])], message, at: edit ? "key" : "value" };
+  const message = say`with this upgrade, ${field} is invalid: ${getProblemMessage(finding)}`;
+  return {
+    ...finding,
+    path: [...upgrade, ...(edit ? [edit, name] : ["name"])],
+    ...toProblemText(message, finding.suggestion),
+    at: edit ? "key" : "value",
+  };
 }

@@ -1,3 +1,4 @@
+import { type Message, say, type TypedText, toTypedText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
 import { code, headline, type Inline, muted, paragraph, type Section, type Span } from "../format/document.js";
@@ -5,8 +6,7 @@ import { buildHowToSet } from "../format/howToSet.js";
 import { createDocumentFormatter, renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 
 /** Something that could make an answer wrong, or that it leaves open. */
-export interface Caveat {
-  readonly text: string;
+export interface Caveat extends TypedText {
   /** True if it is never left out: a missed target, an inconclusive verdict, a misread file or a risk of losing data. */
   readonly isEssential: boolean;
   /** True if `fitCaveats` has found no room for it. */
@@ -24,7 +24,7 @@ export interface Answer {
   /** A word on the targets, such as "PASS", which precedes the conclusion. */
   readonly verdict?: Span | undefined;
   /** The answer, in a sentence or two. */
-  readonly conclusion: readonly string[];
+  readonly conclusion: readonly Message[];
   /** The figures behind it: one table, and then whatever the user asked for besides, such as an SLO. */
   readonly tables: readonly Section[];
   /** All caveats, the most important first. `selectCaveats` chooses those to show. */
@@ -37,12 +37,12 @@ export type AnswerOpening = Omit<Answer, "caveats">;
 /** Returns a title that is worth a line. A single word only repeats the name of a file or of a design. */
 export const selectTitle = (title: string): string | undefined => (title.includes(" ") ? title : undefined);
 
-type MaybeTexts = string | readonly string[] | false | null | undefined;
+type MaybeTexts = Message | readonly Message[] | false | null | undefined;
 
 const toCaveats =
   (isEssential: boolean) =>
   (...texts: readonly MaybeTexts[]): Caveat[] =>
-    flattenAndDropFalsy<string>(...texts).map((text) => ({ text, isEssential }));
+    flattenAndDropFalsy<Message>(...texts).map((text) => ({ ...toTypedText(text), isEssential }));
 
 /** Makes caveats that are always shown. */
 export const essential = toCaveats(true);
@@ -106,7 +106,7 @@ export function fitCaveats(answer: Answer, maxWords: number): Answer {
 export const layOutOpening = ({ title, verdict, conclusion: [first, ...rest], tables }: AnswerOpening): Section[] => [
   [
     ...(title ? [paragraph(muted(title))] : []),
-    headline(verdict ? [{ ...verdict, text: `${verdict.text}:` }, ` ${first}`] : first!),
+    headline(verdict ? [{ ...verdict, text: `${verdict.text}:` }, say` ${first!}`] : first!),
     ...rest.map((text) => paragraph(text)),
   ],
   ...tables,

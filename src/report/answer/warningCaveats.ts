@@ -1,4 +1,6 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { mapOpening } from "../../input/format/messages/combineMessages.js";
+import { say, toTypedText } from "../../input/format/messages/message.js";
 import { groupBy } from "../../kernel/collections.js";
 import { DOUBTFUL_INPUT_CODE } from "../../results/unusedInputWarnings.js";
 import { capitalize } from "../format/labels.js";
@@ -36,15 +38,15 @@ export function listWarningCaveats(warnings: readonly Warning[], namesServices =
     const shown = same.some(({ field }) => field)
       ? same
       : same.slice(0, code === DOUBTFUL_INPUT_CODE ? MAX_DOUBTS : MAX_OF_A_KIND);
-    return shown.map(({ text, subject }, i): Caveat => {
+    return shown.map(({ subject, ...message }, i): Caveat => {
       const more =
         i === shown.length - 1 && same.length > shown.length ? ` (and ${same.length - shown.length} more)` : "";
       const prefix = subject === undefined ? "" : `${subject}: `;
       if (!DESIGN_FACTS.has(code) && !isAssumption(code))
-        return { text: prefix + text + more, isEssential: true, warningCode: code };
-      const fact = namesServices ? text : (DESIGN_FACTS.get(code) ?? text);
+        return { ...toTypedText(say`${prefix}${message}${more}`), isEssential: true, warningCode: code };
+      const fact = namesServices ? message : (DESIGN_FACTS.get(code) ?? message);
       return {
-        text: `${prefix || namesServices ? prefix + fact : capitalize(fact)}${more}.`,
+        ...toTypedText(say`${prefix}${prefix || namesServices ? fact : mapOpening(fact, capitalize)}${more}.`),
         isEssential: !ROUTINE_ASSUMPTIONS.includes(code),
       };
     });

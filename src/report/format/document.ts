@@ -1,8 +1,9 @@
+import { type Message, type TypedText, toTypedText } from "../../input/format/messages/message.js";
+
 /** What a piece of text means. A terminal shows it as a color, and Markdown as emphasis. */
 export type Tone = "pass" | "fail" | "warning" | "strong" | "muted" | "code";
 
-export interface Span {
-  readonly text: string;
+export interface Span extends TypedText {
   readonly tone?: Tone;
 }
 
@@ -36,7 +37,7 @@ export type Section = readonly Block[];
 
 const withTone =
   (tone: Tone) =>
-  (text: string): Span => ({ text, tone });
+  (text: Message): Span => ({ ...toTypedText(text), tone });
 
 export const pass = withTone("pass");
 export const fail = withTone("fail");

@@ -1,6 +1,8 @@
 import type { BadWeeksSpec, ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import { advice, flag, say } from "../../input/format/messages/message.js";
+import { toProblemText } from "../../input/format/messages/problemText.js";
 import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { listEntries } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
@@ -58,7 +60,6 @@ export function warnOfOrdinaryRepairs(document: unknown): ValidationFinding[] {
   const own = modes.find(({ name }) => name === REPAIR_MODE) ?? modes.find(({ name }) => name === "hardware");
   if (!own?.life || (own.repair ?? repair ?? repairContract) !== undefined || peekGpusPerServer(document) === 0)
     return [];
-  const message =
-    "with its own MTBF, a GPU server is repaired within hours, under an ordinary contract, and has no bad weeks. Measured repairs take days; give yours with --mttr";
-  return [{ path: ["node", "failures", own.name, "life"], message }];
+  const message = say`with its own MTBF, a GPU server is repaired within hours, under an ordinary contract, and has no bad weeks. Measured repairs take days${advice`; give yours with ${flag("--mttr")}`}`;
+  return [{ path: ["node", "failures", own.name, "life"], ...toProblemText(message) }];
 }

@@ -5,6 +5,8 @@ import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
 import { findSchemasAtPath } from "../../input/document/keyAliases.js";
 import { getPreferredKey } from "../../input/document/synonyms.js";
+import { flag } from "../../input/format/messages/message.js";
+import { toProblemText } from "../../input/format/messages/problemText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { minBy } from "../../kernel/collections.js";
 import type { PlatformName } from "../../platforms/registry.js";
@@ -42,7 +44,7 @@ export function explainUnknownKey(
   const owner = findPlatformWithSetting(name);
   if (owner && !ofFlag && !isStack) {
     const message = `${quoteValueForMessage(name)} is a platform setting, but no platform is selected`;
-    return platform ? undefined : { file: SET_FLAG, path: "", message, suggestion: `--platform ${owner}` };
+    return platform ? undefined : { file: SET_FLAG, path: "", ...toProblemText(message, flag("--platform", owner)) };
   }
   if (typo === undefined && (platform || isStack)) return undefined;
   const suggestion = typo ?? findRelated(name, known);

@@ -1,14 +1,15 @@
+import { advice, flag, type Message, say } from "../../input/format/messages/message.js";
 import type { Money, MoneyRate } from "../../input/units/money.js";
 import { formatExampleExchangeRate } from "./pricesSchema.js";
 
 /** Returns the flag that converts the prices to a currency at a rough rate. It needs no quotes in a shell. */
-export const formatExchangeRateFlag = (currency: string): string =>
-  `--exchange-rate ${formatExampleExchangeRate(currency).replace(" ", "")}`;
+export const formatExchangeRateFlag = (currency: string): Message =>
+  flag("--exchange-rate", formatExampleExchangeRate(currency).replace(" ", ""));
 
 /** Says how to make amounts in these currencies agree. An exchange rate converts only dollars. */
-export function adviseOneCurrency(currencies: readonly string[]): string {
+export function adviseOneCurrency(currencies: readonly string[]): Message {
   const others = currencies.filter((currency) => currency !== "USD");
-  return `use one currency${others.length === 1 ? `, or convert the dollars with ${formatExchangeRateFlag(others[0]!)}` : ""}`;
+  return say`use one currency${others.length === 1 ? advice`, or convert the dollars with ${formatExchangeRateFlag(others[0]!)}` : ""}`;
 }
 
 /**

@@ -1,4 +1,6 @@
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { flagAside, forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { toProblemText } from "../../input/format/messages/problemText.js";
 import { formatNumber } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -115,14 +117,16 @@ export function withUsualStandby(list: PriceList): PriceList {
  */
 export function checkHost({ host, size }: RawScenario, lists: readonly string[]): ValidationFinding[] {
   if (!host) return [];
-  const reject = (message: string): ValidationFinding[] => [{ path: ["host"], message, dependsOn: ["prices"] }];
+  const reject = (message: Message): ValidationFinding[] => [
+    { path: ["host"], ...toProblemText(message), dependsOn: ["prices"] },
+  ];
   const [isRented, isOwned] = [lists.includes("cloud"), lists.some((list) => list !== "cloud")];
   if (size !== undefined) return reject("describes the same machine as size; keep one of them");
   if (host.price && isRented && isOwned)
     return reject("has a price that fits only one of the price lists; remove it, or keep one list");
   if (host.rentPerYear && isOwned)
     return reject(
-      "has a rent, but the servers are your own; add prices: cloud (--prices cloud), or give a price to buy",
+      say`has a rent, but the servers are your own; add prices: cloud${flagAside("--prices", "cloud")}, or give a price to buy`,
     );
   if (host.price && !host.rentPerYear && isRented)
     return reject("has a price to buy, but the machines are rented; give a rent such as price=$2.10/h, or remove it");
@@ -135,9 +139,11 @@ export function warnOfUnusedHostKeys({ host, needs, recovery, prices }: RawScena
   const hasUnpricedStandby =
     Boolean(gpus && (needs?.survive ?? recovery)) && !(prices && findOwnPrice(prices, "cloudInstance"));
   return [
-    ...(unusedKeys.length > 0 ? [`only hasim capacity counts ${joinWithAnd(unusedKeys)}`] : []),
+    ...(unusedKeys.length > 0
+      ? [say`only ${forTerminal("hasim capacity", "the sizing of a purchase")} counts ${joinWithAnd(unusedKeys)}`]
+      : []),
     ...(hasUnpricedStandby
       ? ["a standby in a cloud is priced without gpus; give its price as prices.cloudInstance"]
       : []),
-  ].map((message) => ({ path: ["host"], message }));
+  ].map((message) => ({ path: ["host"], ...toProblemText(message) }));
 }

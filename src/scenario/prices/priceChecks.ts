@@ -5,6 +5,8 @@ import {
 } from "../../input/diagnostics/inputProblem.js";
 import { suggestNames, withSuggestions } from "../../input/diagnostics/suggestNames.js";
 import { createUnknownNameFinding } from "../../input/diagnostics/undefinedNameCheck.js";
+import { advice, forTerminal, type Message, say, setFlag } from "../../input/format/messages/message.js";
+import { toProblemText } from "../../input/format/messages/problemText.js";
 import { listPresetNames, type PresetCatalog } from "../../input/presets/catalog.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import type { PriceListItem } from "../resolvedScenarioTypes.js";
@@ -206,11 +208,9 @@ function checkContractMatchesList(
 }
 
 /** What to say of the price of a machine that the other price list has. */
-const MACHINE_OF_OTHER_LIST: Readonly<Record<string, string>> = {
-  server:
-    "is a price to buy, but the cloud list rents its machines; give a rent such as --server-price '$2.10/h' (instance in a file), or use --prices own-hardware",
-  instance:
-    "is a rent, but the servers are your own; use --prices cloud, or give a price to buy such as --server-price '$22k' (server in a file)",
+const MACHINE_OF_OTHER_LIST: Readonly<Record<string, Message>> = {
+  server: say`is a price to buy, but the cloud list rents its machines; give a rent such as ${forTerminal("--server-price '$2.10/h' (instance in a file)", "$2.10/h")}${advice`, or ${setFlag("--prices", "own-hardware")}`}`,
+  instance: say`is a rent, but the servers are your own; ${advice`${setFlag("--prices", "cloud")}, or `}give a price to buy such as ${forTerminal("--server-price '$22k' (server in a file)", "$22k")}`,
 };
 
 function checkPriceUnit(
@@ -222,7 +222,7 @@ function checkPriceUnit(
 ): ValidationFinding[] {
   const known = [...listPresetNames(catalog, `prices.${list}`), ...listRepairContractsForPriceList(catalog, list)];
   if (!known.includes(item) && Object.hasOwn(MACHINE_OF_OTHER_LIST, item))
-    return [{ path, message: MACHINE_OF_OTHER_LIST[item]!, at: "key" }];
+    return [{ path, ...toProblemText(MACHINE_OF_OTHER_LIST[item]!), at: "key" }];
   if (item !== PRICES_EXCHANGE_RATE_KEY && !known.includes(item)) {
     const names = suggestNames(item, known);
     const message = names.length > 0 ? "unknown price" : `unknown price; the ${list} list has ${known.join(", ")}`;
@@ -286,5 +286,10 @@ function reportCurrencyMismatch(
   const message = `is in ${own}, but the prices are in ${currency}; use one currency`;
   if (currency !== "USD") return { path, message };
   const key = `prices: {like: ${list}, exchange: ${formatExampleExchangeRate(own)}}`;
-  return { path, message: `${message}, or convert the prices with ${formatExchangeRateFlag(own)} (in a file, ${key})` };
+  return {
+    path,
+    ...toProblemText(
+      say`${message}${advice`, or convert the prices with ${formatExchangeRateFlag(own)}${forTerminal(` (in a file, ${key})`)}`}`,
+    ),
+  };
 }

@@ -1,4 +1,5 @@
-import { ComputationTooLargeError } from "../../kernel/computationTooLargeError.js";
+import { TooLargeWithAdviceError } from "../../input/diagnostics/tooLargeWithAdviceError.js";
+import { flagAside, say } from "../../input/format/messages/message.js";
 
 /** Limit on the events of one replication: about half a minute. */
 const MAX_EVENTS = 3e7;
@@ -11,10 +12,10 @@ const FORECAST_MARGIN = 3;
  * Thrown when events are so frequent, or the horizon so long, that a single replication would not finish in reasonable
  * time.
  */
-export class TooManyEventsError extends ComputationTooLargeError {
+export class TooManyEventsError extends TooLargeWithAdviceError {
   constructor() {
     super(
-      `a single run has more than ${MAX_EVENTS / 1e6} million events, because something fails too often for the simulated period; shorten the period (--years) or raise the MTBF`,
+      say`a single run has more than ${MAX_EVENTS / 1e6} million events, because something fails too often for the simulated period; shorten the period${flagAside("--years")} or raise the MTBF`,
     );
   }
 }

@@ -1,6 +1,7 @@
 // What an experiment leaves out that could only make its result worse. A threshold can then be missed, but not met.
 
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { forTerminal, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { range } from "../../kernel/collections.js";
 import type { PlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
@@ -23,10 +24,10 @@ export interface Doubt extends ScenarioWarning {
 const concernsService = ({ metric }: DrillThreshold): boolean => !["ttd", "dataLoss", "splitBrain"].includes(metric);
 const concernsDataLoss = ({ metric }: DrillThreshold): boolean => metric === "dataLoss";
 
-const createDoubt = (concerns: Doubt["concerns"], text: string, code = PLATFORM_UNMODELED_WARNING_CODE): Doubt => ({
+const createDoubt = (concerns: Doubt["concerns"], text: Message, code = PLATFORM_UNMODELED_WARNING_CODE): Doubt => ({
   concerns,
   code,
-  text,
+  ...toTypedText(text),
 });
 
 export const listDoubts = (scenario: Scenario, experiment: ChaosExperimentSpec): Doubt[] =>
@@ -43,7 +44,7 @@ function doubtProxy({ spec }: Scenario, { requests }: ChaosExperimentSpec): Doub
     settings.length > 0 &&
     createDoubt(
       ({ metric }) => metric === "errorRate" || metric === "latency" || metric === "availability",
-      `the model leaves out the proxy's ${settings.join(", ")}, so thresholds on errors, latency and availability can be missed but not met. Measure a real drill with --measured, or remove requests.unmodeled if that makes no difference`,
+      say`the model leaves out the proxy's ${settings.join(", ")}, so thresholds on errors, latency and availability can be missed but not met${forTerminal(". Measure a real drill with --measured, or remove requests.unmodeled if that makes no difference")}`,
       PROXY_UNMODELED_WARNING_CODE,
     )
   );

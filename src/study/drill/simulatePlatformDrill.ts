@@ -1,6 +1,7 @@
 import { warnIfNeverWorks } from "../../cluster/disruption/neverWorksSection.js";
 import { ObserverEventKind } from "../../cluster/nodeRolesAndEventKinds.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { forTerminal, say, toTypedText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
@@ -38,7 +39,7 @@ import { applyStatedTimes, describeStatedTimes, type TrialTimes } from "./stated
 
 const UNCHECKED_RPO_WARNING: ScenarioWarning = {
   code: NO_EFFECT_WARNING_CODE,
-  text: "the drill of a platform does not check the RPO. Use hasim run for that",
+  ...toTypedText(say`the drill of a platform does not check the RPO${forTerminal(". Use hasim run for that")}`),
   field: "objectives.rpo",
 };
 

@@ -1,3 +1,4 @@
+import { forTerminal, say, toTypedText } from "../../input/format/messages/message.js";
 import { minBy } from "../../kernel/collections.js";
 import { scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Model } from "../../kernel/stochasticModel.js";
@@ -20,7 +21,9 @@ const FALLBACK_REASONS = { ...EPISODE_REFUSALS, stack: "they apply to one cluste
 /** Returns the warning that `--method episodes` fell back to `auto`. */
 export const warnOfEpisodeFallback = (reason: keyof typeof FALLBACK_REASONS): ModelMetrics["warnings"][number] => ({
   code: EPISODE_FALLBACK_WARNING_CODE,
-  text: `failure episodes were not used, because ${FALLBACK_REASONS[reason]}. The result is that of --method auto`,
+  ...toTypedText(
+    say`failure episodes were not used, because ${FALLBACK_REASONS[reason]}. The result is that of ${forTerminal("--method auto", "the usual method")}`,
+  ),
 });
 
 /** Returns the options for what the episode solver cannot evaluate. */

@@ -1,6 +1,7 @@
+import { TooLargeWithAdviceError } from "../../input/diagnostics/tooLargeWithAdviceError.js";
+import { forTerminal, say } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { ComputationTooLargeError } from "../../kernel/computationTooLargeError.js";
 import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import type { Model } from "../../kernel/stochasticModel.js";
@@ -44,16 +45,15 @@ const MAX_SERVICE_YEARS = 100_000_000;
 
 /**
  * Creates the observer of a model's replications.
- * @throws ComputationTooLargeError before allocating anything, if a replication would not fit into memory.
+ * @throws TooLargeWithAdviceError before allocating anything, if a replication would not fit into memory.
  */
 function createObserver(setup: MonteCarloRunSpec): MonteCarloRunner {
   const services = setup.model.services.count;
   const years = Math.floor(setup.observation.horizon / YEAR);
   const maxYears = Math.floor(MAX_SERVICE_YEARS / services);
   if (years > maxYears) {
-    throw new ComputationTooLargeError(
-      `a simulated period of ${formatInteger(years)} years is too long for ${formatInteger(services)} services: services × years must be at most ` +
-        `${MAX_SERVICE_YEARS / 1e6} million. Use a shorter period, such as --horizon 10y, and more --runs`,
+    throw new TooLargeWithAdviceError(
+      say`a simulated period of ${formatInteger(years)} years is too long for ${formatInteger(services)} services: services × years must be at most ${MAX_SERVICE_YEARS / 1e6} million. Use a shorter period${forTerminal(", such as --horizon 10y, and more --runs")}`,
     );
   }
   return new MonteCarloRunner(getHandlers(setup), setup.observation, !setup.skipDurations);

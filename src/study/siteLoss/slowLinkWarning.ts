@@ -1,6 +1,7 @@
 import { listSeparateSites } from "../../cluster/failureDomains/separateSites.js";
 import { readStatedLinkSpeed } from "../../cluster/linkLoad.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { advice, flag, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { describeSlowLink } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import type { SlowLink } from "../../objectives/siteLoss/siteLossOutcome.js";
@@ -27,6 +28,6 @@ export function warnOfSlowLinkInAll(request: Scenario, options: readonly SiteLos
 
 function describeWarning(slowLink: SlowLink, copy: string): ScenarioWarning[] {
   const effect = slowLink.delay === null ? "never catches up" : `falls ${formatRoughDuration(slowLink.delay)} behind`;
-  const text = `${describeSlowLink(slowLink)}, so ${copy} ${effect}. Without --link, hasim sizes one`;
-  return [{ code: "link-too-slow", text }];
+  const text = say`${describeSlowLink(slowLink)}, so ${copy} ${effect}${advice`. Without ${flag("--link")}, hasim sizes one`}`;
+  return [{ code: "link-too-slow", ...toTypedText(text) }];
 }

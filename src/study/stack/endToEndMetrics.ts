@@ -1,3 +1,4 @@
+import { advice, flag, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimateArithmetic.js";
@@ -132,8 +133,8 @@ function warnIfRoughUnderTimeLimit(
 ): ModelMetrics["warnings"] {
   if (!goOn || (high - low) / 2 <= 2 * precision * (mean ?? 0)) return [];
   const [from, to] = [low, high].map((share) => formatRoughDuration(share * YEAR));
-  const text = `within the time limit, the downtime could only be narrowed down to between ${from} and ${to} per year, and the ranking of the services may be due to chance. Raise --max-time`;
-  return [{ code: "time-limit", text }];
+  const text = say`within the time limit, the downtime could only be narrowed down to between ${from} and ${to} per year, and the ranking of the services may be due to chance${advice`. Raise ${flag("--max-time")}`}`;
+  return [{ code: "time-limit", ...toTypedText(text) }];
 }
 
 function evaluateWholeStack(

@@ -1,3 +1,4 @@
+import { say, type TypedText, toTypedText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
@@ -105,7 +106,7 @@ function formatNames(copies: readonly string[]): string {
 }
 
 /** Groups the services' messages by text, prefixing each with the services it applies to. */
-function groupByText<T extends { readonly text: string }>(
+function groupByText<T extends TypedText>(
   { stack }: ServiceStackWithDesigns,
   isolated: readonly (IsolatedServiceResult | null)[],
   getItems: (result: RunResult, member: number) => readonly T[],
@@ -119,7 +120,10 @@ function groupByText<T extends { readonly text: string }>(
       groups.set(item.text, { item, names });
     }
   }
-  return [...groups].map(([text, { item, names }]) => ({ ...item, text: `${formatNames(names)}: ${text}` }));
+  return [...groups.values()].map(({ item, names }) => ({
+    ...item,
+    ...toTypedText(say`${formatNames(names)}: ${item}`),
+  }));
 }
 
 /** Lists what is not modeled, with the services that each item applies to. */

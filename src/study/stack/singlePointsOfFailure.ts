@@ -1,5 +1,6 @@
 import { isDomainWithin } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { listFailingHostDomains } from "../../cluster/stack/externalService.js";
+import { advice, flag, say, toTypedText } from "../../input/format/messages/message.js";
 import { memoize } from "../../kernel/memoize.js";
 import { listNamedCutSets } from "../../metrics/markovSensitivityAnalysis.js";
 import type { PoolHeadroom } from "../../results/poolResultSchema.js";
@@ -99,8 +100,12 @@ export function findSinglePointsOfFailure(
     const isListed = taken.every((service) => query.clusters[service]) && names.some((name) => critical.has(name));
     if (!isListed && takesStackDown(taken)) points.push({ site, services: names });
   }
-  const text = `the time limit was reached before ${skipped} of ${searched} different clusters were searched for single points of failure. Raise --max-time`;
-  return { points, unchecked: [...unchecked], warnings: skipped > 0 ? [{ code: "time-limit", text }] : [] };
+  const text = say`the time limit was reached before ${skipped} of ${searched} different clusters were searched for single points of failure${advice`. Raise ${flag("--max-time")}`}`;
+  return {
+    points,
+    unchecked: [...unchecked],
+    warnings: skipped > 0 ? [{ code: "time-limit", ...toTypedText(text) }] : [],
+  };
 }
 
 /** Lists the sites whose failure takes an external service down: those that contain all of its hosts. */

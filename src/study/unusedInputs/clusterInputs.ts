@@ -4,6 +4,7 @@ import { runsSingleJob } from "../../cluster/architectureTraits.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { advice, flag, forTerminal, say, seeFlag } from "../../input/format/messages/message.js";
 import { parseFraction } from "../../input/units/fraction.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -12,7 +13,7 @@ import { assessSiteLoss } from "../siteLoss/assessSiteLoss.js";
 import { asksAboutSiteLoss, findWidestLostPlace } from "../siteLoss/planRecovery.js";
 import { findUnusedInputs, type ReasonsForNoEffect, type UnusedInput } from "./findUnusedInputs.js";
 
-export const NO_LOAD = "no load is defined (it needs both --demand and --capacity-per-node)";
+export const NO_LOAD = say`no load is defined${advice` (it needs both ${flag("--demand")} and ${flag("--capacity-per-node")})`}`;
 
 /** The keys of `needs:` that a simulation reads too, for the data, its safeguards and the loss of a site. */
 export const SIMULATED_NEEDS: readonly string[] = [
@@ -29,8 +30,8 @@ export function listUnusedNeeds(stated: StatedInputs = {}): UnusedInput[] {
   const keys = Object.keys(stated)
     .flatMap((path) => /^needs\.(\w+)$/.exec(path)?.[1] ?? [])
     .filter((key) => !SIMULATED_NEEDS.includes(key));
-  const advice = keys.includes("objectives") ? ". To judge targets here, move objectives to the top level" : "";
-  const reason = `it is for hasim plan${advice}`;
+  const remedy = keys.includes("objectives") ? ". To judge targets here, move objectives to the top level" : "";
+  const reason = say`it is for ${forTerminal(`hasim plan${remedy}`, "a plan")}`;
   return keys.length > 0
     ? [{ field: "needs", name: `needs (${keys.join(", ")})`, value: "", reason, target: undefined }]
     : [];
@@ -39,9 +40,11 @@ export function listUnusedNeeds(stated: StatedInputs = {}): UnusedInput[] {
 /** Explains the fields that only say how an RTO or RPO is judged, if there is none to judge. */
 export function explainUnusedQualifiers(targets: readonly Objectives[], hasDeadline = false): ReasonsForNoEffect {
   const hasRto = targets.some(({ rto }) => rto !== undefined);
-  const noRto = !hasRto && "there is no RTO (see --rto)";
+  const noRto = !hasRto && say`there is no RTO${seeFlag("--rto")}`;
   const neither =
-    !hasRto && targets.every(({ rpo }) => rpo === undefined) && "there is no RTO or RPO (see --rto and --rpo)";
+    !hasRto &&
+    targets.every(({ rpo }) => rpo === undefined) &&
+    say`there is no RTO or RPO${advice` (see ${flag("--rto")} and ${flag("--rpo")})`}`;
   return {
     "objectives.rtoFrom": noRto,
     "objectives.covers": neither,
@@ -74,9 +77,9 @@ export function explainUnusedFailoverFields(
   const { placesPods, secondSite } = findArchitecture(architecture)!;
   const { hasSpares, config } = model.cluster;
   const elsewhere = spec.recoveryPlace
-    ? " in its site. A recovery has a success rate for each step (see hasim models recovery)"
+    ? say` in its site. A recovery has a success rate for each step${forTerminal(" (see hasim models recovery)")}`
     : "";
-  const noStandby = !hasSpares && `this design has no standby node to fail over to${elsewhere}`;
+  const noStandby = !hasSpares && say`this design has no standby node to fail over to${elsewhere}`;
   const onlyBetweenSites =
     secondSite &&
     spec.nodes <= 2 * config.slots &&
@@ -96,7 +99,8 @@ export function explainUnusedRestoreFields(
   const { isSizeAssumed, isRateAssumed } = spec.backup.data;
   const isStateless = state === "stateless" && "the service is stateless";
   const hasTime = "backup.restore" in stated && !("backup.restore.size" in stated || "backup.restore.rate" in stated);
-  const bySize = needs?.data?.size !== undefined && "--data-size or needs.data.size overrides it";
+  const bySize =
+    needs?.data?.size !== undefined && say`${flag("--data-size")}${forTerminal(" or needs.data.size")} overrides it`;
   const restoresMore = (spec.corruption ?? spec.storage ?? spec.recovery ?? listDataThreats(spec)[0]) !== undefined;
   return {
     dataSize: bySize || ("backup.restore.size" in stated && "backup.restore.size overrides it"),
@@ -104,14 +108,15 @@ export function explainUnusedRestoreFields(
       hasTime && !isSizeAssumed && !isRateAssumed && "the restore time is computed from the data size and restore rate",
     "backup.restore.size": bySize,
     "backup.restore.rate":
-      needs?.data?.restoreRate !== undefined && "--restore-rate or needs.data.restoreRate overrides it",
+      needs?.data?.restoreRate !== undefined &&
+      say`${flag("--restore-rate")}${forTerminal(" or needs.data.restoreRate")} overrides it`,
     "needs.data.size": isStateless,
     "needs.data.restoreRate":
       isStateless ||
       (hasTime &&
         isSizeAssumed &&
         !restoresMore &&
-        "backup.restore gives the time, and the data size is not set (see --data-size)"),
+        say`backup.restore gives the time, and the data size is not set${seeFlag("--data-size")}`),
   };
 }
 
@@ -120,7 +125,7 @@ function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign):
   const { spec, siteLoss } = scenario;
   if (!asksAboutSiteLoss(scenario)) {
     const isLocal = listSitesWithNodes(spec.sites ?? []).length < 2 && !spec.backup.logs;
-    const noLink = isLocal && "no data goes to another site (see --survive)";
+    const noLink = isLocal && say`no data goes to another site${seeFlag("--survive")}`;
     return {
       "needs.data.writeRate": noLink,
       "needs.data.writePeak": !spec.replication?.lag && !spec.replication?.line && noLink,
@@ -134,7 +139,8 @@ function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign):
     "recovery.place":
       place !== siteLoss.recovery.place &&
       (spec.recovery
-        ? `${takesOver}. For another place, give an architecture in one site a recovery strategy, as in --arch single --recovery-strategy ${strategy}`
+        ? takesOver &&
+          say`${takesOver}${advice`. For another place, give an architecture in one site a recovery strategy${forTerminal(`, as in --arch single --recovery-strategy ${strategy}`)}`}`
         : takesOver),
   };
 }
@@ -161,7 +167,7 @@ export function listUnusedClusterInputs(scenario: Scenario, design: ClusterDesig
     "service.spares":
       spec.spares !== idle &&
       !statedInputs?.gpus &&
-      `in ${architecture}, the spares follow from the size (see --nodes and --need)`,
+      say`in ${architecture}, the spares follow from the size${advice` (see ${flag("--nodes")} and ${flag("--need")})`}`,
   };
   return [...findUnusedInputs(statedInputs, reasons), ...listUnusedNeeds(statedInputs)];
 }

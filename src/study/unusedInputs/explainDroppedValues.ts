@@ -2,11 +2,14 @@
 
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { forTerminal, type Message, say, seeFlag, toText } from "../../input/format/messages/message.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
 import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { nameInput } from "../../scenario/statedInputs.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import { asksAboutSiteLoss } from "../siteLoss/planRecovery.js";
 import type { UnusedInput } from "./findUnusedInputs.js";
@@ -25,8 +28,7 @@ const SITE_OUTAGE_TIME = /^recovery\.(detect|declare|leadTime|steps\.[^.]+\.take
 const LAG = /^(replication|recovery)\.lag$/;
 
 const WHOLE_SITE_KEY = /^(recovery\.(people|startRate)|ransomware\.(contain|rebuildFirstTier|check))$/;
-const ONLY_FOR_WHOLE_SITE =
-  "only the plan for a whole site reads it (see hasim plan vms.csv --survive site,ransomware)";
+const ONLY_FOR_WHOLE_SITE = say`only the plan for a whole site reads it${forTerminal(" (see hasim plan vms.csv --survive site,ransomware)")}`;
 
 export const isServerOutageTime = (value: StatedValue): boolean => SERVER_OUTAGE_TIME.test(getKey(value));
 
@@ -52,29 +54,31 @@ export function listObjectivesMissedBy(value: StatedValue, { objectives, spec }:
 }
 
 /** Returns the usual reason that a value has no effect, if it has one. It completes "because…". */
-function findReason(key: string, scenario: Scenario): string | undefined {
+function findReason(key: string, scenario: Scenario): Message | undefined {
   const { platform, spec, stack } = scenario;
   if (key === "prices.exchange") return "no price in dollars is left to convert";
-  if (key === "hosts.powerPrice") return "the power of a server is not stated (such as --host power=450W)";
+  if (key === "hosts.powerPrice")
+    return say`the power of a server is not stated${forTerminal(" (such as --host power=450W)")}`;
   if (key.startsWith("prices.")) return "that item is not on the bill";
-  if (/^(drill|experiment)\./.test(key)) return "only hasim drill reads it";
+  if (/^(drill|experiment)\./.test(key)) return say`only ${forTerminal("hasim drill", "a drill")} reads it`;
   if (WHOLE_SITE_KEY.test(key)) return ONLY_FOR_WHOLE_SITE;
   if (key.startsWith("recovery.") && !asksAboutSiteLoss(scenario))
-    return "nothing is recovered at another site (see --recovery-strategy)";
+    return say`nothing is recovered at another site${seeFlag("--recovery-strategy")}`;
   if (/^needs\.data\.(dailyChange|link|reduction)$/.test(key) && !asksAboutSiteLoss(scenario))
-    return "no data goes to another site (see --survive)";
+    return say`no data goes to another site${seeFlag("--survive")}`;
   if (key === "needs.data.dailyChange" && scenario.needs?.data?.writeRate) return "the write rate sizes the link";
   if (stack) return undefined;
   if (key === "needs.data.restoreRate") return "no modeled failure needs a restore from backup";
   if (key.endsWith("detection") && platform)
-    return `the settings of ${formatPlatformName(platform.name)} determine the detection time (see hasim models platforms.${platform.name})`;
+    return say`the settings of ${formatPlatformName(platform.name)} determine the detection time${forTerminal(` (see hasim models platforms.${platform.name})`)}`;
   if (key === "fencing.action" || key === "fencing.delay") return "no failover of a server here waits for it";
   if (key === "repair" && platform)
     return `${formatPlatformName(platform.name)} brings a server back in its own time. It only selects the price of support`;
-  if (key === "failures.os.repair") return "no OS crash takes the default time (--mtbf replaces those crashes)";
+  if (key === "failures.os.repair")
+    return say`no OS crash takes the default time (${forTerminal("--mtbf", "the stated MTBF")} replaces those crashes)`;
   if (key === "crews") return "no repair has to wait for another";
   if (key === "restartTime" && spec.classes.every(({ modes }) => modes.every(({ name }) => name !== "application")))
-    return "no application crashes are modeled (--mtbf replaces them)";
+    return say`no application crashes are modeled (${forTerminal("--mtbf", "the stated MTBF")} replaces them)`;
   return undefined;
 }
 
@@ -101,15 +105,16 @@ export function explainDroppedValues(
   scenario: Scenario | undefined,
   general: string,
 ): UnusedInput[] {
-  const explain = (value: StatedValue): string =>
+  const explain = (value: StatedValue): Message =>
     (scenario && findReason(getKey(value), findCluster(value, scenario))) ?? general;
-  return [...groupBy(dropped, (value) => `${value.path[0]} ${explain(value)}`).values()].map((same) => {
+  return [...groupBy(dropped, (value) => `${value.path[0]} ${toText(explain(value))}`).values()].map((same) => {
     const [first, ...others] = same.map(({ name }) => name);
     const more =
       others.length > MAX_NAMES ? [...others.slice(0, MAX_NAMES - 1), `${others.length - MAX_NAMES + 1} more`] : others;
     return {
       field: findCommonPath(same).join("."),
-      name: others.length === 0 ? first! : `${first} (like ${more.join(", ")})`,
+      name: first!,
+      ...(others.length > 0 && { qualifier: say`(like ${joinMessages(more.map(nameInput), ", ")})` }),
       value: "",
       reason: explain(same[0]),
       target: undefined,

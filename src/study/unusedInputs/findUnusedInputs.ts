@@ -1,19 +1,22 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
 import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import { UNCHECKED_REQUIREMENT_CODE } from "../../results/unusedInputWarnings.js";
 import { mapScopes } from "../../scenario/environment/scope.js";
-import type { StatedInput, StatedInputs } from "../../scenario/statedInputs.js";
+import { nameInput, type StatedInput, type StatedInputs } from "../../scenario/statedInputs.js";
 import { doubtAssessment } from "../assessment/doubtTargets.js";
 
 /** By the path of a field, why it cannot affect a result. It completes "because…". False if the field can. */
-export type ReasonsForNoEffect = Readonly<Record<string, string | false | undefined>>;
+export type ReasonsForNoEffect = Readonly<Record<string, Message | false | undefined>>;
 
 /** A field that the user has set, and that cannot affect the result. */
 export interface UnusedInput extends StatedInput {
+  /** Words after the name, such as "for corruption". */
+  readonly qualifier?: Message;
   readonly field: string;
-  readonly reason: string;
+  readonly reason: Message;
   /** If the field states a requirement, the name of the target that is therefore inconclusive. */
   readonly target: string | undefined;
   /** If the field states a time, the objectives that it would miss by itself. They are therefore inconclusive. */
@@ -69,14 +72,24 @@ export const keepDoubtsOfMetTargets = (
     wouldMiss: (input.wouldMiss ?? []).filter((objective) => assessment && isObjectiveMet(assessment, objective)),
   }));
 
-function warnOfUnusedInput({ field, name, reason, target, wouldMiss = [] }: UnusedInput): ScenarioWarning {
-  if (target) return { code: UNCHECKED_REQUIREMENT_CODE, text: `${name} was not checked, because ${reason}`, field };
-  const text = `${name} has no effect, because ${reason}`;
-  if (wouldMiss.length === 0) return { code: NO_EFFECT_WARNING_CODE, text, field };
+function warnOfUnusedInput({ field, name, qualifier, reason, target, wouldMiss = [] }: UnusedInput): ScenarioWarning {
+  const subject = qualifier ? say`${nameInput(name)} ${qualifier}` : nameInput(name);
+  if (target)
+    return {
+      code: UNCHECKED_REQUIREMENT_CODE,
+      ...toTypedText(say`${subject} was not checked, because ${reason}`),
+      field,
+    };
+  const text = say`${subject} has no effect, because ${reason}`;
+  if (wouldMiss.length === 0) return { code: NO_EFFECT_WARNING_CODE, ...toTypedText(text), field };
   const missed = wouldMiss.map((one) =>
     one === "availability" ? "the availability target" : `the ${one.toUpperCase()}`,
   );
-  return { code: UNCHECKED_REQUIREMENT_CODE, text: `${text}. By itself, it would miss ${missed.join(" and ")}`, field };
+  return {
+    code: UNCHECKED_REQUIREMENT_CODE,
+    ...toTypedText(say`${text}. By itself, it would miss ${missed.join(" and ")}`),
+    field,
+  };
 }
 
 /** Returns a warning for each unused input, those that make a result inconclusive first. */

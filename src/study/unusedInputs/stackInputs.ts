@@ -1,3 +1,4 @@
+import { advice, flag, forTerminal, say } from "../../input/format/messages/message.js";
 import type { ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { findPlaceToSurvive, hasTargetForSiteLoss } from "../stack/stackSiteLoss.js";
 import { explainUnusedFailoverFields, explainUnusedQualifiers, listUnusedNeeds } from "./clusterInputs.js";
@@ -7,7 +8,7 @@ import { findUnusedInputs, type ReasonsForNoEffect, type UnusedInput } from "./f
 export function explainOverriddenDefaults({ stack, clusters }: ServiceStackWithDesigns): ReasonsForNoEffect {
   const reason =
     stack.pools || clusters.some(Boolean)
-      ? "every cluster and pool has its own value (change one with --set NAME.KEY=VALUE)"
+      ? say`every cluster and pool has its own value${forTerminal(" (change one with --set NAME.KEY=VALUE)")}`
       : "it applies to clusters and pools, and this stack has none";
   return Object.fromEntries((stack.unusedDefaults ?? []).map((field) => [field, reason]));
 }
@@ -19,10 +20,10 @@ export const explainUnusedStackQualifiers = (query: ServiceStackWithDesigns): Re
     ...query.stack.members.flatMap(({ objectives }) => objectives ?? []),
   ]),
   "needs.survive": query.scenario.needs?.surviveRansomware
-    ? "it lists ransomware, and only hasim plan recovers a whole stack from that"
+    ? say`it lists ransomware, and only ${forTerminal("hasim plan", "a plan")} recovers a whole stack from that`
     : findPlaceToSurvive(query) &&
       !hasTargetForSiteLoss(query) &&
-      "no RTO or RPO applies to that loss (see --rto and --rpo)",
+      say`no RTO or RPO applies to that loss${advice` (see ${flag("--rto")} and ${flag("--rpo")})`}`,
 });
 
 /** Explains the fields of a simulation, for advice on a stack without clusters, which comes from formulas alone. */

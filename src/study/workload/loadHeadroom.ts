@@ -4,6 +4,7 @@ import type { ClusterSpec, DemandAndCapacitySpec } from "../../cluster/clusterSp
 import { type FailureDomainKind, listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { countNodesForLoad } from "../../cluster/workload/loadPeriods.js";
+import { flagAside, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatNumber } from "../../input/format/numbers.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
@@ -144,13 +145,13 @@ export function describeLoadAfterFailure({ lost, utilization, minimum }: LoadAft
 }
 
 /** Explains why the load after a failure is unsafe. Returns undefined if it is safe. */
-export function explainOverload({ utilizationLimit }: ClusterSpec, after: LoadAfterFailure): string | undefined {
+export function explainOverload({ utilizationLimit }: ClusterSpec, after: LoadAfterFailure): Message | undefined {
   // All requests arrive, however few of them must be served.
   const load = describeLoadAfterFailure(after.collapsesAbove === undefined ? after : { ...after, minimum: 1 });
   if (after.collapsesAbove !== undefined)
     return `${load} and the service collapses: queued and retried requests keep it failing after the fault is over. The highest safe load is ${formatRate(after.collapsesAbove)}`;
   if (!after.isAboveLimit) return undefined;
-  return `${load}, above the limit of ${formatPercent(utilizationLimit!.max)} (--max-utilization)`;
+  return say`${load}, above the limit of ${formatPercent(utilizationLimit!.max)}${flagAside("--max-utilization")}`;
 }
 
 const formatRate = (perSecond: number): string => `${formatNumber(perSecond, 3)}/s`;
@@ -162,9 +163,9 @@ export function warnOfUnsafeLoad(scenario: Scenario, design: ClusterDesign): Sce
   if (!after || !text) return [];
   // Too little capacity has a warning of its own.
   const isShort = after.utilization > ROUNDING;
-  if (after.collapsesAbove === undefined) return isShort ? [] : [{ code: "low-headroom", text }];
+  if (after.collapsesAbove === undefined) return isShort ? [] : [{ code: "low-headroom", ...toTypedText(text) }];
   const remedy = "Add capacity, or set requests.queueLimit. The downtime shown does not include collapses";
-  return [{ code: "collapse", text: `${text}. ${remedy}` }];
+  return [{ code: "collapse", ...toTypedText(say`${text}. ${remedy}`) }];
 }
 
 /**

@@ -1,4 +1,7 @@
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { advice, say } from "../../input/format/messages/message.js";
+import { getProblemMessage } from "../../input/format/messages/problemText.js";
+import { wordForPage } from "./wordForPage.js";
 
 /** What the user has entered, by the name of the field. A blank field has its default. */
 export type Form = Readonly<Record<string, string>>;
@@ -79,5 +82,9 @@ export function nameFields(message: string, fields: readonly Pick<Field, "name" 
 }
 
 /** Words a problem without its place, which the field or the file beside it shows. */
-export const describeProblem = ({ message, suggestion }: Problem, fields: readonly Field[]): string =>
-  nameFields(suggestion === undefined ? message : `${message}; try "${suggestion}"`, fields);
+export function describeProblem(problem: Problem, fields: readonly Field[]): string {
+  const { suggestion, suggestionParts: parts } = problem;
+  const hint =
+    suggestion === undefined ? "" : parts ? advice`; try ${{ text: suggestion, parts }}` : `; try "${suggestion}"`;
+  return nameFields(wordForPage(say`${getProblemMessage(problem)}${hint}`, fields), fields);
+}

@@ -1,4 +1,5 @@
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
+import { advice, say, toTypedText } from "../../../input/format/messages/message.js";
 import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../../scenarioSection.js";
 import type { NetworkElementFailureSpec, NetworkSpec } from "../networkSpec.js";
 import { buildNetworkSpec } from "./buildNetworkSpec.js";
@@ -31,9 +32,8 @@ export const networkSection = defineScenarioSection({
     if (partitionHandling) return [...partitionHandling.warnings];
     const isFailoverPair = nodes === 2 && design.failsOver && state !== "stateless";
     if (!isFailoverPair || network || quorum || fencing || onPlatform) return [];
-    const text =
-      "this 2-node cluster has no witness or fencing, so a network partition could cause split brain. These results exclude that risk. Add a `network` section to the scenario to model it";
-    return [{ code: "pair-partition-not-modelled", text }];
+    const text = say`this 2-node cluster has no witness or fencing, so a network partition could cause split brain. These results exclude that risk${advice`. Add a \`network\` section to the scenario to model it`}`;
+    return [{ code: "pair-partition-not-modelled", ...toTypedText(text) }];
   },
   delays: ({ network }: SpecFields) =>
     network ? [...listElements(network).map(({ repair }) => repair), network.resync] : [],

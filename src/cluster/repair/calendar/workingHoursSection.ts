@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
 import { durationSchema, strictObjectSchema } from "../../../input/document/quantityFieldSchemas.js";
+import { forTerminal, say, toTypedText } from "../../../input/format/messages/message.js";
 import { DAY } from "../../../input/units/timeConstants.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { defineScenarioSection } from "../../scenarioSection.js";
@@ -39,8 +40,7 @@ const schema = strictObjectSchema({
   "The working hours of repair crews. Repairs pause at night, on weekends and on holidays, unless the repair contract is 24/7. Optional.",
 );
 
-const NIGHTS_WARNING =
-  "the exact solver treats nights and weekends as ending at random times, so one repair may wait through several of them. Use hasim run to simulate the real calendar";
+const NIGHTS_WARNING = say`the exact solver treats nights and weekends as ending at random times, so one repair may wait through several of them${forTerminal(". Use hasim run to simulate the real calendar")}`;
 
 type SpecFields = { readonly workingHours?: CrewCalendarSpec | undefined };
 type Document = DowntimeCostScenarioFields & {
@@ -77,7 +77,7 @@ export const workingHoursSection = defineScenarioSection({
   warnings(spec: SpecFields & CrewRepairSpecFields, { isSolved }) {
     if (!spec.workingHours) return [];
     if (!listRepairsNeedingCrew(spec).every(({ aroundTheClock }) => aroundTheClock))
-      return isSolved ? [{ code: "nights-solved-as-random", text: NIGHTS_WARNING }] : [];
+      return isSolved ? [{ code: "nights-solved-as-random", ...toTypedText(NIGHTS_WARNING) }] : [];
     const text =
       "workingHours has no effect, because repairs are done around the clock. Remove it, or choose a repairContract that covers working hours only";
     return listRepairsNeedingCrew(spec).length > 0

@@ -1,3 +1,4 @@
+import { flagAside, type Message, say } from "../../../input/format/messages/message.js";
 import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../../input/units/duration.js";
 import { formatPercent } from "../../../input/units/fraction.js";
@@ -14,7 +15,7 @@ import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
 export function explainExternalDowntimeFloor(
   { candidates }: CandidatesWithEvaluator,
   { objectives }: PlanRequirements,
-): string | undefined {
+): Message | undefined {
   const allowed = 1 - (objectives.availability ?? 0);
   const [min] = candidates
     .flatMap(listPracticeVariants)
@@ -28,7 +29,7 @@ export function explainExternalDowntimeFloor(
   const widest = min.outages.find(({ cause }) => cause === "region" || cause === "facility");
   const hint =
     widest && min.unavailability - widest.unavailability < allowed
-      ? ` A second ${widest.cause === "region" ? "region" : "site"} could help, but is considered only if you set an RTO for its loss (--rto ${widest.disruption.disruption}=15min).`
+      ? say` A second ${widest.cause === "region" ? "region" : "site"} could help, but is considered only if you set an RTO for its loss${flagAside("--rto", `${widest.disruption.disruption}=15min`)}.`
       : "";
-  return `The target allows ${limit} of downtime/year, but the environment alone causes at least ${floor}, whatever the cluster. The largest causes are ${joinWithAnd(causes)}.${hint}`;
+  return say`The target allows ${limit} of downtime/year, but the environment alone causes at least ${floor}, whatever the cluster. The largest causes are ${joinWithAnd(causes)}.${hint}`;
 }

@@ -1,3 +1,4 @@
+import { flagAside, type Message, say, toTypedText } from "../../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import { formatRoughDuration } from "../../../input/units/duration.js";
 import type { CheaperWithRisk } from "../../../results/planResultSchema.js";
@@ -11,10 +12,11 @@ import { chooseWithRisks, listWithheldRisks } from "../../search/choose.js";
 import { subtractRoundedTotals } from "./roundedTotals.js";
 
 /** What each risk means, as a predicate, with the flag that accepts it. */
-const RISK_TEXTS: Readonly<Record<DesignRisk, (candidate: PlanCandidate) => string>> = {
-  "async-failover": () => "fails over by itself and loses the last writes (--automatic-site-failover true)",
+const RISK_TEXTS: Readonly<Record<DesignRisk, (candidate: PlanCandidate) => Message>> = {
+  "async-failover": () =>
+    say`fails over by itself and loses the last writes${flagAside("--automatic-site-failover", "true")}`,
   "sync-writes": ({ roundTrip }) =>
-    `delays each write by ${formatRoughDuration(roundTrip)} (--write-within ${Math.ceil(1000 * roundTrip)}ms)`,
+    say`delays each write by ${formatRoughDuration(roundTrip)}${flagAside("--write-within", `${Math.ceil(1000 * roundTrip)}ms`)}`,
 };
 
 /** Finds the cheapest option that meets the requirements whatever its risks, if it costs less than the recommendation. */
@@ -36,6 +38,8 @@ export function findCheaperWithRisk(
     risk,
     totalPerYear: conservativeTotalCost(found, requirements),
     savingPerYear,
-    text: `For ${saving} less, ${describeAlternative(candidate, chosen.candidate)} ${RISK_TEXTS[risk](candidate)}.`,
+    ...toTypedText(
+      say`For ${saving} less, ${describeAlternative(candidate, chosen.candidate)} ${RISK_TEXTS[risk](candidate)}.`,
+    ),
   };
 }

@@ -1,3 +1,4 @@
+import { forTerminal, say, toTypedText } from "../../../input/format/messages/message.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { formatPercent } from "../../../input/units/fraction.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
@@ -42,10 +43,11 @@ export function crossCheckBySimulation(
   });
   const agrees = overlaps(solved, simulated) && conflicts.length === 0;
   const figures = `the cluster alone is down ${formatRange(simulated, formatDuration)} a year, against ${formatRange(solved, formatDuration)}`;
-  const text = [
-    `A simulation ${agrees ? "agrees" : "disagrees"} with the solver: ${figures}.`,
-    ...conflicts,
-    ...(agrees ? [] : ["Check the design with hasim run before you buy."]),
-  ].join(" ");
-  return { agrees, solvedDowntimePerYear: solved, simulatedDowntimePerYear: simulated, text };
+  const found = [`A simulation ${agrees ? "agrees" : "disagrees"} with the solver: ${figures}.`, ...conflicts].join(
+    " ",
+  );
+  const text = agrees
+    ? found
+    : say`${found} Check the design with ${forTerminal("hasim run", "a longer simulation")} before you buy.`;
+  return { agrees, solvedDowntimePerYear: solved, simulatedDowntimePerYear: simulated, ...toTypedText(text) };
 }

@@ -1,4 +1,5 @@
 import { formatPointEstimate } from "../../../input/format/estimates.js";
+import { toTypedText } from "../../../input/format/messages/message.js";
 import { formatNumber, formatRoughMoney } from "../../../input/format/numbers.js";
 import { camelCaseToWords, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
@@ -254,7 +255,7 @@ function explainJointExclusion(
       {
         decides: "cost",
         instead: null,
-        text: explainSmallestSafeSize(chosen.candidate) ?? "No other option has a lower total cost.",
+        ...toTypedText(explainSmallestSafeSize(chosen.candidate) ?? "No other option has a lower total cost."),
       },
     ];
   const { misses } = assessCandidate(candidateSet.evaluator, other, requirements);

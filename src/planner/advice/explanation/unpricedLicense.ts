@@ -1,4 +1,5 @@
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
+import { advice, flag, say, toTypedText } from "../../../input/format/messages/message.js";
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
 import { getPlatform } from "../../../platforms/registry.js";
@@ -23,6 +24,6 @@ export function warnOfUnpricedLicense(
   if (!platform) return [];
   const preset = request.catalog.presets.get(`licenses.${platform}`);
   const price = preset ? ` (up to ${formatMoneyAmount(presetToPrice(preset).amount, "USD")} a core)` : "";
-  const text = `the license for ${formatPlatformName(platform)}${price} is not counted and could change the choice; add it with --license`;
-  return [{ code: "license-not-priced", text }];
+  const text = say`the license for ${formatPlatformName(platform)}${price} is not counted and could change the choice${advice`; add it with ${flag("--license")}`}`;
+  return [{ code: "license-not-priced", ...toTypedText(text) }];
 }

@@ -2,6 +2,7 @@ import { createArchitectureTraitsLookup, findArchitecture } from "../../../archi
 import { runsSingleJob } from "../../../cluster/architectureTraits.js";
 import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
 import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import { advice, flag, forTerminal, say, seeFlag } from "../../../input/format/messages/message.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { PlanRequirementsSection } from "../../../scenario/prices/planRequirementsSchema.js";
@@ -35,8 +36,8 @@ const DUPLICATED_FIELDS = [
   "dataValue",
 ] as const satisfies readonly (keyof PlanRequirementsSection)[];
 
-const SINGLE_SITE = "no option spans several sites (see --survive)";
-const NO_ENVIRONMENT = "the plan includes no environment (see --environment)";
+const SINGLE_SITE = say`no option spans several sites${seeFlag("--survive")}`;
+const NO_ENVIRONMENT = say`the plan includes no environment${seeFlag("--environment")}`;
 
 const isMultiSite = ({ spec }: PlanCandidate["scenario"]): boolean => listSitesWithNodes(spec.sites ?? []).length > 1;
 
@@ -66,15 +67,15 @@ function explainUnusedByCandidates(
     architecture:
       raw.architecture !== undefined &&
       candidates.some(({ architecture }) => architecture !== base.architecture) &&
-      "the plan chooses the architecture (restrict it with --arch or needs.constraints.architectures, or describe your current setup in needs.today)",
+      say`the plan chooses the architecture${forTerminal(" (restrict it with --arch or needs.constraints.architectures, or describe your current setup in needs.today)")}`,
     nodes:
       raw.nodes !== undefined &&
       !isJob &&
-      "the plan chooses the number of nodes (restrict it with --nodes or needs.constraints.maxNodes)",
+      say`the plan chooses the number of nodes${forTerminal(" (restrict it with --nodes or needs.constraints.maxNodes)")}`,
     recovery:
       !isRecovered &&
       candidates.every(({ scenario }) => !scenario.spec.recovery) &&
-      "no option fails over to a second site (see --survive)",
+      say`no option fails over to a second site${seeFlag("--survive")}`,
     "needs.data.writeRate": noTransfer,
     "needs.data.writePeak": !base.spec.replication && noTransfer,
     "needs.sites.max": (needs.sites?.max ?? 1) > 1 && needs.survive === undefined && countsNoSite,
@@ -104,7 +105,7 @@ function explainUnusedDataFields({ needs, base }: ParsedPlanRequest, losesData: 
     (needs.dataLossCost ?? base.dataLossCost ?? base.objectives.rpo) === undefined &&
     !hasThreat &&
     !base.spec.backup.logs &&
-    "there is no RPO and data loss is not priced (see --rpo and --data-loss-cost)";
+    say`there is no RPO and data loss is not priced${advice` (see ${flag("--rpo")} and ${flag("--data-loss-cost")})`}`;
   return {
     dataLossCost: !losesData && "none of the options loses data",
     "needs.immutableCopy": hasThreat
@@ -139,7 +140,7 @@ export function listUnusedPlanInputs(
     ...explainUnusedLoadFields(base, stated),
     ...explainUnusedQualifiers([base.objectives], (base.spec.batch ?? base.spec.stream) !== undefined),
     ...(base.gpus !== undefined && {
-      "service.spares": "the plan chooses the spares (hasim compare takes a list of them)",
+      "service.spares": say`the plan chooses the spares${forTerminal(" (hasim compare takes a list of them)")}`,
     }),
     "service.demand": noLoad,
     "service.capacityPerNode": noLoad,
@@ -147,13 +148,13 @@ export function listUnusedPlanInputs(
     "needs.services.0.season": noLoad,
     "needs.services.0.peak": !timesWrites && noLoad,
     "needs.services.0.latencyP99": noLoad,
-    horizon: !grows && listDataThreats(base.spec).length === 0 && "the demand does not grow (see --growth)",
+    horizon: !grows && listDataThreats(base.spec).length === 0 && say`the demand does not grow${seeFlag("--growth")}`,
     scope: (raw.scope ?? "cluster") !== "cluster" && raw.environment === "none" && "there is no environment",
     practices: !environment && NO_ENVIRONMENT,
     calibration: !environment && NO_ENVIRONMENT,
-    slo: "only hasim run reads it (a plan takes --availability)",
-    drill: "only hasim drill reads it",
-    experiment: "only hasim drill reads it",
+    slo: say`only ${forTerminal("hasim run", "the evaluation of one design")} reads it${advice` (a plan takes ${flag("--availability")})`}`,
+    drill: say`only ${forTerminal("hasim drill", "a drill")} reads it`,
+    experiment: say`only ${forTerminal("hasim drill", "a drill")} reads it`,
   };
   const overridden = DUPLICATED_FIELDS.filter((field) => raw[field] !== undefined && needs[field] !== undefined);
   return [

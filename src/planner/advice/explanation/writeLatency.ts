@@ -1,5 +1,6 @@
 import { listSeparateSites } from "../../../cluster/failureDomains/separateSites.js";
 import { maxDistanceForRoundTrip } from "../../../cluster/replication/replicationSection.js";
+import { advice, flag, say, toTypedText } from "../../../input/format/messages/message.js";
 import { formatInteger } from "../../../input/format/numbers.js";
 import { formatRoughDuration } from "../../../input/units/duration.js";
 import type { WriteLatency } from "../../../results/planResultSchema.js";
@@ -17,7 +18,7 @@ export function describeWriteLatency(
   const distance = Math.round(maxDistanceForRoundTrip(roundTrip));
   const isDistanceAssumed = findStatedDistance(context) === undefined;
   const km = `${formatInteger(distance / 1000)} km`;
-  const where = isDistanceAssumed ? `(assumed: ${km} away; see --distances)` : `${km} away`;
-  const text = `Each write waits ${formatRoughDuration(roundTrip)} for another ${site.kind} ${where}.`;
-  return { roundTrip, distance, isDistanceAssumed, text };
+  const where = isDistanceAssumed ? say`(assumed: ${km} away${advice`; see ${flag("--distances")}`})` : `${km} away`;
+  const text = say`Each write waits ${formatRoughDuration(roundTrip)} for another ${site.kind} ${where}.`;
+  return { roundTrip, distance, isDistanceAssumed, ...toTypedText(text) };
 }

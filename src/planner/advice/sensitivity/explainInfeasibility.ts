@@ -1,3 +1,6 @@
+import { joinMessages } from "../../../input/format/messages/combineMessages.js";
+import type { Message } from "../../../input/format/messages/message.js";
+import { toTypedText } from "../../../input/format/messages/message.js";
 import { camelCaseToWords, formatCountWithNoun, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../../input/units/fraction.js";
 import { roundDurationUp } from "../../../input/units/roundDuration.js";
@@ -92,7 +95,7 @@ export function explainInfeasibility(
     .filter(({ objective, after }) => objective !== "budget" && after?.objective !== "budget")
     .map(({ candidate }) => candidate);
   const text = formatObstacle(candidateSet, requirements, excludes, relaxations);
-  return { report: { excludes, relaxations, text }, closestInBudget };
+  return { report: { excludes, relaxations, ...toTypedText(text) }, closestInBudget };
 }
 
 /** Lists the targets for disruption classes that no candidate models. With one of these, no relaxation can help. */
@@ -118,7 +121,7 @@ function formatObstacle(
   requirements: PlanRequirements,
   excludes: InfeasibilityReport["excludes"],
   relaxations: InfeasibilityReport["relaxations"],
-): string {
+): Message {
   const total = candidateSet.candidates.length;
   const worst = [...excludes].sort((a, b) => b.candidates - a.candidates)[0];
   // The floor is that of the allowed designs. One that a constraint excludes may get below it.
@@ -128,13 +131,13 @@ function formatObstacle(
       ? (explainExternalDowntimeFloor(candidateSet, requirements) ??
         explainDowntimeFloor(expandPracticeVariants(candidateSet)))
       : "";
-  return [
-    worst ? describeExclusionCount(worst, total) : "",
-    floor,
-    relaxations.length === 0 ? "Relaxing the targets or constraints did not help either." : "",
-  ]
-    .filter((sentence) => sentence !== "")
-    .join(" ");
+  return joinMessages(
+    [
+      worst ? describeExclusionCount(worst, total) : "",
+      floor,
+      relaxations.length === 0 ? "Relaxing the targets or constraints did not help either." : "",
+    ].filter(Boolean),
+  );
 }
 
 /** Names the cause of most of the downtime of the most available candidate, unless that is a node failure mode. */

@@ -1,5 +1,7 @@
 import { countNodesForLoad } from "../../../cluster/workload/loadPeriods.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
+import { forTerminal, type Message, say } from "../../../input/format/messages/message.js";
+import { storeMessages } from "../../../input/format/messages/storedMessages.js";
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { maxBy } from "../../../kernel/collections.js";
@@ -177,7 +179,9 @@ export function planCapacity(
       ...context.assumed.map(({ warning }) => warning),
       ...warnOfUnusedInputs(listUnusedLoadInputs(context, purchase, now)),
     ],
-    notes: [...listCapacityNotes(context, sizes), ...listOmittedCosts(orders, false, prices.lifetime)],
+    ...storeMessages({
+      notes: [...listCapacityNotes(context, sizes), ...listOmittedCosts(orders, false, prices.lifetime)],
+    }),
     ...reportDefaults([
       ...sizes.assumptions(lastServing, lastSpares),
       ...(lost?.assumptions ?? []),
@@ -212,7 +216,7 @@ function parseSizingRequest(request: PlanRequest): ParsedPlanRequest | InvalidIn
 }
 
 /** Returns notes on the parts of the request that capacity planning ignores. */
-function listCapacityNotes(context: ParsedPlanRequest, { spread }: DesignSizingModel): string[] {
+function listCapacityNotes(context: ParsedPlanRequest, { spread }: DesignSizingModel): Message[] {
   const others = listStatedObjectives(extractPlanRequirements(context)).filter(
     (objective) => objective !== "availability" && !(objective === "latencyP99" && spread === "shared"),
   );
@@ -220,9 +224,11 @@ function listCapacityNotes(context: ParsedPlanRequest, { spread }: DesignSizingM
   return [
     ...(others.length === 0
       ? []
-      : [`The node count is based on availability alone. Use hasim plan to include ${names}.`]),
+      : [say`The node count is based on availability alone.${forTerminal(` Use hasim plan to include ${names}.`)}`]),
     ...(context.base.spec.pattern
-      ? ["The node count assumes peak demand at all times. Use hasim plan to follow the load pattern."]
+      ? [
+          say`The node count assumes peak demand at all times.${forTerminal(" Use hasim plan to follow the load pattern.")}`,
+        ]
       : []),
   ];
 }

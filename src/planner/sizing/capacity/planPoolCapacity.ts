@@ -1,6 +1,7 @@
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
 import { countHostsNeeded } from "../../../cluster/stack/pools/homePlacement.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
+import { isMessage } from "../../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../../input/presets/catalog.js";
 import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
@@ -180,7 +181,7 @@ function sizePoolOffers(
   const present = today.stack.pools![index]!;
   const tried = (request.models.length > 0 ? request.models : [undefined]).map((model) => {
     const offer = offerPoolHosts(present, model, request, defaults, catalog);
-    if (typeof offer === "string") return { model, why: offer };
+    if (isMessage(offer)) return { model, why: offer };
     const stack = { ...today.stack, pools: today.stack.pools!.with(index, offer.spec) };
     const terms = resolvePurchaseTerms(request, defaults, isRented(offer.costs.items));
     const sized = {

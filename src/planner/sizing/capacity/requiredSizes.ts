@@ -1,6 +1,8 @@
 import { findArchitecture, listArchitectureNames } from "../../../architectures/registry.js";
 import type { DemandAndCapacitySpec } from "../../../cluster/clusterSpec.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
+import { advice, flag, forTerminal, type Message, say } from "../../../input/format/messages/message.js";
+import { toProblemText } from "../../../input/format/messages/problemText.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { formatDuration } from "../../../input/units/duration.js";
@@ -76,7 +78,7 @@ export function findRequiredSizes(
     return flagProblem(
       "--demand",
       "is required, together with the capacity of one node",
-      "4000/s --capacity-per-node 500/s",
+      say`4000/s${forTerminal(" --capacity-per-node 500/s")}`,
     );
 
   const sizes = createDesignSizingModel(context, zones, progress);
@@ -87,7 +89,7 @@ export function findRequiredSizes(
     const until = formatDuration(needs.at(-1)!.after);
     return flagProblem(
       "--growth",
-      `the demand needs more than ${MAX_DEMAND_GROWTH_STEPS} additional nodes after ${until}; use a shorter --horizon`,
+      say`the demand needs more than ${MAX_DEMAND_GROWTH_STEPS} additional nodes after ${until}${advice`; use a shorter ${flag("--horizon")}`}`,
     );
   }
   const tooLarge = checkDemandWithinPlanLimits(context);
@@ -100,7 +102,11 @@ export function findRequiredSizes(
   if (problems.length > 0) return { problems };
   const { spares: stated = 0 } = base.spec;
   if (sizes.spread === "pooled" && sizes.nodes(last, stated) === undefined)
-    return flagProblem("--spares", "is more than this architecture supports", `${stated} --arch ${ANY_SPARES_DESIGN}`);
+    return flagProblem(
+      "--spares",
+      "is more than this architecture supports",
+      say`${stated} ${flag("--arch", ANY_SPARES_DESIGN)}`,
+    );
   const zoneProblems = checkZones(sizes, last, zones);
   if (zoneProblems) return zoneProblems;
   const scope = resolveAdviceScope(context.document);
@@ -200,17 +206,17 @@ function checkZones(sizes: DesignSizingModel, need: number, zones: number | unde
     return flagProblem(
       "--zones",
       "needs nodes that can replace one another, but in this architecture each shard has its own cluster",
-      `--arch ${ANY_SPARES_DESIGN}`,
+      flag("--arch", ANY_SPARES_DESIGN),
     );
   const spares = minNodesToSurviveZoneLoss(need, zones) - need;
   if (sizes.nodes(need, spares) !== undefined) return null;
   return flagProblem(
     "--zones",
     `surviving the loss of a zone needs ${spares} spares, more than this architecture supports`,
-    `--arch ${ANY_SPARES_DESIGN}`,
+    flag("--arch", ANY_SPARES_DESIGN),
   );
 }
 
-export const flagProblem = (file: string, message: string, suggestion?: string) => ({
-  problems: [{ file, path: "", message, suggestion }],
+export const flagProblem = (file: string, message: Message, suggestion?: Message) => ({
+  problems: [{ file, path: "", ...toProblemText(message, suggestion) }],
 });

@@ -1,3 +1,4 @@
+import { advice, flag, forTerminal, say } from "../../../input/format/messages/message.js";
 import type { ScenarioWithDesign } from "../../../study/evaluateDesign.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
 import { explainUnusedFailoverFields, explainUnusedQualifiers } from "../../../study/unusedInputs/clusterInputs.js";
@@ -21,7 +22,7 @@ const AROUND_THE_CLOCK = "the size is chosen for the availability around the clo
 const explainUnusedSiteLoss = (request: PlanRequest): ReasonsForNoEffect => ({
   "needs.survive":
     listRequestInputs(request)["needs.survive"]?.value !== "none" &&
-    "the size is chosen for the failures of nodes (see hasim plan --survive)",
+    say`the size is chosen for the failures of nodes${forTerminal(" (see hasim plan --survive)")}`,
 });
 
 /**
@@ -39,7 +40,8 @@ export const listUnusedLoadInputs = (
       ...explainUnusedSiteLoss(request),
       // In a file, the number of nodes describes today's cluster.
       nodes:
-        request.overrides?.nodes && "the command chooses the number of nodes (state those that you have with --owned)",
+        request.overrides?.nodes &&
+        say`the command chooses the number of nodes${advice` (state those that you have with ${flag("--owned")})`}`,
       "objectives.hours": AROUND_THE_CLOCK,
       "objectives.days": AROUND_THE_CLOCK,
       ...explainUnusedFailoverFields(bought.scenario, bought.design),

@@ -1,5 +1,6 @@
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
 import type { InventoryCluster } from "../../../importers/inventory/inventoryTypes.js";
+import { advice, flag, forTerminal, type Message, say, setFlag } from "../../../input/format/messages/message.js";
 import { formatNumber } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
@@ -15,20 +16,21 @@ export function listHostNotes(
   chosen: number,
   { models, owned, zones }: PurchaseRequest,
   overcommit: number,
-): string[] {
+): Message[] {
   const spread = zones ?? unique(hosts.flatMap(({ zone }) => zone ?? [])).length;
   const inZones = spread > 1 ? fleet.countHosts(1, { spares: 1, zones: spread }) : 0;
   const isReplaced = models.length > 0 && !owned && hosts.length > 0;
   return flattenAndDropFalsy(
     inZones > chosen &&
       Number.isFinite(inZones) &&
-      `Surviving the loss of one of your ${spread} zones takes ${inZones} hosts (--zones ${spread}${zones ? " --spares 1" : ""}).`,
-    models.length === 0 && "New hosts are like the largest present one. To choose others, use --host or --quotes.",
+      say`Surviving the loss of one of your ${spread} zones takes ${inZones} hosts${advice` (${flag("--zones", spread)}${zones ? say`${forTerminal(" ", ", ")}${flag("--spares", "1")}` : ""})`}.`,
+    models.length === 0 &&
+      say`New hosts are like the largest present one.${advice` To choose others, use ${flag("--host")} or ${flag("--quotes")}.`}`,
     fleet.spec.added.pods !== undefined &&
       model.maxPods !== undefined &&
       models.length > 0 &&
-      `A new node runs at most ${model.maxPods} pods (pods= in --host).`,
-    isReplaced && "The present hosts are replaced. To keep them, use --owned all.",
+      say`A new node runs at most ${model.maxPods} pods${forTerminal(" (pods= in --host)")}.`,
+    isReplaced && say`The present hosts are replaced.${advice` To keep them, ${setFlag("--owned", "all")}.`}`,
     countsThreads && !isReplaced && overcommit > 1 && "The present hosts' CPUs are threads, and each counts as a core.",
   );
 }

@@ -1,5 +1,6 @@
 import { sumResources } from "../../../importers/inventory/inventoryTotals.js";
 import type { InventoryCluster } from "../../../importers/inventory/inventoryTypes.js";
+import { flagAside, type Message, say } from "../../../input/format/messages/message.js";
 import { formatNumber } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
@@ -99,22 +100,22 @@ export function describeRules(
   { measuredUse }: PurchaseRequest,
   storage: StorageLayout | undefined,
   license: HostPricing["license"],
-): string[] {
+): Message[] {
   const overhead =
     typeof hostOverhead === "number"
       ? formatPercent(hostOverhead)
       : joinWithAnd(describeResources({ cores: hostOverhead.cores, memory: hostOverhead.memoryBytes }));
   return flattenAndDropFalsy(
-    measuredUse && "measured use where the file has it (--measured-use)",
-    `${measuredUse ? "otherwise " : ""}${formatNumber(overcommit)} ${overcommit === 1 ? "vCPU" : "vCPUs"} per core (--overcommit)`,
+    measuredUse && say`measured use where the file has it${flagAside("--measured-use")}`,
+    say`${measuredUse ? "otherwise " : ""}${formatNumber(overcommit)} ${overcommit === 1 ? "vCPU" : "vCPUs"} per core${flagAside("--overcommit")}`,
     memoryOvercommit > 1 &&
-      `${formatNumber(memoryOvercommit)} times as much memory as the hosts have (--memory-overcommit)`,
-    `${hostOverhead === 0 ? "no overhead" : `an overhead of ${overhead} on each host`} (--host-overhead)`,
-    `at most ${formatPercent(maxUtilization)} in use after a loss (--max-utilization)`,
+      say`${formatNumber(memoryOvercommit)} times as much memory as the hosts have${flagAside("--memory-overcommit")}`,
+    say`${hostOverhead === 0 ? "no overhead" : `an overhead of ${overhead} on each host`}${flagAside("--host-overhead")}`,
+    say`at most ${formatPercent(maxUtilization)} in use after a loss${flagAside("--max-utilization")}`,
     storage &&
-      `${describeStorage(storage)}, with room to rebuild, which takes ${countHostsToRebuild(storage)} hosts or more (--storage)`,
+      say`${describeStorage(storage)}, with room to rebuild, which takes ${countHostsToRebuild(storage)} hosts or more${flagAside("--storage")}`,
     license?.per === "core" &&
       license.minCores > 0 &&
-      `at least ${license.minCores} licensed cores per socket (--license)`,
+      say`at least ${license.minCores} licensed cores per socket${flagAside("--license")}`,
   );
 }

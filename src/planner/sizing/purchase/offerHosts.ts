@@ -8,6 +8,8 @@ import type {
   Resources,
 } from "../../../importers/inventory/inventoryTypes.js";
 import { type InvalidInputResult, quoteValueForMessage } from "../../../input/diagnostics/inputProblem.js";
+import { forTerminal, type Message, say } from "../../../input/format/messages/message.js";
+import { toProblemText } from "../../../input/format/messages/problemText.js";
 import { formatNumber } from "../../../input/format/numbers.js";
 import type { Money } from "../../../input/units/money.js";
 import { groupBy, maxBy, omitUndefined, range, sumBy } from "../../../kernel/collections.js";
@@ -121,7 +123,7 @@ export function offerHosts(
   given: HostModel | undefined,
   request: Pick<PurchaseRequest, "owned" | "spares" | "zones">,
   rules: SizingRules,
-): HostOffer | string {
+): HostOffer | Message {
   const offer = createFleet(cluster, given, getOwned(request, given), rules);
   const shortcoming = findShortcoming(offer, rules);
   if (shortcoming) return shortcoming;
@@ -130,7 +132,7 @@ export function offerHosts(
 }
 
 /** Says what a model of host lacks for some workload, if anything. */
-export function findShortcoming({ fleet, model, needsClock }: HostOffer, rules: SizingRules): string | undefined {
+export function findShortcoming({ fleet, model, needsClock }: HostOffer, rules: SizingRules): Message | undefined {
   const { demand } = fleet;
   const { added, storage, workloads } = fleet.spec;
   const getMost = (key: keyof Resources) => workloads.reduce((most, workload) => Math.max(most, workload[key]), 0);
@@ -139,7 +141,7 @@ export function findShortcoming({ fleet, model, needsClock }: HostOffer, rules: 
     `has room for ${has} after its overhead, but the largest workload needs ${need}`;
   const memory = added.memoryBytes / rules.memoryOvercommit;
   if (needsClock && !model.gigahertz)
-    return "does not state its clock, which a demand in GHz needs; add one, such as ghz=2.6 in --host or a column GHz";
+    return say`does not state its clock, which a demand in GHz needs; add one, such as ${forTerminal("ghz=2.6 in --host or ")}a column GHz`;
   if (added.pods === 0) return "has no room for pods beside the DaemonSets";
   if (demand.cores > 0 && model.cores === 0) return "does not state its cores";
   if (demand.memoryBytes > 0 && model.memoryBytes === 0) return "does not state its memory";
@@ -155,7 +157,7 @@ export const TOO_MANY_HOSTS = `would take more than ${MAX_POOL_HOSTS} hosts in o
 
 /** Turns the reasons why models were not offered into problems. */
 export const rejectModels = (
-  tried: readonly { readonly model?: HostModel | undefined; readonly why?: string | undefined }[],
+  tried: readonly { readonly model?: HostModel | undefined; readonly why?: Message | undefined }[],
   file: string,
 ): InvalidInputResult => ({
   problems: tried.flatMap(({ model, why }) => {
@@ -164,7 +166,7 @@ export const rejectModels = (
       : model.name === "host"
         ? "the host"
         : quoteValueForMessage(model.name);
-    return why ? { file, path: "", message: `${subject} ${why}` } : [];
+    return why ? { file, path: "", ...toProblemText(say`${subject} ${why}`) } : [];
   }),
 });
 

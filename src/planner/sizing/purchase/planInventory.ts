@@ -1,6 +1,9 @@
 import { sumResources } from "../../../importers/inventory/inventoryTotals.js";
 import type { Inventory, InventoryCluster } from "../../../importers/inventory/inventoryTypes.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
+import { advice, flag, forTerminal, isMessage, type Message, say } from "../../../input/format/messages/message.js";
+import { getProblemMessage, toProblemText } from "../../../input/format/messages/problemText.js";
+import { storeMessages } from "../../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
@@ -50,11 +53,11 @@ export interface InventoryPlan {
   readonly result: Omit<InventoryCapacityResult, "read">;
   readonly document?: RawScenarioFields;
   /** Those of its notes that say why a quote was not considered. */
-  readonly rejected?: readonly string[];
+  readonly rejected?: readonly Message[];
 }
 
-const reject = (file: string, message: string, suggestion?: string): InvalidInputResult => ({
-  problems: [{ file, path: "", message, suggestion }],
+const reject = (file: string, message: string, suggestion?: Message): InvalidInputResult => ({
+  problems: [{ file, path: "", ...toProblemText(message, suggestion) }],
 });
 
 /**
@@ -112,7 +115,7 @@ export function planInventory(
     ),
   );
   const common = { formatVersion: "1.0", scenario: file, clusters: checked } as const;
-  const listWarnings = (withoutPurchase: string) =>
+  const listWarnings = (withoutPurchase: Message) =>
     warnOfUnusedInputs(listInputsUnusedByCheck(scenario.overrides, request, whole, withoutPurchase));
   if (isEmpty) {
     const warnings = listWarnings("there are no running workloads");
@@ -126,14 +129,23 @@ export function planInventory(
     return reject(
       file,
       message,
-      `--host ${hasCores ? "" : "cores=32,"}memory=512GB${cores === 0 && !rules.getMaxPods ? ",ghz=2.6" : ""}`,
+      flag("--host", `${hasCores ? "" : "cores=32,"}memory=512GB${cores === 0 && !rules.getMaxPods ? ",ghz=2.6" : ""}`),
     );
   }
   if (models.length === 0 && clusters.length > 1) {
     const described = describeRules(stated, request, rules.getStorage(undefined), pricing.license);
     const notes = noteBusyHosts(checked, stated.overcommit);
-    const warnings = listWarnings("several clusters are only checked for N+1. To size one, use --cluster");
-    return { result: { ...common, rules: described, warnings, notes, ...reportDefaults(defaults.assumptions) } };
+    const warnings = listWarnings(
+      say`several clusters are only checked for N+1${advice`. To size one, use ${flag("--cluster")}`}`,
+    );
+    return {
+      result: {
+        ...common,
+        warnings,
+        ...storeMessages({ rules: described, notes }),
+        ...reportDefaults(defaults.assumptions),
+      },
+    };
   }
 
   const lifetime =
@@ -141,7 +153,7 @@ export function planInventory(
   const hasServerPrice = (prices.items.server ?? prices.items.instance)?.grade === "given";
   const tried = (models.length > 0 ? models : [undefined]).map((model) => {
     const offer = offerHosts(cluster, model, request, rules);
-    if (typeof offer === "string") return { model, why: offer };
+    if (isMessage(offer)) return { model, why: offer };
     // A VM must fit on a host as it is configured, however little of that it uses.
     const tooSmall = measuredUse && findShortcoming(createFleet(whole, model, { count: 0 }, stated), stated);
     if (tooSmall) return { model, why: tooSmall };
@@ -197,7 +209,7 @@ export function planInventory(
   const size = { hosts, overcommit: rules.overcommit, costPerYear };
   const { stack } = buildFleetDocument({ ...setting, currency: prices.currency }, fleet, size, goals);
   const modeled = listDefaultsUsedByStack(today, offer.model.price ? [] : [getPoolCost(today.stack.pools![0]!)]);
-  const notConsidered = rejected.problems.map(({ message }) => `Not considered: ${message}.`);
+  const notConsidered = rejected.problems.map((problem) => say`Not considered: ${getProblemMessage(problem)}.`);
   return {
     rejected: notConsidered,
     document: { ...kept, scope: document.scope, stack },
@@ -219,35 +231,40 @@ export function planInventory(
           hostsInZones: countHostsInZones(),
         },
       }),
-      rules: describeRules(measuredUse ? stated : rules, request, fleet.spec.storage, pricing.license),
       warnings: [
         ...warnOfIdleHosts(whole, purchase, request),
         ...warnOfDoubts(
           hasFrequencies && !offer.model.gigahertz
-            ? ["The VMs' CPU in GHz was not used, since the host has no clock. Add one, such as ghz=2.6 in --host."]
+            ? [
+                say`The VMs' CPU in GHz was not used, since the host has no clock.${advice` Add one, such as ghz=2.6 in ${flag("--host")}.`}`,
+              ]
             : [],
         ),
         ...(fleet.storage ? listStorageWarnings(fleet.storage, zones) : []),
         ...warnOfUnusedInputs(listUnusedInventoryInputs(scenario.overrides, request, cluster)),
       ],
-      notes: flattenAndDropFalsy(
-        notConsidered,
-        clusters.length > 1 && `The ${clusters.length} clusters are sized as one. To size one of them, use --cluster.`,
-        listHostNotes(whole, offer, hosts, request, rules.overcommit),
-        !offer.model.price && `The hosts' ${hasServerPrice ? "running costs" : "prices"} are estimates.`,
-        noteBusyHosts(checked, stated.overcommit),
-        hasFrequencies &&
-          fleet.demand.cores > sumResources(listWorkloads(cluster)).cores * (1 + 1e-9) &&
-          "The VMs' GHz need more cores than their vCPUs do, and decide the CPU.",
-        fleet.storage &&
-          !fleet.storage.product &&
-          "The storage is sized like Ceph. For vSAN or Nutanix, name it first, as in --storage vsan,raid5.",
-        purchase.isRented &&
-          !offer.model.price &&
-          offer.model.gpus > 0 &&
-          "The rent leaves out the GPUs. State it, as in price=$22/h.",
-        listOmittedCosts(purchase, fleet.demand.storageBytes > 0 && !fleet.spec.storage, lifetime),
-      ),
+      ...storeMessages({
+        rules: describeRules(measuredUse ? stated : rules, request, fleet.spec.storage, pricing.license),
+        notes: flattenAndDropFalsy(
+          notConsidered,
+          clusters.length > 1 &&
+            say`The ${clusters.length} clusters are sized as one.${advice` To size one of them, use ${flag("--cluster")}.`}`,
+          listHostNotes(whole, offer, hosts, request, rules.overcommit),
+          !offer.model.price && `The hosts' ${hasServerPrice ? "running costs" : "prices"} are estimates.`,
+          noteBusyHosts(checked, stated.overcommit),
+          hasFrequencies &&
+            fleet.demand.cores > sumResources(listWorkloads(cluster)).cores * (1 + 1e-9) &&
+            "The VMs' GHz need more cores than their vCPUs do, and decide the CPU.",
+          fleet.storage &&
+            !fleet.storage.product &&
+            say`The storage is sized like Ceph.${advice` For vSAN or Nutanix, name it first, as in ${flag("--storage", "vsan,raid5")}.`}`,
+          purchase.isRented &&
+            !offer.model.price &&
+            offer.model.gpus > 0 &&
+            say`The rent leaves out the GPUs.${advice` State it, as in ${forTerminal("price=")}$22/h.`}`,
+          listOmittedCosts(purchase, fleet.demand.storageBytes > 0 && !fleet.spec.storage, lifetime),
+        ),
+      }),
       ...reportDefaults([...defaults.assumptions, ...modeled.map(({ services: _, ...rest }) => rest)]),
     },
   };

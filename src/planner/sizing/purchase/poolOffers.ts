@@ -1,6 +1,7 @@
 import { countHostsNeeded } from "../../../cluster/stack/pools/homePlacement.js";
 import type { Resources as PoolResources } from "../../../cluster/stack/pools/hostPool.js";
 import type { InventoryCluster, Resources } from "../../../importers/inventory/inventoryTypes.js";
+import { isMessage, type Message, say } from "../../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../../input/presets/catalog.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
@@ -55,7 +56,7 @@ export function offerPoolHosts(
   request: PurchaseRequest,
   defaults: PresetDefaultsTracker,
   catalog: PresetCatalog,
-): PoolOffer | string {
+): PoolOffer | Message {
   const { pool, scenario, isSized } = present;
   const { overcommit = present.overcommit, memoryOvercommit = 1, hostOverhead = 0, maxUtilization = 1 } = request;
   const { currency, items } = scenario.prices;
@@ -78,7 +79,7 @@ export function offerPoolHosts(
   };
   const owned = request.owned ?? (isSized && !model ? "all" : { count: 0 });
   const offer = offerHosts(cluster, model, { owned }, rules);
-  if (typeof offer === "string") return offer;
+  if (isMessage(offer)) return offer;
   const { fleet } = offer;
   const spec = model
     ? { ...present, serverPriceFactor: scaleHostPrice({ ...offer.model, overcommit }, scenario.prices, catalog) }
@@ -88,7 +89,7 @@ export function offerPoolHosts(
   const pricing = resolveHostPricing(request, currency, scenario.platform?.name, defaults);
   const price = model?.price ?? estimate;
   if (price.currency !== currency)
-    return `is priced in ${price.currency}, but the scenario in ${currency}; ${adviseOneCurrency([price.currency, currency])}`;
+    return say`is priced in ${price.currency}, but the scenario in ${currency}; ${adviseOneCurrency([price.currency, currency])}`;
   const costs = { ...priceOffer(offer, price, pricing, model?.price ? [] : running), lifetime };
   const isPriced = (model?.price ?? request.license) !== undefined;
   const priced = isPriced ? { ...spec, pricePerHost: priceHosts({ ...costs, ownedHosts: 0 }, 1).costPerYear } : spec;

@@ -1,4 +1,5 @@
 import { createInputError } from "../../../input/diagnostics/inputError.js";
+import { say } from "../../../input/format/messages/message.js";
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
@@ -84,7 +85,7 @@ export function chooseWithinBudget(
   if (other)
     throw createInputError(
       "--budget",
-      `is in ${currency}, but the hosts are priced in ${other}; ${adviseOneCurrency([currency, other])}`,
+      say`is in ${currency}, but the hosts are priced in ${other}; ${adviseOneCurrency([currency, other])}`,
     );
   const fits = ({ spending }: Combination): boolean => spending <= amount + ROUNDING;
   const priced = offers.map((models) => models.filter((model) => listUnpriced(model, request).length === 0));

@@ -1,6 +1,7 @@
 // What a storage product asks of the hosts that hold its data. docs/reference/inventories.md cites the sources.
 
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
+import { advice, flag, say, setFlag, toTypedText } from "../../../input/format/messages/message.js";
 import { range, sum, sumBy } from "../../../kernel/collections.js";
 import { bisect } from "../../../kernel/math/bisection.js";
 import type { StorageLayout, StorageProduct } from "./purchaseRequest.js";
@@ -89,7 +90,9 @@ export function listStorageWarnings(layout: StorageLayout, zones: number | undef
     return [
       {
         code: "storage-not-redundant",
-        text: `With ${name}, VMs stop while their host is down, and lose their data with it. Use --storage copies=2.`,
+        ...toTypedText(
+          say`With ${name}, VMs stop while their host is down, and lose their data with it.${advice` ${setFlag("--storage", "copies=2", "Use")}.`}`,
+        ),
       },
     ];
   if (!zones) return [];
@@ -103,11 +106,15 @@ export function listStorageWarnings(layout: StorageLayout, zones: number | undef
         ]
       : [];
   const enough = range(50, zones + 1).find((more) => survivesZoneLoss(layout, more));
-  const mirror = survivesZoneLoss({ ...layout, width: 2, data: 1 }, zones) ? ", or --storage copies=2" : "";
+  const mirror = survivesZoneLoss({ ...layout, width: 2, data: 1 }, zones)
+    ? say`, or ${flag("--storage", "copies=2")}`
+    : "";
   return [
     {
       code: STORAGE_LOST_WITH_ZONE,
-      text: `With ${name} in ${zones} zones, losing a zone stops the data, whatever the number of hosts. Use --zones ${enough}${mirror}.`,
+      ...toTypedText(
+        say`With ${name} in ${zones} zones, losing a zone stops the data, whatever the number of hosts.${advice` ${setFlag("--zones", enough!, "Use")}${mirror}.`}`,
+      ),
     },
   ];
 }

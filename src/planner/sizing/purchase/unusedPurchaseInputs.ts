@@ -1,5 +1,6 @@
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
 import type { InventoryCluster } from "../../../importers/inventory/inventoryTypes.js";
+import { forTerminal, type Message, say, seeFlag, toTypedText } from "../../../input/format/messages/message.js";
 import { DOUBTFUL_INPUT_CODE } from "../../../results/unusedInputWarnings.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
 import { listStatedInputs, type StatedInputs } from "../../../scenario/statedInputs.js";
@@ -36,12 +37,13 @@ export const listPurchaseInputs = (request: PurchaseRequest): StatedInputs =>
 
 /** Explains the options that cannot affect a purchase. */
 export function explainUnusedPurchaseOptions({ models }: PurchaseRequest, growth: number): ReasonsForNoEffect {
-  const noLaterOrder = growth <= 0 && "the demand does not grow, so there is no later order (see --growth)";
+  const noLaterOrder = growth <= 0 && say`the demand does not grow, so there is no later order${seeFlag("--growth")}`;
   return {
     "purchase.delivery": noLaterOrder,
     "purchase.orderEvery": noLaterOrder,
     "purchase.powerPrice":
-      !models.some(({ watts }) => watts) && "no quote says what a host draws (such as power=450W in --host)",
+      !models.some(({ watts }) => watts) &&
+      say`no quote says what a host draws${forTerminal(" (such as power=450W in --host)")}`,
   };
 }
 
@@ -77,7 +79,7 @@ export function listInputsUnusedByCheck(
   overrides: ScenarioOverrides | undefined,
   request: PurchaseRequest,
   { hosts }: InventoryCluster,
-  reason: string,
+  reason: Message,
 ): UnusedInput[] {
   const stated = { ...listStatedInputs({}, overrides), ...listPurchaseInputs(request) };
   const ofBudget = request.budget
@@ -92,5 +94,5 @@ export function listInputsUnusedByCheck(
 }
 
 /** Turns what is in doubt about a file into warnings. */
-export const warnOfDoubts = (texts: readonly string[]): ScenarioWarning[] =>
-  texts.map((text) => ({ code: DOUBTFUL_INPUT_CODE, text }));
+export const warnOfDoubts = (texts: readonly Message[]): ScenarioWarning[] =>
+  texts.map((text) => ({ code: DOUBTFUL_INPUT_CODE, ...toTypedText(text) }));

@@ -1,4 +1,5 @@
 import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
+import type { Message } from "../../../input/format/messages/message.js";
 import { type Answer, type AnswerOpening, type Caveat, selectCaveats } from "../../../report/answer/answer.js";
 import { buildCapacityAnswer } from "../../../report/answer/capacityAnswer.js";
 import { buildComparisonAnswer } from "../../../report/answer/comparisonAnswer.js";
@@ -8,9 +9,11 @@ import { buildRecoveryAnswer } from "../../../report/answer/recoveryAnswer.js";
 import { buildRunAnswer } from "../../../report/answer/runAnswer.js";
 import { buildStackAnswer } from "../../../report/answer/stackAnswer.js";
 import { formatCsv } from "../../../report/csv.js";
-import { type Block, type Inline, type Span, toPlainText, toSpans } from "../../../report/format/document.js";
+import { type Span, toPlainText } from "../../../report/format/document.js";
+import { wordBlock } from "../../../report/format/wordBlocks.js";
 import { renderHtmlBlocks } from "../../../report/html/renderHtmlBlocks.js";
 import { type Field, nameFields } from "../../forms/field.js";
+import { wordForPage } from "../../forms/wordForPage.js";
 
 const ANSWER_BUILDERS = {
   result: buildRunAnswer,
@@ -63,9 +66,15 @@ export function displayAnswer(source: KindedResult, fields: readonly Field[]): D
   return { source, ...displayOpening(answer, fields), ...displayCaveats(answer.caveats, fields) };
 }
 
+function wordCaveat(caveat: Caveat, fields: readonly Field[]): Caveat {
+  const { parts: _, ...rest } = caveat;
+  return { ...rest, text: nameFields(wordForPage(caveat, fields), fields) };
+}
+
 export function displayCaveats(caveats: readonly Caveat[], fields: readonly Field[]): DisplayedCaveats {
   const shown = selectCaveats(caveats);
-  const reword = (some: readonly Caveat[]) => some.map((one) => ({ ...one, text: nameFields(one.text, fields) }));
+  const reword = (some: readonly Caveat[]) =>
+    some.map((one) => wordCaveat(one, fields)).filter(({ text }) => text !== "");
   return { caveats: reword(shown), otherCaveats: reword(caveats.filter((caveat) => !shown.includes(caveat))) };
 }
 
@@ -73,19 +82,15 @@ export function displayOpening(
   { verdict, conclusion, tables }: AnswerOpening,
   fields: readonly Field[],
 ): DisplayedOpening {
-  const rewordSpans = (inline: Inline) =>
-    toSpans(inline).map((span) => ({ ...span, text: nameFields(span.text, fields) }));
-  const blocks = tables.flat().map((block): Block => {
-    if (block.kind === "list") return { ...block, items: block.items.map(rewordSpans) };
-    return block.kind === "paragraph" ? { ...block, text: rewordSpans(block.text) } : block;
-  });
+  const word = (message: Message): string => nameFields(wordForPage(message, fields), fields);
+  const blocks = tables.flat().flatMap((block) => wordBlock(block, word));
   const rows = blocks.flatMap((block) =>
     block.kind === "table" ? [...(block.header ? [block.header] : []), ...block.rows] : [],
   );
   const width = Math.max(0, ...rows.map(({ length }) => length));
   return {
     verdict,
-    conclusion: conclusion.map((text) => nameFields(text, fields)),
+    conclusion: conclusion.map(word),
     tables: renderHtmlBlocks(blocks, { figures: new Map(), headingTag: "h3" }),
     csv: formatCsv(rows.map((row) => Array.from({ length: width }, (_, i) => toPlainText(row[i] ?? "")))),
   };

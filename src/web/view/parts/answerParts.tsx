@@ -1,11 +1,13 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
+import { flag } from "../../../input/format/messages/message.js";
 import type { Caveat } from "../../../report/answer/answer.js";
 import { download } from "../../downloadFile.js";
 import type { DisplayedAnswer, DisplayedCaveats, Reproduction } from "../../engine/jobs/jobAnswer.js";
 import { formatCommand } from "../../formatCommand.js";
-import { describeProblem, type Field, isProblemOf, nameFields } from "../../forms/field.js";
+import { describeProblem, type Field, isProblemOf } from "../../forms/field.js";
+import { wordForPage } from "../../forms/wordForPage.js";
 import { type DownloadKind, downloadAnswer, type Takeaway } from "../../state/takeAway.js";
 import { renderCodeSpans, VERDICT_CLASSES } from "../renderInline.js";
 
@@ -51,7 +53,7 @@ export function InputProblems({ problems, fields }: { problems: readonly Problem
     if (field) return `Correct “${field.label}” to update the answer.`;
     const { file, line, path } = problem;
     const place = file.startsWith("--")
-      ? nameFields(file, fields)
+      ? wordForPage(flag(file), fields)
       : [line && `${file}, line ${line}`, path].filter(Boolean).join(", ");
     return `${place && `${place}: `}${describeProblem(problem, fields)}`;
   };
