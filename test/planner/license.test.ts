@@ -40,7 +40,16 @@ test("a plan on SQL Server warns until its license has a price", { tags: "deep" 
     return { warnings, cost: assessment.infrastructureCost, license: recommendation.scenario.license };
   };
   const [free, paid] = [await plan(), await plan("--license", "$7562/core,cores=8")];
-  expect(free.warnings).toEqual([{ code: "license-not-priced", text: expect.stringContaining("$7,562") }]);
+  expect(free.warnings).toEqual([
+    {
+      code: "license-not-priced",
+      text: expect.stringContaining("$7,562"),
+      parts: [
+        expect.stringContaining("$7,562"),
+        { kind: "advice", parts: ["; add it with ", { kind: "flag", name: "--license" }] },
+      ],
+    },
+  ]);
   expect(paid).toEqual({
     warnings: [],
     cost: expect.closeTo(free.cost + (2 * 8 * 7562) / 5, 3),
