@@ -119,7 +119,7 @@ describe("a bad value", { tags: "deep" }, () => {
       const form = { "downtime-cost": "€2000/h", price: "€9000" };
       const { problems } = await (async () => answer(form))().catch((thrown) => thrown);
       expect(describeProblem(problems[0], fields)).toMatch(
-        /convert the prices with “Value of one dollar” set to €[\d.]+$/,
+        /convert the prices with “Value of one dollar” set to 0\.9EUR$/,
       );
       expect(JSON.stringify(await answer({ ...form, exchange: "0,90 €" }))).toContain('"currency":"EUR"');
     },
