@@ -1,3 +1,4 @@
+import { toText } from "../input/format/messages/message.js";
 import { unique } from "../kernel/collections.js";
 import { memoize } from "../kernel/memoize.js";
 import { currentTaskPool } from "../kernel/tasks/taskPool.js";
@@ -13,7 +14,7 @@ import { listAddedHazards } from "./advice/explanation/addedHazards.js";
 import { estimateBadYear } from "./advice/explanation/candidateResult.js";
 import { explainRecommendation } from "./advice/explanation/explainRecommendation.js";
 import { explainDataSafeguardAssumptions } from "./advice/explanation/explainSafeguards.js";
-import { suggestMeasurement } from "./advice/explanation/nearMiss.js";
+import { addMeasure, suggestMeasurement } from "./advice/explanation/nearMiss.js";
 import {
   listPlanCaveats,
   listPrunedCandidateNotes,
@@ -133,7 +134,7 @@ export function detailPlan(basis: PlanBasis, progress: ProgressCallback): PlanRe
       ...candidateSet,
       candidates: applyCheapestPracticesToEach(candidateSet, requirements),
     }),
-    unfit: rejected.map(({ architecture, why }) => ({ architecture, why })),
+    unfit: rejected.map(({ architecture, why }) => ({ architecture, why: toText(why) })),
     notes: [
       ...listPrunedCandidateNotes(skipped),
       ...listSensitivityNotes(recommendation),
@@ -174,7 +175,7 @@ function detailRecommendation(
     reasons: explainRecommendation(candidateSet, chosen, others, summary.because, requirements),
     wouldChangeIf,
     robustness: searches.robustness.assess(),
-    ...(nearMiss && { nearMiss: { ...nearMiss, measure: searches.findNearMissMeasure()! } }),
+    ...(nearMiss && { nearMiss: addMeasure(nearMiss, searches.findNearMissMeasure()!) }),
     ...(insight ? { insight } : { insight: analyzeClusterAloneSensitivity(candidate), insightCovers: "cluster" }),
     disasterRecovery: {
       ...disasterRecovery!,

@@ -1,3 +1,5 @@
+import { toTypedText } from "../input/format/messages/message.js";
+import { storeMessages } from "../input/format/messages/storedMessages.js";
 import type { PlanSummary, RecommendationSummary } from "../results/planSummary.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/ambiguousInputWarnings.js";
@@ -201,15 +203,17 @@ function summarizeRecommendation(
   return {
     candidate: extractCandidateIdentity(candidate),
     scenario: exportCandidateScenario(context, candidate),
-    takesForGranted: [
-      ...listOperationalPrerequisites(context, candidate),
-      ...(context.idlePrice ? [`Downtime costs ${context.idlePrice.value}, the price of the idle nodes.`] : []),
-    ],
+    ...storeMessages({
+      takesForGranted: [
+        ...listOperationalPrerequisites(context, candidate),
+        ...(context.idlePrice ? [`Downtime costs ${context.idlePrice.value}, the price of the idle nodes.`] : []),
+      ],
+    }),
     safeguards: candidate.safeguards,
     purchases: listBillOfMaterials(candidate, countOwnedServers(context)),
     strategy: candidate.strategy,
     checkpointEvery: findJobCheckpointSchedule(candidate)?.every ?? null,
-    because: factors.map(({ decides, instead, text }) => ({ decides, instead, text })),
+    because: factors.map(({ decides, instead, ...factor }) => ({ decides, instead, ...toTypedText(factor) })),
     warnings: [
       ...listAmbiguousInputWarnings(context.base),
       ...context.assumed.map(({ warning }) => warning),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
+import { messagesField } from "../metrics/messageSchemas.js";
 import { optionRecoveryFields } from "./planRecoverySchemas.js";
 
 /** The environment that a plan assumed, or what a typical one would add. */
@@ -73,6 +74,7 @@ export const uncoveredDisruptionSchema = z.object({
       title: stringSchema.exactOptional().describe("Its name in a table of options."),
       ...optionRecoveryFields,
       takesForGranted: z.array(stringSchema).describe("The conditions on which it relies."),
+      messages: messagesField,
     })
     .optional()
     .describe(

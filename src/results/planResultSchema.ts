@@ -9,7 +9,7 @@ import {
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
 import { solverProvenanceSchema } from "../metrics/analysisAndProvenanceSchemas.js";
-import { partsField } from "../metrics/messageSchemas.js";
+import { messagesField, partsField } from "../metrics/messageSchemas.js";
 import { objectiveRowSchema, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
@@ -117,6 +117,7 @@ const nearMissSchema = z.object({
   savingPerYear: numberSchema,
   text: stringSchema,
   measure: stringSchema.describe("The measurement that would settle it, as a sentence."),
+  messages: messagesField,
 });
 
 const cheaperWithRiskSchema = z.object({
@@ -365,6 +366,7 @@ export const planResultSchema = z
         takesForGranted: stringListSchema.describe(
           "What it assumes besides the purchases, such as a witness site, an operator's decision or tuned settings.",
         ),
+        messages: messagesField,
         safeguards: dataSafeguardSummarySchema.exactOptional(),
         purchases: z.array(purchase).describe("The bill of materials for all clusters."),
         growing: purchaseSchedule

@@ -1,5 +1,7 @@
 // The parts of a plan that its default screen needs. A `PlanResult` has all of them, so what reads a summary reads a result too.
 
+import type { Message } from "../input/format/messages/message.js";
+import { restoreMessages } from "../input/format/messages/storedMessages.js";
 import type { UncoveredDisruption } from "./planEnvironmentSchemas.js";
 import type { DataSizeBreakEven, RecommendedRecovery } from "./planRecoverySchemas.js";
 import type {
@@ -67,7 +69,7 @@ export interface PlanLookups {
   /** `recommendation.growing`. */
   findPurchaseSchedule(): PurchaseSchedule | undefined;
   /** `recommendation.nearMiss.measure`. */
-  findNearMissMeasure(): string | undefined;
+  findNearMissMeasure(): Message | undefined;
   /** The first of `recommendation.robustness.decisive`. */
   findFirstDecisiveDefault(): DecisiveAssumption | undefined;
   /** `recommendation.disasterRecovery.dataSizeBreakEvens`. */
@@ -90,10 +92,16 @@ export function toSummarizedPlan(plan: PlanResult): SummarizedPlan {
     lookups: {
       findSiteLossCover: () => notCovered?.find((gap) => gap.class === "region"),
       findPurchaseSchedule: () => recommendation?.growing ?? undefined,
-      findNearMissMeasure: () => recommendation?.nearMiss?.measure,
+      findNearMissMeasure: () => getNearMissMeasure(recommendation),
       findFirstDecisiveDefault: () => recommendation?.robustness?.decisive[0],
       findDataSizeBreakEvens: () => recommendation?.disasterRecovery?.dataSizeBreakEvens,
       findFirstBreakEven: () => recommendation?.wouldChangeIf[0],
     },
   };
+}
+
+/** Returns the measurement that would settle a near miss, with its parts. */
+export function getNearMissMeasure(recommendation: PlanResult["recommendation"]): Message | undefined {
+  const nearMiss = recommendation?.nearMiss;
+  return nearMiss && restoreMessages(nearMiss, [nearMiss.measure])[0];
 }

@@ -5,6 +5,7 @@ import {
   launchesServersOnDemand,
   runsSingleJob,
 } from "../../cluster/architectureTraits.js";
+import { forTerminal, type Message, say, seeFlag } from "../../input/format/messages/message.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import { isTrainingJob } from "../request/survivedPlace.js";
@@ -23,7 +24,7 @@ export const isArchitectureAllowed = ({ needs, request }: ParsedPlanRequest, arc
 export function explainArchitectureExclusion(
   context: ParsedPlanRequest,
   architecture: Architecture,
-): string | undefined {
+): Message | undefined {
   const { needs, base, request, services } = context;
   const { name } = architecture;
   const { architectures: allowed, cloud, platforms = [] } = needs.constraints ?? {};
@@ -45,7 +46,7 @@ export function explainArchitectureExclusion(
     const { max, why } = findMaxAllowedSites(context, architecture);
     if (max < 2) return `it needs two sites, and ${why}`;
     if (countPlacementFailureDomains(context) < 2 && !isNamed)
-      return "it is for the loss of a site, which the targets do not cover (see --survive)";
+      return say`it is for the loss of a site, which the targets do not cover${seeFlag("--survive")}`;
   }
   return undefined;
 }
@@ -57,7 +58,7 @@ export function explainArchitectureExclusion(
 export function explainMultiWriterExclusion(
   context: ParsedPlanRequest,
   architecture: Architecture,
-): string | undefined {
+): Message | undefined {
   const { base } = context;
   const isNamed = isArchitectureNamed(context, architecture.name);
   if (base.state === "stateless" || !allNodesServeOneService(architecture, base) || isNamed) return undefined;
@@ -67,8 +68,8 @@ export function explainMultiWriterExclusion(
   const isSpecified = base.assumptions.every(({ what }) => what !== "state");
   const premise = isSpecified
     ? "the service is stateful"
-    : "the service is assumed to be stateful (see --state stateless)";
-  return `${premise}, so every node would have to accept writes (list it in needs.constraints.architectures if yours can)`;
+    : say`the service is assumed to be stateful${seeFlag("--state", "stateless")}`;
+  return say`${premise}, so every node would have to accept writes${forTerminal(" (list it in needs.constraints.architectures if yours can)")}`;
 }
 
 /** Whether a plan that requires fencing or a witness may use no more than two nodes for a service. */

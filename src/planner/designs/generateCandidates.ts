@@ -1,5 +1,6 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
+import { type Message, toText } from "../../input/format/messages/message.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../request/planRequest.js";
 import { buildCandidate } from "./buildCandidate.js";
@@ -62,10 +63,10 @@ export function generateCandidates(
 
 const NO_NODE_COUNT_FITS: Refusal = { kind: "nodeCount", why: "no node count fits the requirements" };
 
-const toExclusion = (why: string): Refusal => ({ kind: "excluded", why });
+const toExclusion = (why: Message): Refusal => ({ kind: "excluded", why });
 
 const dropRepeats = (refusals: readonly Refusal[]): Refusal[] => [
-  ...new Map(refusals.map((refusal) => [refusal.why, refusal])).values(),
+  ...new Map(refusals.map((refusal) => [toText(refusal.why), refusal])).values(),
 ];
 
 /**

@@ -1,8 +1,10 @@
+import type { Message } from "../../input/format/messages/message.js";
+
 /** The reason why a design is not a candidate. */
 export interface Refusal {
   readonly kind: RefusalKind;
   /** The reason as a clause for people to read. */
-  readonly why: string;
+  readonly why: Message;
 }
 
 type RefusalKind =

@@ -1,7 +1,7 @@
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
 import { countNodesForLoad } from "../../cluster/workload/loadPeriods.js";
-import { type Message, say, toText } from "../../input/format/messages/message.js";
+import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { LoadSharingMode } from "../../results/capacityResultSchema.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
@@ -31,13 +31,12 @@ export const countSurvivorsToPlanFor = ({ base: { spec } }: ParsedPlanRequest, z
 export function explainOverloadExclusion(
   context: ParsedPlanRequest,
   { scenario, design }: ScenarioWithDesign,
-): string | undefined {
+): Message | undefined {
   const limit = scenario.spec.utilizationLimit;
   const after = limit && computeLoadAfterFailure(scenario, design);
   if (!after) return undefined;
   const isBinding = limit.isStated || after.collapsesAbove !== undefined || canSpreadLoad(context);
-  const overload = isBinding ? explainOverload(scenario.spec, after) : undefined;
-  return overload && toText(overload);
+  return isBinding ? explainOverload(scenario.spec, after) : undefined;
 }
 
 const canSpreadLoad = (context: ParsedPlanRequest): boolean =>
@@ -48,15 +47,15 @@ const canSpreadLoad = (context: ParsedPlanRequest): boolean =>
   );
 
 /** States the headroom that a recommendation keeps. Returns nothing if it has no load, or no limit on utilization. */
-export function describeHeadroom({ scenario, design }: ScenarioWithDesign): string[] {
+export function describeHeadroom({ scenario, design }: ScenarioWithDesign): Message[] {
   const limit = scenario.spec.utilizationLimit;
   const after = limit && computeLoadAfterFailure(scenario, design);
   if (!after || after.isAboveLimit) return [];
   const rule =
     limit.max < 1
-      ? `Nodes may be at most ${formatPercent(limit.max)} busy (--max-utilization)`
+      ? say`Nodes may be at most ${formatPercent(limit.max)} busy${flagAside("--max-utilization")}`
       : "A failure must not cause a collapse under the settings in requests";
-  return [`${rule}: ${describeLoadAfterFailure(after)}.`];
+  return [say`${rule}: ${describeLoadAfterFailure(after)}.`];
 }
 
 /** Explains why a recommended cluster cannot have a node less, if that is for lack of headroom. */

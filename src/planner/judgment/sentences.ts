@@ -1,9 +1,16 @@
+import { mapOpening } from "../../input/format/messages/combineMessages.js";
+import { type Message, say, toText } from "../../input/format/messages/message.js";
 import { getObjectiveDefinition } from "../../objectives/registry.js";
 import type { MissedObjective } from "./assessCandidate.js";
 
 /** Turns a clause into a sentence, with a capital and a period. A leading "p99" stays in lower case. */
-export const toSentence = (clause: string): string =>
-  `${clause.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase())}${/[.?]$/.test(clause) ? "" : "."}`;
+export const toSentence = (clause: string): string => toText(toMessageSentence(clause));
+
+/** Does the same to a message, and keeps its parts. */
+export function toMessageSentence(clause: Message): Message {
+  const capitalized = mapOpening(clause, (words) => words.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase()));
+  return /[.?]$/.test(toText(clause)) ? capitalized : say`${capitalized}.`;
+}
 
 /** Joins the ways in which a candidate misses the requirements into one clause. */
 export const joinShortfalls = (misses: readonly MissedObjective[]): string =>

@@ -3,6 +3,7 @@ import { findArchitecture } from "../../architectures/registry.js";
 import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { toText } from "../../input/format/messages/message.js";
 import type { CandidateIdentity } from "../../results/planResultSchema.js";
 import { findPriceListOfRepairContract } from "../../scenario/prices/priceLists.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -63,7 +64,7 @@ export function resolveCurrentDeployment(
   return {
     name: candidate ?? name,
     candidate: candidate ?? null,
-    reason: candidate ? null : attempts.find(isRefusal)!.why,
+    reason: candidate ? null : toText(attempts.find(isRefusal)!.why),
     nearby: listNearbySizes(context, architecture, nodes),
   };
 }

@@ -9,7 +9,7 @@ export interface WithMessages {
 }
 
 /** Returns the key `messages` for an object that has the texts of these messages. It is absent if all are only words. */
-function keepParts(all: readonly Message[]): WithMessages {
+export function keepParts(all: readonly Message[]): WithMessages {
   const messages = uniqueMessages(all.map(toTypedText).filter(({ parts }) => parts)).map(toTypedText);
   return messages.length > 0 ? { messages } : {};
 }

@@ -3,6 +3,7 @@ import { runsSingleJob } from "../../../cluster/architectureTraits.js";
 import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
 import type { FailureDomainKind } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import type { LostPlace } from "../../../cluster/siteRecovery/recoveryStrategy.js";
+import { storeMessages } from "../../../input/format/messages/storedMessages.js";
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
@@ -165,7 +166,7 @@ function summarizeSiteLoss(
     total: meanOrUpperBound(computeCandidateCost(candidate, metrics, query.requirements).total),
     ...describeRecoveries(query.evaluator, candidate, query.requirements),
     rto: relaxedRto ?? (Number.isFinite(query.rto) ? query.rto : null),
-    takesForGranted: listOperationalPrerequisites(context, candidate),
+    ...storeMessages({ takesForGranted: listOperationalPrerequisites(context, candidate) }),
   };
   const evaluated = { ...common, design };
   if (relaxedRto === undefined)

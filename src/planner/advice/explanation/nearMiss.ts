@@ -1,3 +1,5 @@
+import { forTerminal, type Message, say, toText } from "../../../input/format/messages/message.js";
+import { keepParts } from "../../../input/format/messages/storedMessages.js";
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import type { ObjectiveName } from "../../../objectives/registry.js";
 import type { NearMiss } from "../../../results/planResultSchema.js";
@@ -40,13 +42,13 @@ export function findNearMiss(
 }
 
 /** How to find out whether a design meets a target, if no default decides it. */
-const MEASUREMENTS: Partial<Record<ObjectiveName, string>> = {
-  availability: "Compare your outage history with hasim run --history.",
+const MEASUREMENTS: Partial<Record<ObjectiveName, Message>> = {
+  availability: say`Compare your outage history with ${forTerminal("hasim run --history", "these figures")}.`,
   rpo: "Monitor the age of the newest copy at peak load.",
 };
 
 /** Says how to find out whether a near miss meets its target after all, if no default decides that. */
-export const suggestMeasurement = ({ misses }: CandidateAssessment): string =>
+export const suggestMeasurement = ({ misses }: CandidateAssessment): Message =>
   MEASUREMENTS[misses[0]!.objective] ?? "Time a full recovery in a test.";
 
 export function describeNearMiss(
@@ -66,3 +68,9 @@ export function describeNearMiss(
     text: `A cheaper option (${saving}/year less) may be enough: ${describeAlternative(candidate, chosen.candidate)}. ${why}`,
   };
 }
+
+export const addMeasure = (nearMiss: Omit<NearMiss, "measure">, measure: Message): NearMiss => ({
+  ...nearMiss,
+  measure: toText(measure),
+  ...keepParts([measure]),
+});

@@ -3,6 +3,7 @@ import { listSeparateSites } from "../../../cluster/failureDomains/separateSites
 import { FIBER_SECONDS_PER_METER } from "../../../cluster/replication/replicationLink.js";
 import { maxDistanceForRoundTrip } from "../../../cluster/replication/replicationSection.js";
 import { isPlacePrepared } from "../../../cluster/siteRecovery/recoveryStrategy.js";
+import { forTerminal, type Message, say } from "../../../input/format/messages/message.js";
 import { formatInteger } from "../../../input/format/numbers.js";
 import { formatDuration, formatRoughDuration } from "../../../input/units/duration.js";
 import { writeLatencyObjective } from "../../../objectives/writeLatency.js";
@@ -26,7 +27,7 @@ export function needsThirdSite(scenario: Scenario): boolean {
 }
 
 /** Lists what a recommendation relies on besides its purchases: who arbitrates, and what operators must do. */
-export function listOperationalPrerequisites(context: ParsedPlanRequest, candidate: PlanCandidate): string[] {
+export function listOperationalPrerequisites(context: ParsedPlanRequest, candidate: PlanCandidate): Message[] {
   const { scenario, design, untuned, tuning } = candidate;
   const { backup } = scenario.spec;
   const recovery = findSiteRecovery(scenario);
@@ -56,9 +57,9 @@ export function listOperationalPrerequisites(context: ParsedPlanRequest, candida
 const HUNDRED_KM = 1e5;
 
 /** States what synchronous replication between sites relies on. */
-function describeSyncReplication(context: ParsedPlanRequest, candidate: PlanCandidate): string[] {
+function describeSyncReplication(context: ParsedPlanRequest, candidate: PlanCandidate): Message[] {
   const latency = describeWriteLatency(context, candidate);
-  if (latency) return [latency.text];
+  if (latency) return [latency];
   const { needs, base } = context;
   const { scenario, design } = candidate;
   const [site] = listSeparateSites(scenario.spec.sites);
@@ -67,7 +68,9 @@ function describeSyncReplication(context: ParsedPlanRequest, candidate: PlanCand
   const wait = `for synchronous replication to another ${site.kind}`;
   const rate = `${formatDuration(2 * HUNDRED_KM * FIBER_SECONDS_PER_METER)} per 100 km`;
   if (limit === undefined)
-    return [`Each write can wait ${wait}, ${rate}. To check that, set needs.sites.distances and writeWithin.`];
+    return [
+      say`Each write can wait ${wait}, ${rate}.${forTerminal(" To check that, set needs.sites.distances and writeWithin.")}`,
+    ];
   const km = Math.floor(maxDistanceForRoundTrip(limit) / 1000);
   return [
     `The ${site.kind}s are within ${formatInteger(km)} km, so that a write waits at most ${formatDuration(limit)} ${wait} (${rate}).`,

@@ -1,6 +1,6 @@
 import { joinMessages } from "../../../input/format/messages/combineMessages.js";
 import type { Message } from "../../../input/format/messages/message.js";
-import { toTypedText } from "../../../input/format/messages/message.js";
+import { say, toTypedText } from "../../../input/format/messages/message.js";
 import { camelCaseToWords, formatCountWithNoun, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../../input/units/fraction.js";
 import { roundDurationUp } from "../../../input/units/roundDuration.js";
@@ -77,8 +77,14 @@ export function explainInfeasibility(
   nearest: ExcludedDesign | undefined,
 ): { readonly report: Omit<InfeasibilityReport, "searchEnd">; readonly closestInBudget?: readonly PlanCandidate[] } {
   if (candidateSet.candidates.length === 0) {
-    const closest = nearest ? ` The closest is ${nearest.architecture}, but ${nearest.why}.` : "";
-    return { report: { excludes: [], relaxations: constraintRelaxations, text: `No architecture fits.${closest}` } };
+    const closest = nearest ? say` The closest is ${nearest.architecture}, but ${nearest.why}.` : "";
+    return {
+      report: {
+        excludes: [],
+        relaxations: constraintRelaxations,
+        ...toTypedText(say`No architecture fits.${closest}`),
+      },
+    };
   }
   const [absent] = listUnmodeledTargets(candidateSet, requirements);
   if (absent !== undefined) return { report: { excludes: [], relaxations: [], text: absent } };

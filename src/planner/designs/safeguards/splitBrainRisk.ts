@@ -1,6 +1,7 @@
 import { createArchitectureTraitsLookup } from "../../../architectures/registry.js";
 import { runsSingleJob, servesFromAllSites } from "../../../cluster/architectureTraits.js";
 import { stopsAtOnce } from "../../../cluster/quorum/quorumSpec.js";
+import { advice, flag, type Message, say } from "../../../input/format/messages/message.js";
 import { type Estimate, exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import { getPartitionServingRules } from "../../../platforms/partitionServingRules.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
@@ -8,16 +9,16 @@ import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSc
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 
 /** The suffix of every reason for rejecting an unsafe design. */
-const WAIVER_HINT = " (--waive fencing accepts that risk)";
+const WAIVER_HINT = advice` (${flag("--waive", "fencing")} accepts that risk)`;
 
 /**
  * Explains why a design that has all the safeguards it can have must still not be recommended. Returns undefined if it
  * is safe.
  */
-export function explainSplitBrainRejection(scenario: Scenario): string | undefined {
+export function explainSplitBrainRejection(scenario: Scenario): Message | undefined {
   if (!requiresDataSafeguard(scenario.needs?.safeguards, "fencing")) return undefined;
   const why = explainHowSplitBrainOccurs(scenario) ?? explainTiedVotes(scenario);
-  return why && why + WAIVER_HINT;
+  return why && say`${why}${WAIVER_HINT}`;
 }
 
 /** Explains how a complete network partition gives a design two writers. Returns undefined if it cannot. */

@@ -1,3 +1,4 @@
+import { type Message, say, toText } from "../../../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../../../input/presets/catalog.js";
 import { lazily } from "../../../../kernel/memoize.js";
@@ -31,7 +32,7 @@ export interface RobustnessAnalysis {
   /** Finds the first default that `assess` reports. */
   findFirstDecisive(): DecisiveAssumption | undefined;
   /** Says what to measure to decide for a rival, if a default could. */
-  findMeasureFor(rival: PlanCandidate): string | undefined;
+  findMeasureFor(rival: PlanCandidate): Message | undefined;
   /** Reports the defaults that come closest to overturning the recommendation. */
   assess(): PlanRobustness;
 }
@@ -83,7 +84,7 @@ export function createRobustnessAnalysis(
       for (const { overturn, variation } of yieldNearestFirst(listForRivals())) {
         if (overturn.to?.id !== rival.id) continue;
         const { subject, measure } = describeAssumption(variation);
-        return `${toSentence(`${subject} decides`)} ${measure}`;
+        return say`${toSentence(`${subject} decides`)} ${measure}`;
       }
       return undefined;
     },
@@ -149,7 +150,7 @@ function describeBreakEven(
     unit === "factor"
       ? ["--set", `${what}=${assumed}`]
       : listArgumentsForDefault(variation, presets.get(preset)!.value, true);
-  return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure, setWith };
+  return { what, preset, unit, assumed, direction, value, limit, ...outcome, text, measure: toText(measure), setWith };
 }
 
 function summarize(decisive: number, unchecked: readonly ObjectiveName[]): string {

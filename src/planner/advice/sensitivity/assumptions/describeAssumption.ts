@@ -1,3 +1,4 @@
+import { advice, flag, forTerminal, type Message, say } from "../../../../input/format/messages/message.js";
 import { formatNumber, formatRoughMoney } from "../../../../input/format/numbers.js";
 import { formatInterval, formatRoughDuration } from "../../../../input/units/duration.js";
 import { formatPercent } from "../../../../input/units/fraction.js";
@@ -10,19 +11,31 @@ const HISTORY = "Look it up in your incident records.";
 const RESTORE = "Time a test restore.";
 
 /** For the first pattern that matches a preset's id: what the preset is called, and how to measure it. */
-const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measure: string])[] = [
-  [/^environment\..*/, "the rate of data center outages", "Compare your outage history with hasim run --history."],
+const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measure: Message])[] = [
+  [
+    /^environment\..*/,
+    "the rate of data center outages",
+    say`Compare your outage history with ${forTerminal("hasim run --history", "these figures")}.`,
+  ],
   [/^prices\..*\.staffHour$/, "the cost of a staff hour", "Ask for your team's fully loaded hourly rate."],
   [/^prices\..*\.(\w+)$/, "the $1 price", "Get a quote."],
   [/^repair\.(.*)\.price$/, "the price of the $1 repair contract", "Get a quote."],
   [/^repair\.(.*)\.\w+$/, "the mean $1 hardware repair time", "Look it up in your past support cases."],
-  [/.*\.(takeover|promotion)$/, "the mean failover time", "Time a failover, then set --failover-time."],
+  [
+    /.*\.(takeover|promotion)$/,
+    "the mean failover time",
+    say`Time a failover${advice`, then set ${flag("--failover-time")}`}.`,
+  ],
   [
     /^operations\.coverage$/,
     "the failover success rate",
-    "Count failed failovers in tests and incidents, then set --failover-success.",
+    say`Count failed failovers in tests and incidents${advice`, then set ${flag("--failover-success")}`}.`,
   ],
-  [/^operations\.detection$/, "the mean detection time", "Check the heartbeat settings, then set --detection."],
+  [
+    /^operations\.detection$/,
+    "the mean detection time",
+    say`Check the heartbeat settings${advice`, then set ${flag("--detection")}`}.`,
+  ],
   [/^(operations\.manualRecovery|recovery\.manual)$/, "the mean manual recovery time", HISTORY],
   [/^operations\.restart\.helps$/, "the share of crashes that a restart fixes", HISTORY],
   [/^failures\.application\.repair$/, "the application's mean restart time", "Kill the process and time its return."],
@@ -50,7 +63,11 @@ const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measur
   [/^recovery\..*\.(\w+)\.takes$/, "the mean time of a site recovery's $1 step", DRILL],
   [/^recovery\..*\.(\w+)\.(success|rush)$/, "the success rate of a site recovery's $1 step", DR_TESTS],
   [/.*\.restore$/, "the mean restore time", RESTORE],
-  [/^backup\.restoreRate$/, "the transfer time of a restore", "Time a test restore, then set --restore-rate."],
+  [
+    /^backup\.restoreRate$/,
+    "the transfer time of a restore",
+    say`Time a test restore${advice`, then set ${flag("--restore-rate")}`}.`,
+  ],
   [/^backup\.provision$/, "the mean time to set up a new server", RESTORE],
   [/^backup\.takes$/, "the time that a backup takes", "Look it up in the backup log."],
   [/^safeguards\.backupSuccess$/, "the share of backups that can be restored", "Test restores regularly."],
