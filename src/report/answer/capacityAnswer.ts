@@ -1,3 +1,4 @@
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -32,7 +33,12 @@ export function buildCapacityAnswer(result: CapacityPlanResult): Answer {
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
       ...essential(contrastWithPlan(result)),
       ...listWarningCaveats(warnings),
-      ...essential(result.notes.filter((note) => !warnings.some(({ text }) => text === note))),
+      ...essential(
+        restoreMessages(
+          result,
+          result.notes.filter((note) => !warnings.some(({ text }) => text === note)),
+        ),
+      ),
       ...essential(zoneLoss?.launches ? describeZoneLossOptions(zoneLoss, result)[0] : undefined),
       ...optional(
         capacityPerNode !== undefined &&

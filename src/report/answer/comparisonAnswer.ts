@@ -1,3 +1,4 @@
+import { advice, flag, say } from "../../input/format/messages/message.js";
 import { listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
@@ -57,7 +58,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
   const choice = designs[findRecommendedRow(comparison)];
   const warnings = groupRunResultsByWarning(
     listShownResults(comparison).map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
-  ).map(({ code, text, of }) => ({ code, text, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));
+  ).map(({ of, ...warning }) => ({ ...warning, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));
   const spares = buildSparesComparison(designs, choice);
   if (spares)
     return { ...spares, caveats: [...spares.caveats, ...listWarningCaveats(warnings), ...optional(TYPICAL_VALUES)] };
@@ -189,7 +190,9 @@ function describeScopes(
   const { assessment } = choice ?? designs[0]!;
   const scopes = unique(designs.map((design) => design.assessment.scope));
   if (scopes.length > 1)
-    return essential("The designs count different causes of downtime. To compare like with like, use --scope.");
+    return essential(
+      say`The designs count different causes of downtime.${advice` To compare like with like, use ${flag("--scope")}.`}`,
+    );
   const own = nameOwnFailures(designs.map(({ source }) => source));
   const counted = describeDowntimeBasis(assessment, own, unit.services > 1 ? "Downtime per service" : "Downtime");
   const atRisk = choice ? describeWiderScope(assessment, choice.name).filter(({ isEssential }) => isEssential) : [];

@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import type { Message } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { Section } from "../format/document.js";
 import { type Answer, layOutOpening } from "./answer.js";
@@ -8,9 +10,9 @@ export const layOutConclusion = (answer: Pick<Answer, "title" | "verdict" | "con
 
 /** Sets a conclusion and further sentences as a report shows them: the first by itself, and the others in one paragraph. */
 export function groupForReport(
-  conclusion: readonly string[],
-  ...more: readonly (string | readonly string[] | false | undefined)[]
-): string[] {
-  const [first, ...others] = flattenAndDropFalsy<string>(conclusion, ...more);
-  return flattenAndDropFalsy(first, others.join(" "));
+  conclusion: readonly Message[],
+  ...more: readonly (Message | readonly Message[] | false | undefined)[]
+): Message[] {
+  const [first, ...others] = flattenAndDropFalsy<Message>(conclusion, ...more);
+  return flattenAndDropFalsy(first, joinMessages(others));
 }

@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { formatNumber } from "../../input/format/numbers.js";
 import { listSome } from "../../input/format/wordingHelpers.js";
 import type { InventoryCapacityResult, TodaysDensity } from "../../results/inventoryCapacityResultSchema.js";
@@ -44,7 +46,7 @@ export function buildInventoryAnswer(result: InventoryCapacityResult): Answer {
       ),
       ...(assessment ? describeWiderScope(assessment).filter(({ isEssential }) => isEssential) : []),
       ...listWarningCaveats(warnings.filter((warning) => !qualifiesVerdict(warning))),
-      ...essential(listTotalsRead(result).join(" "), notes.join(" ")),
+      ...essential(listTotalsRead(result).join(" "), joinMessages(restoreMessages(result, notes))),
       ...optional(density ? describeAssumedDensity(density) : describeInventoryRules(result)),
     ],
   };

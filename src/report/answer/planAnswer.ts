@@ -1,5 +1,7 @@
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
+import { mapOpening } from "../../input/format/messages/combineMessages.js";
+import { say } from "../../input/format/messages/message.js";
 import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -63,7 +65,8 @@ export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAns
       describeExcludingConstraint(plan),
       recommendation && !spares && describeContents(plan),
       backupProtection?.text,
-      relaxation && `The nearest way out: ${relaxation.charAt(0).toLowerCase()}${relaxation.slice(1)}`,
+      relaxation &&
+        say`The nearest way out: ${mapOpening(relaxation, (words) => words.charAt(0).toLowerCase() + words.slice(1))}`,
     ),
     tables: [spares ? [spares] : buildOptionsTable(plan, cover)],
   };
@@ -74,12 +77,12 @@ export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAns
       ...essential(describeOfferedOptions(plan, true)),
       ...essential(describeBadWeeks(job)),
       ...describeDataRisks(plan),
-      ...essential(recommendation?.writeLatency?.text, recommendation?.cheaperWithRisk?.text),
+      ...essential(recommendation?.writeLatency, recommendation?.cheaperWithRisk),
       ...essential(recommendation?.disasterRecovery?.ifRarer?.text),
       ...(plan.assessment ? describeWiderScope(plan.assessment).filter(({ isEssential }) => isEssential) : []),
       ...essential(describeIgnoredDesign(plan)),
       ...listWarningCaveats([...listDesignWarnings(plan), ...listInputWarnings(plan)]),
-      ...optional(otherRelaxations.map((text) => `Or: ${text}`)),
+      ...optional(otherRelaxations.map((text) => say`Or: ${text}`)),
     ],
     // Any small change moves the best number of spares by one.
     laterCaveats: spares

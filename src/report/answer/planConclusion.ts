@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { type Message, toTypedText } from "../../input/format/messages/message.js";
 import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { describeClusterThenRecovery } from "../../planner/designs/candidateNames.js";
@@ -22,12 +24,17 @@ import { formatCostWithDowntime, isDowntimePriced } from "../plan/planCosts.js";
 import { buildPlannedSparesTable, describeGpuJobPlan, describeUsefulGpuTime } from "./gpuJobAnswer.js";
 
 /** States what to buy and what it costs, or else the obstacle. The answer, `--details` and the report all open with it. */
-export function listPlanConclusions(plan: PlanSummary, lookups: PlanLookups): string[] {
+export function listPlanConclusions(plan: PlanSummary, lookups: PlanLookups): Message[] {
   const unchecked = describeUncheckedRequirements(plan);
   if (!plan.recommendation)
     return [
       ...unchecked,
-      flattenAndDropFalsy(describeDecision(plan), !describeExcludingConstraint(plan) && plan.obstacle?.text).join(" "),
+      joinMessages(
+        flattenAndDropFalsy<Message>(
+          describeDecision(plan),
+          !describeExcludingConstraint(plan) && plan.obstacle?.text && toTypedText(plan.obstacle),
+        ),
+      ),
     ];
   const job = findRecommendedResult(plan)?.gpuJob;
   const business =

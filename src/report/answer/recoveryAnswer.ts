@@ -1,3 +1,4 @@
+import { advice, flag, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { maxBy } from "../../kernel/collections.js";
@@ -68,7 +69,7 @@ function listRecoveryCaveats(plan: SiteRecovery): Caveat[] {
         describeWhatToMeasure(plan, { ...costliest!, decides: "cost" }),
       listBottlenecks(plan),
       plan.ransomware?.tiers.some(({ obstacles }) => obstacles.includes("containment")) &&
-        "Ransomware can have its own RTO, as in --rto ransomware=21d.",
+        say`Ransomware can have its own RTO${advice`, as in ${flag("--rto", "ransomware=21d")}`}.`,
       !isLong && firstCopy,
     ),
   );

@@ -1,3 +1,4 @@
+import { forTerminal, say } from "../../input/format/messages/message.js";
 import { formatInteger, formatNumber, isNegligibleRate } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatInterval, formatRoughDuration } from "../../input/units/duration.js";
@@ -73,7 +74,7 @@ export function buildRunAnswer(result: RunResult): Answer {
         describeBadWeeks(result.gpuJob),
         result.gpuJob &&
           result.objectives.some(({ verdict }) => verdict === "missed") &&
-          "hasim plan chooses spares and checkpoints for your targets.",
+          say`${forTerminal("hasim plan", "A plan")} chooses spares and checkpoints for your targets.`,
       ),
       ...essential(
         describeRareFailure(result.assumptions, result.serverFailure?.recoveryTime, result.perService.downtimePerYear),

@@ -1,4 +1,5 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import type { Message } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import { formatScopeAvailability } from "../assessment/assessmentText.js";
@@ -80,7 +81,7 @@ export const listFurtherStackFindings = (result: StackResult): string[] =>
 /** This warning says why no redundancy meets the target, which belongs in the conclusion. */
 const isObstacle = ({ code }: ScenarioWarning): boolean => code === "out-of-reach";
 
-function listConclusions(result: StackResult): string[] {
+function listConclusions(result: StackResult): Message[] {
   const { assessment, unmodeled } = result;
   const { scope } = assessment;
   const counted = findWidestCountedScope(assessment);

@@ -1,3 +1,4 @@
+import { wordMessage } from "../../input/format/messages/wordMessage.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -119,7 +120,9 @@ export function createComparisonOverviewChart(comparison: StackComparisonResult)
   const { services } = comparison.unit;
   return {
     title: createChartTitle(
-      buildComparisonAnswer(comparison).conclusion[0]?.replace(/\.$/, "") ?? "Cost and availability of each design",
+      buildComparisonAnswer(comparison)
+        .conclusion.map((one) => wordMessage(one))[0]
+        ?.replace(/\.$/, "") ?? "Cost and availability of each design",
       describeResultCauses(comparison.results),
       "Times are on log scales",
       ...explainLongRecovery(designs),

@@ -1,6 +1,7 @@
 // What the conclusion, the summary and the details of `compare` have in common.
 
 import { formatPointEstimate } from "../../input/format/estimates.js";
+import { advice, flag, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
@@ -41,9 +42,10 @@ export const listLeadingColumns = (designs: readonly ComparedDesign[]): TableCol
 ];
 
 /** Says in a sentence whether the annual costs of these results include downtime. */
-export function describeCostScope(results: readonly Pick<ComparableResult, "cost">[]): string {
+export function describeCostScope(results: readonly Pick<ComparableResult, "cost">[]): Message {
   const priced = results.filter(({ cost }) => cost.total).length;
-  if (priced === 0) return "Costs cover infrastructure only; add downtime with --downtime-cost.";
+  if (priced === 0)
+    return say`Costs cover infrastructure only${advice`; add downtime with ${flag("--downtime-cost")}`}.`;
   return `Costs include infrastructure and expected downtime${priced < results.length ? ", where its cost is set" : ""}.`;
 }
 
@@ -73,7 +75,10 @@ export const mergeWarnings = (
   select = ({ warnings }: NamedRunResult) => warnings,
 ): RunResult["warnings"] =>
   groupRunResultsByWarning(listShownResults(comparison).map((row) => ({ ...row, warnings: select(row) }))).map(
-    ({ code, text, of }) => ({ code, text: `${collectDistinctTexts(of, ({ name }) => name).join(", ")}: ${text}` }),
+    ({ code, of, ...message }) => ({
+      code,
+      ...toTypedText(say`${collectDistinctTexts(of, ({ name }) => name).join(", ")}: ${message}`),
+    }),
   );
 
 /** Builds one paragraph per distinct warning, labeled with the designs that it applies to. */

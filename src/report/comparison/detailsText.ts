@@ -6,6 +6,7 @@ import {
   formatDurationEstimate,
   formatYearlyRateEstimate,
 } from "../../input/format/estimates.js";
+import { type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
@@ -82,7 +83,7 @@ export function buildComparisonDetailSections(comparison: StackComparisonResult)
   const results = listShownResults(comparison);
   const byDesign = (...columns: TableColumn<NamedRunResult>[]): Block =>
     buildColumnTable(results, [createNameColumn("Design"), ...columns]);
-  const note = (text: string): Block => paragraph(text, { indent: 2 });
+  const note = (text: Message): Block => paragraph(text, { indent: 2 });
   const platformDefaults = results.flatMap(({ assumptions }) =>
     assumptions.filter(({ what }) => what.startsWith("platform.")),
   );
@@ -121,7 +122,7 @@ export function buildComparisonDetailSections(comparison: StackComparisonResult)
     titledSection(
       comparison.unit.services > 1 ? `All ${formatInteger(comparison.unit.services)} services` : "Servers and cost",
       toTable(buildCombinedRows(comparison)),
-      note(`${hasStack ? "" : `${describeWorkload(comparison)}. `}${describeCostScope(results)}`),
+      note(say`${hasStack ? "" : `${describeWorkload(comparison)}. `}${describeCostScope(results)}`),
     ),
     buildCostOrderSection(comparison),
     titledSection(

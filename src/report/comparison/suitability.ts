@@ -2,6 +2,7 @@
 
 import { findArchitecture } from "../../architectures/registry.js";
 import { type ArchitectureTraits, servesFromAllSites } from "../../cluster/architectureTraits.js";
+import { advice, flag, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../input/units/fraction.js";
@@ -158,12 +159,13 @@ const nameWorkloads = (workloads: readonly Workload[]): string =>
   );
 
 /** Says for which workloads the usual order of costs holds. */
-function describeCostOrder({ architectures, workloads }: CostOrder): string {
+function describeCostOrder({ architectures, workloads }: CostOrder): Message {
   const [holding, others] = [true, false].map((holds) => workloads.filter((one) => one.holds === holds));
   const order = `The usual order of costs (${architectures.join(" > ")})`;
-  if (holding.length === 0) return `${order} does not hold for ${nameWorkloads(others)}; see --details.`;
+  if (holding.length === 0)
+    return say`${order} does not hold for ${nameWorkloads(others)}${forTerminal("; see --details")}.`;
   if (others.length === 0) return `${order} holds for ${nameWorkloads(holding)}.`;
-  return `${order} holds for ${nameWorkloads(holding)}, but not for ${nameWorkloads(others)} (--services, --state).`;
+  return say`${order} holds for ${nameWorkloads(holding)}, but not for ${nameWorkloads(others)}${advice` (${flag("--services")}, ${flag("--state")})`}.`;
 }
 
 /** Builds the table of what the classic designs cost for other workloads. */

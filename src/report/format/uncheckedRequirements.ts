@@ -1,4 +1,5 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { type Message, say } from "../../input/format/messages/message.js";
 import { listUncheckedRequirements, UNCHECKED_REQUIREMENT_CODE } from "../../results/unusedInputWarnings.js";
 import { paragraph, type Section, warning } from "./document.js";
 
@@ -8,8 +9,8 @@ interface Advice {
 }
 
 /** Says, in a sentence each, which requirements some advice has not checked. They come before its verdict. */
-export const describeUncheckedRequirements = (advice: Advice): string[] =>
-  listUncheckedRequirements(advice).map(({ text }) => `Inconclusive: ${text}.`);
+export const describeUncheckedRequirements = (advice: Advice): Message[] =>
+  listUncheckedRequirements(advice).map((one) => say`Inconclusive: ${one}.`);
 
 /** Builds those sentences as the opening of a text. */
 export const buildUncheckedRequirementsSection = (advice: Advice): Section =>

@@ -1,3 +1,4 @@
+import { say } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
@@ -105,7 +106,7 @@ function buildNotes(comparison: StackComparisonResult): Section {
     list([
       ...shared.filter((note) => !replaced.includes(note)),
       ...explainDowntimeColumns(designs, isPerService),
-      `${COSTS_NOTE} ${describeCostScope(designs)}`,
+      say`${COSTS_NOTE} ${describeCostScope(designs)}`,
     ]),
   ];
 }

@@ -1,7 +1,8 @@
 // The parts that several kinds of report have in common.
 
+import { type Message, toText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { toSentence } from "../../planner/judgment/sentences.js";
+import { toMessageSentence } from "../../planner/judgment/sentences.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import { meetsTargets } from "../../results/assessmentSchema.js";
 import { collectDistinctTexts } from "../../results/namedRunResults.js";
@@ -27,10 +28,10 @@ const ITEM_OVERHEAD = 35;
  * Builds a list for the first page: the `items` that fit in `room` characters, earlier ones first, and then a count of
  * the others, which an appendix has.
  */
-export function buildShortList(title: string, items: readonly string[], room: number): Section {
+export function buildShortList(title: string, items: readonly Message[], room: number): Section {
   let used = 0;
   const shown = items.filter((item) => {
-    used += item.length + ITEM_OVERHEAD;
+    used += toText(item).length + ITEM_OVERHEAD;
     return used <= room;
   });
   const omitted = items.length - shown.length;
@@ -39,11 +40,10 @@ export function buildShortList(title: string, items: readonly string[], room: nu
 }
 
 /** Builds the list that ends a first page: what a reader must know before relying on the numbers. */
-export const buildLimitsSection = (...items: readonly (string | readonly string[] | false | undefined)[]): Section =>
-  buildShortList("Limits", flattenAndDropFalsy<string>(...items), FULL_WIDTH_LIST_ROOM);
+export const buildLimitsSection = (...items: readonly (Message | readonly Message[] | false | undefined)[]): Section =>
+  buildShortList("Limits", flattenAndDropFalsy<Message>(...items), FULL_WIDTH_LIST_ROOM);
 
-export const listWarningSentences = (warnings: RunResult["warnings"]): string[] =>
-  warnings.map(({ text }) => toSentence(text));
+export const listWarningSentences = (warnings: RunResult["warnings"]): Message[] => warnings.map(toMessageSentence);
 
 /** Returns the tone of advice: a warning unless its targets are met in every scope. */
 export const getAdviceTone = (assessment: Assessment | null | undefined): Tone =>

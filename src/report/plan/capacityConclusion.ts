@@ -1,3 +1,4 @@
+import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -14,7 +15,7 @@ import { capitalize, formatCauseLabel, formatPhaseLabel } from "../format/labels
 import { describeHostsForGrowth, formatQuoteName, getChosenSize } from "./purchaseText.js";
 
 /** States how many nodes a load needs and why. The answer, the details and the report open with it. */
-export const concludeCapacity = (result: CapacityPlanResult): string[] =>
+export const concludeCapacity = (result: CapacityPlanResult): Message[] =>
   flattenAndDropFalsy(
     result.outOfReach ? explainUnreachableTarget(result) : describeOrder(result),
     !result.outOfReach && describeUnmetBudget(result.budget),
@@ -45,7 +46,7 @@ function describeOrder({ purchase, steps, assessment, availability }: CapacityPl
 }
 
 /** Names what keeps every size from meeting the target, and what would. */
-function explainUnreachableTarget({ outOfReach, assessment, availability, steps }: CapacityPlanResult): string[] {
+function explainUnreachableTarget({ outOfReach, assessment, availability, steps }: CapacityPlanResult): Message[] {
   const { scope, causes, downtimePerYear } = assessment;
   const counted = causes.filter((cause) => isWithinScope(cause.scope, scope));
   const { phase, nodesInZones } = outOfReach!;
@@ -58,7 +59,7 @@ function explainUnreachableTarget({ outOfReach, assessment, availability, steps 
   return flattenAndDropFalsy(
     `${cause} ${formatPercent(availability)} with any number of nodes: expect ${downtime} of downtime a year${phase === undefined ? "" : ` with ${formatInteger(steps[0]!.nodes)}`}, where it allows ${formatAllowedDowntime(availability)}.`,
     nodesInZones !== null &&
-      `${formatCountWithNoun(nodesInZones, "node")} in ${USUAL_SPREAD_DOMAIN_COUNT} zones would meet it (--zones ${USUAL_SPREAD_DOMAIN_COUNT}).`,
+      say`${formatCountWithNoun(nodesInZones, "node")} in ${USUAL_SPREAD_DOMAIN_COUNT} zones would meet it${flagAside("--zones", USUAL_SPREAD_DOMAIN_COUNT)}.`,
   );
 }
 

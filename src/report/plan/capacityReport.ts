@@ -1,3 +1,4 @@
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
@@ -76,7 +77,7 @@ export function buildCapacityReport(exact: CapacityPlanResult): ReportDocument {
         flattenAndDropFalsy(PURCHASE_COSTS_NOTE, describeRelianceOnDefaults(assumptions)).join(" "),
         Boolean(zoneLoss?.launches) &&
           "The time without enough capacity after a zone loss is calculated from defaults, not simulated.",
-        notes,
+        restoreMessages(result, notes),
       ),
     ],
     appendices: [

@@ -1,4 +1,5 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
+import { flagAside, say } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatInterval, formatRoughDuration } from "../../input/units/duration.js";
@@ -73,7 +74,7 @@ export function buildSpareCountSection({ purchase, spread, steps, capacityPerNod
     buildBreakEvenColumn(purchase),
   ];
   const patching = sizes[0]!.maintenanceDowntimePerYear > 0 ? " Downtime includes patching, but not overload." : "";
-  const legend = `N is the ${formatNodes(minimumHosts)} that the load ${spread === "shared" ? "fills" : "is split over"}.${patching} A size pays if a minute of downtime costs more than shown (--downtime-cost).`;
+  const legend = say`N is the ${formatNodes(minimumHosts)} that the load ${spread === "shared" ? "fills" : "is split over"}.${patching} A size pays if a minute of downtime costs more than shown${flagAside("--downtime-cost")}.`;
   const chosen = sizes.findIndex((size) => size.hosts === hosts);
   return [buildTable(sizes, columns, chosen), paragraph(muted(legend), { indent: 2 })];
 }

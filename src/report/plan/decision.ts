@@ -1,4 +1,5 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
+import { type Message, toTypedText } from "../../input/format/messages/message.js";
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
@@ -28,8 +29,8 @@ export const getDisplayedStrategy = ({
   strategy === "ha+dr" && disasterRecovery?.place === "new-hardware" ? "ha" : strategy;
 
 /** Explains an obstacle that is no target. It names the scenario's keys, so it is only for those who wrote them. */
-export const describeExcludingConstraint = ({ obstacle }: PlanSummary): string | undefined =>
-  obstacle?.excludes.length === 0 ? obstacle.text : undefined;
+export const describeExcludingConstraint = ({ obstacle }: PlanSummary): Message | undefined =>
+  obstacle?.excludes.length === 0 ? toTypedText(obstacle) : undefined;
 
 /** States the decision of a plan without a recommendation. */
 export const describeDecision = ({ candidates }: PlanSummary): string =>

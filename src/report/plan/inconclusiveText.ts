@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { advice, flag, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { describeAlternative, describeCandidate } from "../../planner/designs/candidateNames.js";
@@ -21,25 +23,25 @@ export function findCheaperInconclusive(plan: PlanSummary): CandidateSummary | u
 /**
  * Says whether a cheaper option may be enough and why, and then how closely the recommendation meets its targets.
  * @param measure how to settle a near miss.
- * @param advice further sentences on how to settle the cheaper option.
+ * @param further sentences on how to settle the cheaper option.
  */
 export function describeInconclusive(
   plan: PlanSummary,
-  measure: string | undefined,
-  advice: readonly string[] = [],
-): string[] {
+  measure: Message | undefined,
+  further: readonly Message[] = [],
+): Message[] {
   const { closeCall, crossCheck } = plan.recommendation ?? {};
   const cheaper = describeCheaperOption(plan, measure);
   return flattenAndDropFalsy(
-    cheaper && [cheaper, ...advice].join(" "),
+    cheaper && joinMessages([cheaper, ...further]),
     closeCall?.text,
-    crossCheck?.agrees === false && crossCheck.text,
+    crossCheck?.agrees === false && toTypedText(crossCheck),
   );
 }
 
-function describeCheaperOption(plan: PlanSummary, measure: string | undefined): string | undefined {
+function describeCheaperOption(plan: PlanSummary, measure: Message | undefined): Message | undefined {
   const nearMiss = plan.recommendation?.nearMiss;
-  if (nearMiss) return `${nearMiss.text} ${measure}`;
+  if (nearMiss) return say`${nearMiss.text} ${measure!}`;
   const [open, own] = [findCheaperInconclusive(plan), findRecommendedResult(plan)];
   if (!open) return undefined;
   const why = toSentence(open.fewObservations ?? open.why[0] ?? "the result is inconclusive");
@@ -53,10 +55,10 @@ function describeCheaperOption(plan: PlanSummary, measure: string | undefined): 
  * Advises `--thorough` if it can settle that option. It simulates for longer, which does not narrow a solved
  * availability and cannot make up for missing measurements.
  */
-export function adviseThorough(plan: PlanSummary): string[] {
+export function adviseThorough(plan: PlanSummary): Message[] {
   const open = findCheaperInconclusive(plan);
   const isThorough = (plan.asked.needs as { thorough?: boolean } | undefined)?.thorough;
   const isSampled =
     open && !open.fewObservations && (open.rto === "undecided" ? open.kept?.mean != null : open.method !== "exact");
-  return flattenAndDropFalsy(isSampled && !isThorough && "Use --thorough to simulate it at length.");
+  return flattenAndDropFalsy(isSampled && !isThorough && advice`Use ${flag("--thorough")} to simulate it at length.`);
 }

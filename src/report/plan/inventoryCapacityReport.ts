@@ -1,3 +1,4 @@
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
 import { groupForReport } from "../answer/conclusion.js";
@@ -41,7 +42,7 @@ export function buildInventoryCapacityReport(exact: InventoryCapacityResult): Re
     listWarningSentences(listOtherWarnings(result)),
     purchase && PURCHASE_COSTS_NOTE,
     describeInventoryRules(result),
-    notes,
+    restoreMessages(result, notes),
     describeRelianceOnDefaults(assumptions),
   );
   const isUnsafe = outOfReach || (!purchase && result.clusters.some(({ today }) => today?.hasSpare === false));

@@ -1,3 +1,6 @@
+import { joinMessagesWithAnd } from "../../input/format/messages/combineMessages.js";
+import { flagAside, type Message, say } from "../../input/format/messages/message.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { formatInteger, formatNumber } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type {
@@ -32,7 +35,7 @@ export const formatInventoryDetails = createDocumentFormatter<InventoryCapacityR
 ]);
 
 /** Lists what the details and the report add to the conclusion. */
-export const listInventoryFindings = ({ purchase, density, assessment }: InventoryCapacityResult): string[] =>
+export const listInventoryFindings = ({ purchase, density, assessment }: InventoryCapacityResult): Message[] =>
   flattenAndDropFalsy(
     assessment?.targets.flatMap(({ name, asked, got, verdict }) =>
       name === "budget" ? `The budget of ${asked} is ${verdict}: ${got}.` : [],
@@ -42,9 +45,15 @@ export const listInventoryFindings = ({ purchase, density, assessment }: Invento
   );
 
 /** Says what holds at today's density, if the assumed ratio leads to another size. */
-const describeDensity = ({ vcpusPerCore, hosts, assumed, afterMargins, assumedHosts }: TodaysDensity): string | false =>
+const describeDensity = ({
+  vcpusPerCore,
+  hosts,
+  assumed,
+  afterMargins,
+  assumedHosts,
+}: TodaysDensity): Message | false =>
   hosts !== assumedHosts &&
-  `You run ${formatNumber(vcpusPerCore, 3)} vCPUs per core today, and keeping that density takes ${formatCountWithNoun(hosts, "host")} with the spare. This answer assumes ${formatNumber(assumed, 3)} per core, or ${formatNumber(afterMargins, 2)} after margins (--overcommit).`;
+  say`You run ${formatNumber(vcpusPerCore, 3)} vCPUs per core today, and keeping that density takes ${formatCountWithNoun(hosts, "host")} with the spare. This answer assumes ${formatNumber(assumed, 3)} per core, or ${formatNumber(afterMargins, 2)} after margins${flagAside("--overcommit")}.`;
 
 /** Builds the tables of the purchase and of the present clusters, what was read, and the rules. */
 function buildInventorySections(result: InventoryCapacityResult): Section[] {
@@ -64,8 +73,8 @@ function buildInventorySections(result: InventoryCapacityResult): Section[] {
 export const listTotalsRead = ({ read, warnings = [] }: InventoryCapacityResult): string[] =>
   read.filter((sentence) => !warnings.some(({ text }) => text === sentence));
 
-export const describeInventoryRules = ({ rules }: InventoryCapacityResult): string =>
-  rules.length > 0 ? `Sized with ${joinWithAnd(rules)}.` : "";
+export const describeInventoryRules = ({ rules, ...result }: InventoryCapacityResult): Message =>
+  rules.length > 0 ? say`Sized with ${joinMessagesWithAnd(restoreMessages(result, rules))}.` : "";
 
 function describeRoom({ today }: ClusterCapacity): string {
   if (!today?.hasSpare) return "–";

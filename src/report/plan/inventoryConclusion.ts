@@ -1,3 +1,4 @@
+import { type Message, toTypedText } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { HOSTS_OUT_OF_SERVICE } from "../../planner/sizing/purchase/inventoryNotes.js";
@@ -17,15 +18,13 @@ import {
 } from "./purchaseText.js";
 
 /** States what to buy for an inventory, or which clusters are N+1. The answer, the details and the report open with it. */
-export function concludeInventory(result: InventoryCapacityResult): string[] {
+export function concludeInventory(result: InventoryCapacityResult): Message[] {
   const { purchase, clusters, outOfReach } = result;
   return flattenAndDropFalsy(
     describeUncheckedRequirements(result),
     outOfReach && describeOutOfReach(outOfReach),
     purchase ? describePurchase(purchase, describeUnmetBudget(result.budget)) : `${summarizeClusters(clusters)}.`,
-    listOtherWarnings(result)
-      .filter(qualifiesVerdict)
-      .map(({ text }) => text),
+    listOtherWarnings(result).filter(qualifiesVerdict).map(toTypedText),
   );
 }
 

@@ -1,5 +1,6 @@
 // The lists on the first page of a decision paper: why, what more money would buy, and what could make it wrong.
 
+import { wordMessage } from "../../input/format/messages/wordMessage.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -23,7 +24,7 @@ import type { StrategyRow } from "./strategyTable.js";
 /** Says why the recommendation wins, and why each other option in the table does not. */
 export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[]): string[] {
   const own = rows.find(({ isRecommended }) => isRecommended)?.option;
-  if (!own) return plan.recommendation!.because.map(({ text }) => text);
+  if (!own) return plan.recommendation!.because.map((factor) => wordMessage(factor));
   const count = formatCountWithNoun(listEvaluatedOptions(plan).length, "option");
   const counted = flattenAndDropFalsy(isDowntimePriced(own) && "downtime", nameCountedLoss(plan));
   const basis = counted.length > 0 ? `, counting ${joinWithAnd(counted)}` : "";
@@ -128,7 +129,7 @@ export function listDoubts(plan: PlanResult): string[] {
     beyond.length > 0 && `Recovery from ${joinWithAnd(beyond, "or")} would miss your targets with every option.`,
     first ?? text ?? (assumed && `${DEFAULTS_NOTE} ${toSentence(assumed)}`),
     describeForecastAccuracy(plan),
-    recommendation!.writeLatency?.text,
+    recommendation!.writeLatency && wordMessage(recommendation!.writeLatency),
     others,
   );
 }

@@ -1,8 +1,9 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
-import { toSummarizedPlan } from "../../results/planSummary.js";
+import { getNearMissMeasure, toSummarizedPlan } from "../../results/planSummary.js";
 import { listPlanConclusions } from "../answer/planConclusion.js";
 import { SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
@@ -73,11 +74,11 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
       sentences: flattenAndDropFalsy(
         listPlanConclusions(plan, toSummarizedPlan(plan).lookups),
         describeExcludingConstraint(plan) && "The constraints rule out every design. An appendix says why.",
-        [
-          ...describeInconclusive(plan, recommendation?.nearMiss?.measure).slice(0, MAX_DOUBTS),
+        joinMessages([
+          ...describeInconclusive(plan, getNearMissMeasure(recommendation)).slice(0, MAX_DOUBTS),
           ...describeAdviceLimit(assessment, "The recommended design"),
           ...describeExposure(plan),
-        ].join(" "),
+        ]),
       ),
     },
     firstPage: [

@@ -1,4 +1,5 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { advice, flag, type Message, say, setFlag } from "../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
@@ -16,7 +17,7 @@ import { describeAssumedLossRate, describeRecommendedRecovery } from "./recovery
 import { describeConstraintRelaxations, describeSafeguardsAndPractices } from "./safeguardsText.js";
 import { listDecidingReasons } from "./strategyReason.js";
 
-const toParagraphs = (sentences: readonly string[]): Section => sentences.map((text) => paragraph(text, { hang: 2 }));
+const toParagraphs = (sentences: readonly Message[]): Section => sentences.map((text) => paragraph(text, { hang: 2 }));
 
 /** Builds the opening of a plan: the decision with its cost and contents, or else the obstacle. */
 export function buildDecisionSection(plan: PlanResult): Section {
@@ -42,10 +43,12 @@ export function buildDecisionSection(plan: PlanResult): Section {
 }
 
 /** Lists the ways to meet the requirements of an infeasible plan, with the flag for a waiver. */
-export function listRelaxationsWithFlags({ obstacle }: PlanSummary): string[] {
+export function listRelaxationsWithFlags({ obstacle }: PlanSummary): Message[] {
   const texts = describeConstraintRelaxations(obstacle);
   return texts.map((text, i) =>
-    obstacle?.waiver && i === texts.length - 1 ? `${text} Use --waive ${obstacle.waiver.safeguard}.` : text,
+    obstacle?.waiver && i === texts.length - 1
+      ? say`${text}${advice` ${setFlag("--waive", obstacle.waiver.safeguard, "Use")}.`}`
+      : text,
   );
 }
 
@@ -89,11 +92,11 @@ export function describeUncoveredRisks({ notCovered = [], currency }: PlanResult
 const DECIDED_KEYS = ["architecture", "nodes"];
 
 /** Says that the plan has ignored the design in its scenario, unless it compares that as the current setup. */
-export function describeIgnoredDesign(plan: PlanSummary): string[] {
+export function describeIgnoredDesign(plan: PlanSummary): Message[] {
   const warnings = listOtherWarnings(plan);
   const decided = DECIDED_KEYS.filter((key) => warnings.some(({ field }) => field === key));
   const hasToday = plan.todayUnfit !== null || plan.options.some(({ is }) => is.includes("today"));
-  const ignored = `The plan chooses the design, so it ignores the scenario's ${decided.join(" and ")}. Use --today to compare with your current setup.`;
+  const ignored = say`The plan chooses the design, so it ignores the scenario's ${decided.join(" and ")}.${advice` Use ${flag("--today")} to compare with your current setup.`}`;
   return decided.length > 0 && !hasToday ? [ignored] : [];
 }
 

@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { advice, forTerminal, type Message, say, setFlag } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { PoolCapacityResult, PoolSize, PoolSizing } from "../../results/poolCapacityResultSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
@@ -7,12 +9,12 @@ import { formatServiceNames, formatSpares } from "../stack/poolsTable.js";
 import { describeOutOfReach, formatPurchaseHeadline } from "./purchaseText.js";
 
 /** States how many hosts each pool needs. The answer, the details and the report open with it. */
-export const concludePools = (result: PoolCapacityResult): string[] =>
+export const concludePools = (result: PoolCapacityResult): Message[] =>
   result.pools
     .flatMap((pool) =>
       flattenAndDropFalsy(
         `Pool ${pool.name} needs ${formatCountWithNoun(pool.recommendation.hosts, "host")} (${formatSpares(pool.recommendation.spares)})${describeChange(pool)}.`,
-        isExplainedInConclusion(result, pool) && explainPoolSize(result, pool).join(" "),
+        isExplainedInConclusion(result, pool) && joinMessages(explainPoolSize(result, pool)),
         pool.purchase && hasOwnPurchase(pool) && `${formatPurchaseHeadline(pool.purchase)}.`,
       ),
     )
@@ -43,30 +45,30 @@ export function describeMissed({ missed }: PoolSize): string {
 }
 
 /** What the rules that can decide a size ensure. */
-const RULES: Partial<Record<PurchasePlan["basis"], string>> = {
-  spare: "runs everything while a host has failed or is patched (to go without, use --spares 0)",
+const RULES: Partial<Record<PurchasePlan["basis"], Message>> = {
+  spare: say`runs everything while a host has failed or is patched${advice` (to go without, ${setFlag("--spares", "0")})`}`,
   quorum: "keeps its quorum and runs everything while a host is down",
-  ceiling: "stays within --max-utilization",
+  ceiling: say`stays within ${forTerminal("--max-utilization", "the limit on utilization")}`,
   zone: "runs everything after the loss of a zone",
 };
 
 /** Says why a pool has its recommended size, or what keeps every size from meeting the targets. */
-export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, pool: PoolSizing): string[] {
+export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, pool: PoolSizing): Message[] {
   const { recommendation } = pool;
   const best = getRecommendedSize(pool);
   const isPriced = best.cost.downtime !== null;
   const allTargets = targets > 1 ? "all targets" : "the target";
   const rule = isPriced ? undefined : RULES[pool.purchase?.basis];
-  const verdicts: Record<PoolSizing["recommendation"]["basis"], string> = {
+  const verdicts: Record<PoolSizing["recommendation"]["basis"], Message> = {
     targets:
       best.missed.length > 0
-        ? `${outOfReach ? describeOutOfReach(outOfReach, describeMissed(best)) : `No number of hosts meets ${describeMissed(best)}.`} ${nameSize(best)} gets nearly as close as any size.`
+        ? say`${outOfReach ? describeOutOfReach(outOfReach, describeMissed(best)) : `No number of hosts meets ${describeMissed(best)}.`} ${nameSize(best)} gets nearly as close as any size.`
         : `${nameSize(best)} ${isPriced ? `meets ${allTargets} at the lowest total cost` : `${rule ? "meets" : "is the smallest size that meets"} ${allTargets}`}.`,
     cost: `${nameSize(best)} has the lowest total cost of hosts and downtime.`,
     downtime: `Beyond ${nameSize(best)}, more hosts hardly reduce downtime. To weigh hosts against downtime, give the services objectives or a downtimeCost.`,
   };
   return flattenAndDropFalsy(
-    rule && `${nameSize(best)} is the smallest size that ${rule}.`,
+    rule && say`${nameSize(best)} is the smallest size that ${rule}.`,
     !(rule && recommendation.basis === "downtime") && verdicts[recommendation.basis],
   );
 }

@@ -1,3 +1,4 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { PoolCapacityResult, PoolSizing } from "../../results/poolCapacityResultSchema.js";
 import { groupForReport } from "../answer/conclusion.js";
@@ -37,7 +38,7 @@ export function buildPoolCapacityReport(result: PoolCapacityResult): ReportDocum
     firstPage: [
       ...pools.flatMap((pool, i) => [
         heading(`Pool ${pool.name}`),
-        paragraph([describePoolLoad(pool), ...compareNeighboringSizes(result, pool)].join(" ")),
+        paragraph(joinMessages([describePoolLoad(pool), ...compareNeighboringSizes(result, pool)])),
         ...[...buildPoolTables(result, pool), ...buildPurchaseSections(pool)].flat(),
         ...(pool.purchase?.growth ? [chart(nameDemandChart(i))] : []),
       ]),

@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import type { Message } from "../../input/format/messages/message.js";
 import { formatRoughMoney, formatYearlyRate } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -58,7 +60,7 @@ export const describePoolLoad = ({ understood, minimumHosts }: PoolSizing): stri
 
 const buildPoolSections = (result: PoolCapacityResult, pool: PoolSizing): Section[] => [
   [heading(`Pool ${pool.name}`), paragraph(describePoolLoad(pool))],
-  [paragraph(compareNeighboringSizes(result, pool).join(" "))],
+  [paragraph(joinMessages(compareNeighboringSizes(result, pool)))],
   ...buildPoolTables(result, pool),
   ...buildPurchaseSections(pool),
 ];
@@ -151,7 +153,7 @@ function describeColumns(pool: PoolSizing): string {
 }
 
 /** Says why not one size less and why not one size more. */
-export function compareNeighboringSizes(result: PoolCapacityResult, pool: PoolSizing): string[] {
+export function compareNeighboringSizes(result: PoolCapacityResult, pool: PoolSizing): Message[] {
   const chosen = findChosen(pool);
   const { sizes } = pool;
   const [smaller, best, larger] = [sizes[chosen - 1], sizes[chosen]!, sizes[chosen + 1]];

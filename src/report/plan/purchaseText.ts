@@ -1,3 +1,4 @@
+import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval, formatRoughDuration } from "../../input/units/duration.js";
@@ -141,13 +142,13 @@ const OWN_CAUSES: Readonly<Record<string, string>> = {
 export function describeOutOfReach(
   { cause, downtimePerYear, hostsInZones }: NonNullable<InventoryCapacityResult["outOfReach"]>,
   target = "the target",
-): string {
+): Message {
   const name = OWN_CAUSES[cause] ?? formatCauseLabel(cause);
   const remedy =
     hostsInZones === null
       ? "Run replicas of the workloads that need it, or relax the target."
-      : `${countHosts(hostsInZones)} in 3 zones would meet it (--zones 3).`;
-  return `No number of hosts meets ${target}: spares do not prevent the ${formatRoughDuration(downtimePerYear)} a year from ${name}. ${remedy}`;
+      : say`${countHosts(hostsInZones)} in 3 zones would meet it${flagAside("--zones", "3")}.`;
+  return say`No number of hosts meets ${target}: spares do not prevent the ${formatRoughDuration(downtimePerYear)} a year from ${name}. ${remedy}`;
 }
 
 /** Builds the ranking of the quotes, if there are several. */
@@ -255,7 +256,7 @@ export function buildSparesSection(purchase: PurchasePlan, unit: string): Sectio
     sizes[0]!.meetsTarget !== null && ["Target", ({ meetsTarget }) => verdictMark(meetsTarget)],
     buildBreakEvenColumn(purchase),
   ];
-  const legend = `Downtime is that of ${unit}, with the patching of hosts and failures during it. A size pays if a minute with everything down costs more than shown (--downtime-cost).`;
+  const legend = say`Downtime is that of ${unit}, with the patching of hosts and failures during it. A size pays if a minute with everything down costs more than shown${flagAside("--downtime-cost")}.`;
   const chosen = sizes.findIndex((size) => size.hosts === hosts);
   return [buildTable(sizes, columns, chosen), paragraph(muted(legend), { indent: 2 })];
 }

@@ -1,5 +1,7 @@
 // Page two of the decision paper: the recommended design, what it costs, and what it leaves open.
 
+import { type Message, say, toTypedText } from "../../input/format/messages/message.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatInterval } from "../../input/units/duration.js";
 import { groupBy } from "../../kernel/collections.js";
@@ -36,9 +38,9 @@ export function buildRecommendationPage(
     listPlanConditions(plan),
     describeAssumedSafeguards(plan),
   );
-  const others = flattenAndDropFalsy(
+  const others = flattenAndDropFalsy<Message>(
     backupProtection?.text,
-    recommendation.cheaperWithRisk?.text,
+    recommendation.cheaperWithRisk && toTypedText(recommendation.cheaperWithRisk),
     describeOfferedOptions(plan, true),
     describePracticesForProduction(plan).map((text) => `${text} Decide on these apart from the infrastructure.`),
   );
@@ -62,13 +64,14 @@ export function buildRecommendationPage(
 }
 
 /** Lists the conditions on which the recommendation relies, and then those of a second site that it does not include. */
-export const listPlanConditions = (plan: PlanResult): string[] =>
+export const listPlanConditions = (plan: PlanResult): Message[] =>
   flattenAndDropFalsy(
     describeAssumedDataSize(plan, plan.recommendation?.disasterRecovery?.dataSizeBreakEvens),
-    plan.recommendation?.takesForGranted,
+    restoreMessages(plan.recommendation, plan.recommendation?.takesForGranted),
     plan.notCovered
-      ?.find((gap) => gap.class === "region")
-      ?.design?.takesForGranted.map((text) => `Assumed for a second site: ${text}`),
+      ?.filter((gap) => gap.class === "region")
+      .flatMap(({ design }) => restoreMessages(design, design?.takesForGranted))
+      .map((text) => say`Assumed for a second site: ${text}`),
   );
 
 const SAFEGUARD_PURPOSES = {

@@ -1,3 +1,4 @@
+import type { Message } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { toStackPlan } from "../../results/convertPlanFormats.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
@@ -10,7 +11,7 @@ import { describeOtherPlace, describeRecommendation, describeToday, listObstacle
  * States the plan for a whole site. The answer, the details and the report open with it.
  * @param maxContext how many sentences on the other place and on today there is room for.
  */
-export function concludeRecovery(result: RecoveryPlanResult, maxContext = 2): string[] {
+export function concludeRecovery(result: RecoveryPlanResult, maxContext = 2): Message[] {
   const both = toStackPlan(result);
   if (both) return concludeStackPlan(both);
   const { disasterRecovery: plan, assumptions } = result;
@@ -22,7 +23,7 @@ export function concludeRecovery(result: RecoveryPlanResult, maxContext = 2): st
 }
 
 /** States the recommendation, the other place, today, and why any target is missed. */
-export const summarizeRecovery = (plan: SiteRecovery, maxContext = 2): string[] =>
+export const summarizeRecovery = (plan: SiteRecovery, maxContext = 2): Message[] =>
   flattenAndDropFalsy(
     describeRecommendation(plan),
     ...[describeOtherPlace(plan), describeToday(plan)].slice(0, maxContext),

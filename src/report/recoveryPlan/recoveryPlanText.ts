@@ -1,3 +1,5 @@
+import type { Message } from "../../input/format/messages/message.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { layOutConclusion } from "../answer/conclusion.js";
@@ -59,7 +61,10 @@ export function listRecoveryNotes({
   read = [],
   notes,
   disasterRecovery: plan,
-}: Pick<RecoveryPlanResult, "notes" | "disasterRecovery"> & { readonly read?: readonly string[] }): string[] {
+  ...result
+}: Pick<RecoveryPlanResult, "notes" | "messages" | "disasterRecovery"> & {
+  readonly read?: readonly string[];
+}): Message[] {
   const { measured } = plan.restoreRate;
   return flattenAndDropFalsy(
     describeDowntimeCost(plan),
@@ -67,7 +72,7 @@ export function listRecoveryNotes({
     measured &&
       measured.count > 1 &&
       `The measured restores ran at ${formatRate(measured.slowest)} to ${formatRate(measured.fastest)}. The plan takes all their data over all their time, one at a time.`,
-    notes,
+    restoreMessages(result, notes),
     plan.systemKind === "VM" && HOST_FAILURE_NOTE,
     !plan.isExhaustive && NOT_EXHAUSTIVE_NOTE,
     RECOVERY_LIMITS,

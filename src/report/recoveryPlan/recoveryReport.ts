@@ -1,3 +1,4 @@
+import { toText } from "../../input/format/messages/message.js";
 import { formatDataSize, formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -47,7 +48,7 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
   const conclusion = concludeRecovery(result);
   const findings = listRecoveryFindings(plan);
   const isCrowded =
-    [...conclusion, ...findings].join(" ").length + ROW_ROOM * Math.min(tiers.length, FIRST_PAGE_ROWS) >
+    [...conclusion, ...findings].map(toText).join(" ").length + ROW_ROOM * Math.min(tiers.length, FIRST_PAGE_ROWS) >
     FIRST_PAGE_ROOM;
   const limits = flattenAndDropFalsy(
     isCrowded && findings,

@@ -1,3 +1,4 @@
+import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { formatDataSize, formatLinkSpeed, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd, listSome } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
@@ -89,7 +90,7 @@ function explainObstacle(
   plan: SiteRecovery,
   obstacle: RecoveredTier["obstacles"][number],
   tiers: RecoveredTier[],
-): string {
+): Message {
   const [first] = tiers as [RecoveredTier];
   const names = nameTiers(tiers);
   const times = tiers.map(({ recoveryTime }) => recoveryTime);
@@ -106,7 +107,7 @@ function explainObstacle(
     steps: `${rto}: ${waits} longer, and ${best}.`,
     dependency: `${rto}, because of the wait for ${listSome(unique(tiers.flatMap(({ after }) => after.map(nameTier))), MAX_NAMES)}: ${best}.`,
     restore: `A restore at ${formatRate(plan.restoreRate.bytesPerSecond)} misses the RTO of ${names}: ${best}.`,
-    lag: `${rpo}: a replica in another site is ${loss} behind.${tiers.every(({ name }) => meetsRpo.includes(name)) ? "" : ` Losing nothing takes a stretched cluster${plan.systemKind === "VM" ? ": size it with hasim capacity --zones 2" : ""}.`}`,
+    lag: say`${rpo}: a replica in another site is ${loss} behind.${tiers.every(({ name }) => meetsRpo.includes(name)) ? "" : say` Losing nothing takes a stretched cluster${plan.systemKind === "VM" ? forTerminal(": size it with hasim capacity --zones 2") : ""}.`}`,
     backup: `A restore misses the RPO of ${names}: the newest backup can be ${loss} old.`,
     link: `The link of ${formatLinkSpeed(bitsPerSecond)} is too slow for ${first.dataLoss === null ? "" : "the peaks of "}changes that average ${formatLinkSpeed(averageBitsPerSecond)}, so ${names} ${first.dataLoss === null ? "would fall behind without end" : "would lose too much"}. It takes ${formatLinkSpeed(neededBitsPerSecond)}.`,
     firstCopy: `The changes leave too little of the ${formatLinkSpeed(bitsPerSecond)} link for the first copy. It takes ${formatLinkSpeed(neededBitsPerSecond)}.`,
@@ -116,19 +117,22 @@ function explainObstacle(
 }
 
 /** Says which missed targets running standbys would meet, and how to allow them. */
-function describeRunningTwice({ ifRunTwice, systemKind }: SiteRecovery): string | undefined {
+function describeRunningTwice({ ifRunTwice, systemKind }: SiteRecovery): Message | undefined {
   if (!ifRunTwice) return undefined;
   const { tiers, meetsRto, meetsRpo } = ifRunTwice;
   const list = (names: readonly string[]): string => nameTiers(names.map((name) => ({ name })));
   const targets = Object.entries({ RTO: meetsRto, RPO: meetsRpo }).flatMap(([target, helped]) =>
     helped[0] ? `the ${target}${list(helped) === list(tiers) ? "" : ` of ${list(helped)}`}` : [],
   );
-  const how = systemKind === "VM" ? 'write yes under "Runs twice" in --tiers' : "set runsTwice: true";
-  return `A running standby of ${list(tiers)} would meet ${joinWithAnd(targets)}. If the software can run in two places, ${how}.`;
+  const how =
+    systemKind === "VM"
+      ? say`write yes under "Runs twice" in ${forTerminal("--tiers", "the table of tiers")}`
+      : "set runsTwice: true";
+  return say`A running standby of ${list(tiers)} would meet ${joinWithAnd(targets)}. If the software can run in two places, ${how}.`;
 }
 
 /** Says why targets are not met, a sentence for each cause. */
-export function listObstacles(plan: SiteRecovery): string[] {
+export function listObstacles(plan: SiteRecovery): Message[] {
   const { budget, costPerYear, currency, fixes = [] } = plan;
   // A fix names the cause of a missed RTO.
   const fixed = fixes.find(({ event }) => event === "site")?.meets ?? [];
@@ -272,7 +276,7 @@ export function describeDowntimeCost(plan: SiteRecovery): string[] {
 }
 
 /** What the plan for an inventory leaves to another command. */
-export const HOST_FAILURE_NOTE = "A failed host is a matter for hasim capacity.";
+export const HOST_FAILURE_NOTE = say`A failed host is a matter for ${forTerminal("hasim capacity", "capacity planning")}.`;
 
 /** What no plan for a whole site models. */
 export const RECOVERY_LIMITS =

@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
@@ -90,7 +92,7 @@ export function buildServicesSection(result: StackResult, max = Number.POSITIVE_
   ];
   const rest = `and ${ranked.length - max} more${isSeparate ? "" : " with no greater impact"}`;
   const blocks = [table(rows, { header: header! }), ...(ranked.length > max ? [paragraph(rest, { indent: 2 })] : [])];
-  const note = paragraph(muted(legend.filter((text) => text !== "").join(" ")), { indent: 2 });
+  const note = paragraph(muted(joinMessages(legend.filter((text) => text !== ""))), { indent: 2 });
   return hasTotals && !isBrief ? titledSection("Downtime/year by service", ...blocks, note) : blocks;
 }
 
@@ -113,16 +115,18 @@ function formatOutageCost({ cost }: StackServiceResult, currency: string): strin
 }
 
 /** Says how the outages that affect all applications at once relate to the table. */
-function describeEnvironment({ assessment: { scope: deciding, causes } }: StackResult): string {
+function describeEnvironment({ assessment: { scope: deciding, causes } }: StackResult): Message {
   const sum = (isCounted: boolean): number =>
     sumBy(causes, ({ cause, scope, downtimePerYear }) =>
       cause !== "partition" && isWithinScope(scope, deciding) === isCounted ? downtimePerYear : 0,
     );
   const [counted, added] = [sum(true), sum(false)];
-  return flattenAndDropFalsy(
-    counted > 0 &&
-      `In the ${deciding} scope, an application's figure includes ${formatRoughDuration(counted)} from the environment.`,
-    added > 0 &&
-      `In production, expect about ${formatRoughDuration(added)} more per application from causes outside the ${deciding} scope (--scope).`,
-  ).join(" ");
+  return joinMessages(
+    flattenAndDropFalsy(
+      counted > 0 &&
+        `In the ${deciding} scope, an application's figure includes ${formatRoughDuration(counted)} from the environment.`,
+      added > 0 &&
+        say`In production, expect about ${formatRoughDuration(added)} more per application from causes outside the ${deciding} scope${flagAside("--scope")}.`,
+    ),
+  );
 }

@@ -1,3 +1,4 @@
+import { type Message, say } from "../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -7,12 +8,13 @@ import type { StackResult } from "../../results/serviceStackResult.js";
 import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { formatTargetName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
+import { nameScope } from "../format/nameScope.js";
 import { listAssessedServices, rankServices } from "./servicesTable.js";
 
 const isOfStack = ({ service }: { readonly service?: string }): boolean => service === undefined;
 
 /** States how the applications of a portfolio do. */
-export const listPortfolioConclusions = (result: StackResult): string[] =>
+export const listPortfolioConclusions = (result: StackResult): Message[] =>
   flattenAndDropFalsy(
     describeServiceVerdicts(result),
     describeApplications(result),
@@ -28,7 +30,7 @@ const formatNames = (names: readonly string[]): string =>
   );
 
 /** States which services miss their own targets. Returns nothing if no service has any. */
-export function describeServiceVerdicts({ objectives, assessment }: StackResult): string[] {
+export function describeServiceVerdicts({ objectives, assessment }: StackResult): Message[] {
   const rows = objectives.filter((row) => !isOfStack(row));
   if (rows.length === 0) return [];
   const select = (wanted: ObjectiveVerdict) =>
@@ -64,7 +66,7 @@ export function describeServiceVerdicts({ objectives, assessment }: StackResult)
   const isCertain = targets.every(({ verdicts }) => verdicts[wider] !== "inconclusive");
   const verb = isCertain ? (risks.length === 1 ? "does" : "do") : "may";
   const risky = risks.length < all.length ? `${formatNames(risks)} ${verb} not` : isCertain ? "not" : "possibly not";
-  return [`${met}, but ${risky} in the ${wider} scope.`];
+  return [say`${met}, but ${risky} ${nameScope(wider)}.`];
 }
 
 /** States the availability of the best and of the worst application. */

@@ -1,5 +1,7 @@
 // The conclusion of a plan that has both local changes and the recovery from a lost site.
 
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { PlanWithRecovery } from "../../results/convertPlanFormats.js";
@@ -46,7 +48,7 @@ function describeOverall(plan: PlanWithRecovery): string {
     : `Covering ${covered} costs ${cost}${over}.`;
 }
 
-function describeLocalChanges(plan: PlanWithRecovery): string {
+function describeLocalChanges(plan: PlanWithRecovery): Message {
   const set = findLocalChanges(plan) ?? plan.closest!;
   const names = listChangeNames(plan, set);
   const what = names.length > MAX_NAMED_CHANGES ? formatCountWithNoun(names.length, "change") : names.join("; ");
@@ -54,16 +56,18 @@ function describeLocalChanges(plan: PlanWithRecovery): string {
     ? what
     : plan.today.targets.length > 0
       ? "change nothing"
-      : `no target is set. Give one, as in --rto node=1m,${covers(plan.disasterRecovery, "site") ? `${plan.disasterRecovery.lostPlace}=4h` : "ransomware=21d"}`;
+      : say`no target is set${forTerminal(`. Give one, as in --rto node=1m,${covers(plan.disasterRecovery, "site") ? `${plan.disasterRecovery.lostPlace}=4h` : "ransomware=21d"}`)}`;
   const cost = names[0] ? ` (${formatExtraCost(set.extraCost, plan.currency, formatRoughMoney)})` : "";
-  return flattenAndDropFalsy(
-    `For a failed server${cost}, ${action}.`,
-    set === plan.closest && listStackPlanReasons(plan),
-  ).join(" ");
+  return joinMessages(
+    flattenAndDropFalsy(
+      say`For a failed server${cost}, ${action}.`,
+      set === plan.closest && listStackPlanReasons(plan),
+    ),
+  );
 }
 
 /** States the verdict and the total cost, then what each half takes, and what stands in the way of the recovery's targets. */
-export function describeBothHalves(plan: PlanWithRecovery): string[] {
+export function describeBothHalves(plan: PlanWithRecovery): Message[] {
   const { disasterRecovery: recovery } = plan;
   const protection = describeProtection(recovery);
   const cost = formatRoughMoney(recovery.costPerYear, recovery.currency);

@@ -1,3 +1,5 @@
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import type { Message } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { hasRecovery } from "../../results/convertPlanFormats.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
@@ -8,7 +10,7 @@ import { roundStackPlanCosts } from "./roundedCosts.js";
 import { describeStackDecision, listStackPlanReasons } from "./stackPlanSentences.js";
 
 /** States the plan for a stack. The answer, the details and the report open with it. */
-export function concludeStackPlan(plan: StackPlanResult): string[] {
+export function concludeStackPlan(plan: StackPlanResult): Message[] {
   const { disasterRecovery: recovery, today, assumptions } = plan;
   // The times of a recovery hold however often it is needed. Only expected losses depend on a rate.
   const countsRates = !recovery || today.loss !== null || !!recovery.ransomware?.optionalCostPerYear;
@@ -20,5 +22,5 @@ export function concludeStackPlan(plan: StackPlanResult): string[] {
 }
 
 /** States the recommended changes and their effect, or else why there are none. */
-export const summarizeLocalChanges = (plan: StackPlanResult): string[] =>
-  flattenAndDropFalsy(describeStackDecision(plan), listStackPlanReasons(roundStackPlanCosts(plan)).join(" "));
+export const summarizeLocalChanges = (plan: StackPlanResult): Message[] =>
+  flattenAndDropFalsy(describeStackDecision(plan), joinMessages(listStackPlanReasons(roundStackPlanCosts(plan))));

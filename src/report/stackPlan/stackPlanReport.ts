@@ -1,3 +1,4 @@
+import type { Message } from "../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -73,7 +74,7 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
   const changes = chosen.map(
     ({ name, extraCost }) => `${name} (${formatExtraCost(extraCost, currency)}/year${addsUp ? "" : " by itself"})`,
   );
-  const limits = flattenAndDropFalsy<string>(
+  const limits = flattenAndDropFalsy<Message>(
     COSTS_NOTE,
     listStackPlanLimits(plan),
     listWarningSentences(warnings),

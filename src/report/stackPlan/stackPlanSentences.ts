@@ -1,3 +1,5 @@
+import { advice, flag, type Message, say, setFlag } from "../../input/format/messages/message.js";
+import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
@@ -84,7 +86,7 @@ export const findAlternative = (
 ): ChangeSetResult | undefined => alternatives.find(({ is }) => is.includes(kind));
 
 /** Says what the recommendation achieves, or else what stands in the way of the targets. */
-export function listStackPlanReasons(plan: StackPlanResult): string[] {
+export function listStackPlanReasons(plan: StackPlanResult): Message[] {
   const { recommendation: best, closest } = plan;
   if (!best) return explainObstacle(plan, closest!);
   if (best.changes.length > 0) return describeStackPlanEffect(plan, best);
@@ -141,7 +143,7 @@ function explainGreedyLoss(plan: StackPlanResult, best: ChangeSetResult): string
   return worse ? `Buying the changes with the best return first would ${worse}.` : undefined;
 }
 
-function explainNoChange(plan: StackPlanResult): string[] {
+function explainNoChange(plan: StackPlanResult): Message[] {
   const { minimizes, budget, currency, today, changes } = plan;
   const state = `Today's downtime is ${formatRoughDuration(today.downtimePerYear)} per year (${formatAvailability(today.availability)} availability).`;
   const within = budget === null ? "" : ` within the budget of ${formatMoneyAmount(budget, currency)}/year`;
@@ -150,7 +152,7 @@ function explainNoChange(plan: StackPlanResult): string[] {
     downtime: `No change${within} reduces the downtime.`,
     cost:
       today.targets.length === 0 &&
-      "The plan has no reason to buy anything: give it --budget, --availability or --downtime-cost.",
+      say`The plan has no reason to buy anything${advice`: give it ${flag("--budget")}, ${flag("--availability")} or ${flag("--downtime-cost")}`}.`,
   };
   return flattenAndDropFalsy(
     !isPortfolio(plan) && state,
@@ -161,9 +163,11 @@ function explainNoChange(plan: StackPlanResult): string[] {
 
 const NO_CHANGES_HINT = "hasim has no changes to propose for these services. List your own under needs.upgrades.";
 
-function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult): string[] {
+function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult): Message[] {
   if (describeSiteLossMisses(plan))
-    return ["No local change can help: that takes a place of recovery. To leave the loss out, use --survive none."];
+    return [
+      say`No local change can help: that takes a place of recovery.${advice` To leave the loss out, ${setFlag("--survive", "none")}.`}`,
+    ];
   const needed = findAlternative(plan, "cheapestWithoutBudget");
   const missed = closest.targets.filter(({ met }) => !met);
   const nameService = ({ service }: Target): string => (service === null ? "" : ` for ${service}`);
@@ -188,7 +192,7 @@ function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult
       plan.asked.environment !== "none" &&
       covers !== "cluster" &&
       missed.some(({ objective }) => objective === "rto") &&
-      "In production, a stack's RTO also counts bad releases and other outages of the environment. To leave them out, as the plan for a cluster does, use --covers cluster.",
+      say`In production, a stack's RTO also counts bad releases and other outages of the environment.${advice` To leave them out, as the plan for a cluster does, ${setFlag("--covers", "cluster")}.`}`,
     largest &&
       missed.some(({ service, objective }) => service === null && objective === "availability") &&
       `Of the remaining downtime, ${largest[0]} causes the most (${formatRoughDuration(largest[1].impact)} per year).`,
@@ -214,7 +218,7 @@ function formatTargetResult(target: Target): string {
 }
 
 /** Lists what limits the answer. */
-export function listStackPlanLimits(plan: StackPlanResult): string[] {
+export function listStackPlanLimits(plan: StackPlanResult): Message[] {
   const { notCountedPerYear, search, notes, changes } = plan;
   return flattenAndDropFalsy(
     changes.flatMap(({ recommended, name, notes }) =>
@@ -222,10 +226,10 @@ export function listStackPlanLimits(plan: StackPlanResult): string[] {
     ),
     notCountedPerYear > 0 &&
       (isPortfolio(plan) || !plan.assessment) &&
-      `Causes outside the ${plan.scope} scope typically add ${formatRoughDuration(notCountedPerYear)} of downtime per year. To count them and weigh practices such as canary releases, use --scope production.`,
+      say`Causes outside the ${plan.scope} scope typically add ${formatRoughDuration(notCountedPerYear)} of downtime per year.${advice` To count them and weigh practices such as canary releases, ${setFlag("--scope", "production")}.`}`,
     describePracticesForProduction(plan),
     !search.isExhaustive &&
-      "There are too many combinations to try them all, so the search may have missed a better one. --thorough tries more.",
-    notes,
+      say`There are too many combinations to try them all, so the search may have missed a better one.${advice` ${flag("--thorough")} tries more.`}`,
+    restoreMessages(plan, notes),
   );
 }

@@ -1,3 +1,4 @@
+import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
@@ -37,9 +38,10 @@ type Column<Item> = readonly [head: Inline, cell: (item: Item) => Inline];
 const keepColumns = <Item>(...columns: readonly (Column<Item> | false)[]): Column<Item>[] =>
   columns.filter((column) => column !== false);
 
-const note = (text: string): Block => paragraph(muted(text), { indent: 2 });
+const note = (text: Message): Block => paragraph(muted(text), { indent: 2 });
 
-const noteOmitted = (count: number): Block[] => (count > 0 ? [note(`and ${count} more (--details)`)] : []);
+const noteOmitted = (count: number): Block[] =>
+  count > 0 ? [note(say`and ${count} more${flagAside("--details")}`)] : [];
 
 const getShownSet = ({ recommendation, closest }: StackPlanResult) => (recommendation ?? closest)!;
 
