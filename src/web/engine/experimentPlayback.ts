@@ -24,6 +24,7 @@ import { serializeScenario } from "../../scenario/serializeScenario.js";
 import { extractServiceScenario } from "../../scenario/stack/stackSpec.js";
 import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js";
 import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import { wordForPage } from "../forms/wordForPage.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js";
 import { type ApplicationDiagram, buildApplicationDiagram } from "./application/applicationDiagram.js";
 import type { DirectOutage } from "./application/directOutages.js";
@@ -154,7 +155,7 @@ export function simulateExperimentPlayback(
     timeout: getDetectionTimeout(scenario),
     outcome: classifyFaultOutcome(result),
     controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),
-    notes: (result.warnings ?? []).map(({ text }) => `Warning: ${text}.`),
+    notes: (result.warnings ?? []).map((warning) => `Warning: ${wordForPage(warning, [])}.`),
   };
   return showRecoveryPlace(play, scenario);
 }

@@ -3,7 +3,9 @@ import "../../input/disableZodJit.js";
 import { applyFixes } from "../../api/fixableScenario.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
+import { TooLargeWithAdviceError } from "../../input/diagnostics/tooLargeWithAdviceError.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
+import { wordForPage } from "../forms/wordForPage.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
 import { drawChart, writeChart, writeReport } from "./charts/drawResult.js";
 import { findConfigText, importConfigFiles, reviewConfigFiles } from "./configFiles.js";
@@ -59,13 +61,17 @@ const CALLS = {
 };
 export type EngineWorkerApi = typeof CALLS;
 
+const describeError = (error: Error): string =>
+  error instanceof TooLargeWithAdviceError ? wordForPage(error.explanation, []) : error.message;
+
 async function respond([name, args]: [keyof EngineWorkerApi, never[]]): Promise<void> {
   try {
     const call: (...args: never[]) => unknown = CALLS[name];
     postMessage({ value: await call(...args) });
   } catch (error) {
     const problems = error instanceof InputError ? error.problems : [];
-    const problem = error instanceof InputError ? problems.map(formatInputError).join("\n") : (error as Error).message;
+    const problem =
+      error instanceof InputError ? problems.map(formatInputError).join("\n") : describeError(error as Error);
     postMessage({ problem, problems });
   }
 }

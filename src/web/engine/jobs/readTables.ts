@@ -16,6 +16,9 @@ import { findTable } from "../../../importers/tables/findTable.js";
 import type { InputFile, Sheet } from "../../../importers/tables/sheets.js";
 import { createInputError, extractInputProblems } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
+import { joinMessages } from "../../../input/format/messages/combineMessages.js";
+import type { Message } from "../../../input/format/messages/message.js";
+import { restoreMessages } from "../../../input/format/messages/storedMessages.js";
 import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
 import { unique } from "../../../kernel/collections.js";
 import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/plan/inventoryText.js";
@@ -37,7 +40,7 @@ export interface TableFile extends InputFile {
 export interface FileAccount {
   readonly name: string;
   /** What was read, in sentences. The files of one export have it once. */
-  readonly summary: string;
+  readonly summary: Message;
   /** Why the file is not used. Empty if it is. */
   readonly problems: readonly Problem[];
   readonly columns: readonly Pick<ColumnUse, "header" | "role" | "unit">[];
@@ -102,7 +105,7 @@ type Contents = Omit<ReadTables, "accounts" | "columns">;
 type Reading =
   | {
       readonly contents: Contents;
-      readonly summary: string;
+      readonly summary: Message;
       readonly uses: readonly ColumnUse[];
       readonly sheets: readonly string[];
     }
@@ -112,7 +115,7 @@ async function readContents(
   files: readonly TableFile[],
   reader: CapacityFileReader,
   loadUnit: string | undefined,
-): Promise<[Contents, string]> {
+): Promise<[Contents, Message]> {
   const [file] = files;
   if (file.kind === "quotes") {
     const { quotes, reading } = await reader.readQuotes(file);
@@ -128,7 +131,7 @@ async function readContents(
   if (!subject) throw createInputError(file.name, "is not an inventory, a history of load or a table of quotes");
   const sentences =
     subject.kind === "load" ? describeLoadHistory(subject) : describeInventory(subject, subject.clusters);
-  return [{ subject }, sentences.join(" ")];
+  return [{ subject }, joinMessages(restoreMessages(subject, sentences))];
 }
 
 /** Reads one file, or several of one export. */

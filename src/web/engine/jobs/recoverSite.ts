@@ -1,5 +1,6 @@
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import type { Inventory } from "../../../importers/inventory/inventoryTypes.js";
+import { restoreMessages, storeMessages } from "../../../input/format/messages/storedMessages.js";
 import { planJob } from "../../../jobs/plan.js";
 import { formatRunbookCsv } from "../../../report/recoveryPlan/runbookCsv.js";
 import { withStatedDefaults } from "../../forms/defaultFields.js";
@@ -31,7 +32,7 @@ export async function answerSiteRecovery(
   const tiers = parsed && {
     ...parsed.tiers,
     ...tierDoubts,
-    warnings: [...(tierDoubts?.warnings ?? []), ...parsed.tiers.warnings],
+    ...storeMessages({ warnings: [tierDoubts, parsed.tiers].flatMap((one) => restoreMessages(one, one?.warnings)) }),
   };
   const edited = { ...tables, columnUses: { ...tables.columnUses, tiers: parsed?.columns ?? [] } };
   const scenario = {

@@ -40,7 +40,7 @@ function formatExactRate(rate: MoneyRate | undefined): string {
 }
 
 /** What is in doubt about a file of tiers. Its rows in the editor no longer show that. */
-export type TierDoubts = Required<Pick<TierTable, "warnings" | "unreadTargets">>;
+export type TierDoubts = Required<Pick<TierTable, "warnings" | "messages" | "unreadTargets">>;
 
 /**
  * Reads a table of tiers into rows to edit. Units that only its header stated are written into the cells.
@@ -72,7 +72,10 @@ export function readTierRows(
       ...afterRansomware,
     );
   });
-  return { tiers, tierDoubts: { warnings: table.warnings, unreadTargets: table.unreadTargets ?? [] } };
+  return {
+    tiers,
+    tierDoubts: { warnings: table.warnings, messages: table.messages ?? [], unreadTargets: table.unreadTargets ?? [] },
+  };
 }
 
 const CELL_PARSERS = [

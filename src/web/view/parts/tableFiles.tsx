@@ -1,8 +1,9 @@
 import { useRef } from "preact/hooks";
 import { download } from "../../downloadFile.js";
 import type { FileAccount, TableFile, TableKind } from "../../engine/jobs/readTables.js";
-import { describeProblem, type Field, nameFields } from "../../forms/field.js";
+import { describeProblem, type Field } from "../../forms/field.js";
 import { LOAD_UNIT, TABLE_FIELDS } from "../../forms/jobFields.js";
+import { wordForPage } from "../../forms/wordForPage.js";
 import type { OpenTables } from "../../state/openTables.js";
 import { FieldProblem } from "./formFields.js";
 
@@ -96,7 +97,7 @@ export function ReadFiles(props: {
             {account.problems[0] ? (
               <span class="complaint">is not used.</span>
             ) : (
-              nameFields(account.summary, FILE_FIELDS)
+              wordForPage(account.summary, FILE_FIELDS)
             )}
           </p>
           <details>
