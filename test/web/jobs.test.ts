@@ -12,7 +12,7 @@ import { parseTierRows } from "../../src/web/engine/jobs/tierTable.js";
 import { parseAnswers, serializeAnswers } from "../../src/web/exampleAnswers.js";
 import { formatCommand } from "../../src/web/formatCommand.js";
 import { CLUSTER_EXAMPLE_FILES, SITE_EXAMPLE_FILES } from "../../src/web/forms/exampleTables.js";
-import { describeProblem, isProblemOf, nameFields } from "../../src/web/forms/field.js";
+import { describeProblem, isProblemOf } from "../../src/web/forms/field.js";
 import * as forms from "../../src/web/forms/jobFields.js";
 import { EXAMPLE_TIERS, nameTierCell } from "../../src/web/forms/tierRows.js";
 
@@ -151,20 +151,6 @@ it("has sliders whose stops are valid and increasing", () => {
   for (const { stops = [], measure } of sliders)
     for (const [i, stop] of stops.entries())
       expect(measure(stop), stop).toBeGreaterThan(i === 0 ? -1 : measure(stops[i - 1]));
-});
-
-it("names fields in place of flags, and gives no advice about a flag that has no field", () => {
-  const reword = (text: string) => nameFields(text, [{ name: "zones", label: "Zones" }]);
-  expect(reword("It is full. To fix that, use --zones 3.")).toBe("It is full. To fix that, set “Zones” to 3.");
-  expect(reword("Assumes 4.5 per core (--overcommit); see --details. It is full.")).toBe(
-    "Assumes 4.5 per core. It is full.",
-  );
-  const columns = [{ name: "columns", label: "Columns" }];
-  expect(nameFields("use --columns memory='RAM (MB)'", columns)).toBe("use “memory (MB)” for “RAM” under Columns");
-  expect(nameFields("name it with --columns cores=HEADER,memory=HEADER", columns)).toBe(
-    "name it with the lists under Columns",
-  );
-  expect(reword("Use the cluster a--b.")).toBe("Use the cluster a--b.");
 });
 
 it("shows that only a design with a second site comes back after the loss of the first", { tags: "deep" }, () => {

@@ -1,7 +1,6 @@
 import { escapeXml } from "../format/escapeXml.js";
 import { renderHtmlPage } from "../format/renderHtmlPage.js";
 import { omitAdvice, omitInlineAdvice } from "./omitAdvice.js";
-import { omitBlockInstructions, omitInlineInstructions } from "./omitInstructions.js";
 import { renderHtmlBlocks, renderHtmlInline } from "./renderHtmlBlocks.js";
 import type { ReportAppendix, ReportDocument } from "./reportDocument.js";
 import { REPORT_CSS } from "./reportStyle.js";
@@ -22,9 +21,7 @@ export function layOutReport(
   { kind, title, conclusion, firstPage, appendices, isOnePage }: ReportDocument,
   figures: ReadonlyMap<string, string>,
 ): string {
-  const sentences = conclusion.sentences.map(
-    (text) => `<p>${renderHtmlInline(omitInlineInstructions(omitInlineAdvice(text)))}</p>`,
-  );
+  const sentences = conclusion.sentences.map((text) => `<p>${renderHtmlInline(omitInlineAdvice(text))}</p>`);
   const isCrowded =
     isOnePage && renderHtmlBlocks(firstPage, { figures: new Map(), headingTag: "h2" }).length > CROWDED_PAGE_LENGTH;
   const summary = [
@@ -32,7 +29,7 @@ export function layOutReport(
     `<p class="kind">${escapeXml(kind)}</p>`,
     `<h1${title.length > LONG_TITLE_LENGTH ? ' class="long"' : ""}>${escapeXml(title)}</h1>`,
     `<div class="conclusion is-${conclusion.tone ?? "neutral"}">${sentences.join("\n")}</div>`,
-    renderHtmlBlocks(omitAdvice(firstPage).map(omitBlockInstructions), { figures, headingTag: "h2" }),
+    renderHtmlBlocks(omitAdvice(firstPage), { figures, headingTag: "h2" }),
     "</section>",
   ];
   return renderHtmlPage(title, [...summary, ...renderAppendices(appendices, figures)].join("\n"), REPORT_CSS);
@@ -43,7 +40,7 @@ function renderAppendices(appendices: readonly ReportAppendix[], figures: Readon
   const rendered = appendices
     .toSorted((a, b) => Number(!a.isPrinted) - Number(!b.isPrinted))
     .map(({ title, blocks, isPrinted }) => {
-      const shown = isPrinted ? omitAdvice(blocks).map(omitBlockInstructions) : blocks;
+      const shown = isPrinted ? omitAdvice(blocks) : blocks;
       return { title, isPrinted, html: renderHtmlBlocks(shown, { figures, headingTag: "h3" }) };
     })
     .filter(({ html }) => html !== "");

@@ -53,38 +53,10 @@ export const toArguments = (fields: readonly Field[], form: Form): string[] =>
 export const isProblemOf = (field: Field, { file, path }: Problem): boolean =>
   file === toFlag(field) && (field.part?.hasPath(path) ?? true);
 
-const FLAG = /(?<![\w-])--[a-z][a-z-]*[a-z]/g;
-
-/**
- * Rewrites a message of the command for the page. A flag becomes the label of its field. A remark about a flag that has no
- * field is left out, be it in parentheses, a closing example, a later clause or a later sentence.
- */
-export function nameFields(message: string, fields: readonly Pick<Field, "name" | "label">[]): string {
-  const findLabel = (flag: string) => fields.find(({ name }) => toFlag({ name }) === flag)?.label;
-  const lacksField = (text: string) => (text.match(FLAG) ?? []).some((flag) => !findLabel(flag));
-  return message
-    .replace(
-      /, or convert the prices with --exchange-rate .*\}\)/,
-      findLabel("--exchange") ? ", or fill in --exchange" : "",
-    )
-    .replace(/ \([^()]*\)|, as in --\S+ \S+(?=\.$)/g, (remark) => (lacksField(remark) ? "" : remark))
-    .replace(/[;.] (?:(?![;.] ).)*?(?=[;.] |\.?$)/g, (clause) => (lacksField(clause) ? "" : clause))
-    .replace(/--columns (?:\w+=HEADER,?)+(?: \([^()]*\))?/g, "the lists under Columns")
-    .replace(
-      /--columns (\w+)='([^']*?)( \([KMGT]i?B\))?'/g,
-      // The unit belongs to the role unless the message quotes a header that has it.
-      (_, role, header, unit = "") =>
-        `${message.includes(`${unit}"`) ? `“${role}” for “${header}${unit}”` : `“${role}${unit}” for “${header}”`} under Columns`,
-    )
-    .replace(/--sheet(?: '[^']*')?/g, "the list “Sheet” under Columns")
-    .replace(/\b(?:use|add) (--[a-z-]+) (all|none|\d[\w%/]*)/g, (_, flag, value) => `set ${flag} to ${value}`)
-    .replace(FLAG, (flag) => `“${findLabel(flag) ?? flag.slice(2).replaceAll("-", " ")}”`);
-}
-
 /** Words a problem without its place, which the field or the file beside it shows. */
 export function describeProblem(problem: Problem, fields: readonly Field[]): string {
   const { suggestion, suggestionParts: parts } = problem;
   const hint =
     suggestion === undefined ? "" : parts ? advice`; try ${{ text: suggestion, parts }}` : `; try "${suggestion}"`;
-  return nameFields(wordForPage(say`${getProblemMessage(problem)}${hint}`, fields), fields);
+  return wordForPage(say`${getProblemMessage(problem)}${hint}`, fields);
 }

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import { capacity, report } from "../../../src/index.js";
-import { omitInstructions } from "../../../src/report/html/omitInstructions.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { buildStackPlanReport } from "../../../src/report/stackPlan/stackPlanReport.js";
 import { PLAN_SOURCES, readStoredPlan, type StoredPlanName } from "../storedPlans.js";
@@ -61,14 +60,3 @@ it("a capacity report names the cause of a missed target first, and advises no o
   expect(readPrintedText(html)).not.toMatch(INSIDER_WORDS);
   expect(html).not.toMatch(/\b(Order|Buy|Run) \d+/);
 });
-
-it.each([
-  ["At most 80% busy (--max-utilization).", "At most 80% busy."],
-  ["Costs cover infrastructure only; add downtime with --downtime-cost.", "Costs cover infrastructure only."],
-  ["The RTO is missed. Count failovers, then set --failover-success.", "The RTO is missed. Count failovers."],
-  ["The hosts are replaced. To keep them, use --owned all. Prices differ.", "The hosts are replaced. Prices differ."],
-  ["A better one may exist. --thorough tries more.", "A better one may exist."],
-  ["--data-size has no effect.", '"data size" has no effect.'],
-  ["Availability is at risk in the production scope.", "Availability is at risk in production."],
-  ["A 2-node pair (web--db) loses 1.5 TB: all of it.", "A 2-node pair (web--db) loses 1.5 TB: all of it."],
-])("a report prints %j as %j", (text, printed) => expect(omitInstructions(text)).toBe(printed));

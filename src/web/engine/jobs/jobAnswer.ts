@@ -12,7 +12,7 @@ import { formatCsv } from "../../../report/csv.js";
 import { type Span, toPlainText } from "../../../report/format/document.js";
 import { wordBlock } from "../../../report/format/wordBlocks.js";
 import { renderHtmlBlocks } from "../../../report/html/renderHtmlBlocks.js";
-import { type Field, nameFields } from "../../forms/field.js";
+import type { Field } from "../../forms/field.js";
 import { wordForPage } from "../../forms/wordForPage.js";
 
 const ANSWER_BUILDERS = {
@@ -68,7 +68,7 @@ export function displayAnswer(source: KindedResult, fields: readonly Field[]): D
 
 function wordCaveat(caveat: Caveat, fields: readonly Field[]): Caveat {
   const { parts: _, ...rest } = caveat;
-  return { ...rest, text: nameFields(wordForPage(caveat, fields), fields) };
+  return { ...rest, text: wordForPage(caveat, fields) };
 }
 
 export function displayCaveats(caveats: readonly Caveat[], fields: readonly Field[]): DisplayedCaveats {
@@ -82,7 +82,7 @@ export function displayOpening(
   { verdict, conclusion, tables }: AnswerOpening,
   fields: readonly Field[],
 ): DisplayedOpening {
-  const word = (message: Message): string => nameFields(wordForPage(message, fields), fields);
+  const word = (message: Message): string => wordForPage(message, fields);
   const blocks = tables.flat().flatMap((block) => wordBlock(block, word));
   const rows = blocks.flatMap((block) =>
     block.kind === "table" ? [...(block.header ? [block.header] : []), ...block.rows] : [],
