@@ -36,7 +36,7 @@ const buy = async (form: Form, ...files: string[]) =>
   answerInventoryPurchase({ ...TYPED, form, tables: await open(...files) });
 const carry = async (form: Form, ...files: string[]) =>
   answerLoadPurchase({ ...TYPED, form: { "capacity-per-node": "5000/s", ...form }, tables: await open(...files) });
-const compare = async (form: Form) => answerComparison({ arch: "single,active-passive", ...form });
+const compare = async (form: Form) => answerComparison({ arch: "active-passive,active-active", ...form });
 async function recover(form: Form, ...files: string[]) {
   const tables = await open(...files);
   return answerSiteRecovery(form, tables.tiers ?? [], tables, {});

@@ -1,6 +1,7 @@
 // The overview of a comparison, with which `compare --details` and its report open.
 
 import { findArchitecture } from "../../architectures/registry.js";
+import { type Message, say, seeFlag } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -101,13 +102,13 @@ export function buildServiceDifferenceSections(comparison: StackComparisonResult
 }
 
 /** Says how the designs that share their load among all nodes run the services. */
-const describeLoadSharing = (comparison: StackComparisonResult): string[] =>
+const describeLoadSharing = (comparison: StackComparisonResult): Message[] =>
   listShownDesigns(comparison)
     .filter(({ architecture }) => findArchitecture(architecture)?.sharesLoad)
     .flatMap(({ name, nodes, purchase: { copies, services } }) => {
       if (copies === 1 && services > 1) return `${name} runs all services on one pool of ${nodes} nodes.`;
       if (comparison.unit.state === "stateless") return [];
-      return `${name} writes on every node, so each service has ${nodes} nodes and pays to keep them in step (see --state stateless).`;
+      return say`${name} writes on every node, so each service has ${nodes} nodes and pays to keep them in step${seeFlag("--state", "stateless")}.`;
     });
 
 /** Lost traffic is mentioned if it exceeds the downtime by this factor. */

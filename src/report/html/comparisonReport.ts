@@ -1,4 +1,4 @@
-import { say } from "../../input/format/messages/message.js";
+import { say, toText } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
@@ -24,7 +24,7 @@ import {
 } from "../comparison/summaryText.js";
 import { describeMetricScope } from "../forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
-import { type Block, heading, list, type Section, type Tone, titledSection } from "../format/document.js";
+import { type Block, heading, list, type Section, type Tone, titledSection, toPlainText } from "../format/document.js";
 import { buildColumnTable, createNameColumn } from "../format/tableColumns.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { formatWorstDataLossCell } from "../run/dataLossPhrases.js";
@@ -100,11 +100,11 @@ function buildDesignTable(comparison: StackComparisonResult): Block {
 function buildNotes(comparison: StackComparisonResult): Section {
   const designs = listShownDesigns(comparison);
   const isPerService = comparison.unit.services > 1;
-  const replaced: readonly unknown[] = [describeMetricScope(designs, isPerService), describeCostScope(designs)];
+  const replaced = [describeMetricScope(designs, isPerService), toText(describeCostScope(designs))];
   const shared = buildComparisonScopeSection(comparison).flatMap((block) => (block.kind === "list" ? block.items : []));
   return [
     list([
-      ...shared.filter((note) => !replaced.includes(note)),
+      ...shared.filter((note) => !replaced.includes(toPlainText(note))),
       ...explainDowntimeColumns(designs, isPerService),
       say`${COSTS_NOTE} ${describeCostScope(designs)}`,
     ]),
