@@ -32,7 +32,7 @@ type SharedKey = Exclude<keyof RunResult & keyof ComparedStackResult, "method" |
 export interface ComparableResult extends Pick<RunResult, SharedKey | "architecture" | "perService"> {
   readonly objectives: ComparedStackResult["objectives"];
   readonly method: ClusterOrStackResult["method"];
-  readonly cost: Pick<RunResult["cost"], "infrastructure" | "outage" | "total" | "currency">;
+  readonly cost: Pick<RunResult["cost"], "infrastructure" | "outage" | "total" | "currency" | "yearsBetweenSiteLosses">;
   /** Present only for a cluster. */
   readonly downtimeByPhase?: RunResult["downtimeByPhase"];
   /** Present only for a stack. */

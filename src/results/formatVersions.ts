@@ -52,7 +52,7 @@ const RESULT_1_4 = {
 };
 const WITH_APPROXIMATION = {
   since: "0.6.0",
-  adds: "warnings.parts, approximation, isClosedForm, hasBadWeeks, usefulShare and costPerUsefulGpuHour in gpuJob, whatMattersMost, rto.lacks, disasterRecovery.slowLink, the downtimeRange and serverFailure of a cluster",
+  adds: "cost.yearsBetweenSiteLosses, warnings.parts, approximation, isClosedForm, hasBadWeeks, usefulShare and costPerUsefulGpuHour in gpuJob, whatMattersMost, rto.lacks, disasterRecovery.slowLink, the downtimeRange and serverFailure of a cluster",
 };
 const WITH_RECOMMENDED = {
   ...WITH_APPROXIMATION,

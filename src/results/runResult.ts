@@ -53,6 +53,7 @@ const cost = z.object({
     .exactOptional()
     .describe("Expected annual cost of lost data. Present if data loss has a price."),
   siteLoss: siteLossCostField,
+  yearsBetweenSiteLosses: numberSchema.exactOptional().describe("The assumed rate behind siteLoss."),
   total: estimateSchema.nullable(),
   total95: estimateSchema.nullable().describe("Total cost of a 1-in-20 bad year (p95)."),
   shortfall95: estimateSchema.nullable().describe("Mean cost of the worst 5% of years (expected shortfall)."),

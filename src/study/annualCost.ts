@@ -73,6 +73,7 @@ export function computeAnnualCost(
   const years = metrics.yearlyCost !== null && metrics.yearlyCost.count > 0 ? metrics.yearlyCost : null;
   return {
     ...parts,
+    ...(siteLoss !== null && { yearsBetweenSiteLosses: scenario.siteLoss.mtbf / YEAR }),
     total: sumAnnualCost(parts),
     total95: years && shiftEstimate(years.quantileInterval(BAD_YEAR_QUANTILE, level), everyYear),
     shortfall95: years && shiftEstimate(expectedShortfall(years, level), everyYear),

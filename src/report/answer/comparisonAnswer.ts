@@ -37,6 +37,7 @@ import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
+import { describeGuessedSiteLoss } from "../run/assumedRates.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
 import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
@@ -64,7 +65,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
     return { ...spares, caveats: [...spares.caveats, ...listWarningCaveats(warnings), ...optional(TYPICAL_VALUES)] };
   const hasRecovery = designs.every(({ purchase }) => purchase.recovery);
   return {
-    conclusion: describeChoice(comparison, choice),
+    conclusion: describeChoice(comparison, choice).concat(describeGuessedSiteLoss(designs) ?? []),
     tables: [
       [buildTable(designs, choice), ...buildLegend(designs)],
       ...buildServiceDifferenceSections(comparison, MAX_LISTED_SERVICES),

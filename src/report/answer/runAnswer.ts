@@ -16,7 +16,7 @@ import { type Inline, table } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { describeRecoveryOutcome, describeServerRecovery, SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
-import { describeRareFailure } from "../run/assumedRates.js";
+import { describeGuessedSiteLoss, describeRareFailure } from "../run/assumedRates.js";
 import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
 import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
@@ -58,6 +58,7 @@ export function buildRunAnswer(result: RunResult): Answer {
       result.gpuJob && describeGpuSpares(result.gpuJob, result.unavailability),
       `${isCluster(result) ? describeModeledDesign(result) : capitalize(result.understood)}: ${isJob(result) ? describeUsefulTime(result) : describeDowntime(result)}.`,
       assessment.targets.length === 0 && !isJob(result) && describeOutageLengths(result),
+      describeGuessedSiteLoss([result]),
     ),
     tables: [
       showsDowntime ? [buildCausesTable(assessment, nameClusterFailures(result), describePlacement(result))] : [],

@@ -1,9 +1,11 @@
 // The rates of rare events that a result rests on, if they are defaults.
 
 import { DATA_THREAT_LABELS, DATA_THREAT_NAMES } from "../../cluster/disruption/dataThreatSections.js";
+import { formatOnceIn } from "../../input/format/frequency.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { HOUR } from "../../input/units/timeConstants.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { ComparableResult } from "../../results/comparableResult.js";
 import type { ReportedAssumption } from "../../results/runResult.js";
 
 type Assumptions = readonly Pick<ReportedAssumption, "what" | "value">[];
@@ -31,4 +33,10 @@ export function describeGuessedDisasters(assumptions: Assumptions): string | und
     return interval ? `${DATA_THREAT_LABELS[name]} once in ${interval}` : [];
   });
   return rates[0] && `This rests on a guess: ${joinWithAnd(rates)}.`;
+}
+
+/** States the guessed rate at which the costs of these results count a lost site; undefined if none does. */
+export function describeGuessedSiteLoss(results: readonly Pick<ComparableResult, "cost">[]): string | undefined {
+  const [years] = results.flatMap(({ cost }) => cost.yearsBetweenSiteLosses ?? []);
+  return years === undefined ? undefined : `The expected costs rest on a guess: a lost site ${formatOnceIn(years)}.`;
 }

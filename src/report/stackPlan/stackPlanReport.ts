@@ -15,6 +15,7 @@ import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { list, paragraph, titledSection } from "../format/document.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildDowntimeSection } from "../html/downtimeTables.js";
+import { addGlossary } from "../html/glossary.js";
 import {
   appendix,
   chart,
@@ -83,7 +84,7 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
   const breakEvens = recommendation?.wouldChangeIf.map(({ text }) => text) ?? [];
   const isNamedInDecision = recommendation !== null && changes.length === 1;
   const { verdict = "met" } = plan.overall ?? {};
-  return {
+  return addGlossary({
     kind: "Decision paper",
     title: createReportTitle(plan.scenario, "Where should we invest in availability?"),
     conclusion: {
@@ -125,7 +126,7 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
         titledSection("Defaults used", buildAssumptionList(assumptions)),
       ),
     ],
-  };
+  });
 }
 
 /** The rows that page two has room for: in one table, and in all tables if it also has the picture of the system. */
@@ -180,14 +181,6 @@ function listOptionAppendices(plan: StackPlanResult): ReportAppendix[] {
 function listSavingFigures({ today, recommendation: best, currency }: StackPlanResult): KeyFigure[] {
   if (!best?.changes[0] || today.loss === null) return [];
   const saving = today.totalCost - best.totalCost;
-  if (saving <= 0)
-    return [
-      {
-        label: "Net cost per year",
-        value: formatRoughMoney(Math.abs(saving), currency),
-        note: "to meet the targets, downtime included",
-      },
-    ];
   const purchases = best.purchases
     .filter(({ quantity, every }) => quantity > 0 && every > YEAR)
     .map(({ quantity, each, every }) => ({ price: quantity * each, every }));

@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
@@ -8,6 +10,7 @@ import { toPlainText } from "../../../src/report/format/document.js";
 import { buildCostSection, findCostGroup } from "../../../src/report/plan/costGroups.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
+import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { PLAN_SOURCES, readStoredPlan } from "../storedPlans.js";
 import { readFirstPage, readPrintedText, renderWithoutCharts } from "./reportHelpers.js";
 
@@ -114,6 +117,21 @@ prices: {like: own-hardware, server: $3000}`);
     }),
   );
 });
+
+it.each(["run --arch single", "compare --arch single,backup-and-restore"])(
+  "%s prints the rate of a lost site that its costs count, and heads its report as asked",
+  { tags: "deep" },
+  async (command) => {
+    const folder = createTempFolder();
+    const args = `${command} --survive site --downtime-cost $900/h --title Billing --date 2027-01-15`.split(" ");
+    expect(await runHasim(args)).toMatchObject({ code: 2, stderr: expect.stringContaining("only with --report") });
+    const { stdout } = await runHasim([...args, "--report", "r.html"], {}, folder);
+    expect(unwrap(stdout)).toContain("a lost site once in 50 years");
+    expect(readPrintedText(readFileSync(join(folder, "r.html"), "utf8"))).toMatch(
+      /2027-01-15 Billing: .*once in 50 years/,
+    );
+  },
+);
 
 describe("the groups of costs", () => {
   it("hold every item of every price list and stored plan", () => {

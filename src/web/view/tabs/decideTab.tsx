@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import { formatRoughDuration } from "../../../input/units/duration.js";
+import { STRATEGY_TITLES } from "../../../report/charts/map/mapKey.js";
 import type { NamedDesign } from "../../engine/jobs/decide.js";
 import { withStatedDefaults } from "../../forms/defaultFields.js";
 import type { Field } from "../../forms/field.js";
@@ -21,7 +22,7 @@ import type { Takeaway } from "../../state/takeAway.js";
 import { AnswerTables, Caveats, CommandFold, DownloadButtons, InputProblems, LiveCard } from "../parts/answerParts.js";
 import { FormFields, SubjectSwitch } from "../parts/formFields.js";
 import { OwnValues } from "../parts/ownValues.js";
-import { DecisionMap, STRATEGY_NAMES } from "./decisionMap.js";
+import { DecisionMap } from "./decisionMap.js";
 import { SiteRecovery } from "./siteRecovery.js";
 
 export function DecideTab() {
@@ -125,10 +126,10 @@ function Recommendation({ design }: { design: NamedDesign | null }) {
   return (
     <>
       <div class="conclusion" aria-live="polite">
-        <h1>{design ? `${STRATEGY_NAMES[design.strategy]}: ${design.outline}` : "No design meets these targets"}</h1>
+        <h1>{design ? `${STRATEGY_TITLES[design.strategy]}: ${design.outline}` : "No design meets these targets"}</h1>
         {design ? (
           <p>
-            About <b>{formatRoughMoney(design.totalCost, design.currency)}</b> a year in all, and{" "}
+            About <b>{formatRoughMoney(design.infrastructure, design.currency)}</b> a year, and{" "}
             <b>{formatRoughDuration(design.downtimePerYear)}</b> of downtime.
             {design.details && ` With ${design.details}.`}
             {design.isCloseCall && " It lies at a target, and probably meets it."}

@@ -1,11 +1,9 @@
-import { buildMapKey, findKeyEntry, STRATEGY_TITLES } from "../../../report/charts/map/mapKey.js";
+import { buildMapKey, findKeyEntry } from "../../../report/charts/map/mapKey.js";
 import type { MapCell } from "../../engine/jobs/decide.js";
 import { RTO } from "../../forms/jobFields.js";
 import { decisionGrid, isMapping, serviceForm } from "../../state/decideState.js";
 import { LiveCard } from "../parts/answerParts.js";
 import { findNearestStop } from "../parts/formFields.js";
-
-export const STRATEGY_NAMES = STRATEGY_TITLES;
 
 const ARROW_STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
   ArrowUp: [1, 0],
