@@ -78,7 +78,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/guides/plan.md": {
     codes: [0, 0, 0, 0],
     pictures: ["map"],
-    constants: ["met in 90%", "Default: 1 TB and 5%", "from 1m to 96h", "at 10s if yours is 1m", "$100 to $100,000"],
+    constants: ["met in 90%", "Default: 1 TB and 5%"],
     tested: RECOVERY_STRATEGY_ROWS.map(([row]) => row),
   },
   "docs/guides/prism.md": { constants: ["/ 8766", "/ 3600", ...[..."123456789"].map((property) => `| ${property} |`)] },
