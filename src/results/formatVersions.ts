@@ -158,7 +158,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.5",
       since: "0.6.0",
-      adds: "parts and messages beside texts, map.designs.risks, costPerLoss, meanTime, yearsBetweenLosses, ifRarer and faster in disasterRecovery, the gpuJob of a candidate, cheaperWithRisk, writeLatency and purchases.size in recommendation, setWith in its decisive assumptions, missReasons and missReason in comparison.rows, disasterRecovery.slowLink, the share and shareOfYears of a serverFailure",
+      adds: "parts and messages beside texts, map.designs.risks, notCovered.design.strategy, costPerLoss, meanTime, yearsBetweenLosses, ifRarer and faster in disasterRecovery, the gpuJob of a candidate, cheaperWithRisk, writeLatency and purchases.size in recommendation, setWith in its decisive assumptions, missReasons and missReason in comparison.rows, disasterRecovery.slowLink, the share and shareOfYears of a serverFailure",
     },
   ],
   "stack-plan": [

@@ -72,6 +72,7 @@ export const uncoveredDisruptionSchema = z.object({
       total: numberSchema.describe("Its total annual cost, with downtime and data loss if they have a price."),
       rto: numberSchema.nullable().describe("The RTO that it meets, in seconds. Null without an RTO."),
       title: stringSchema.exactOptional().describe("Its name in a table of options."),
+      strategy: z.enum(["none", "dr", "ha", "ha+dr"]).exactOptional(),
       ...optionRecoveryFields,
       takesForGranted: z.array(stringSchema).describe("The conditions on which it relies."),
       messages: messagesField,

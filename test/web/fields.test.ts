@@ -3,7 +3,7 @@ import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { listFlagNames } from "../../src/cli/flags/flagAliases.js";
 import { readPlanRequirementFlags } from "../../src/cli/flags/planRequirementFlags.js";
 import { listScenarioFlagNames, readScenarioOverrides } from "../../src/cli/flags/scenarioFlags.js";
-import { extractInputProblems } from "../../src/input/diagnostics/inputError.js";
+import { catchInputProblems, extractInputProblems } from "../../src/input/diagnostics/inputError.js";
 import { listArgumentsForDefault } from "../../src/scenario/argumentsForDefault.js";
 import { resolveOverridePath } from "../../src/scenario/commandLineOverrides.js";
 import { computeDisplayedMetrics } from "../../src/web/engine/availabilityMetrics.js";
@@ -14,10 +14,10 @@ import { readTables } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { writeStatedDefaults } from "../../src/web/engine/statedDefaults.js";
 import { listNamedDefaults, withStatedDefaults } from "../../src/web/forms/defaultFields.js";
-import { type Form, isProblemOf, toArguments } from "../../src/web/forms/field.js";
+import { describeProblem, type Form, isProblemOf, toArguments } from "../../src/web/forms/field.js";
 import { SERVICE_EXAMPLE, SERVICE_FIELDS } from "../../src/web/forms/jobFields.js";
 import { separateSiteTargets } from "../../src/web/forms/siteTargets.js";
-import { EXAMPLE_TIERS, omitExampleTiers, toTierRow } from "../../src/web/forms/tierRows.js";
+import { EXAMPLE_TIERS, omitExampleTiers, sortTierNames, toTierRow } from "../../src/web/forms/tierRows.js";
 import { runHasim } from "../cli/runCli.js";
 
 const VMS = "Name,vCPUs,Memory (GB),Disk (GB)\nledger,4,16,100\n";
@@ -118,4 +118,14 @@ it.each([{}, { cores: "32" }, { price: "$9k" }])("asks for the host of a list of
 it("keeps only the user's own tiers among the example's", () => {
   const rows = [{ ...EXAMPLE_TIERS[0], rto: "2h" }, toTierRow("Shop", "shop-*", "1h", "", "", "Core")];
   expect(omitExampleTiers(rows)).toEqual([toTierRow("Shop", "shop-*", "1h")]);
+});
+
+it.each(["Gold Silver Bronze", "T1 T2 T10", "Critical ERP Non-critical Archive"])(
+  "suggests the tiers %s in that order",
+  (names) => expect(sortTierNames(names.split(" ").reverse()).join(" ")).toBe(names),
+);
+
+it("corrects a mistyped design without naming a command", () => {
+  const { problems } = catchInputProblems(() => judgeService({ form: { rto: "4h", today: "active-pasive/2" } }));
+  expect(describeProblem(problems[0], [])).toMatch(/^unknown architecture "active-pasive"; try "active-passive"/);
 });

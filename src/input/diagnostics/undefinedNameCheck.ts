@@ -1,3 +1,5 @@
+import { forTerminal, say } from "../format/messages/message.js";
+import { toProblemText } from "../format/messages/problemText.js";
 import { type FieldPathSegment, quoteValueForMessage, type ValidationFinding } from "./inputProblem.js";
 import { type RelatedTerms, suggestNames, withSuggestions } from "./suggestNames.js";
 
@@ -38,10 +40,10 @@ export function createUnknownNameFinding(
   const isLong = allowed.length > (names.length > 0 ? MAX_NAMES_WITH_SUGGESTION : MAX_NAMES_WITHOUT_SUGGESTION);
   const listing = isLong ? findNameListing?.(path) : undefined;
   const quoted = quoteValueForMessage(name);
-  const message = listing
-    ? `unknown ${listing.noun} ${quoted} (${listing.command} lists all ${allowed.length})`
-    : `${quoted} is not one of ${allowed.join(", ")}`;
-  return { path, ...withSuggestions(message, names) };
+  if (!listing) return { path, ...withSuggestions(`${quoted} is not one of ${allowed.join(", ")}`, names) };
+  const { message: choices, suggestion } = withSuggestions("", names);
+  const where = forTerminal(` (${listing.command} lists all ${allowed.length})`);
+  return { path, ...toProblemText(say`unknown ${listing.noun} ${quoted}${where}${choices}`, suggestion) };
 }
 
 /** Reports that a required value is missing, and says which values are allowed. */

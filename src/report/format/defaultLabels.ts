@@ -101,7 +101,7 @@ const isOutageInterval = (path: string): boolean => /^disruption.*\.every$/.test
 /** Names a default in words: "failures.os.life" gives "OS MTBF", and "takeover" gives "failover time". */
 export function describeDefaultName(field: string): string {
   const path = field.replace(/^(defaults\.(operations\.)?|node\.(?=failures))/, "");
-  const known = NAMES_BY_PATH.get(path);
+  const known = NAMES_BY_PATH.get(path.replace(/^recovery\.[\w-]+(?=\.\w+\.\w+$)/, "recovery.steps"));
   if (known !== undefined) return known;
   const keys = path.replace(SECTION_PREFIX, "").replace(".takes.", ".").split(".");
   const last = keys.pop()!;

@@ -7,7 +7,7 @@ import type { Assessment } from "../../results/assessmentSchema.js";
 import { meetsTargets } from "../../results/assessmentSchema.js";
 import { collectDistinctTexts } from "../../results/namedRunResults.js";
 import type { ReportedAssumption, RunResult } from "../../results/runResult.js";
-import { describeTargetVerdict, findWiderScopeAtRisk } from "../assessment/assessmentText.js";
+import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { buildAssumptionList, describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { list, type Section, type Tone, titledSection } from "../format/document.js";
@@ -48,10 +48,6 @@ export const listWarningSentences = (warnings: RunResult["warnings"]): Message[]
 /** Returns the tone of advice: a warning unless its targets are met in every scope. */
 export const getAdviceTone = (assessment: Assessment | null | undefined): Tone =>
   assessment && (!meetsTargets(assessment) || findWiderScopeAtRisk(assessment)) ? "warning" : "pass";
-
-/** Says where the targets that some advice meets are at risk; empty if they hold in every scope. */
-export const describeAdviceLimit = (assessment: Assessment | null | undefined, subject: string): string[] =>
-  assessment && findWiderScopeAtRisk(assessment) ? [describeTargetVerdict(assessment, subject)!] : [];
 
 /** What a reader of any cost must know. */
 export const COSTS_NOTE = "Costs are estimates, from typical prices wherever you gave none.";

@@ -99,7 +99,7 @@ export function listReturnFigures(business: Investment): KeyFigure[] {
     {
       label: `Net ${saving < 0 ? "cost" : "saving"} per year`,
       value: money(Math.abs(saving)),
-      note: "the downtime avoided, set against the extra cost",
+      note: "counting cost and downtime together",
     },
     saving > 0 && {
       label: "Payback",

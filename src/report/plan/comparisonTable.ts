@@ -45,9 +45,12 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
     ];
     return formatCandidate({ ...option, features }, { ...findReference(plan)!, practices: [] });
   };
+  const twoSites = findTwoSiteOption(plan);
+  // Its figures for a lost region do not belong in a column for a lost zone.
+  const fitsColumns = twoSites?.disasterRecovery?.lostPlace === comparison?.rows[0]?.disasterRecovery?.lostPlace;
   const named = flattenAndDropFalsy<NamedOption>(
     comparison?.rows.map((option) => ({ ...option, name: name(option) })),
-    findTwoSiteOption(plan),
+    fitsColumns && twoSites,
   );
   return named.map(({ name, ...option }) => ({
     option,

@@ -69,7 +69,7 @@ export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
     ...figures,
     ...(serverFailure && disasterRecovery && { serverFailure, disasterRecovery }),
     name: gap.design.title ?? `${name.replace(/^an? /, "")}, covers ${gap.label}${within}`,
-    strategy: "ha+dr",
+    strategy: gap.design.strategy ?? "ha+dr",
     isBestOfStrategy: true,
     isBaselineOnly: false,
     verdicts: Object.fromEntries(targets.map(({ objective }) => [objective, judge(objective)])),

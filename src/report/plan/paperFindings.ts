@@ -1,10 +1,12 @@
 // The lists on the first page of a decision paper: why, what more money would buy, and what could make it wrong.
 
+import { formatOnceIn } from "../../input/format/frequency.js";
 import { wordMessage } from "../../input/format/messages/wordMessage.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import { describeRepairContract, formatRepairContract } from "../../planner/designs/settingLabels.js";
 import { toSentence } from "../../planner/judgment/sentences.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
@@ -42,13 +44,18 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   const objections = [...groupBy(rivals, ({ objection }) => objection)].map(
     ([objection, same]) => `${joinWithAnd(same.map(({ letter }) => letter))} ${objection}.`,
   );
-  return flattenAndDropFalsy(`Of ${count}, it ${rank}${basis}.`, describeExpectedLosses(plan, rows), objections);
+  return flattenAndDropFalsy(
+    `Of ${count}, it ${rank}${basis}.`,
+    describeExpectedLosses(plan, rows),
+    objections,
+    describeNewContract(plan),
+  );
 }
 
 /** Says what the assumed rate of disasters adds to each option. */
 function describeExpectedLosses({ currency }: PlanResult, rows: readonly StrategyRow[]): string | false {
   const losses = rows.flatMap(({ option: { siteLossCost } }, i) =>
-    siteLossCost ? { amount: formatRoughMoney(siteLossCost, currency), letter: toOptionLetter(i) } : [],
+    siteLossCost ? { amount: formatRoughMoney(Math.ceil(siteLossCost), currency), letter: toOptionLetter(i) } : [],
   );
   const parts = [...groupBy(losses, ({ amount }) => amount)].map(
     ([amount, same]) => `${amount} to ${joinWithAnd(same.map(({ letter }) => letter))}`,
@@ -57,13 +64,34 @@ function describeExpectedLosses({ currency }: PlanResult, rows: readonly Strateg
 }
 
 /** Warns that the recommendation has no place of recovery, and says when one would pay. */
-export function describeExposure({ recommendation }: PlanResult): string[] {
-  const recovery = recommendation?.disasterRecovery;
+export function describeExposure(plan: PlanResult, rows: readonly StrategyRow[]): string[] {
+  const recovery = plan.recommendation?.disasterRecovery;
   if (recovery?.place !== "new-hardware" || recovery.isRequired) return [];
   return flattenAndDropFalsy(
     `It is not prepared for a lost ${recovery.lostPlace} (${describeRecoveryOutcome(recovery)}), which your targets do not ask for.`,
-    recovery.breakEven?.text,
+    weighCoveringRow(plan, rows) ?? recovery.breakEven?.text,
   );
+}
+
+/** Says from the table's own figures when its option for a lost site pays; undefined if it has none, or no prices. */
+function weighCoveringRow({ notCovered }: PlanResult, rows: readonly StrategyRow[]): string | undefined {
+  const id = notCovered?.find((gap) => gap.class === "region")?.design?.id;
+  const index = rows.findIndex(({ option }) => option.id === id);
+  const [own, cover] = [rows.find(({ isRecommended }) => isRecommended)?.option, rows[index]?.option];
+  const [before, after] = [own, cover].map((option) => option?.disasterRecovery?.costPerLoss);
+  if (before === undefined || after === undefined) return undefined;
+  const extra = roundCostWithDowntime(cover!) - roundCostWithDowntime(own!);
+  if (!(extra > 0 && before > after)) return undefined;
+  return `Option ${toOptionLetter(index)} is prepared, and pays if that is likelier than ${formatOnceIn((before - after) / extra)}.`;
+}
+
+/** Says that the recommendation has another repair contract than the current setup, which its price relies on. */
+function describeNewContract({ options, recommendation }: PlanResult): string | undefined {
+  const before = options.find(({ is }) => is.includes("today"))?.repairContract;
+  const after = recommendation!.candidate.repairContract;
+  return before && after && before !== after
+    ? `The recommendation has ${describeRepairContract(after)} instead of today's ${formatRepairContract(before)}.`
+    : undefined;
 }
 
 /** Lists what speaks against an option, as predicates that suit one option or several. */

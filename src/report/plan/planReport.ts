@@ -4,6 +4,7 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wor
 import { sumBy } from "../../kernel/collections.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import { getNearMissMeasure, toSummarizedPlan } from "../../results/planSummary.js";
+import { describeTargetsAtRisk } from "../answer/downtimeByScope.js";
 import { listPlanConclusions } from "../answer/planConclusion.js";
 import { SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
@@ -23,7 +24,7 @@ import {
   type ReportBlock,
   type ReportDocument,
 } from "../html/reportDocument.js";
-import { buildShortList, createReportTitle, describeAdviceLimit, getAdviceTone } from "../html/sharedReportParts.js";
+import { buildShortList, createReportTitle, getAdviceTone } from "../html/sharedReportParts.js";
 import { describeOfferedOptions, describePlanAlternatives } from "./alternativesText.js";
 import { buildBackupProtectionSection } from "./backupProtectionText.js";
 import { buildPurchaseScheduleSection, buildPurchaseTable } from "./billOfMaterialsText.js";
@@ -49,7 +50,7 @@ import {
 import { buildInputsParagraph } from "./planInputs.js";
 import { buildAllRisksSection } from "./planRisks.js";
 import { describePracticesForProduction } from "./practicesText.js";
-import { buildRecommendationPage, listPlanConditions } from "./recommendationPage.js";
+import { buildRecommendationPage, listPlanConditions, listSecondSiteConditions } from "./recommendationPage.js";
 import { describeRecommendedRecovery } from "./recoveryText.js";
 import { listDecisiveDefaults } from "./robustnessText.js";
 import { describeConstraintRelaxations } from "./safeguardsText.js";
@@ -76,8 +77,8 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         describeExcludingConstraint(plan) && "The constraints rule out every design. An appendix says why.",
         joinMessages([
           ...describeInconclusive(plan, getNearMissMeasure(recommendation)).slice(0, MAX_DOUBTS),
-          ...describeAdviceLimit(assessment, "The recommended design"),
-          ...describeExposure(plan),
+          ...(assessment ? describeTargetsAtRisk(assessment) : []),
+          ...describeExposure(plan, rows),
         ]),
       ),
     },
@@ -126,7 +127,7 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
           titledSection(DOUBTS_TITLE, list(listDoubts(plan))),
           titledSection("Recovery", list(describeRecommendedRecovery(plan))),
           titledSection("What to measure first", list(listDecisiveDefaults(plan))),
-          titledSection("Conditions", list(listPlanConditions(plan))),
+          titledSection("Conditions", list([...listPlanConditions(plan), ...listSecondSiteConditions(plan)])),
           plan.map ? buildPlanScopeSection(plan) : [],
           buildBackupProtectionSection(plan),
         )

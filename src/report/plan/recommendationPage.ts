@@ -63,16 +63,19 @@ export function buildRecommendationPage(
   ];
 }
 
-/** Lists the conditions on which the recommendation relies, and then those of a second site that it does not include. */
+/** Lists the conditions on which the recommendation relies. */
 export const listPlanConditions = (plan: PlanResult): Message[] =>
   flattenAndDropFalsy(
     describeAssumedDataSize(plan, plan.recommendation?.disasterRecovery?.dataSizeBreakEvens),
     restoreMessages(plan.recommendation, plan.recommendation?.takesForGranted),
-    plan.notCovered
-      ?.filter((gap) => gap.class === "region")
-      .flatMap(({ design }) => restoreMessages(design, design?.takesForGranted))
-      .map((text) => say`Assumed for a second site: ${text}`),
   );
+
+/** Lists the conditions of a second site that the recommendation does not include. */
+export const listSecondSiteConditions = ({ notCovered = [] }: PlanResult): Message[] =>
+  notCovered
+    .filter((gap) => gap.class === "region")
+    .flatMap(({ design }) => restoreMessages(design, design?.takesForGranted))
+    .map((text) => say`Assumed for a second site: ${text}`);
 
 const SAFEGUARD_PURPOSES = {
   fencing: "To keep two servers from both taking charge",

@@ -64,3 +64,22 @@ export function omitExampleTiers(rows: readonly TierRow[]): TierRow[] {
       .join(";"),
   }));
 }
+
+/** The usual words for the rank of a tier, the most urgent first. Other names come in the middle. */
+const RANK_WORDS = [
+  /platinum|(?<!non.?)critical/i,
+  /gold|high/i,
+  /silver|medium/i,
+  /bronze|low\b|non.?critical/i,
+  /archive/i,
+];
+const UNRANKED = 2;
+
+/** Orders the names of tiers by the rank or number in them. Tiers without targets are recovered in that order. */
+export function sortTierNames(names: readonly string[]): string[] {
+  const rank = (name: string): number => {
+    const index = RANK_WORDS.findIndex((words) => words.test(name));
+    return index < 0 ? UNRANKED : index;
+  };
+  return names.toSorted((a, b) => rank(a) - rank(b) || a.localeCompare(b, "en", { numeric: true }));
+}

@@ -12,6 +12,7 @@ import {
   EXAMPLE_TIERS,
   omitExampleTiers,
   omitVmNames,
+  sortTierNames,
   type TierRow,
   toTierRow,
 } from "../forms/tierRows.js";
@@ -159,7 +160,7 @@ export const siteRecovery = new LiveResult(
 /** The tiers to start from, without targets: those that the VMs name, and one for the rest. VMs with targets of their own need none. */
 function suggestTiers({ listedVms = [] }: Inventory): TierRow[] {
   if (listedVms.some((vm) => (vm.rto ?? vm.rpo ?? vm.ransomwareRto ?? vm.ransomwareRpo) !== undefined)) return [];
-  const named = [...new Set(listedVms.flatMap(({ tier }) => tier || []))].sort();
+  const named = sortTierNames([...new Set(listedVms.flatMap(({ tier }) => tier || []))]);
   const hasRest = named.length === 0 || listedVms.some(({ tier }) => !tier);
   return [...named.map((name) => toTierRow(name)), ...(hasRest ? [toTierRow(named[0] ? "Other" : "All", "*")] : [])];
 }

@@ -10,6 +10,7 @@ import { toPlainText } from "../../../src/report/format/document.js";
 import { buildCostSection, findCostGroup } from "../../../src/report/plan/costGroups.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
+import { selectStrategyRows } from "../../../src/report/plan/strategyTable.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { PLAN_SOURCES, readStoredPlan } from "../storedPlans.js";
 import { readFirstPage, readPrintedText, renderWithoutCharts } from "./reportHelpers.js";
@@ -26,6 +27,12 @@ describe.each(CLUSTER_PLANS)("the plan %s", (name) => {
     const opening = buildPlanAnswer(plan).conclusion.slice(0, plan.recommendation ? 2 : 1);
     expect(unwrap(formatPlanDetails(plan, STYLE)).indexOf(opening.join(" "))).toBe(0);
     expect(buildPlanReport(plan).conclusion.sentences.slice(0, opening.length)).toEqual(opening);
+  });
+
+  it("has one kind of loss in its table, and calls no single server HA", () => {
+    const rows = selectStrategyRows(plan);
+    expect(new Set(rows.map(({ option }) => option.disasterRecovery?.lostPlace)).size).toBe(1);
+    expect(rows.filter(({ option, label }) => option.id.startsWith("single/") && label.includes("HA"))).toEqual([]);
   });
 
   it("explains each term of the trade on page one", async () => {

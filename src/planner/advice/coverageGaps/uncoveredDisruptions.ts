@@ -161,6 +161,7 @@ function summarizeSiteLoss(
     id: candidate.id,
     name,
     title: formatCandidate(candidate, { ...chosen, practices: [] }),
+    strategy: candidate.strategy,
     infrastructure: candidate.infrastructure,
     downtimePerYear: meanOrUpperBound(metrics.unavailability) * YEAR,
     total: meanOrUpperBound(computeCandidateCost(candidate, metrics, query.requirements).total),
