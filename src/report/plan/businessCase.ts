@@ -70,7 +70,7 @@ export function computeScheduledBusinessCase(
   };
 }
 
-type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster">;
+type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster"> & { readonly baseline?: string };
 
 const sumPurchases = ({ purchases }: Investment): number => sumBy(purchases, ({ price }) => price);
 
@@ -91,7 +91,7 @@ function formatPayback(business: Investment, saving: number): string {
  * disasters from which it pays. There are none if downtime has no price.
  */
 export function listReturnFigures(business: Investment): KeyFigure[] {
-  const { saving, currency, disaster } = business;
+  const { saving, currency, disaster, baseline = "today" } = business;
   if (saving === null) return [];
   const money = (amount: number): string => formatRoughMoney(amount, currency);
   const upFront = sumPurchases(business);
@@ -99,7 +99,7 @@ export function listReturnFigures(business: Investment): KeyFigure[] {
     {
       label: `Net ${saving < 0 ? "cost" : "saving"} per year`,
       value: money(Math.abs(saving)),
-      note: "counting cost and downtime together",
+      note: `against ${baseline}, counting downtime`,
     },
     saving > 0 && {
       label: "Payback",
