@@ -38,7 +38,7 @@ describe("the plans for one server as a cluster and as a stack", () => {
     expect(second.infrastructureCost + 2 * 80 + 280).toBeCloseTo(first.infrastructureCost, 6);
     expect(second.downtimePerYear.infrastructure / first.downtimePerYear.infrastructure).toBeCloseTo(1, 1);
     for (const text of [formatPlanDetails(alone, STYLE), formatStackPlanDetails(inStack, STYLE)]) {
-      expect(text).toMatch(/^Recommendation: .*2-node active-passive/);
+      expect(text).toMatch(/^(Use HA|Recommendation): .*2-node active-passive/);
       expect(text).toContain("Not bought, but would help in production");
     }
     for (const text of [formatPlanAnswer(alone, STYLE), formatStackPlanAnswer(inStack, STYLE)])

@@ -267,7 +267,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await field(page, "Restore rate").fill("1GB/s");
     await drop(page, vms);
     expect(await page.locator(".shell").textContent()).toMatch(/tiers\.csv --survive site --restore-rate 1GB\/s$/);
-    expect(await readDownload(page, "Save tiers.csv")).toMatch(/\sArchive,+\s+ERP,+\s*$/);
+    expect(await readDownload(page, "Save tiers.csv")).toMatch(/\sERP,+\s+Archive,+\s*$/);
 
     const link = await encodeShareLink({ tab: "buy", buy: { inventory: { growth: "10%" }, hadFiles: true } });
     await page.evaluate((hash) => (location.hash = hash), link.replace(/^#v\d+/, "#v2"));
