@@ -10,6 +10,7 @@ import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import type { Section } from "../format/document.js";
 import { list, paragraph, table, titledSection } from "../format/document.js";
 import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { addGlossary } from "../html/glossary.js";
 import type { ReportDocument } from "../html/reportDocument.js";
 import { appendix, chart, columns, printedAppendix } from "../html/reportDocument.js";
 import {
@@ -57,7 +58,7 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
     describeRelianceOnDefaults(assumptions),
   );
   const isLong = tiers.length > SECOND_PAGE_ROWS;
-  return {
+  return addGlossary({
     kind: "Recovery plan",
     title: createReportTitle(result.scenario, `What is back by when if ${describeEvents(plan)}?`),
     conclusion: {
@@ -94,7 +95,7 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
         titledSection("Defaults used", buildAssumptionList(assumptions)),
       ),
     ],
-  };
+  });
 }
 
 const buildLocalChangeSections = (plan: PlanWithRecovery): Section[] => [

@@ -68,8 +68,6 @@ export function createDecisionMapChart(
       describeMapFinding(map, currency),
       `Each cell shows the best design for its targets${map.downtimeCostsPerHour.some((cost) => cost > 0) ? ", counting the cost of downtime" : ""}`,
       "Yours is framed",
-      entries.some((entry) => entry.designs.length > 1) &&
-        "Settings, such as how often to back up, vary within a color",
       getScenarioTitle(scenario),
     ),
     ...createBoxAndLineDiagram(MAX_CHART_WIDTH, key.bottom, [
@@ -164,6 +162,10 @@ function drawKey(
     const names = addLines(name, textWidth - KEY_INDENT - measureWidestLabel(costs.map(({ text }) => text)));
     return { box, entry, costs, names, cautions: addLines(entry?.caution ?? "") };
   });
+  const hasVariants = entries.some((entry) => entry && entry.designs.length > 1);
+  const note = hasVariants
+    ? header.map((line) => ({ ...line, x: 0, text: "Support, backups and procedures vary within a color." }))
+    : [];
   const shapes = [
     ...drawTiles(rows),
     ...drawText(
@@ -174,7 +176,7 @@ function drawKey(
       rows.flatMap(({ costs }) => costs),
       "right",
     ),
-    { labels: rows.flatMap(({ cautions }) => cautions), mark: { style: "soft", align: "left" } },
+    { labels: [...note, ...rows.flatMap(({ cautions }) => cautions)], mark: { style: "soft", align: "left" } },
     { labels: header.map((line) => ({ ...line, x: MAX_CHART_WIDTH })), mark: { style: "soft", align: "right" } },
   ];
   return { shapes, bottom };

@@ -43,7 +43,7 @@ const RISKS: Readonly<Record<DesignRisk, string>> = {
 };
 
 const describeRisks = ({ risks = [] }: MappedDesign): string =>
-  risks.length > 0 ? `Chosen only where the targets force it: ${risks.map((risk) => RISKS[risk]).join(", and ")}.` : "";
+  risks.length > 0 ? `Considered only for tight targets: ${risks.map((risk) => RISKS[risk]).join(", and ")}.` : "";
 
 const identify = ({ strategy, outline, risks }: MappedDesign): string => JSON.stringify([strategy, outline, risks]);
 
