@@ -48,7 +48,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/tutorial.md": {
     codes: [1, 0, 1, 0, 0, 1, 0, 0, 0],
     start: "scenarios/tutorial",
-    writes: { "decision.html": "Risks not covered" },
+    writes: { "decision.html": "Remaining risks" },
     constants: ["In about 15 minutes"],
   },
   "docs/guides/ai-clusters.md": { codes: [0, 0, 1] },
