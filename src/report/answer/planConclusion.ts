@@ -14,8 +14,8 @@ import {
   describeReturn,
 } from "../plan/businessCase.js";
 import {
-  describeDecision,
   describeExcludingConstraint,
+  describeNoOption,
   findRecommendedResult,
   getDisplayedStrategy,
 } from "../plan/decision.js";
@@ -31,7 +31,7 @@ export function listPlanConclusions(plan: PlanSummary, lookups: PlanLookups): Me
       ...unchecked,
       joinMessages(
         flattenAndDropFalsy<Message>(
-          describeDecision(plan),
+          describeNoOption(plan),
           !describeExcludingConstraint(plan) && plan.obstacle?.text && toTypedText(plan.obstacle),
         ),
       ),

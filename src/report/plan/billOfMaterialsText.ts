@@ -8,7 +8,7 @@ import { type Block, headline, list, paragraph, type Section, titledSection } fr
 import { capitalize } from "../format/labels.js";
 import { renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 import { buildColumnTable } from "../format/tableColumns.js";
-import { describeDecision } from "./decision.js";
+import { describeNoOption } from "./decision.js";
 import { buildAbridgedStepTable } from "./growthSteps.js";
 import { computeAnnualInfrastructureCost, computeFirstYearCost, countToBuy, formatPurchaseLabel } from "./planCosts.js";
 import { describeSafeguardsAndPractices } from "./safeguardsText.js";
@@ -25,7 +25,7 @@ export function formatBillOfMaterials(plan: PlanResult, style: TerminalStyle, da
   const { recommendation, currency, notes } = plan;
   if (!recommendation) {
     const advice = paragraph("There is nothing to buy. Run hasim plan without --buy to see why.");
-    return renderDocument([[headline(describeDecision(plan)), advice]], style);
+    return renderDocument([[headline(describeNoOption(plan)), advice]], style);
   }
   const [first, annual] = [computeFirstYearCost(recommendation), computeAnnualInfrastructureCost(recommendation)].map(
     (amount) => formatMoneyAmount(amount, currency),

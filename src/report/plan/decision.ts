@@ -33,7 +33,7 @@ export const describeExcludingConstraint = ({ obstacle }: PlanSummary): Message 
   obstacle?.excludes.length === 0 ? toTypedText(obstacle) : undefined;
 
 /** States the decision of a plan without a recommendation. */
-export const describeDecision = ({ candidates }: PlanSummary): string =>
+export const describeNoOption = ({ candidates }: PlanSummary): string =>
   `No option ${candidates.some(({ unclear }) => unclear) ? "is known to meet" : "meets"} the requirements.`;
 
 /** Names an option that is as good as the recommendation, and what would break the tie; empty if there is none. */

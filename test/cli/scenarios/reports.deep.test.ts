@@ -109,7 +109,7 @@ describe("--report, opened in a browser", { tags: "chromium" }, () => {
     await page.evaluate(`for (const part of document.querySelectorAll("details")) part.open = true`);
     const text = normalizeSpaces((await page.evaluate("document.body.innerText")) as string);
     for (const value of expected(JSON.parse(stdout))) expect(text).toContain(normalizeSpaces(value));
-    expect(text).toMatch(/(Limits|How sure is this\?) .* Appendix A\. .* How to reproduce this report/);
+    expect(text).toMatch(/(Limits|What could make this wrong) .* Appendix A\. .* How to reproduce this report/);
     expect(await findAccessibilityViolations(page)).toEqual([]);
     // At the width of A4 minus its margins, nothing overflows and no row is split across pages.
     await page.emulateMedia({ media: "print" });

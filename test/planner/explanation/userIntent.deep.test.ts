@@ -1,7 +1,8 @@
 // @module-tag deep
 
 import { describe, expect, it } from "vitest";
-import { describeDecision, describeTies } from "../../../src/report/plan/decision.js";
+import { buildPlanAnswer } from "../../../src/report/answer/planAnswer.js";
+import { describeTies } from "../../../src/report/plan/decision.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { cachedPlan } from "../planHelpers.js";
 
@@ -12,6 +13,8 @@ repair: {exponential: 8h}
 ${extra}
 needs: {${needs}, constraints: {architectures: [${designs}], maxNodes: ${nodes}}}`);
 
+const readDecision = (plan) => buildPlanAnswer(plan).conclusion[0];
+
 describe("every given input is used", () => {
   it("price lists apply with the scenario's own repair times", () => {
     const costs = (server: string) =>
@@ -19,7 +22,7 @@ describe("every given input is used", () => {
         .infrastructure;
     // A repair in eight hours pays for four-hour support, at a tenth of the price per year.
     expect(costs("$60k") - costs("$10k")).toBeCloseTo(50_000 / 5 + 50_000 / 10);
-    expect(describeDecision(planFor("prices: [cloud]", "", "single"))).toMatch(/with a single server in the cloud\.$/);
+    expect(readDecision(planFor("prices: [cloud]", "", "single"))).toMatch(/use a single server in the cloud\.$/);
   });
 
   it("the data size sets the restore time after corruption: 18 TB at 100 MB/s take 50 h", () => {
@@ -31,9 +34,9 @@ describe("every given input is used", () => {
   });
 
   it("fencing does not rule out a single server", () => {
-    expect(
-      describeDecision(planFor("objectives: {availability: 99%}", "fencing: {}", "single, active-passive")),
-    ).toMatch(/with a single server\.$/);
+    expect(readDecision(planFor("objectives: {availability: 99%}", "fencing: {}", "single, active-passive"))).toMatch(
+      /use a single server\.$/,
+    );
   });
 
   it("the summary names an input that is not used", () => {
