@@ -37,6 +37,7 @@ import {
   findAssumedDataSize,
   listRecoveryColumns,
 } from "../plan/recoveryText.js";
+import { describeWaivers } from "../plan/safeguardsText.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
 import { describeBadWeeks } from "../run/gpuJobPhrases.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
@@ -140,7 +141,7 @@ function describeDataRisks(plan: PlanSummary): Caveat[] {
     notCovered.map((risk) => risk.label + (risk.class === "region" ? outcome : "")),
   );
   return essential(
-    recommendation?.safeguards?.waived.map(({ name, risk }) => `Waived: ${name} (${risk}).`),
+    describeWaivers(recommendation),
     describeLossyFailovers(plan),
     describeDataThreats(backupProtection?.threats),
     uncovered.length > 0 &&

@@ -21,6 +21,7 @@ import { findRecommendedResult } from "./decision.js";
 import { type JudgedOption, listEvaluatedOptions } from "./evaluatedOptions.js";
 import { isDowntimePriced, roundCostWithDowntime, roundTotalAnnualCost } from "./planCosts.js";
 import { describeLossyFailovers, nameCountedLoss } from "./recoveryText.js";
+import { describeWaivers } from "./safeguardsText.js";
 import type { StrategyRow } from "./strategyTable.js";
 
 /** Says why the recommendation wins, and why each other option in the table does not. */
@@ -151,6 +152,7 @@ export function listDoubts(plan: PlanResult): string[] {
   const [first, ...others] = decisive.map((one) => one.text);
   const beyond = unique(notCovered.flatMap(({ label, extraCostPerYear }) => (extraCostPerYear === null ? label : [])));
   return flattenAndDropFalsy(
+    describeWaivers(recommendation),
     describeLossyFailovers(plan),
     describeDataThreats(backupProtection?.threats),
     recovery?.ifRarer?.text,

@@ -19,3 +19,7 @@ export function describeSafeguardsAndPractices(recommendation: Recommendation | 
 export function describeConstraintRelaxations(obstacle: InfeasibilityReport | null): string[] {
   return [...(obstacle?.relaxations ?? []), ...(obstacle?.waiver ? [obstacle.waiver] : [])].map(({ text }) => text);
 }
+
+/** Names each safeguard that a recommendation waives, with its risk. */
+export const describeWaivers = (recommendation: Recommendation | null): string[] =>
+  recommendation?.safeguards?.waived.map(({ name, risk }) => `Waived: ${name} (${risk}).`) ?? [];
