@@ -100,9 +100,7 @@ sites: [${region("eu")}, ${region("us")}]`,
     if ("problems" in planned) throw new Error(planned.problems[0]?.message);
     expectFits(formatPlanAnswer, planned);
     expectFits(formatPlanDetails, planned);
-    expect(formatPlanDetails(planned, PLAIN)).toMatch(
-      /^(Use |DR is enough|You need no redundancy|For [\d,]+ GPUs|Recommendation|No option)/m,
-    );
+    expect(formatPlanDetails(planned, PLAIN)).toMatch(/^Use HA: /);
   });
 
   const crowded: RunResult = {

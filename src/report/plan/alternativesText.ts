@@ -41,19 +41,11 @@ const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
 export function describeOfferedOptions(plan: PlanSummary, isBrief: boolean): string[] {
   const { options, todayUnfit } = plan;
   const omitted = isBrief ? ["cheapest", "today"] : ["cheapest"];
-  const isOmitted = (option: OfferedOptionSummary): boolean =>
-    omitted.includes(option.is.join()) ||
-    (isBrief && option.is.join() === "leastChange" && differsOnlyInContract(option, plan));
   return [
-    ...options.flatMap((option) => (isOmitted(option) ? [] : describeOption(option, plan))),
+    ...options.flatMap((option) => (omitted.includes(option.is.join()) ? [] : describeOption(option, plan))),
     ...(todayUnfit === null ? [] : [`The current setup cannot run the workload: ${todayUnfit}.`]),
   ];
 }
-
-const differsOnlyInContract = (option: OfferedOptionSummary, { recommendation }: PlanSummary): boolean =>
-  (["architecture", "nodes", "copies", "settings", "practices"] as const).every(
-    (key) => String(option[key]) === String(recommendation?.candidate[key]),
-  );
 
 /** Says why the plan's figures for the current setup may differ from those of `run`. */
 function describeCurrentSetupCaveats(plan: PlanResult): string[] {
