@@ -81,5 +81,6 @@ export function sortTierNames(names: readonly string[]): string[] {
     const index = RANK_WORDS.findIndex((words) => words.test(name));
     return index < 0 ? UNRANKED : index;
   };
-  return names.toSorted((a, b) => rank(a) - rank(b) || a.localeCompare(b, "en", { numeric: true }));
+  const readNumber = (name: string): number => Number(/\d+/.exec(name)?.[0] ?? Number.MAX_SAFE_INTEGER);
+  return names.toSorted().sort((a, b) => rank(a) - rank(b) || readNumber(a) - readNumber(b));
 }

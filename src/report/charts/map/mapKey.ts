@@ -56,7 +56,8 @@ function describeVariant(designs: readonly MappedDesign[], all: readonly MappedD
 /** Gives the designs of a map their numbers and colors, the cheapest first. */
 export function buildMapKey(winners: readonly MappedDesign[], currency: string): MapKeyEntry[] {
   const sorted = winners.toSorted(
-    (a, b) => a.infrastructure - b.infrastructure || identify(a).localeCompare(identify(b), "en"),
+    (a, b) =>
+      a.infrastructure - b.infrastructure || Number(identify(a) > identify(b)) - Number(identify(a) < identify(b)),
   );
   const groups: [MappedDesign, ...MappedDesign[]][] = [];
   for (const design of sorted) {
