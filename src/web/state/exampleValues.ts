@@ -1,7 +1,7 @@
 import { effect, type Signal } from "@preact/signals";
 import type { Form } from "../forms/field.js";
 
-/** Tracks which values of a form are still those of its worked example. They say nothing about the user's own files. */
+/** Tracks which values of a form are still those of its example. They say nothing about the user's own files. */
 export class ExampleValues {
   private untouched: readonly string[];
 

@@ -35,9 +35,9 @@ describe("the key of a decision map", () => {
   it("gives designs of one strategy different colors", () =>
     expect(new Set(buildMapKey(designs, "USD").map(({ color }) => color)).size).toBe(designs.length));
 
-  it("names the settings that make a design dearer than the next one", () => {
-    const dear = outlineDesign({ ...designs[0]!, settings: "backups every 8h", infrastructure: 2500 });
-    const key = buildMapKey([dear, ...designs.slice(0, 2)], "USD");
+  it("names the settings that make a design cost more than the next one", () => {
+    const costly = outlineDesign({ ...designs[0]!, settings: "backups every 8h", infrastructure: 2500 });
+    const key = buildMapKey([costly, ...designs.slice(0, 2)], "USD");
     expect(key.map(({ variant }) => variant)).toEqual(["", "", " (backups every 8h)"]);
   });
 

@@ -23,7 +23,7 @@ export interface MapKeyEntry {
   readonly variant: string;
   /** The annual cost without downtime: "$26,400", or "$26,400 to $28,000" if the settings change it. */
   readonly cost: string;
-  /** Why a dearer design can win under looser targets; empty if these have no risk. */
+  /** Why a more expensive design can win under looser targets; empty if these have no risk. */
   readonly caution: string;
 }
 
