@@ -27,6 +27,9 @@ const COMMANDS = [
   `run lost-site.yaml ${QUICK}`,
   `run gpus.yaml ${QUICK}`,
   "plan upgrades.yaml --survive site --rto 24h --data-size 1TB",
+  // Since 0.6.0.
+  "plan --gpus 64",
+  "plan bad-days.yaml --data-size 1TB",
 ];
 
 const lines = COMMANDS.flatMap((typed) => {
