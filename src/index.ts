@@ -81,7 +81,7 @@ export {
   findArchitecture,
   /** @deprecated Use `findArchitecture`. */
   findArchitecture as architectureNamed,
-} from "./architectures/registry.js";
+} from "./architectures/exportedArchitectures.js";
 export type { ClusterSpec } from "./cluster/clusterSpec.js";
 /**
  * Failure detection under random heartbeat loss: the time to detect a crash, and the time until a live node is falsely

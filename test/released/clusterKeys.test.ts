@@ -1,10 +1,10 @@
 // @module-tag deep
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, it } from "vitest";
 import { importFiles, solve, stack } from "../../src/index.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { compileJsonSchema } from "../results/compileJsonSchema.js";
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, path), "utf8");
 const files = { "patroni.yml": read("0.2.0/files/one-etcd.yml") };
@@ -16,7 +16,7 @@ describe("a config file that 0.2.0 read as a cluster and 0.3.0 as a stack", () =
       JSON.parse((await runHasim(`solve patroni.yml --json ${flags}`.split(" "), files, cwd)).stdout);
     const result = await run("--csv out.csv");
     for (const schema of ["0.2.0/schemas/result.json", "0.3.0/schemas/stack.json"]) {
-      const validate = new Ajv2020({ allowUnionTypes: true }).compile(JSON.parse(read(schema)));
+      const validate = compileJsonSchema(JSON.parse(read(schema)));
       expect(validate(result), JSON.stringify(validate.errors)).toBe(true);
     }
     const alone = await run("--service s");

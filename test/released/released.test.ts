@@ -2,10 +2,12 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Ajv2020 } from "ajv/dist/2020.js";
 import { beforeAll, describe, expect, it } from "vitest";
+import { getOrCompute } from "../../src/kernel/memoize.js";
 import { FILE_FORMAT_VERSION_HISTORY } from "../../src/results/formatVersions.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { compileJsonSchema } from "../results/compileJsonSchema.js";
+import { listBrokenExports } from "./exportedTypes.mjs";
 import { listLostTypes } from "./outputShapes.mjs";
 import { RELEASES, readCommands, readFiles, readLines } from "./releaseFolders.mjs";
 
@@ -19,8 +21,15 @@ function node(...args: string[]): void {
 }
 beforeAll(() => {
   mkdirSync(now, { recursive: true });
+  node("build.mjs", "--types");
   node("test/released/recordRelease.mjs", now);
-});
+  node("test/released/recordExports.mjs", now);
+}, 300_000);
+
+const readExports = (folder: string) => readLines(join(folder, "exports.jsonl")).map((line) => JSON.parse(line));
+
+/** The validators by the text of their schema. Many commands, and some releases, have the same. */
+const validators = new Map<string, ReturnType<typeof compileJsonSchema>>();
 
 /** Lists each command with each of its flags, and each flag with each of its choices. */
 function listFlags(folder: string): string[] {
@@ -85,6 +94,9 @@ describe.each(RELEASES)("the interface of release %s", (release) => {
     expect(readLines(join(folder, "keys.txt")).filter((key) => !known.has(key))).toEqual([]);
   });
 
+  it("still has every export, with all its nested fields", () =>
+    expect(listBrokenExports(readExports(folder), readExports(now))).toEqual([]));
+
   it("has every flag exercised by a command below", () => {
     const typed = new Set(commands.flatMap(({ words: args }) => args));
     const flags = new Set(listFlags(folder).map((flag) => flag.split(" ")[1]!));
@@ -104,19 +116,16 @@ describe.each(RELEASES)("the interface of release %s", (release) => {
     const lost = listLostTypes(shapes.get(typed), output).filter((type) => !isCorrected(type));
     expect(lost, "values that the release printed are absent, null or of another type").toEqual([]);
     if (schema === "json") return;
-    const published = JSON.parse(readFileSync(join(folder, "schemas", `${schema}.json`), "utf8")) as object;
-    const validate = new Ajv2020({ strict: true, allowUnionTypes: true }).compile(published);
+    const published = readFileSync(join(folder, "schemas", `${schema}.json`), "utf8");
+    const validate = getOrCompute(validators, published, () => compileJsonSchema(JSON.parse(published)));
     expect(validate(output), JSON.stringify(validate.errors)).toBe(true);
   };
-  const isQuick = ({ words: [command = ""] }: (typeof commands)[number]) => /^(check|nines|models)$/.test(command);
-  it.concurrent.each(commands.filter(isQuick))("hasim $typed", keepsWorking);
-  it.concurrent.each(commands.filter((entry) => !isQuick(entry)))("hasim $typed", { tags: "deep" }, keepsWorking);
+  it.each(commands)("hasim $typed", keepsWorking);
 });
 
-it("the programs that use each release's whole library still compile and run", { tags: "deep" }, () => {
+it("the programs that use each release's whole library still compile and run", () => {
   const out = join(root, ".cache/released");
   const programs = RELEASES.map((name) => join(import.meta.dirname, name, "program.ts"));
-  node("build.mjs", "--types");
   const options = "--ignoreConfig --strict --skipLibCheck --module nodenext --target es2022 --types node".split(" ");
   node("node_modules/typescript/bin/tsc", ...options, "--rootDir", import.meta.dirname, "--outDir", out, ...programs);
   for (const name of RELEASES) node(join(out, name, "program.js"));

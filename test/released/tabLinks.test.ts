@@ -47,9 +47,13 @@ it.each(links.filter(({ sent }) => sent.tab !== "simulate"))(
     const { command, files } = await answerForm(await open(link));
     const { form, service, site, inventory, load, scenarios } = sent[sent.tab];
     if (scenarios) return expect(files.map(({ text }) => text)).toEqual(scenarios);
-    // The fields of a host are parts of one flag, as in --host cores=64, and so are the targets for a site and the defaults.
-    const typed = command.join(" ").replaceAll("=", " ");
+    // Some fields are parts of one flag: --host cores=64, --rto node=1h,site=8h and --set KEY=VALUE.
+    const typed = command
+      .join(" ")
+      .replace(/--(r[tp]o) node=(\w+),site=/g, "$1 $2 site-$1 ")
+      .replaceAll("--set ", "set:")
+      .replaceAll("=", " ");
     for (const [name, value] of Object.entries(form ?? service ?? site ?? inventory ?? load))
-      expect(typed).toContain(`${name.replace(/^set:/, "set ").replace(/^site-.*/, "site")} ${value}`);
+      expect(typed).toContain(`${name} ${value}`);
   },
 );

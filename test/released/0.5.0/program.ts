@@ -70,3 +70,8 @@ const options: hasim.RecoveryPlanOptions = { tiers, restores, quotes, link: "1Gb
 const planned: hasim.RecoveryPlanResult = hasim.planSiteRecovery(inventory, { "objectives.rpo": "2d" }, options);
 const recovery: hasim.SiteRecovery = planned.disasterRecovery;
 assert.equal(recovery.tiers.length, 1);
+
+// What a design buys.
+export const countHours = ({ buys }: hasim.ClusterDesign): number => buys.ifStateful?.staffHours ?? buys.staffHours;
+export const listPurchases = (spec: hasim.ClusterSpec): { staffHours: number; runningNodes?: number }[] =>
+  hasim.ARCHITECTURES.map((architecture) => architecture.design(spec).buys);

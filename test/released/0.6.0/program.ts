@@ -41,3 +41,6 @@ const bytes = new TextEncoder().encode("Name,CPUs,Memory (GB),Disk (GB)\nweb,4,1
 const inventory = await hasim.parseCapacityFile({ name: "vms.csv", bytes });
 const overrides = { "objectives.rto": "30d", "needs.survive": "site,ransomware" };
 assert.ok(hasim.planSiteRecovery(inventory, overrides, { varyDefaults: false }).disasterRecovery.ransomware);
+
+// A design of one's own states no staff hours.
+export const buys: hasim.ClusterDesign["buys"] = { clusteredNodes: 0, loadBalancers: 0, dataCopies: 1, backup: false };
