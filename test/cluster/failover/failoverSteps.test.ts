@@ -1,0 +1,84 @@
+import { describe, expect, it } from "vitest";
+import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
+import { scriptCluster } from "./scriptedCluster.js";
+
+const FAILOVER = "fail 0, detect 0, takeover 1";
+
+it("detects a failure, fails over, and makes the repaired node the spare", () => {
+  const { play, getMeanTime, weights } = scriptCluster({});
+  expect([play("fail 0"), getMeanTime("detect 0")]).toEqual(["LOST IDLE", 5]);
+  expect([play("detect 0"), getMeanTime("takeover 1")]).toEqual(["BROKEN TAKING_OVER", 30]);
+  expect([play("takeover 1"), getMeanTime("repair 0")]).toEqual(["BROKEN ACTIVE", 8 * HOUR]);
+  expect(weights.coverage).toEqual([0.9, expect.closeTo(0.1, 12)]);
+  expect(play("repair 0")).toBe("IDLE ACTIVE");
+});
+
+describe("a failover that fails", () => {
+  const startFailing = (document = {}) => {
+    const cluster = scriptCluster(document);
+    cluster.branches.coverage = 1;
+    return cluster;
+  };
+
+  it("is completed by an operator", () => {
+    const { play, getMeanTime } = startFailing();
+    expect([play(FAILOVER), getMeanTime("manual 1")]).toEqual(["BROKEN MANUAL", HOUR]);
+    expect(play("manual 1")).toBe("BROKEN ACTIVE");
+  });
+
+  it("ends when the server returns first, unless it must wait for a person", () => {
+    expect(startFailing().play(`${FAILOVER}, repair 0, takeover 0`)).toBe("ACTIVE IDLE");
+    expect(startFailing({ takeoverFailed: "waits for a person" }).play(`${FAILOVER}, repair 0`)).toBe("IDLE MANUAL");
+  });
+
+  it("cannot happen once the server is back, but can the next time", () => {
+    const { play } = startFailing();
+    expect(play("fail 0, detect 0, repair 0, takeover 1")).toBe("IDLE ACTIVE");
+    expect(play("fail 1, detect 1, takeover 0")).toBe("MANUAL BROKEN");
+  });
+});
+
+describe("the spare that takes over", () => {
+  // Node n has the power supplies 2n and 2n + 1.
+  const node = { failures: { power: { mtbf: "1y", mttr: "8h", parts: { count: 2, need: 1, swap: "1d" } } } };
+
+  it.each([
+    [2, "BROKEN IDLE TAKING_OVER"],
+    [4, "BROKEN TAKING_OVER IDLE"],
+  ])("is the healthiest, if power supply %i has failed", (supply, roles) =>
+    expect(scriptCluster({ nodes: 3, node }).play(`fail ${supply}, fail 0, fail 1, detect 0`)).toBe(roles),
+  );
+
+  it("is replaced by the next if it fails meanwhile", () =>
+    expect(scriptCluster({ nodes: 3 }).play("fail 0, detect 0, fail 1, detect 1, takeover 2")).toBe(
+      "BROKEN BROKEN ACTIVE",
+    ));
+
+  it("may be one with an undetected failure, as often as any other", () => {
+    const { play, branches, weights } = scriptCluster({ nodes: 4, standby: { latent: "25%", test: "7d" } });
+    branches.latent = 1;
+    expect([play("fail 1"), weights.latent]).toEqual(["ACTIVE LATENT IDLE IDLE", [0.75, 0.25]]);
+    branches.target = 1;
+    expect([play("fail 0, detect 0"), weights.target]).toEqual(["BROKEN BROKEN TAKING_OVER IDLE", [2 / 3, 1 / 3]]);
+    expect(play("repair 1")).toBe("BROKEN IDLE TAKING_OVER IDLE");
+  });
+
+  it("begins to age only then, if it was cold", () => {
+    const { play, getMeanTime } = scriptCluster({ standby: "cold" });
+    expect(() => play("fail 1")).toThrow("not running");
+    play(FAILOVER);
+    expect(getMeanTime("fail 1")).toBeCloseTo(YEAR, 3);
+  });
+});
+
+describe.each([
+  ["before", "repair 1, detect 0"],
+  ["after", "detect 0, repair 1"],
+])("a stale standby that returns %s the failure of the primary is detected", (_, steps) => {
+  const playWith = (mode: string) =>
+    scriptCluster({ replication: { mode } }).play(`fail 1, detect 1, goesOnAlone 0, fail 0, ${steps}`);
+
+  it("is not promoted with synchronous replication", () => expect(playWith("sync")).toBe("BROKEN IDLE"));
+
+  it("is promoted with semi-synchronous replication", () => expect(playWith("semi-sync")).toBe("BROKEN TAKING_OVER"));
+});

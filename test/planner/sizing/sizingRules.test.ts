@@ -1,0 +1,122 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { range, sum } from "../../../src/kernel/collections.js";
+import { findMinSpares } from "../../../src/planner/sizing/capacity/minSpares.js";
+import { listCostItems } from "../../../src/planner/sizing/purchase/hostCosts.js";
+import { HostFleet } from "../../../src/planner/sizing/purchase/hostFleet.js";
+import { listBillOfMaterials, scheduleOrders } from "../../../src/planner/sizing/purchase/scheduleOrders.js";
+import {
+  computeUsableStorage,
+  countHostsToRebuild,
+  survivesZoneLoss,
+} from "../../../src/planner/sizing/purchase/storageRules.js";
+import { shippedCatalog } from "../../scenario/fixtures.js";
+import { sizeLoad } from "../sizeLoad.js";
+
+const between = (min: number, max: number) => fc.integer({ min, max });
+
+describe("the hosts for VMs", () => {
+  const withCores = (cores: number) => ({ cores, memoryBytes: 0, gpus: 0, storageBytes: 0 });
+  const createFleet = ({ count, cores = 1, owned = [], maxUtilization = 1 }) =>
+    new HostFleet({
+      workloads: [{ ...withCores(cores), count }],
+      owned: owned.map(withCores),
+      added: withCores(10),
+      maxUtilization,
+    });
+
+  it("are the fewest that stay below the ceiling without the largest ones", () => {
+    const owned = fc.array(between(2, 40), { maxLength: 4 });
+    const ceiling = fc.constantFrom(0.5, 0.75, 1);
+    const property = fc.property(
+      owned,
+      between(1, 90),
+      between(0, 2),
+      ceiling,
+      (owned, count, spares, maxUtilization) => {
+        const sort = (sizes: number[]) => sizes.toSorted((a, b) => a - b);
+        const listLeft = (hosts: number) =>
+          sort(range(hosts).map((i) => sort(owned)[i] ?? 10)).slice(0, hosts - spares);
+        const fewest = range(30, spares + 1).find((hosts) => maxUtilization * sum(listLeft(hosts)) >= count);
+        expect(createFleet({ count, owned, maxUtilization }).countHosts(1, { spares })).toBe(fewest);
+      },
+    );
+    fc.assert(property, { seed: 1 });
+  });
+
+  it("each hold whole VMs", () => expect(createFleet({ count: 5, cores: 6 }).countHosts(1, { spares: 1 })).toBe(6));
+
+  it("survive the loss of the largest zone: five of eight are left of three zones", () =>
+    expect(createFleet({ count: 50 }).countHosts(1, { spares: 1, zones: 3 })).toBe(8));
+});
+
+it.each([
+  ["100%", undefined, 5],
+  ["80%", undefined, 6],
+  ["100%", 3, 6],
+])(
+  "a load of 3.5 nodes, at a ceiling of %s and in %s zones, gets %i even for a lax target",
+  (ceiling, zones, hosts) => {
+    const text = `architecture: active-active
+environment: none
+mtbf: 10y
+needs: {services: [{demand: 350/s, capacityPerNode: 100/s, maxUtilization: ${ceiling}}]}
+objectives: {availability: 90%}`;
+    expect(sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog }, { zones })).toMatchObject({
+      purchase: { hosts, minimumHosts: 4 },
+    });
+  },
+);
+
+it("the search for spares finds the fewest for every size, or none if the limit is too low", () => {
+  const property = fc.property(between(1, 9), between(1, 30), between(1, 9), (first, count, perSpare) => {
+    const fewest = range(count, first).map((need) => Math.floor(need / perSpare));
+    const found = findMinSpares(first, first + count - 1, 5, (need, spares) => spares >= fewest[need - first]);
+    expect(found).toEqual(fewest.at(-1) > 5 ? null : fewest);
+  });
+  fc.assert(property, { seed: 1 });
+});
+
+describe("storage on the hosts", () => {
+  it.each([
+    ["ceph", 3, 1, 4, true],
+    ["ceph", 6, 4, 7, false],
+    ["vsan", 2, 1, 4, true],
+    ["vsan", 3, 1, 6, false],
+  ])(
+    "in %s, %i wide for %i of data, rebuilds with %i hosts; survives one of 3 zones: %s",
+    (product, width, data, ...expected) => {
+      const layout = { product, width, data };
+      expect([countHostsToRebuild(layout), survivesZoneLoss(layout, 3)]).toEqual(expected);
+    },
+  );
+
+  it("keeps no two copies or fragments on one host", () => {
+    expect(computeUsableStorage([10, 100, 10], { width: 2, data: 1 })).toBe(20);
+    expect(computeUsableStorage([9, 9, 9, 9], { width: 3, data: 2 })).toBe(24);
+  });
+});
+
+describe("a purchase", () => {
+  const quote = { name: "host", cores: 24, sockets: 2, watts: 500, price: { amount: 9000 } };
+  const license = { price: { amount: 100 }, per: "core", isYearly: true, minCores: 16 };
+  const items = listCostItems(quote, { license, powerPrice: { amount: 0.2 }, sockets: 1 });
+  // The load of 2.5 hosts doubles each year, so three run out after log₂ 1.2 years.
+  const supply = { countHosts: (factor) => Math.ceil(2.5 * factor), ownedHosts: 1, items, ownedItems: [] };
+  const terms = { growth: 1, horizon: 0.9 * YEAR, delivery: 0.1 * YEAR, orderEvery: YEAR };
+  const orders = scheduleOrders(supply, terms);
+  const runsOut = Math.log2(1.2);
+
+  it("orders what is not owned, in time for its delivery, and nothing beyond the horizon", () =>
+    expect(orders.map(({ after, hosts, cost }) => [after / YEAR, hosts, cost])).toEqual([
+      [0, 2, 18_000],
+      [expect.closeTo(runsOut - 0.1, 3), 2, 18_000],
+    ]));
+
+  it("pays for power, and for at least 16 licensed cores a socket, from the arrival of each host", () => {
+    const perYear = 32 * 100 + 0.5 * 8766 * 0.2;
+    const total = sum(listBillOfMaterials(supply, orders, terms).map(({ cost }) => cost));
+    expect(total / (4 * 9000 + 2 * perYear * (0.9 + 0.9 - runsOut))).toBeCloseTo(1, 4);
+  });
+});
