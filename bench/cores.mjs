@@ -1,4 +1,4 @@
-// Compares run times on all cores, on one core and on one thread: `npm run bench:cores`. Arguments select cases.
+// Compares run times on all cores, on one core and on one thread: `npm run bench -- cores`. Arguments select cases.
 // All three must print identical output.
 import { spawnSync } from "node:child_process";
 import { availableParallelism } from "node:os";

@@ -9,7 +9,7 @@ import {
 
 /*
  * Measures how often each metric's 95% confidence interval contains the true value, by model and method.
- * `npm run bench:coverage` prints a table. Arguments: number of runs, part of a model's name, method.
+ * `npm run bench -- coverage` prints a table. Arguments: number of runs, part of a model's name, method.
  */
 const [runs = "300", part = "", only = ""] = process.argv.slice(2);
 const METHODS: readonly CoverageMethod[] = ["crude", "accelerated", "auto"];

@@ -5,7 +5,7 @@ import { measureCpuSeconds } from "./measure.js";
 
 /*
  * Measures how large a chain the exact solver handles: lumped states, transitions, user CPU seconds to generate the
- * chain and to solve its steady state, and the process's peak memory so far. Run with `npm run bench:exact`.
+ * chain and to solve its steady state, and the process's peak memory so far. Run with `npm run bench -- exact`.
  */
 const { loadScenarioAndClusterDesign: loadScenarioAndDesign } = (await import(
   resolve(import.meta.dirname, "../../../dist/cli/scenarioLoading.js")

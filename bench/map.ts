@@ -8,7 +8,7 @@ import { measureCpuSeconds, median, timeProcess } from "./measure.js";
 
 /*
  * Measures what computing the decision map adds to a plan, in multiples of the CPU time of `run --arch n+1 --nodes 6`,
- * and how long `judge` takes. Each question gets its own process. `npm run bench:map -- PATH/hasim.js` takes the unit
+ * and how long `judge` takes. Each question gets its own process. `npm run bench -- map PATH/hasim.js` takes the unit
  * from another build.
  */
 const QUESTIONS: Readonly<Record<string, ScenarioOverrides>> = {

@@ -10,7 +10,7 @@ import { measureCpuSeconds, measureInRounds, measureNodeProcess, median, timePro
 
 /*
  * Measures the request simulator on ten cases of 20 runs each, and the CPU time of drills against that of
- * `run --arch n+1 --nodes 6`. `npm run bench:overload -- PROGRAM ARGS…` also times another simulator of the same cases.
+ * `run --arch n+1 --nodes 6`. `npm run bench -- overload PROGRAM ARGS…` also times another simulator of the same cases.
  */
 const LONG = { demand: 200, outage: 600, lasts: 900 };
 const CASES: readonly (RequestSettings & { nodes?: number; demand?: number; outage?: number; lasts?: number })[] = [

@@ -8,7 +8,7 @@ import { measureInRounds, measureNodeProcess, median } from "./measure.js";
 
 /*
  * Measures the CPU time of `capacity` on RVTools workbooks, with five quotes over five years, and on a year of load, and
- * that of their recovery in five tiers, against that of `run --arch n+1 --nodes 6`. `npm run bench:purchase -- FILE FLAGS…` also measures `capacity` and `run` on an inventory of your own.
+ * that of their recovery in five tiers, against that of `run --arch n+1 --nodes 6`. `npm run bench -- purchase FILE FLAGS…` also measures `capacity` and `run` on an inventory of your own.
  */
 const QUOTES = `Name,Sockets,Cores,Memory (GB),Price,Power (W),Support per year
 a,2,32,512,$18000,450,$1200

@@ -14,7 +14,7 @@ import {
 import { createCachingPool } from "../test/taskCache.js";
 
 /*
- * `npm run bench:questions` checks the properties of sound advice over the grid of ordinary questions. The order is
+ * `npm run bench -- questions` checks the properties of sound advice over the grid of ordinary questions. The order is
  * shuffled, so any beginning is a fair sample. The exit code is 1 if a property does not hold.
  *
  *   --count N      only the first N questions

@@ -1,4 +1,4 @@
-// Measures the overhead of a queue: `npm run bench:queue`. Each round computes the same run on two local threads, and on
+// Measures the overhead of a queue: `npm run bench -- queue`. Each round computes the same run on two local threads, and on
 // one local thread and one `hasim work` thread, through a temporary server on 127.0.0.1. Needs Linux, redis-server and
 // PostgreSQL. Arguments select servers, CASE the command, and DURATION its wall time in seconds on two local threads.
 // TOGETHER=1 starts a round's runs at once, so that a busy machine slows all alike.

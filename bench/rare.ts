@@ -11,7 +11,7 @@ import { measureCpuSeconds } from "./measure.js";
 
 /*
  * Measures how fast rare-event simulation estimates rare downtime to ±5%, against known results, and how often its
- * intervals contain the true value. Run with `npm run bench:rare`. Arguments: part of a name, seed, precision, number
+ * intervals contain the true value. Run with `npm run bench -- rare`. Arguments: part of a name, seed, precision, number
  * of coverage runs.
  */
 const LEVEL = 0.95;

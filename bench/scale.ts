@@ -15,7 +15,7 @@ import {
 
 /*
  * Measures how time and memory grow with the size of a request, and how quickly an oversized one is refused.
- * `npm run bench:scale` takes about five minutes; `npm run bench:scale -- chain sweep` runs selected cases. Each line
+ * `npm run bench -- scale` takes about five minutes; `npm run bench -- scale chain sweep` runs selected cases. Each line
  * is one whole process, including start-up. A busy machine increases the wall time, so the CPU seconds of all threads
  * are shown next to it.
  */

@@ -1,5 +1,5 @@
 /**
- * Generators for scenarios of any size, used by `npm run bench:scale` and by tests that compare large ones with closed
+ * Generators for scenarios of any size, used by `npm run bench -- scale` and by tests that compare large ones with closed
  * forms.
  */
 

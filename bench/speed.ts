@@ -7,7 +7,7 @@ import { RECOVERY_QUESTIONS, sampleQuestions, toScenario } from "../test/planner
 import { measureNodeProcess, median } from "./measure.js";
 
 /*
- * `npm run bench:speed` measures the CPU time of default screens as multiples of the main job. Every command runs in a fresh
+ * `npm run bench -- speed` measures the CPU time of default screens as multiples of the main job. Every command runs in a fresh
  * process, between two runs of the main job.
  *
  *   --baseline FILE   the bin/hasim.js of another build, whose main job is the unit. Default: this one

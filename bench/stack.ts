@@ -15,7 +15,7 @@ import {
 /*
  * Measures whole applications and other slow commands against `hasim run --arch n+1 --nodes 6`, in CPU time (user and system, all threads).
  * Each case runs between two runs of that baseline, so that a machine whose speed changes affects both alike.
- * `npm run bench:stack` takes about five minutes; `npm run bench:stack -- zones terraform` runs selected cases. It fails
+ * `npm run bench -- stack` takes about five minutes; `npm run bench -- stack zones terraform` runs selected cases. It fails
  * if a case misses its target.
  */
 const root = resolve(import.meta.dirname, "../../..");

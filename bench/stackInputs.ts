@@ -1,6 +1,6 @@
 import { DEPENDENCY_SHAPES, generateList, stackScenario } from "./sizes.js";
 
-/** Generators for the inputs of `npm run bench:stack`: written stacks, Terraform plans and Kubernetes manifests. */
+/** Generators for the inputs of `npm run bench -- stack`: written stacks, Terraform plans and Kubernetes manifests. */
 
 const ZONES = ["eu-west-1a", "eu-west-1b", "eu-west-1c"];
 

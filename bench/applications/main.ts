@@ -6,7 +6,7 @@ import { formatDuration } from "../../src/input/units/duration.js";
 import type { EndToEndReview } from "../../src/results/systemReviewSchemas.js";
 
 /*
- * `npm run bench:applications -- FOLDER [SCOPE]` compares `hasim check` with the true dependencies of public applications.
+ * `npm run bench -- applications FOLDER [SCOPE]` compares `hasim check` with the true dependencies of public applications.
  * FOLDER holds a checkout of each repository in labels.json, at its commit. One of them needs `helm`.
  * docs/background/validation.md has the method and the results.
  */
@@ -98,7 +98,7 @@ const formatReview = ({ downtimePerYear, downtimeRange }: EndToEndReview): strin
 
 const [checkouts, scope] = process.argv.slice(2);
 if (checkouts === undefined) {
-  console.error("usage: npm run bench:applications -- FOLDER [SCOPE]");
+  console.error("usage: npm run bench -- applications FOLDER [SCOPE]");
   process.exit(2);
 }
 const counts = { complete: 0, closeAtFirst: 0, close: 0, rangeClose: 0 };

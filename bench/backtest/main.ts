@@ -11,14 +11,14 @@ import {
 } from "./scores.js";
 
 /*
- * Scores hasim's forecasts against the outage records of real services: `npm run bench:backtest -- FOLDER [HELD_OUT_FOLDER]`.
+ * Scores hasim's forecasts against the outage records of real services: `npm run bench -- backtest FOLDER [HELD_OUT_FOLDER]`.
  * README.md describes the tables, and docs/background/validation.md the method and the results.
  */
 const hasim = (await import(
   resolve(import.meta.dirname, "../../../../dist/index.js")
 )) as typeof import("../../src/index.js");
 
-const USAGE = `usage: npm run bench:backtest -- FOLDER [HELD_OUT_FOLDER]
+const USAGE = `usage: npm run bench -- backtest FOLDER [HELD_OUT_FOLDER]
 Name the folder with the outage records, or set HASIM_FIELD_DATA to it.
 The records are not part of this repository; bench/backtest/README.md lists them.`;
 

@@ -1,6 +1,6 @@
 # Six data centers, some with frequent short outages and some with rare long ones: which to use, how many, and in which architecture?
 #
-# A planning problem with more than five hundred candidates, used by `npm run bench:plan`.
+# A planning problem with more than five hundred candidates.
 title: Which of six data centers should we use, and with which architecture?
 sites:
   - {name: north, kind: site, nodes: 1, life: 20y, repair: {exponential: 3d}}

@@ -9,7 +9,7 @@ const COUNTS = ["searches", "scenarios", "passes", "trials", "events"];
 
 /**
  * The work of each default screen: searches, parsed scenarios, passes of the episode solver, trials of drills and simulated events.
- * If a change needs more, or saves much, run `npm run bench:speed` and then update the row.
+ * If a change needs more, or saves much, run `npm run bench -- speed` and then update the row.
  */
 const SCREENS: [command: string, counts: number[]][] = [
   ["run --arch n+1 --nodes 6", [0, 1, 32, 0, 272_000]],

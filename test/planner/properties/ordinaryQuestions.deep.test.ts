@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { plan } from "../../../src/api/libraryCommands.js";
 import { checkQuestion, RECOVERY_QUESTIONS, sampleQuestions } from "./ordinaryQuestions.js";
 
-// `npm run bench:questions` checks the whole grid.
+// `npm run bench -- questions` checks the whole grid.
 const questions = [...sampleQuestions(100, "ordinary"), ...sampleQuestions(12, "ordinary", RECOVERY_QUESTIONS)];
 
 test.each(questions)("the advice is sound for %j", (question) => {

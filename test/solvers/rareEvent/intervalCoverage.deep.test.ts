@@ -8,7 +8,7 @@ import { RARE_EVENT_ORACLES } from "./rareOracles.js";
 /**
  * Runs trials until Wald's sequential probability ratio test decides between 95% and 88% coverage (A. Wald, Annals of
  * Mathematical Statistics 16, 1945). A method with 95% is rejected once in a thousand, and one with 88% accepted once
- * in twenty; about a hundred runs decide. `npm run bench:rare` uses a thousand or more.
+ * in twenty; about a hundred runs decide. `npm run bench -- rare` uses a thousand or more.
  */
 function covers(hold: (run: number) => boolean): { accepted: boolean; runs: number } {
   const [good, bad] = [0.95, 0.88];

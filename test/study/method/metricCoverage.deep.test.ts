@@ -4,7 +4,7 @@ import { clopperPearsonInterval } from "../../../src/kernel/statistics/proportio
 import { COVERAGE_MODELS, computeReferenceValues, measureIntervalCoverage } from "./intervalCoverage.js";
 
 /*
- * Checks part of the table that `npm run bench:coverage` prints (bench/coverage.md): 95% intervals contain the known
+ * Checks part of the table that `npm run bench -- coverage` prints (bench/coverage.md): 95% intervals contain the known
  * value in 92.6 to 97.5% of runs. An interval that always does is too wide, which is as wrong as one that seldom does.
  */
 const [MIN, MAX] = [0.926, 0.975];

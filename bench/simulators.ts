@@ -4,8 +4,8 @@ import { runHoldBenchmark } from "./hold.js";
 import { measureInRounds, median, type TimedContender, timeProcess } from "./measure.js";
 import { PEER_SIMULATORS, type PeerSimulator } from "./peers/peers.js";
 
-// Measures hasim's speed against other simulators and bare Node on this machine. Run with `npm run bench`,
-// or select parts with `npm run bench -- hold b sizes startup`.
+// Measures hasim's speed against other simulators and bare Node on this machine. Run with `npm run bench -- simulators`,
+// or select parts with `npm run bench -- simulators hold b sizes startup`.
 
 const HASIM = "bin/hasim.js";
 const ROUNDS = 3;
