@@ -3,7 +3,8 @@ import { mkdtempSync, readdirSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { vi } from "vitest";
+import { beforeAll, vi } from "vitest";
+import { RUN_JOB_OPTIONS } from "../../src/cli/commands/run.js";
 import { main } from "../../src/cli/main.js";
 import { currentTaskPool, type TaskPool } from "../../src/kernel/tasks/taskPool.js";
 import { TaskDispatcher } from "../../src/parallel/taskDispatcher.js";
@@ -40,6 +41,16 @@ export const runHasim: CliRunner = (args, files = {}, folder = createTempFolder(
   queue = run.catch(() => {});
   return run;
 };
+
+/** Makes `run` and `solve` in `runHasim` skip their tries of other defaults, for a file or suite that does not read the outcome. */
+export function skipVariedDefaults(): void {
+  beforeAll(() => {
+    RUN_JOB_OPTIONS.varyDefaults = false;
+    return () => {
+      RUN_JOB_OPTIONS.varyDefaults = true;
+    };
+  });
+}
 
 /** The arguments that say where a command's tasks are computed. */
 const OWN_POOL_ARGS = /^(merge$|--(workers|keep|queue|shard)\b)/;

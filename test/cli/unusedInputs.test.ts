@@ -1,6 +1,8 @@
 // @module-tag deep
 import { describe, expect, test } from "vitest";
-import { runHasim } from "./runCli.js";
+import { runHasim, skipVariedDefaults } from "./runCli.js";
+
+skipVariedDefaults();
 
 const FILES = {
   "stack.yaml":

@@ -43,8 +43,9 @@ describe("the screen from a plan's summary is that from its whole result", () =>
     expectSameScreen({ state: "stateless", needs: { objectives: { rto: { node: "2m" } }, constraints: PAIR } });
   });
 
+  // The test of ordinary questions plans the same ones, so the two share the results of their tasks.
   const generated = [QUESTIONS, RECOVERY_QUESTIONS].flatMap((grid) =>
-    sampleQuestions(selectCount(4, 40), "screens", grid),
+    sampleQuestions(selectCount(4, 40), "ordinary", grid),
   );
   it.each(generated)("for %j", { tags: "deep" }, (question) => {
     expectSameScreen(toScenario(question));

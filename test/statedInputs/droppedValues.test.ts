@@ -1,6 +1,8 @@
 // @module-tag deep
 import { expect, test } from "vitest";
-import { runHasim } from "../cli/runCli.js";
+import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+
+skipVariedDefaults();
 
 const FILES = {
   "fenced.yaml": "architecture: active-active\nhorizon: 1y\nfencing: {action: 20m}",

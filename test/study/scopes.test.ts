@@ -3,8 +3,10 @@ import { describe, expect, it } from "vitest";
 import { simulate, solve, stack } from "../../src/index.js";
 import { HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { SCOPES } from "../../src/scenario/environment/scope.js";
-import { runHasim } from "../cli/runCli.js";
+import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
 import { readExampleFile } from "../importers/importHelpers.js";
+
+skipVariedDefaults();
 
 const QUICK = { maxEvents: 50_000, mttfEvents: 1 } as const;
 /** A server that is down for an hour a year. */

@@ -84,6 +84,9 @@ export function parseCommandInputs(flags: Record<string, unknown>) {
   );
 }
 
+/** The command always tries other plausible defaults. That takes most of its time, so tests of its input turn it off here. */
+export const RUN_JOB_OPTIONS = { varyDefaults: true };
+
 /** Evaluates a cluster or a stack. The exit code says whether its objectives are met. */
 export async function handler(flags: Record<string, unknown>): Promise<number> {
   const [request, options, csv, visuals, withHistory] = await parseCommandInputs(flags);
@@ -91,7 +94,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const { scenario } = request.subject;
   if (flags.shard !== undefined && (scenario.stack || options.replications === "auto"))
     throw createInputError("--shard", scenario.stack ? SHARD_REJECTS_STACK : SHARD_NEEDS_COUNT);
-  const outcome = runJob(request, options, { varyDefaults: true });
+  const outcome = runJob(request, options, RUN_JOB_OPTIONS);
   const result = withHistory?.(outcome.result, scenario) ?? outcome.result;
   const cluster = scenario.stack && (flags.json || csv) ? await evaluateMainCluster(flags, options) : undefined;
   clearProgressLine();
@@ -132,7 +135,7 @@ async function evaluateMainCluster(flags: Flags, options: SolverRunOptions): Pro
   try {
     await (await import("../configImport.js")).importAsScenario(files, flags, "cluster");
     const { subject, ...source } = readRunRequest({ ...flags, scenario: file });
-    return "design" in subject ? runJob({ ...source, subject }, options, { varyDefaults: true }).result : undefined;
+    return "design" in subject ? runJob({ ...source, subject }, options, RUN_JOB_OPTIONS).result : undefined;
   } catch (error) {
     if (error instanceof InputError || error instanceof TooManyStatesError) return undefined;
     throw error;

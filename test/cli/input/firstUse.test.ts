@@ -6,7 +6,9 @@ import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js"
 import { FLAG_SYNONYMS } from "../../../src/cli/flags/flagSynonyms.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { capacity, plan } from "../../../src/index.js";
-import { createTempFolder, runHasim } from "../runCli.js";
+import { createTempFolder, runHasim, skipVariedDefaults } from "../runCli.js";
+
+skipVariedDefaults();
 
 const run = (line: string) => runHasim(line.split(" "));
 const readJson = async (line: string) => JSON.parse((await run(`${line} --json`)).stdout);

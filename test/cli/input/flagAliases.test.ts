@@ -3,7 +3,9 @@ import { describe, expect, test } from "vitest";
 import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { runShards } from "../parallel/shardHelpers.js";
-import { runHasim } from "../runCli.js";
+import { runHasim, skipVariedDefaults } from "../runCli.js";
+
+skipVariedDefaults();
 
 const hasim = (line: string, files = {}) => runHasim(line.split(" "), files);
 

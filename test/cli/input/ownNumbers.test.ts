@@ -2,7 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { capacity } from "../../../src/index.js";
 import { parsePower } from "../../../src/input/units/power.js";
-import { runHasim } from "../runCli.js";
+import { runHasim, skipVariedDefaults } from "../runCli.js";
+
+skipVariedDefaults();
 
 const FILES = {
   "vms.csv": `Name,vCPUs,Memory (GB),Storage (TB)\n${"abcd".replace(/./g, "$&,4,16,5\n")}`,

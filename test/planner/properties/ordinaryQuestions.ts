@@ -9,7 +9,9 @@ import { computeCandidateCost } from "../../../src/planner/judgment/assessCandid
 import { listDesignRisks } from "../../../src/planner/judgment/designRisks.js";
 import { listPracticeVariants } from "../../../src/planner/judgment/practiceVariants.js";
 import { listTunedCandidateVariants } from "../../../src/planner/search/tuneSettings.js";
+import { type SearchOutcome, summarizePlan } from "../../../src/planner/summarizePlan.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
+import type { PlanSummary } from "../../../src/results/planSummary.js";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
@@ -31,8 +33,8 @@ export interface Question {
   readonly seed?: number;
 }
 
-type PlannedCandidate = PlanResult["candidates"][number];
-type Relaxation = NonNullable<PlanResult["obstacle"]>["relaxations"][number];
+type PlannedCandidate = PlanSummary["candidates"][number];
+type Relaxation = NonNullable<PlanSummary["obstacle"]>["relaxations"][number];
 
 /** The values of each target, from lax to strict. Times are in seconds. */
 const TARGETS = {
@@ -117,8 +119,6 @@ const toRequest = (question: Question) => ({
   catalog: shippedCatalog,
 });
 
-type SearchOutcome = Parameters<typeof explainPlan>[0];
-
 /** The choice for each question so far, since the neighbors of one question are those of others too. */
 const choices = new Map<string, ReturnType<typeof summarizeChoice>>();
 const toKey = (question: Question) => JSON.stringify(toScenario(question));
@@ -165,7 +165,7 @@ function isLaxer(question: Question, { objective, value, after }: Relaxation): b
   return (objective !== "rto" && objective !== "rpo") || value > question[objective]!;
 }
 
-function checkAnswer(question: Question, { obstacle }: PlanResult) {
+function checkAnswer(question: Question, { obstacle }: PlanSummary) {
   if (!obstacle) return [];
   if (obstacle.relaxations.length === 0) return [`no recommendation and no relaxation: ${obstacle.text}`];
   return obstacle.relaxations
@@ -213,7 +213,7 @@ function checkDowntimeCost(question: Question, chosen: PlannedCandidate) {
 }
 
 /** Another seed may choose otherwise only if one of the two choices was simulated, and the plan states a tie or a close call. */
-function checkSeed(question: Question, { recommendation, candidates }: PlanResult) {
+function checkSeed(question: Question, { recommendation, candidates }: PlanSummary) {
   const other = choose({ ...question, seed: 2 })?.id;
   if (other === recommendation?.candidate.id) return [];
   const [own, rival] = [recommendation?.candidate.id, other].map((id) => candidates.find((one) => one.id === id));
@@ -226,7 +226,7 @@ function checkSeed(question: Question, { recommendation, candidates }: PlanResul
 const runs = new Map<string, RunResult["objectives"]>();
 
 /** Runs the design of each row of the plan's table, and lists the ticks that the run misses. */
-function checkTicks({ context, requirements, considered }: SearchOutcome, { comparison }: PlanResult) {
+function checkTicks({ context, requirements, considered }: SearchOutcome, { comparison }: PlanSummary) {
   const findCandidate = (id: string): PlanCandidate | undefined =>
     considered
       .filter((one) => id.startsWith(one.id))
@@ -247,7 +247,7 @@ function checkTicks({ context, requirements, considered }: SearchOutcome, { comp
 }
 
 /** Drills the loss that the recommendation is said to survive, and checks its link and the effect of more data. */
-function checkSiteLoss({ recommendation }: PlanResult) {
+function checkSiteLoss({ recommendation }: PlanSummary) {
   const stated = recommendation?.disasterRecovery;
   if (!stated?.isRequired) return [];
   const document = recommendation!.scenario as { needs: { data?: object } };
@@ -268,7 +268,7 @@ function checkSiteLoss({ recommendation }: PlanResult) {
  */
 export function checkQuestion(question: Question) {
   const outcome = search(question);
-  const plan = explainPlan(outcome);
+  const plan = summarizePlan(outcome).summary;
   const chosen = plan.candidates.find(({ id }) => id === plan.recommendation?.candidate.id);
   const violations = [
     ...checkAnswer(question, plan),

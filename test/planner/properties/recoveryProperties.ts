@@ -1,6 +1,6 @@
 import { groupBy } from "../../../src/kernel/collections.js";
-import type { explainPlan } from "../../../src/planner/clusterPlan.js";
-import type { PlanResult } from "../../../src/results/planResultSchema.js";
+import type { SearchOutcome } from "../../../src/planner/summarizePlan.js";
+import type { PlanSummary } from "../../../src/results/planSummary.js";
 import { runDrill } from "../../study/drill/siteLossHelpers.js";
 
 /** Covers the detection of a failed server, and the error of two estimates of a quantile. */
@@ -10,7 +10,7 @@ const SLACK = { factor: 1.1, seconds: 10 };
 const REBOOT = 10 * 60;
 
 /** Lists the options whose place of recovery is much slower for a dead server than for a lost site. */
-export function checkIdleStandbys({ comparison }: PlanResult): string[] {
+export function checkIdleStandbys({ comparison }: PlanSummary): string[] {
   return comparison!.rows.flatMap(({ id, serverFailure, disasterRecovery }) => {
     // A training job has no recovery from a lost site.
     const { place, recoveryTime: afterSite = null } = disasterRecovery ?? {};
@@ -22,7 +22,7 @@ export function checkIdleStandbys({ comparison }: PlanResult): string[] {
 }
 
 /** Lists the designs that cost less than they would without their place of recovery, or with fewer nodes. */
-export function checkContainedDesigns({ considered }: Parameters<typeof explainPlan>[0]): string[] {
+export function checkContainedDesigns({ considered }: SearchOutcome): string[] {
   const alike = groupBy(considered, ({ architecture, repairContract, settings }) =>
     [architecture, repairContract, settings].join(),
   );
@@ -40,7 +40,7 @@ export function checkContainedDesigns({ considered }: Parameters<typeof explainP
 const TRIALS = 200;
 
 /** Takes down a server of the recommendation, and lists its RTO if it is missed in more trials than chance explains. */
-export function checkDeadServer({ recommendation, comparison }: PlanResult): string[] {
+export function checkDeadServer({ recommendation, comparison }: PlanSummary): string[] {
   const rto = comparison?.recoveryTargets?.serverFailure.rto;
   // The drill of a node that shares a load measures its return, and not an outage.
   const document = recommendation?.scenario as { state: string } | undefined;

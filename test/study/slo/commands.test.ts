@@ -4,8 +4,10 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { CHART_AND_REPORT_BUILDERS } from "../../../src/report/chartAndReportBuilders.js";
-import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { createTempFolder, runHasim, skipVariedDefaults } from "../../cli/runCli.js";
 import { readExampleFile } from "../../importers/importHelpers.js";
+
+skipVariedDefaults();
 
 const QUICK = ["--max-events", "4000", "--precision", "30%"];
 const SERVER = `architecture: single
