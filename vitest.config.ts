@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { defineTag, detectPrerequisites } from "./test/prerequisites.js";
-import { createSkipReporter, slowFileReporter } from "./test/reporters.js";
+import { createSkipReporter, SummaryReporter, slowFileReporter } from "./test/reporters.js";
 
 // Test files already run on all cores. Tests of worker threads pass `--workers` themselves.
 process.env.HASIM_WORKERS ??= "1";
@@ -19,10 +19,15 @@ const report = process.env.TEST_REPORT;
 const prerequisites = detectPrerequisites();
 const tags = [
   { name: "deep", description: "slow: runs in `npm run test:deep` and in CI, not in `npm test`" },
+  { name: "rotating", description: "deep and expensive: CI runs one such test in four" },
   ...prerequisites.map(defineTag),
 ];
 
-const reporters = ["default", createSkipReporter(prerequisites), ...(process.env.CI ? [slowFileReporter] : [])];
+const reporters = [
+  new SummaryReporter(),
+  createSkipReporter(prerequisites),
+  ...(process.env.CI ? [slowFileReporter] : []),
+];
 
 /** Builds the project, and redirects imports of `src/` to `dist/`, so that tests run the code that users get. */
 const built = {
@@ -80,8 +85,15 @@ class LongestFirstSequencer extends BaseSequencer {
   }
 }
 
+const setupFiles = ["test/setupRotation.ts"];
+
 // Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
-const inSharedProcess = { isolate: false, setupFiles: ["test/setup.ts"], testTimeout: 120_000, hookTimeout: 120_000 };
+const inSharedProcess = {
+  isolate: false,
+  setupFiles: [...setupFiles, "test/setup.ts"],
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+};
 
 /** Solvers and parsers create many short-lived objects, which a larger young generation collects less often. */
 const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
@@ -99,7 +111,7 @@ export default defineConfig(({ mode }) => ({
         ...inSharedProcess,
       },
       { name: "deep", include: taggedFiles, exclude: [isolatedFiles], ...inSharedProcess, testTimeout: 300_000 },
-      { name: "isolated", include: [isolatedFiles], testTimeout: 300_000 },
+      { name: "isolated", include: [isolatedFiles], setupFiles, testTimeout: 300_000 },
     ].map((project) => ({ mode, plugins: [built], test: { server, tags, execArgv, ...project } })),
     reporters: report ? [...reporters, ["json", { outputFile: report }]] : reporters,
   },

@@ -1,3 +1,5 @@
+import { ROTATION } from "./rotation.js";
+
 /** True in `npm run test:release`, which adds the repetitions that CI has no time for. */
 export const isReleaseRun = import.meta.env.MODE === "release";
 
@@ -7,6 +9,6 @@ export const selectSeeds = <Seed>(...seeds: Seed[]): Seed[] => (isReleaseRun ? s
 /** Returns how many generated cases to check. With a fixed seed, the usual cases are the first of those before a release. */
 export const selectCount = (usual: number, beforeRelease: number): number => (isReleaseRun ? beforeRelease : usual);
 
-/** Returns every `step`th case of a property, counted from `offset`, or all of them before a release. */
+/** Returns every `step`th case of a property, or all of them before a release. The sample moves with `offset` and with rotation.txt. */
 export const sampleCases = <Case>(step: number, cases: readonly Case[], offset = 0): Case[] =>
-  cases.filter((_, i) => isReleaseRun || i % step === offset % step);
+  cases.filter((_, i) => isReleaseRun || i % step === (offset + ROTATION) % step);

@@ -1,15 +1,33 @@
-import type { Reporter, TestCase, TestModule } from "vitest/node";
+import type { RunnerTask } from "vitest";
+import { MinimalReporter, type Reporter, type TestCase, type TestModule } from "vitest/node";
 import type { Prerequisite } from "./prerequisites.js";
 
-/** Returns false for a test that Vitest calls skipped only because the tag filter leaves it to the other group. */
-function isInRunningGroup({ project, tags }: TestCase): boolean {
-  return !project.globalConfig.tagsFilter?.includes(tags.includes("deep") ? "!deep" : "deep");
+/** Returns false for a test that Vitest calls skipped only because it belongs to the other group, or to another part. */
+function isInThisRun(test: TestCase): boolean {
+  const excludingFilter = test.tags.includes("deep") ? "!deep" : "deep";
+  return !test.project.globalConfig.tagsFilter?.includes(excludingFilter) && !test.meta().isInOtherPart;
+}
+
+type SummaryArguments = Parameters<MinimalReporter["reportTestSummary"]>;
+
+/** Prints the failures, and a summary of the tests of this run. */
+export class SummaryReporter extends MinimalReporter {
+  override reportTestSummary(...[files, errors, leaks]: SummaryArguments): void {
+    const listOwnTests = (task: RunnerTask): RunnerTask[] => {
+      if (task.type === "suite") return task.tasks.flatMap(listOwnTests);
+      return isInThisRun(this.ctx.state.getReportedEntity(task) as TestCase) ? [task] : [];
+    };
+    const ownFiles = files
+      .map((file) => ({ ...file, tasks: listOwnTests(file) }))
+      .filter(({ tasks, result }) => tasks.length > 0 || result?.state === "fail");
+    super.reportTestSummary(ownFiles, errors, leaks);
+  }
 }
 
 /** Ends a run with a line for each missing prerequisite, and one for each test that was skipped for another reason. */
 export const createSkipReporter = (prerequisites: readonly Prerequisite[]): Reporter => ({
   onTestRunEnd(modules) {
-    const skipped = modules.flatMap(({ children }) => [...children.allTests("skipped")]).filter(isInRunningGroup);
+    const skipped = modules.flatMap(({ children }) => [...children.allTests("skipped")]).filter(isInThisRun);
     const missing = prerequisites.filter(({ isMissing }) => isMissing);
     for (const { tag, remedy } of missing) {
       const count = skipped.filter(({ tags }) => tags.includes(tag)).length;
@@ -24,17 +42,7 @@ export const createSkipReporter = (prerequisites: readonly Prerequisite[]): Repo
   },
 });
 
-/** A file is slow if it takes this many times as long as the mean file. A ratio holds on machines of any speed. */
-const SLOW_RATIO = 7;
-
-/** These stay in `npm test` although they are slow. */
-const ESSENTIAL_FILES = [
-  "test/advice/advice.test.ts",
-  "test/cli/everyCommand.test.ts",
-  "test/jobs/frontEnds.test.ts",
-  "test/planner/plan.test.ts",
-  "test/scenario/shippedScenarios.test.ts",
-];
+const LISTED_FILES = 15;
 
 /** Returns the time for importing a file and running its tests. */
 function getDuration(module: TestModule): number {
@@ -42,19 +50,17 @@ function getDuration(module: TestModule): number {
   return (collectDuration + duration) / 1000;
 }
 
-/** Ends a run of the quick group with its slow files, the slowest first. It never fails the run. */
+/** Ends a run with its slowest files, and their share of the time of all. */
 export const slowFileReporter: Reporter = {
   onTestRunEnd(modules) {
     const files = modules
-      .filter(({ project }) => project.globalConfig.tagsFilter?.includes("!deep"))
-      .filter(({ relativeModuleId }) => !ESSENTIAL_FILES.includes(relativeModuleId))
       .map((module) => ({ path: module.relativeModuleId, duration: getDuration(module) }))
       .sort((a, b) => b.duration - a.duration);
-    const mean = files.reduce((sum, { duration }) => sum + duration, 0) / files.length;
-    const slow = files.filter(({ duration }) => duration > SLOW_RATIO * mean);
-    for (const { path, duration } of slow)
-      console.log(`slow: ${path} takes ${duration.toFixed(1)} s, ${Math.round(duration / mean)} times the mean file`);
-    if (slow.length > 0)
-      console.log("Give slow files or their slowest tests the tag deep: see Tests in CONTRIBUTING.md.");
+    const total = files.reduce((sum, { duration }) => sum + duration, 0);
+    console.log("The slowest files, imports included:");
+    for (const { path, duration } of files.slice(0, LISTED_FILES))
+      console.log(
+        `${duration.toFixed(1).padStart(7)} s ${((100 * duration) / total).toFixed(0).padStart(3)}%  ${path}`,
+      );
   },
 };

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";

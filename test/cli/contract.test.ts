@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";

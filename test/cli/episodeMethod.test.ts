@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";

@@ -131,5 +131,9 @@ const USES: Record<CommandName, () => Promise<void>> = {
 it("every registered command has an end-to-end test here", () =>
   expect(Object.keys(USES).sort()).toEqual(COMMAND_NAMES.toSorted()));
 
-for (const [name, use] of Object.entries(USES))
-  it(`hasim ${name} works end to end`, { tags: name === "work" ? "redis" : [] }, use);
+const QUICK_COMMANDS = ["run", "compare", "plan", "capacity", "drill", "check"];
+
+for (const [name, use] of Object.entries(USES)) {
+  const tags = QUICK_COMMANDS.includes(name) ? [] : ["deep", ...(name === "work" ? ["redis"] : [])];
+  it(`hasim ${name} works end to end`, { tags }, use);
+}

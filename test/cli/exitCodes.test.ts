@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from "node:fs";

@@ -48,23 +48,27 @@ describe("the ways to ask for help", () => {
 test("each command is in one group", () =>
   expect(Object.values(COMMAND_GROUPS).flat().sort()).toEqual([...COMMAND_NAMES].sort()));
 
-test.each(COMMAND_NAMES)("the help of %s has its common flags, and --help-all has every flag", async (name) => {
-  vi.stubEnv("COLUMNS", "60");
-  const [short, all] = [(await hasim(`${name} --help`)).stdout, (await hasim(`${name} --help-all`)).stdout];
-  const listed = (text: string) => [...text.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, flag]) => flag);
-  const flags = await listFlags(name);
-  expect(listed(short).join(" ")).toBe(COMMAND_HELP[name].commonFlags);
-  expect(listed(short).length).toBeLessThanOrEqual(10);
-  expect(listed(all).sort()).toEqual([...flags.map(({ names }) => names[0]), "help", "help-all", "version"].sort());
-  expect(short.indexOf("Examples:")).toBeLessThan(short.indexOf("Usage:"));
-  expect((short + all).split("\n").filter(({ length }) => length > 60)).toEqual([]);
-  for (const { key, takesValue, description, group } of flags) {
-    expect(description, key).toMatch(/^[A-Z].*\.$/);
-    expect(description, key).not.toMatch(/\{\w+\.\w+\}/);
-    expect(group, key).not.toBe("Other:");
-    if (takesValue) expect(getFlagPlaceholder(key), key).not.toBe("value");
-  }
-});
+test.each(COMMAND_NAMES)(
+  "the help of %s has its common flags, and --help-all has every flag",
+  { tags: "rotating" },
+  async (name) => {
+    vi.stubEnv("COLUMNS", "60");
+    const [short, all] = [(await hasim(`${name} --help`)).stdout, (await hasim(`${name} --help-all`)).stdout];
+    const listed = (text: string) => [...text.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, flag]) => flag);
+    const flags = await listFlags(name);
+    expect(listed(short).join(" ")).toBe(COMMAND_HELP[name].commonFlags);
+    expect(listed(short).length).toBeLessThanOrEqual(10);
+    expect(listed(all).sort()).toEqual([...flags.map(({ names }) => names[0]), "help", "help-all", "version"].sort());
+    expect(short.indexOf("Examples:")).toBeLessThan(short.indexOf("Usage:"));
+    expect((short + all).split("\n").filter(({ length }) => length > 60)).toEqual([]);
+    for (const { key, takesValue, description, group } of flags) {
+      expect(description, key).toMatch(/^[A-Z].*\.$/);
+      expect(description, key).not.toMatch(/\{\w+\.\w+\}/);
+      expect(group, key).not.toBe("Other:");
+      if (takesValue) expect(getFlagPlaceholder(key), key).not.toBe("value");
+    }
+  },
+);
 
 describe("the examples", () => {
   /** Splits an example into hasim's arguments, leaving out the shell's part of the line. */
@@ -109,7 +113,7 @@ describe("the examples", () => {
   const runnable = examples.filter((line) => !/hasim (init|mcp)|--queue/.test(line));
   const isQuick = (line: string) => /hasim (nines|models|completion|export|import)/.test(line);
   test.each(runnable.filter(isQuick))("%s runs", expectToRun);
-  test.each(runnable.filter((line) => !isQuick(line)))("%s runs", { tags: "deep" }, expectToRun);
+  test.each(runnable.filter((line) => !isQuick(line)))("%s runs", { tags: "rotating" }, expectToRun);
 });
 
 describe("unknown names", () => {
@@ -137,7 +141,9 @@ describe("unknown names", () => {
       "run single --racks 3 --debug",
       '--racks: unknown flag for hasim run; try "--zones" or "--regions"\n--debug: unknown flag for hasim run; try "--details"',
     ],
-  ])("hasim %s", async (line, message) => expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }));
+  ])("hasim %s", { tags: "rotating" }, async (line, message) =>
+    expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }),
+  );
 
   test("every suggestion names a command or flag that exists", async () => {
     const flags = (await Promise.all(COMMAND_NAMES.map(listFlags))).flat().flatMap(({ names }) => names);

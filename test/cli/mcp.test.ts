@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { open } from "node:fs/promises";

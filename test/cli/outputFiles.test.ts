@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { execFile, execFileSync } from "node:child_process";
 import {
   chmodSync,

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { describe, expect, test } from "vitest";
 import { runHasim, skipVariedDefaults } from "./runCli.js";
 

@@ -25,7 +25,7 @@ const SCREENS: [command: string, counts: number[]][] = [
   [`plan ${FLEET} --rto 4h`, [51, 126, 12, 0, 2_910_000]],
 ];
 
-it.each(SCREENS)("%s does the work that its screen needs", async (command, expected) => {
+it.each(SCREENS)("%s does the work that its screen needs", { tags: "rotating" }, async (command, expected) => {
   const script = join(import.meta.dirname, "countWork.mjs");
   const counts = JSON.parse((await promisify(execFile)(process.execPath, [script, ...command.split(" ")])).stdout);
   for (const [i, name] of COUNTS.entries()) {

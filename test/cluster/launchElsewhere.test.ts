@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { HOUR, YEAR } from "../../src/input/units/timeConstants.js";
 import { runHasim } from "../cli/runCli.js";

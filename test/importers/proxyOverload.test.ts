@@ -68,7 +68,7 @@ function check(file: string, demand: number, clients: object = { timeout: 4, ret
   return checkOverload(backend, backend.requestHandling!, load);
 }
 
-it("finds a collapse, and settings with which only the excess load fails", () => {
+it("finds a collapse, and settings with which only the excess load fails", { tags: "rotating" }, () => {
   const { code, change } = check(haproxy(), 24);
   expect(code).toBe("overload-collapse");
   const [maxconn, timeout] = [...change.matchAll(/`(.*?)`/g)].map(([, setting]) => setting);
@@ -78,16 +78,20 @@ it("finds a collapse, and settings with which only the excess load fails", () =>
   expect(Math.abs(Number(/([\d.]+)% of requests fail/.exec(fixed.text)![1]) - 100 / 6)).toBeLessThan(2);
 });
 
-it.each([24, 33])("advises as many servers as capacity does for %i requests a second", async (demand) => {
-  const scenario = `architecture: active-active
+it.each([24, 33])(
+  "advises as many servers as capacity does for %i requests a second",
+  { tags: "rotating" },
+  async (demand) => {
+    const scenario = `architecture: active-active
 nodes: 6
 state: stateless
 service: {demand: ${demand}/s, capacityPerNode: 10/s}
 requests: {concurrency: 4, timeout: 4s, retries: 2}
 objectives: {availability: 99%}`;
-  const { stdout } = await runHasim(["capacity", "load.yaml", "--json"], { "load.yaml": scenario });
-  expect(check(haproxy(), demand).change).toContain(`add ${JSON.parse(stdout).steps[0].nodes - 3} server`);
-});
+    const { stdout } = await runHasim(["capacity", "load.yaml", "--json"], { "load.yaml": scenario });
+    expect(check(haproxy(), demand).change).toContain(`add ${JSON.parse(stdout).steps[0].nodes - 3} server`);
+  },
+);
 
 it("passes a backend with headroom", () => {
   expect(check(haproxy(), 12)).toMatchObject({ code: "load-carried", severity: "note" });
@@ -124,7 +128,7 @@ it("fails the share of a lost host if clients leave before nginx gives up connec
   expect(change).toMatch(/^Set `proxy_connect_timeout 2s` \(0/);
 });
 
-it("fails the check of an overloaded backend", async () => {
+it("fails the check of an overloaded backend", { tags: "rotating" }, async () => {
   const args = ["check", "nginx.conf", "--demand", "3/s", "--capacity-per-node", "1/s"];
   const { code, stdout } = await runHasim(args, { "nginx.conf": nginx() });
   expect([code, stdout]).toEqual([1, expect.stringContaining("max_conns=")]);

@@ -113,7 +113,9 @@ describe("config files of quorum-based systems", () => {
     expect(getImportErrors(text)).toMatch(cause);
   });
 
-  it("two sentinels never replace a master that is cut off with one of them, but three do", () => {
+  it("two sentinels never replace a master that is cut off with one of them, but three do", {
+    tags: "rotating",
+  }, () => {
     const [{ effect }] = importChecked(sentinel).reviewed().findings;
     expect(Number.isFinite(effect.now.mean)).toBe(false);
     expect(effect.mended.mean).toBeGreaterThan(5);

@@ -40,12 +40,16 @@ describe("each rule", () => {
     expect(code in RULE_CASES).not.toBe(code in EVALUATED_RULES);
   });
 
-  it.each(Object.entries(RULE_CASES))("%s is reported only for the files that break it", async (code, files) => {
-    const [broken, clean] = (await Promise.all(files.map(importFiles))).map(review);
-    expect(broken!.findings.map((finding) => finding.code)).toContain(code);
-    expect(clean!.findings.map((finding) => finding.code)).not.toContain(code);
-    expect([clean!.services.length > 0, clean!.repository!.unreadable]).toEqual([true, []]);
-  });
+  it.each(Object.entries(RULE_CASES))(
+    "%s is reported only for the files that break it",
+    { tags: "rotating" },
+    async (code, files) => {
+      const [broken, clean] = (await Promise.all(files.map(importFiles))).map(review);
+      expect(broken!.findings.map((finding) => finding.code)).toContain(code);
+      expect(clean!.findings.map((finding) => finding.code)).not.toContain(code);
+      expect([clean!.services.length > 0, clean!.repository!.unreadable]).toEqual([true, []]);
+    },
+  );
 
   it("needed-service-lost is reported only for a change that removes a needed service", async () => {
     const { "api.yaml": _, ...withoutApi } = shop(2);
@@ -59,7 +63,7 @@ describe("each rule", () => {
   });
 });
 
-it("compares with a saved check that has a rule that this version lacks", async () => {
+it("compares with a saved check that has a rule that this version lacks", { tags: "rotating" }, async () => {
   const files = { "etcd.conf": "initial-cluster: a=http://a:2380\n" };
   const { stdout } = await runHasim(["check", "etcd.conf", "--json"], files);
   const saved = stdout.replace("single-voter", "constructor");
@@ -107,7 +111,7 @@ describe("scrambling the wording of findings, fixes, summaries, omissions and re
     operators: { "operators.yaml": readExampleFile("operators.yml") },
   };
 
-  it.each(Object.entries(cases))("changes no decision about %s", async (_, files) => {
+  it.each(Object.entries(cases))("changes no decision about %s", { tags: "rotating" }, async (_, files) => {
     const expected = listDecisions(await importFiles(files), (data) => data);
     scrambleReaders();
     expect(listDecisions(await importFiles(files), scramble)).toEqual(expected);

@@ -25,18 +25,21 @@ async function expectAgreement({ page, library, command = page.command, files }:
   return printed;
 }
 
-const QUICK_QUESTIONS = ["plan a site", "size an inventory"];
+const QUICK_QUESTIONS = ["size an inventory"];
 
 describe("the command, the library and the page give the same result", () => {
   for (const [name, { inputs, ask }] of Object.entries(QUESTIONS))
-    it(`when they ${name}`, { tags: QUICK_QUESTIONS.includes(name) ? [] : ["deep"], timeout: 600_000 }, async () => {
+    it(`when they ${name}`, {
+      tags: QUICK_QUESTIONS.includes(name) ? [] : ["deep", "rotating"],
+      timeout: 600_000,
+    }, async () => {
       const agree = fc.asyncProperty(inputs, async (input) => {
         await expectAgreement(await ask(input));
       });
       await fc.assert(agree, { seed: 6, numRuns: selectCount(3, 15), unbiased: true, endOnFailure: true });
     });
 
-  it("for a stated SLO", async () => {
+  it("for a stated SLO", { tags: ["deep", "rotating"] }, async () => {
     const answers = await QUESTIONS["run a cluster"].ask("{title: shop, architecture: single, slo: {target: 99%}}");
     expect((await expectAgreement(answers)).slo.errorBudget).toBeCloseTo(0.01 * 30 * 86_400);
     expect(answers.page.tables).toContain("99%");

@@ -39,7 +39,7 @@ function expectSameScreen(scenario: object) {
 const PAIR = { architectures: ["single", "active-passive"], maxNodes: 2 };
 
 describe("the screen from a plan's summary is that from its whole result", () => {
-  it("for a small question", () => {
+  it("for a small question", { tags: ["deep", "rotating"] }, () => {
     expectSameScreen({ state: "stateless", needs: { objectives: { rto: { node: "2m" } }, constraints: PAIR } });
   });
 
@@ -47,17 +47,17 @@ describe("the screen from a plan's summary is that from its whole result", () =>
   const generated = [QUESTIONS, RECOVERY_QUESTIONS].flatMap((grid) =>
     sampleQuestions(selectCount(4, 40), "ordinary", grid),
   );
-  it.each(generated)("for %j", { tags: "deep" }, (question) => {
+  it.each(generated)("for %j", { tags: ["deep", "rotating"] }, (question) => {
     expectSameScreen(toScenario(question));
   });
 
-  it("with a row that covers the site, and an assumed size of data", { tags: "deep" }, () => {
+  it("with a row that covers the site, and an assumed size of data", { tags: ["deep", "rotating"] }, () => {
     const { notCovered, recommendation } = expectSameScreen({ needs: { objectives: { rto: "4h", rpo: "1h" } } });
     expect(notCovered[0].design).toBeDefined();
     expect(recommendation.disasterRecovery.dataSizeBreakEvens).not.toHaveLength(0);
   });
 
-  it("with a current setup, a budget and a growing demand", { tags: "deep" }, () => {
+  it("with a current setup, a budget and a growing demand", { tags: ["deep", "rotating"] }, () => {
     const services = [{ demand: "700/s", capacityPerNode: "1000/s", growth: "20%" }];
     const needs = {
       services,
@@ -69,7 +69,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
     expect(expectSameScreen({ state: "stateless", needs }).recommendation.growing).toBeTruthy();
   });
 
-  it("on the page", { tags: "deep" }, () => {
+  it("on the page", { tags: ["deep", "rotating"] }, () => {
     const question = { form: { rto: "5m", "downtime-cost": "$8000/h" } };
     const [opening, { caveats }] = [answerService(question), findServiceCaveats(question)];
     const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), SERVICE_FIELDS);

@@ -1,5 +1,3 @@
-// @module-tag deep
-
 import { describe, expect, it } from "vitest";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";
@@ -54,7 +52,7 @@ describe("a plan protects the backups", () => {
 describe("a plan that buys an immutable copy", { tags: "deep" }, () => {
   const plan = () => cachedPlan(request("dataValue: $1M"));
 
-  it("says what it costs and avoids, and where that changes", () => {
+  it("says what it costs and avoids, and where that changes", { tags: "deep" }, () => {
     const { text, wouldChangeIf } = plan().backupProtection!;
     expect(text).toMatch(/is worth its price.*costs \$3,100\/year more and avoids \$9,990\/year/);
     const find = (name: string) => wouldChangeIf.find(({ input }) => input === name)!.value;
@@ -80,7 +78,9 @@ describe("a plan that buys an immutable copy", { tags: "deep" }, () => {
   });
 });
 
-it("a plan names the RPO that is attainable if ransomware defeats the one requested", { tags: "deep" }, () => {
+it("a plan names the RPO that is attainable if ransomware defeats the one requested", {
+  tags: ["deep", "rotating"],
+}, () => {
   const { recommendation, obstacle, backupProtection } = cachedPlan(request("objectives: {rpo: 24h}"));
   expect(recommendation).toBeNull();
   expect(backupProtection!.text).toContain("No backup meets the RPO of 24h");

@@ -45,7 +45,7 @@ function planInFull(text: string) {
 }
 
 describe("a shipped decision is as expected and safe to build, and running its scenario gives the plan's downtime and cost", () => {
-  it.each(clusterPlans)("%s", (name) => {
+  it.each(clusterPlans)("%s", { tags: "rotating" }, (name) => {
     const text = readText(name);
     const recommended = verifyPlan(text);
     if (recommended) expectRunToMatchPlan(recommended);

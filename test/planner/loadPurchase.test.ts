@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { capacity, solve } from "../../src/index.js";
 import { planCapacity } from "../../src/planner/sizing/capacity/planCapacity.js";
@@ -25,7 +24,9 @@ const request = (service: object, needs = {}, more = {}) => ({
 describe("the spares for a load", () => {
   const FULL = { demand: "200/s", maxUtilization: "100%" };
 
-  it("are compared with patching, and pay at the price of a node over the downtime that it saves", () => {
+  it("are compared with patching, and pay at the price of a node over the downtime that it saves", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const { hosts, sizes } = capacity(request(FULL), {}, { host: "price=$5000" }).purchase!;
     expect([hosts, sizes.map((size) => size.hosts)]).toEqual([3, [2, 3, 4]]);
     // Two of two, and two of three. Each node is patched for an hour a month.
@@ -41,7 +42,7 @@ describe("the spares for a load", () => {
     expect([countAt(0.7), countAt(1.5)]).toEqual([3, 4]);
   });
 
-  it("are still given if no number meets the target, with the cause", () => {
+  it("are still given if no number meets the target, with the cause", { tags: "deep" }, () => {
     const slow = { architecture: "active-passive", detection: "1h" };
     const { steps, outOfReach, assessment } = capacity(request({ demand: "50/s" }, {}, { ...slow, crews: 1 }), {
       "objectives.availability": "99.99%",
@@ -54,7 +55,7 @@ describe("the spares for a load", () => {
 describe("the orders for a load", () => {
   const growing = request({ demand: "150/s", growth: "100%" }, { horizon: "2y" });
 
-  it("arrive before the nodes run out, and are priced", () => {
+  it("arrive before the nodes run out, and are priced", { tags: ["deep", "rotating"] }, () => {
     const { steps, purchase } = capacity(growing, {}, { host: "price=$5000", owned: 1, delivery: "4w" });
     const { orders, totalCost, otherGrowth } = purchase!;
     for (const { after, nodes } of steps)
@@ -81,7 +82,7 @@ describe("the orders for a load", () => {
     expect(run.assessment.downtimePerYear.cluster / (assessment.downtimePerYear.cluster - patching)).toBeCloseTo(1, 1);
   });
 
-  it("can start from the peak of a history", async () => {
+  it("can start from the peak of a history", { tags: ["deep", "rotating"] }, async () => {
     const rows = Array.from({ length: 48 }, (_, hour) => `${1.8e9 + hour * HOUR},${hour === 30 ? 330 : 100}`);
     const { code, stdout } = await runHasim(
       ["capacity", "load.csv", "--capacity-per-node", "100/s", "--availability", "99%", "--load-unit", "/s", "--json"],

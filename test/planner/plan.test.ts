@@ -21,7 +21,7 @@ describe("the recommendations of the essay", () => {
     );
   });
 
-  test("an RTO of 60 s gets a pair", { tags: "deep" }, () => {
+  test("an RTO of 60 s gets a pair", { tags: ["deep", "rotating"] }, () => {
     const result = cachedPlan(`takeover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
     expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
     expect(result.candidates.find(({ architecture }) => architecture === "backup-and-restore")).toMatchObject({
@@ -38,7 +38,7 @@ describe("the recommendations of the essay", () => {
   });
 
   test("an RTO of 48 h still gets a pair at $5000 a minute, and the reasons say that cost decides", {
-    tags: "deep",
+    tags: ["deep", "rotating"],
   }, () => {
     const result = cachedPlan(needs("objectives: {rto: 48h}", "downtimeCost: $5000/min"));
     expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
@@ -60,7 +60,7 @@ describe("break-even points", () => {
   const base = needs("objectives: {rto: 48h}", "downtimeCost: $20/h");
 
   test("the recommendation holds just below the break-even downtime cost and changes just above it", {
-    tags: "deep",
+    tags: ["deep", "rotating"],
   }, () => {
     const flip = cachedPlan(base).recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
     expect(flip?.to).toBe("active-passive/2/next-business-day");
@@ -74,7 +74,7 @@ describe("break-even points", () => {
 
 describe("infeasible plans", () => {
   test("names an unattainable RTO as the obstacle, and the suggested RTO is feasible", {
-    tags: "deep",
+    tags: ["deep", "rotating"],
   }, () => {
     const text = needs("objectives: {rto: 5s}");
     const result = cachedPlan(text);
@@ -147,7 +147,7 @@ describe("infeasible plans", () => {
 });
 
 describe("candidates", () => {
-  test("a load that needs three nodes gets a load-sharing design", { tags: "deep" }, () => {
+  test("a load that needs three nodes gets a load-sharing design", { tags: ["deep", "rotating"] }, () => {
     const load = "services: [{kind: stateless, demand: 3600/s, capacityPerNode: 1500/s}]";
     const result = cachedPlan(
       `needs: {${load}, objectives: {availability: 99.99%}, constraints: {repairContracts: [next-business-day]}}`,
@@ -175,7 +175,9 @@ describe("candidates", () => {
     expect(new Set(result.candidates.map(({ repairContract }) => repairContract))).toEqual(new Set([null]));
   });
 
-  test("considers active-active for a stateful service only if the constraints name it", { tags: "deep" }, () => {
+  test("considers active-active for a stateful service only if the constraints name it", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const result = cachedPlan(
       "needs: {constraints: {architectures: [active-active, active-passive], repairContracts: [four-hour]}}",
     );
@@ -245,12 +247,12 @@ describe("properties", () => {
   const unavailability = (result: ReturnType<typeof cachedPlan>) =>
     result.candidates.find(({ id }) => id === result.recommendation?.candidate.id)?.unavailability.mean ?? 0;
 
-  test("a longer RTO never raises the recommended cost", { tags: "deep" }, () => {
+  test("a longer RTO never raises the recommended cost", { tags: ["deep", "rotating"] }, () => {
     const totals = ["40s", "2min", "12h", "48h"].map((rto) => totalCost(planFor(rto, 50)));
     for (const [i, total] of totals.entries()) expect(total).toBeLessThanOrEqual(totals[Math.max(0, i - 1)] ?? 0);
   });
 
-  test("a higher downtime cost never raises the recommended downtime", { tags: "deep" }, () => {
+  test("a higher downtime cost never raises the recommended downtime", { tags: ["deep", "rotating"] }, () => {
     const bare = (perHour: number) =>
       cachedPlan(`${small}state: stateless\nneeds: {objectives: {availability: 99%}, downtimeCost: $${perHour}/h}`);
     const price = fc.integer({ min: 0, max: 100_000 });

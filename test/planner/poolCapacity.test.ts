@@ -1,5 +1,3 @@
-// @module-tag deep
-
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { planPoolCapacity } from "../../src/planner/sizing/capacity/planPoolCapacity.js";
@@ -21,7 +19,7 @@ describe("the capacity of a pool", () => {
   it.each([
     [1, 1],
     [3, 2],
-  ])("with repairs of %i days is N+%i for 120 VMs", (days, spares) => {
+  ])("with repairs of %i days is N+%i for 120 VMs", { tags: ["deep", "rotating"] }, (days, spares) => {
     const result = size(readFileSync(`scenarios/decisions/vm-pool-repair-${days}d.yaml`, "utf8"));
     const [pool] = poolCapacityResultSchema.parse(result).pools;
     expect(pool).toMatchObject({ minimumHosts: 9, recommendation: { spares, basis: "cost" } });
@@ -52,7 +50,7 @@ describe("the capacity of a pool", () => {
     expect(pool).toMatchObject({ currentHosts: null, recommendation: { hosts: 4 + spares, basis: "targets" } });
   });
 
-  it("says so if restarts alone miss the target", () => {
+  it("says so if restarts alone miss the target", { tags: "deep" }, () => {
     const result = size(stack(HOSTS, "pool: p, count: 16, cores: 1, objectives: {availability: 99.9999%}"));
     expect(formatPoolDetails(result, { color: false, width: 80 }).replace(/\s+/g, " ")).toContain(
       "No number of hosts meets the availability target of a",
@@ -66,7 +64,7 @@ describe("the capacity of a pool", () => {
     expect(formatPoolDetails(result, { color: false, width: 80 })).toContain("2 hosts (N+1)");
   });
 
-  it("includes the size that survives the loss of a site", () => {
+  it("includes the size that survives the loss of a site", { tags: "deep" }, () => {
     const sites = `  sites: [${["x", "y", "z"].map((name) => `{name: ${name}, mtbf: 1y, mttr: 1d}`)}]\n`;
     const service = "pool: p, count: 16, cores: 4, objectives: {availability: 99.99%}";
     const [pool] = size(stack("cores: 4, mtbf: 30y, mttr: 4h, in: [x, y, z]", service, sites)).pools;

@@ -1,5 +1,3 @@
-// @module-tag deep
-
 import { resolve } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -59,7 +57,7 @@ describe("a purchase for an inventory", () => {
     expect(purchase.otherGrowth.map(({ finalHosts }) => finalHosts)).toEqual([11, 16]);
   });
 
-  it("keeps Proxmox's quorum, in an inventory as in a scenario", () => {
+  it("keeps Proxmox's quorum, in an inventory as in a scenario", { tags: "deep" }, () => {
     const options = { host: "cores=32,memory=256GB,price=$9k", growth: "30%", horizon: "5y" };
     const services = { vm: { pool: "p", count: 12, cores: 4, memory: "16GB", objectives: { availability: "99.9%" } } };
     const pools = { p: { cores: 16, memory: "128GB", overcommit: 4, platform: "proxmox" } };
@@ -111,7 +109,7 @@ describe("a purchase for an inventory", () => {
     expect(listFields(KUBERNETES)).not.toContain("purchase.owned");
   });
 
-  it("goes without a spare only if it is waived or downtime is cheaper", () => {
+  it("goes without a spare only if it is waived or downtime is cheaper", { tags: "deep" }, () => {
     const count = (options: PurchaseOptions, overrides = {}) =>
       plan(VMWARE, { ...HOST, ...options }, overrides).purchase.hosts;
     const [, one, two] = plan(VMWARE, HOST).purchase.sizes.map(({ paysAbovePerMinute }) => paysAbovePerMinute!);
@@ -163,7 +161,7 @@ describe("a purchase for an inventory", () => {
     expect(count({}, { owned: "count=1,memory=512GB" })).toEqual([4, "memory", 3]);
   });
 
-  it("writes a scenario for which run gives the same spares and downtime", () => {
+  it("writes a scenario for which run gives the same spares and downtime", { tags: ["deep", "rotating"] }, () => {
     const cluster = { hosts: [size(16, 128), size(16, 128), size(32, 256)], workloads: [vms(14, 2, 32)] };
     for (const spares of [0, 1]) {
       const { purchase, document } = plan(cluster, { spares }, { mtbf: "1y", repair: "2d" });
@@ -179,7 +177,7 @@ describe("a purchase for an inventory", () => {
     }
   });
 
-  it("never has fewer hosts for a stricter target", () => {
+  it("never has fewer hosts for a stricter target", { tags: ["deep", "rotating"] }, () => {
     const overrides = { mtbf: "1y", repair: "1d" };
     const counts = ["99%", "99.99%", "99.999%", "99.9995%", "99.99999%"].map(
       (target) => plan(VMWARE, HOST, { ...overrides, "objectives.availability": target }).purchase.hosts,
@@ -290,7 +288,7 @@ describe("other units and prices", () => {
     ["cores=64,memory=512GB", 6.144],
     ["cores=64,memory=1TB", 8.064],
     ["cores=64,memory=1TB,price=$2.10/h", 2.1],
-  ])("rents %s for $%f an hour, without delivery", (host, hourly) => {
+  ])("rents %s for $%f an hour, without delivery", { tags: ["deep", "rotating"] }, (host, hourly) => {
     const { purchase } = plan(VMWARE, { host, growth: "30%" }, { prices: "cloud" });
     expect(purchase).toMatchObject({ isRented: true, delivery: 0 });
     expect(purchase.billOfMaterials.find(({ kind }) => kind === "hardware")!.unitPrice / 8766).toBeCloseTo(hourly, 2);
@@ -385,7 +383,7 @@ describe("packing", () => {
     fc.assert(check, { seed: 1, numRuns: 500 });
   });
 
-  it("never needs fewer hosts for more workloads or more growth", () => {
+  it("never needs fewer hosts for more workloads or more growth", { tags: "deep" }, () => {
     const workload = fc
       .tuple(fc.integer({ min: 1, max: 12 }), vector(1, 30))
       .map(([count, [cores, gib]]) => vms(count, cores!, gib!));
@@ -409,7 +407,7 @@ describe("a pool", () => {
     expect([count(7), count(8)]).toEqual([8, 9]);
   });
 
-  it("of many VMs gives a group the impact that a new diagram without it shows", () => {
+  it("of many VMs gives a group the impact that a new diagram without it shows", { tags: "deep" }, () => {
     const findImpact = (extra: object) => {
       const services = { many: { pool: "p", count: 60, cores: 1 }, few: { pool: "p", count: 8, cores: 2 }, ...extra };
       return stack(
@@ -426,7 +424,9 @@ describe("a pool", () => {
     expect(findImpact({}) / rebuilt).toBeCloseTo(1, 2);
   });
 
-  it("with an approximated queue has an interval that holds an independent simulation's 2,351 minutes", () => {
+  it("with an approximated queue has an interval that holds an independent simulation's 2,351 minutes", {
+    tags: "deep",
+  }, () => {
     const repair = { lognormal: { mean: "5d", sigma: 1.3 } };
     const p = { hosts: 9, cores: 1, crews: 2, mtbf: "100d", repair, detection: "0s", takeover: "0s", coverage: "100%" };
     const scenario = {

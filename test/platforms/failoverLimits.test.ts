@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { computeRefusedShare } from "../../src/cluster/failover/recoveryLimitSpec.js";
 import { describePoolFailures } from "../../src/cluster/stack/pools/poolFailures.js";
@@ -85,7 +84,7 @@ describe("a series of faults", () => {
     expect(outages.map((seconds) => 10 * Math.floor(seconds / 10))).toEqual([0, 10, 20, 40, 80, 160, 300, 300, 0]);
   });
 
-  it("makes vSphere stop resetting a guest for the rest of the hour", () => {
+  it("makes vSphere stop resetting a guest for the rest of the hour", { tags: "deep" }, () => {
     const { outages } = inject(cluster("vsphere", "monitoring: true"), "kind: freeze", [1, 11, 21, 31]);
     expect(outages.map((seconds) => seconds > 30 * 60)).toEqual([false, false, false, true]);
   });
@@ -178,7 +177,7 @@ describe("a process in a guest", () => {
     ["vsphere", "monitoring: true"],
     ["proxmox", ""],
     ["windows", "role: machine"],
-  ])("is restarted by its supervisor on %s {%s}", (platform, settings) => {
+  ])("is restarted by its supervisor on %s {%s}", { tags: ["deep", "rotating"] }, (platform, settings) => {
     const text = cluster(platform, settings, 3);
     const { detection, repair, recovery } = getCrash(text);
     expect([detection.mean, repair.mean, recovery]).toEqual([

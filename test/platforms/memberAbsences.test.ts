@@ -1,4 +1,3 @@
-// @module-tag deep
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -32,7 +31,7 @@ describe("four sentinels, of which two go down with the master and one returns",
     ["6", "killed"],
     ["15", "killed"],
     ["15", "frozen"],
-  ])("matches real daemons when it returns after %s s, %s", (back, how) => {
+  ])("matches real daemons when it returns after %s s, %s", { tags: ["deep", "rotating"] }, (back, how) => {
     const observed = rows.filter((row) => row[0] === back && row[1] === how).map((row) => Number(row[2]));
     expect(observed.length).toBeGreaterThanOrEqual(6);
     const ttr = observed.sort((a, b) => a - b);
@@ -42,7 +41,7 @@ describe("four sentinels, of which two go down with the master and one returns",
   });
 
   it("fails over only after it returns, and twice failover-timeout later if the replicas are too stale for it", {
-    tags: "deep",
+    tags: ["deep", "rotating"],
   }, () => {
     // The first sentinel campaigns after 1 s + 2 to 4 ticks of at most 0.1 s, with a recorded start up to a second
     // later, and aborts. The one that returns at 100 s aborts its own failover at about 101.3 s, and none may retry for
@@ -54,7 +53,9 @@ describe("four sentinels, of which two go down with the master and one returns",
     for (const time of ttr) expect((time - 101) % 60).toBeLessThan(((time - 101) / 60) * 2);
   });
 
-  it("promotes at once if a sentinel restarts within nine times down-after, because it has no retry delay", () => {
+  it("promotes at once if a sentinel restarts within nine times down-after, because it has no retry delay", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const { ttr } = sentinels([downFor(2, 100), downForever(3)], { downAfter: 30, failoverTimeout: 180 });
     expect(ttr[0]).toBeGreaterThan(100 + 30);
     expect(ttr.at(-1)).toBeLessThan(100 + 30 + 1 + 7 * 0.1);
@@ -67,7 +68,7 @@ describe("four sentinels, of which two go down with the master and one returns",
   });
 });
 
-it("five sentinels with one down and a quorum of two take as long as four", () => {
+it("five sentinels with one down and a quorum of two take as long as four", { tags: "deep" }, () => {
   const five = { ...PLATFORMS.sentinel.defaults, sentinels: 5, downAfter: 1 };
   const with4 = sampleIncidentTimes(PLATFORMS.sentinel.incident({ ...five, sentinels: 4 }, "kill"), 4000);
   const with5 = sampleIncidentTimes(PLATFORMS.sentinel.incident(five, "kill", undefined, [downForever(4)]), 4000);

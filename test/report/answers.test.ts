@@ -124,7 +124,7 @@ describe("ordinary questions", { tags: "deep" }, () => {
     "plan --availability 99.99% --downtime-cost $5000/h",
     "capacity --demand 3600/s --capacity-per-node 1000/s --growth 20% --horizon 3y --availability 99.99% --zones 3",
     "drill --platform patroni",
-  ])("hasim %s takes about 120 words, without a warning or a scope's name", async (command) => {
+  ])("hasim %s takes about 120 words, without a warning or a scope's name", { tags: "rotating" }, async (command) => {
     const text = await ask(command);
     expect(countWords(text)).toBeLessThan(135);
     expect(text).not.toMatch(/Warning|scope/);
@@ -149,7 +149,7 @@ describe("ordinary questions", { tags: "deep" }, () => {
     expect(text).toMatch(/^PASS: .*which misses 99\.99%\..*no backup or replica/);
   });
 
-  it("names releases first if they keep every size from the target", async () => {
+  it("names releases first if they keep every size from the target", { tags: "rotating" }, async () => {
     const text = await ask(
       "capacity --demand 12000/s --capacity-per-node 1000/s --availability 99.95% --environment cloud",
     );
@@ -157,7 +157,9 @@ describe("ordinary questions", { tags: "deep" }, () => {
     expect(text).not.toMatch(/buy|Order/);
   });
 
-  it("shows why a size that meets the target is too small: 3.6 nodes of load on 4 of 6", async () => {
+  it("shows why a size that meets the target is too small: 3.6 nodes of load on 4 of 6", {
+    tags: "rotating",
+  }, async () => {
     const text = await ask("capacity --demand 3600/s --capacity-per-node 1000/s --availability 99.99% --zones 3");
     expect(text).toMatch(/^ {2}6 \(N\+2\) .* ✗ 90% /m);
   });

@@ -85,20 +85,24 @@ describe("the answer, the details and the report", () => {
     ["stackPlan", "plan stack.yaml", /ransomware once in 10 years.*Payback/],
     ["recoveryPlan", "plan stack.yaml --survive site --rto site=8h", /For a lost site/],
     ["stackPlan", "plan rented.yaml", /Net cost/, /Payback|guess:/],
-  ])("of a %s open with the same conclusion: %s", async (kind, command, said, unsaid = /undefined/) => {
-    const result = await compute(command);
-    const [answer, details] = WRITERS[kind].map((write) => write(result, { color: false, width: 80 }));
-    const [opening] = answer!.split("\n\n");
-    expect(details!.slice(0, opening!.length)).toBe(opening);
-    const { report, charts } = getChartAndReportBuilders(kind);
-    const html = layOutReport(report(result), new Map()).split(/<div class="conclusion[^>]*>|<details/)[1]!;
-    const printed = toText(html) + JSON.stringify([...charts(result)]);
-    // A report has no verdict in capitals, and names no flag.
-    const conclusion = unwrap(opening!).replace(/^(PASS|FAIL): | \([^()]*--[^()]*\)/g, "");
-    expect(printed.slice(0, conclusion.length)).toBe(conclusion);
-    expect(printed).toMatch(said);
-    expect(printed).not.toMatch(unsaid);
-  });
+  ])(
+    "of a %s open with the same conclusion: %s",
+    { tags: ["deep", "rotating"] },
+    async (kind, command, said, unsaid = /undefined/) => {
+      const result = await compute(command);
+      const [answer, details] = WRITERS[kind].map((write) => write(result, { color: false, width: 80 }));
+      const [opening] = answer!.split("\n\n");
+      expect(details!.slice(0, opening!.length)).toBe(opening);
+      const { report, charts } = getChartAndReportBuilders(kind);
+      const html = layOutReport(report(result), new Map()).split(/<div class="conclusion[^>]*>|<details/)[1]!;
+      const printed = toText(html) + JSON.stringify([...charts(result)]);
+      // A report has no verdict in capitals, and names no flag.
+      const conclusion = unwrap(opening!).replace(/^(PASS|FAIL): | \([^()]*--[^()]*\)/g, "");
+      expect(printed.slice(0, conclusion.length)).toBe(conclusion);
+      expect(printed).toMatch(said);
+      expect(printed).not.toMatch(unsaid);
+    },
+  );
 });
 
 describe("a comparison", () => {

@@ -167,9 +167,10 @@ describe("the layers of src", () => {
     for (const rule of rules) expect(rule.comment).toMatch(/^Why: .+ Do: .+/s);
   });
 
+  // CI runs `npm run layers` every time. This also shows that it overlooks no file.
   it(
     "are respected in this repository, with every source file checked",
-    { tags: "deep" },
+    { tags: "rotating" },
     () => {
       const files = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" });
       const sources = files.filter((file) => file.endsWith(".ts")).map((file) => `src/${file.replaceAll("\\", "/")}`);

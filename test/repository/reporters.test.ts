@@ -1,12 +1,20 @@
 // @module-tag deep
 import { spawnSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createTempFolder } from "../cli/runCli.js";
 import { slowFileReporter } from "../reporters.js";
 
 const root = join(import.meta.dirname, "../..");
+
+function runVitest(files: Record<string, string>, flags: string[]) {
+  const cwd = createTempFolder();
+  symlinkSync(join(root, "node_modules"), join(cwd, "node_modules"));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const args = [join(root, "node_modules/vitest/vitest.mjs"), "run", ...flags];
+  return spawnSync(process.execPath, args, { cwd, encoding: "utf8", env: { ...process.env, NO_COLOR: "1" } });
+}
 
 describe("the list of skipped tests", () => {
   const CONFIG = `
@@ -34,48 +42,45 @@ describe("the list of skipped tests", () => {
     [["--tags-filter=deep"], ["skipped 1 test: install absent", DISABLED]],
     [[], ["skipped 4 tests: install absent", GIVES_UP, DISABLED]],
   ])("has one line for a missing tool, and one for each other skip, with the flags %j", (flags, lines) => {
-    const cwd = createTempFolder();
-    writeFileSync(join(cwd, "vitest.config.mjs"), CONFIG);
-    writeFileSync(join(cwd, "a.test.js"), TESTS);
-    const args = [join(root, "node_modules/vitest/vitest.mjs"), "run", ...flags];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
+    const { status, stdout, stderr } = runVitest({ "vitest.config.mjs": CONFIG, "a.test.js": TESTS }, flags);
     expect([status, stdout.trim().split("\n")], stderr).toEqual([0, lines]);
   });
 });
 
-describe("the list of slow files", () => {
-  type FileTimes = [path: string, importMs: number, testsMs: number];
-  const ORDINARY: FileTimes[] = Array(100).fill(["ordinary", 100, 400]);
+describe("the summary", () => {
+  const files = {
+    "vitest.config.mjs": `
+      import { SummaryReporter } from ${JSON.stringify(join(root, "test/reporters.ts"))};
+      const [tags, setupFiles] = [[{ name: "deep" }, { name: "rotating" }], ${JSON.stringify(join(root, "test/setupRotation.ts"))}];
+      export default { test: { globals: true, tags, setupFiles, reporters: [new SummaryReporter()] } };`,
+    "a.test.js": `
+      it("is quiet", () => {});
+      it("breaks", () => expect.unreachable());
+      it("is slow", { tags: "deep" }, () => {});
+      describe("expensive", { tags: ["deep", "rotating"] }, () => it.each([..."abcdefgh"])("%s", () => {}));`,
+  };
 
-  /** Returns the files that are listed after a run of `files` and a hundred ordinary ones. */
-  function listSlowFiles(files: FileTimes[], { slowdown = 1, filter = "!deep" } = {}): string[] {
-    const log = vi.spyOn(console, "log").mockImplementation(() => {});
-    try {
-      slowFileReporter.onTestRunEnd(
-        [...ORDINARY, ...files].map(([relativeModuleId, importMs, testsMs]) => ({
-          relativeModuleId,
-          project: { globalConfig: { tagsFilter: [filter] } },
-          diagnostic: () => ({ collectDuration: importMs * slowdown, duration: testsMs * slowdown }),
-        })),
-      );
-      return log.mock.calls.flatMap(([line]) => /^slow: (\S+)/.exec(line)?.[1] ?? []);
-    } finally {
-      log.mockRestore();
-    }
-  }
-
-  it.each([0.1, 1, 10])("counts imports and tests, and is the same on a machine %d times as slow", (slowdown) => {
-    const files: FileTimes[] = [
-      ["middling", 100, 2000],
-      ["tests", 100, 9000],
-      ["imports", 12_000, 0],
-    ];
-    expect(listSlowFiles(files, { slowdown })).toEqual(["imports", "tests"]);
+  it.each([
+    ["--tags-filter=!deep", 1, "1 failed | 1 passed (2)"],
+    ["--tags-filter=deep", 0, "9 passed (9)"],
+    ["--tags-filter=deep --mode part", 0, "3 passed (3)"],
+  ])("of a run with %s names its failures, and counts only its own tests", (flags, code, counts) => {
+    const { status, stdout, stderr } = runVitest(files, flags.split(" "));
+    expect([status, /^ +Tests +(.*)/m.exec(stdout)?.[1]], stderr).toEqual([code, counts]);
+    expect([stderr.includes("breaks"), stdout.includes("is quiet")]).toEqual([code === 1, false]);
   });
+});
 
-  it("leaves out the end-to-end tests", () =>
-    expect(listSlowFiles([["test/cli/everyCommand.test.ts", 0, 50_000]])).toEqual([]));
-
-  it("is empty for the deep group", () =>
-    expect(listSlowFiles([["tests", 0, 50_000]], { filter: "deep" })).toEqual([]));
+it("the list of the slowest files counts imports and tests", () => {
+  const log = vi.spyOn(console, "log").mockImplementation(() => {});
+  onTestFinished(() => log.mockRestore());
+  const files = [...Array(100).fill(["ordinary", 100, 400]), ["tests", 0, 20_000], ["imports", 29_000, 1000]];
+  slowFileReporter.onTestRunEnd(
+    files.map(([relativeModuleId, collectDuration, duration]) => ({
+      relativeModuleId,
+      diagnostic: () => ({ collectDuration, duration }),
+    })),
+  );
+  expect(log.mock.calls.flat().slice(1, 3)).toEqual(["   30.0 s  30%  imports", "   20.0 s  20%  tests"]);
+  expect(log).toHaveBeenCalledTimes(16);
 });

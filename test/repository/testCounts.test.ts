@@ -20,7 +20,12 @@ function count(fast: Report, deep: Report | undefined, otherFiles: string[] = []
       status: tests.length === 0 || tests.some((test) => test.startsWith("failed")) ? "failed" : "passed",
       assertionResults: tests
         .map((test) => test.split(" "))
-        .map(([status, ...tags]) => ({ fullName: "works", status, tags })),
+        .map(([status, ...tags]) => ({
+          fullName: "works",
+          status,
+          tags,
+          meta: { isInOtherPart: tags.includes("rotating") },
+        })),
     }));
     writeFileSync(join(cwd, `${group}.json`), JSON.stringify({ testResults }));
   }
@@ -43,6 +48,9 @@ describe("CI's count of tests", () => {
     const skips = { c: ["skipped", "skipped deep", "todo"] };
     expect(count({ ...FAST, ...skips }, { ...DEEP, ...skips })).toEqual([0, "4 passed, 0 failed, 3 skipped\n"]);
   });
+
+  it("does not count a test of another part", () =>
+    expect(count(FAST, { ...DEEP, c: ["skipped deep rotating"] })).toEqual([0, "4 passed, 0 failed, 0 skipped\n"]));
 
   it.each<[string, Report, Report, string]>([
     ["a test failed", { c: ["failed"] }, { c: ["skipped"] }, ""],

@@ -1,3 +1,5 @@
+// @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import { createHelmFormat } from "../../src/importers/formats/helm/format.js";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";

@@ -73,32 +73,36 @@ const EXCUSES: readonly ((target: string, name: string) => Files)[] = [
 
 describe.each(Object.entries(NOTATIONS))("generated repositories in %s", (notation, write) => {
   const offset = Object.keys(NOTATIONS).indexOf(notation);
-  it.each([offset, offset + 4])("never show a worse change as better, or pass a harsher one (case %i)", async (n) => {
-    const chain = ["web", "api", "tax"].slice(0, 2 + (n % 2)).map((name) => [name, 2 + (n % 3)] as const);
-    const [victim] = chain[(n + 1) % chain.length]!;
-    // The base meets the first target and misses the last.
-    const target = `availability: ${["99%", "99.99%", "99.99999999%"][n % 3]}\n`;
-    const base = { ...write(chain), "hasim.yaml": target };
-    const failed = new Set<string>();
-    for (const [i, edit] of ([1, 0, "invalid", "deleted"] as const).entries()) {
-      const files = write(chain.map(([name, count]) => [name, name === victim ? edit : count]));
-      const isExcused = (n + i) % 2 === 0;
-      const settings = isExcused ? EXCUSES[(n + (i >> 1)) % 4]!(target, victim) : { "hasim.yaml": target };
-      const { review, comparison } = await compareFiles(base, { ...files, ...settings });
-      const { before, after } = comparison.downtimePerYear;
-      const label = `${victim}: ${edit}, ${JSON.stringify(settings)}`;
-      expect(after ?? Number.POSITIVE_INFINITY, label).toBeGreaterThanOrEqual(before!);
-      expect([comparison.resolvedFindings, comparison.newlyMetTargets], label).toEqual([[], []]);
-      expect(Boolean(comparison.settingsChanges?.length), label).toBe(isExcused);
-      for (const gate of ["missed-target", "new-finding"] as const) {
-        if (isGateFailed([gate], review, comparison)) failed.add(gate);
-        else expect([edit, failed.has(gate)], `${gate} passes ${label}`).toEqual([1, false]);
+  it.each([offset, offset + 4])(
+    "never show a worse change as better, or pass a harsher one (case %i)",
+    { tags: "rotating" },
+    async (n) => {
+      const chain = ["web", "api", "tax"].slice(0, 2 + (n % 2)).map((name) => [name, 2 + (n % 3)] as const);
+      const [victim] = chain[(n + 1) % chain.length]!;
+      // The base meets the first target and misses the last.
+      const target = `availability: ${["99%", "99.99%", "99.99999999%"][n % 3]}\n`;
+      const base = { ...write(chain), "hasim.yaml": target };
+      const failed = new Set<string>();
+      for (const [i, edit] of ([1, 0, "invalid", "deleted"] as const).entries()) {
+        const files = write(chain.map(([name, count]) => [name, name === victim ? edit : count]));
+        const isExcused = (n + i) % 2 === 0;
+        const settings = isExcused ? EXCUSES[(n + (i >> 1)) % 4]!(target, victim) : { "hasim.yaml": target };
+        const { review, comparison } = await compareFiles(base, { ...files, ...settings });
+        const { before, after } = comparison.downtimePerYear;
+        const label = `${victim}: ${edit}, ${JSON.stringify(settings)}`;
+        expect(after ?? Number.POSITIVE_INFINITY, label).toBeGreaterThanOrEqual(before!);
+        expect([comparison.resolvedFindings, comparison.newlyMetTargets], label).toEqual([[], []]);
+        expect(Boolean(comparison.settingsChanges?.length), label).toBe(isExcused);
+        for (const gate of ["missed-target", "new-finding"] as const) {
+          if (isGateFailed([gate], review, comparison)) failed.add(gate);
+          else expect([edit, failed.has(gate)], `${gate} passes ${label}`).toEqual([1, false]);
+        }
+        // Without a base, nothing shows that an entry point ever existed.
+        if (edit !== 1 && !isExcused && (edit !== "deleted" || victim !== "web"))
+          expect(isGateFailed(["missed-target"], review, undefined), label).toBe(true);
       }
-      // Without a base, nothing shows that an entry point ever existed.
-      if (edit !== 1 && !isExcused && (edit !== "deleted" || victim !== "web"))
-        expect(isGateFailed(["missed-target"], review, undefined), label).toBe(true);
-    }
-  });
+    },
+  );
 });
 
 describe.each(Object.entries(PATH_EDITS))("edits on the path of a request, with %s,", (_, [files, edits]) => {
@@ -137,7 +141,7 @@ it.each([
   [0, "missed"],
   ["invalid", "inconclusive"],
   ["deleted", "inconclusive"],
-] as const)("check and run agree on a needed service that is %s: %s", async (api, verdict) => {
+] as const)("check and run agree on a needed service that is %s: %s", { tags: "rotating" }, async (api, verdict) => {
   const folder = writeRepository(writeShop(api));
   for (const command of ["check . --fail-on missed-target", "run . --replications 20"]) {
     const { code, stdout } = await runIn(folder, `${command} --json`);
@@ -165,7 +169,7 @@ it("does not let a change make a service optional while it weakens it", async ()
   expect(isGateFailed(["new-finding"], review, comparison)).toBe(true);
 });
 
-it("misses the target if a needed service fits on no node", async () => {
+it("misses the target if a needed service fits on no node", { tags: "rotating" }, async () => {
   const writeNode = (name: string): string =>
     `apiVersion: v1\nkind: Node\nmetadata: {name: ${name}}\nstatus: {allocatable: {cpu: "4", memory: 16Gi}}\n`;
   const base: Files = { ...writeShop(3), "nodes.yaml": ["a", "b", "c"].map(writeNode).join("---\n") };
@@ -182,7 +186,7 @@ it("does not pass a Compose file whose depends_on names a deleted service", asyn
   expect((await compareFiles(files, files)).review.endToEnd!.targets).toMatchObject([{ verdict: "inconclusive" }]);
 });
 
-it("keeps the findings of a workload that nothing names, unless it is ignored", async () => {
+it("keeps the findings of a workload that nothing names, unless it is ignored", { tags: "rotating" }, async () => {
   const write = (replicas: number, settings = ""): Files => ({
     ...writeShop(3),
     "web.yaml": workload("web", 3, { API_URL: "http://api", USERS_URL: "http://users" }),

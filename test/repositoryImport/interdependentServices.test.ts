@@ -32,8 +32,12 @@ const estimateDowntime = async (folder: string): Promise<number> =>
 it.each([
   ["a mesh", 16, (i: number) => range(15 - i, i + 1)],
   ["a chain", 30, (i: number) => (i < 29 ? [i + 1] : [])],
-])("%s of services is down as long as if the entry point called each itself", async (_, count, listCallees) => {
-  const flat = await estimateDowntime(writeServices(count, (i) => (i === 0 ? range(count - 1, 1) : [])));
-  expect(flat).toBeGreaterThan(0);
-  expect((await estimateDowntime(writeServices(count, listCallees))) / flat).toBeCloseTo(1, 9);
-});
+])(
+  "%s of services is down as long as if the entry point called each itself",
+  { tags: "rotating" },
+  async (_, count, listCallees) => {
+    const flat = await estimateDowntime(writeServices(count, (i) => (i === 0 ? range(count - 1, 1) : [])));
+    expect(flat).toBeGreaterThan(0);
+    expect((await estimateDowntime(writeServices(count, listCallees))) / flat).toBeCloseTo(1, 9);
+  },
+);

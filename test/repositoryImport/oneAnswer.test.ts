@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { checkCurrentSetup, checkPlan, clusters, questions, testSystems } from "./routes.js";
 
 testSystems("plan --today and run", clusters, checkCurrentSetup, 24);

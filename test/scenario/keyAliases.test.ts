@@ -44,7 +44,9 @@ describe("mtbf, mttr, failover and distribution", () => {
     expect(simulate(WITH_ALIASES, {}, options)).toEqual(simulate(toReleasedKeys(WITH_ALIASES), {}, options));
   });
 
-  test("are accepted by the published JSON Schema, which still requires one of the two names", { tags: "deep" }, () => {
+  test("are accepted by the published JSON Schema, which still requires one of the two names", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const validate = compileJsonSchema(buildScenarioJsonSchema());
     expect(validate(parse(WITH_ALIASES))).toBe(true);
     expect(validate(parse(toReleasedKeys(WITH_ALIASES)))).toBe(true);

@@ -63,7 +63,9 @@ describe("--set", () => {
     expect(parseWith(PAIR, suggestion, "9h").problems).toBeUndefined();
   });
 
-  test("takes every default with its own value and the ends of its range, and rejects nonsense", () => {
+  test("takes every default with its own value and the ends of its range, and rejects nonsense", {
+    tags: "rotating",
+  }, () => {
     const wrong = [...catalog.presets.values()].flatMap(({ id, value, low = value, high = value }) => {
       const isAccepted = (one) => !parseWith(PAIR, `defaults.${id}`, JSON.stringify(one)).problems;
       return [...[value, low, high].filter((one) => !isAccepted(one)), ...["-1x", -1].filter(isAccepted)].map(
@@ -73,7 +75,7 @@ describe("--set", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("takes each default that an example assumes, under the name that it is listed by", () => {
+  test("takes each default that an example assumes, under the name that it is listed by", { tags: "rotating" }, () => {
     const seen = new Set<string>();
     const wrong = readdirSync("scenarios", { recursive: true })
       .filter((file) => file.endsWith(".yaml"))
@@ -121,7 +123,7 @@ describe("a stated default", () => {
     expect(modes.find(({ name }) => name === "os").life.mean).toBe(99 * 3600);
   });
 
-  test("keeps its spread if only its mean is set, as the hint for an RTO does", async () => {
+  test("keeps its spread if only its mean is set, as the hint for an RTO does", { tags: "rotating" }, async () => {
     const run = async (...more) => {
       const args = "run --arch warm-standby --survive site --rto site=2h --runs 20 --json".split(" ");
       return JSON.parse((await runHasim([...args, ...more])).stdout);
@@ -132,7 +134,7 @@ describe("a stated default", () => {
     expect(whatMattersMost.alternative.setWith[1]).toMatch(/^recovery\.declare\.mean=/);
   });
 
-  test("may be a price in the currency of the exchange rate", async () => {
+  test("may be a price in the currency of the exchange rate", { tags: "rotating" }, async () => {
     const cost = async (price) => {
       const args = "solve --arch single --host power=1kW --exchange-rate 0.5EUR --reboot-time 9m --json --power-price";
       return JSON.parse((await runHasim([...args.split(" "), price])).stdout).cost.infrastructure;

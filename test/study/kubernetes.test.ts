@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { findArchitecture } from "../../src/architectures/registry.js";
 import type { RunResult } from "../../src/results/runResult.js";
@@ -107,6 +106,7 @@ warmup: 0h`;
     ],
   ])(
     "are evicted one every 10 s, %s: with one pod each, the last recovers that much after the first",
+    { tags: ["deep", "rotating"] },
     (_, sites, after) => {
       const text = cluster(sites);
       const { spec } = parseValidScenario(text);

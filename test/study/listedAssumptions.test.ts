@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import { simulate, solve } from "../../src/index.js";
 import type { RunResult } from "../../src/results/runResult.js";

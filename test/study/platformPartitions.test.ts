@@ -1,4 +1,3 @@
-// @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NodeRole } from "../../src/cluster/nodeRolesAndEventKinds.js";
@@ -64,7 +63,9 @@ describe("a partition in an experiment on a platform", () => {
     expect([result.splitBrainSeconds, promoted(result), codes(result)]).toEqual([0, ["node-2"], []]);
   });
 
-  it("stops Proxmox altogether when no side has a majority, without a quorum: in the scenario", () => {
+  it("stops Proxmox altogether when no side has a majority, without a quorum: in the scenario", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const result = drill("proxmox", cut({ target: ["node-3", "node-4"] }), { nodes: 4 });
     expect(result.splitBrainSeconds).toBe(0);
     expect(result.timeline.filter(({ what }) => what === "stopped").map(({ subject }) => subject)).toEqual(["node-1"]);
@@ -160,6 +161,7 @@ describe("network faults on a platform in the long run", () => {
 
   it.each(["crude", "accelerated", "exact"])(
     "cost Patroni one failover for each lost port of the primary: %s",
+    { tags: ["deep", "rotating"] },
     (method) => {
       const document = {
         nodes: 2,
@@ -177,7 +179,7 @@ describe("network faults on a platform in the long run", () => {
     },
   );
 
-  it("do not affect a primary that loses only the link to its standby's room", () => {
+  it("do not affect a primary that loses only the link to its standby's room", { tags: ["deep", "rotating"] }, () => {
     const racks = ["a", "b"].map((name) => ({ name, nodes: 1 }));
     const document = { nodes: 2, network: { racks, link: { life: "1y", repair: "1h" } } };
     // The link fails once a year, and the primary's hardware once in 10,000. An interval from so few outages needs a long run.
@@ -191,7 +193,7 @@ describe("network faults on a platform in the long run", () => {
     expect(keepalived.splitBrain.secondsPerYear.high).toBeGreaterThan(3590);
   });
 
-  it("keep the cluster consistent under overlapping faults", { tags: "deep" }, () => {
+  it("keep the cluster consistent under overlapping faults", { tags: ["deep", "rotating"] }, () => {
     const wire = fc.record({
       life: fc.constantFrom("20min", "3h"),
       repair: fc.constantFrom("3s", "28s", { exponential: "1min" }, "30min"),

@@ -42,7 +42,7 @@ const OPTION_SETS: readonly Partial<SolverRunOptions>[] = [
   { maxEvents: 20_000 },
 ];
 
-it("no metric or confidence bound of a result is outside its possible range", { tags: "deep" }, () => {
+it("no metric or confidence bound of a result is outside its possible range", { tags: ["deep", "rotating"] }, () => {
   const found: string[] = [];
   for (let i = 0; i < 40; i++) {
     const text = scenario();
@@ -101,11 +101,15 @@ const OTHER_COMMANDS = [
   "drill experiment.yaml",
 ];
 
-it.each(OTHER_COMMANDS)("no metric is outside its possible range in hasim %s", { tags: "deep" }, async (command) => {
-  const { stdout, stderr } = await runHasim([...command.split(" "), "--json"], FILES);
-  expect(stdout, stderr).toMatch(/^\{/);
-  expect(findImpossibleValues(JSON.parse(stdout))).toEqual([]);
-});
+it.each(OTHER_COMMANDS)(
+  "no metric is outside its possible range in hasim %s",
+  { tags: ["deep", "rotating"] },
+  async (command) => {
+    const { stdout, stderr } = await runHasim([...command.split(" "), "--json"], FILES);
+    expect(stdout, stderr).toMatch(/^\{/);
+    expect(findImpossibleValues(JSON.parse(stdout))).toEqual([]);
+  },
+);
 
 it("long replications are split into many short ones, and a job interrupted every 15 minutes is up for half of its ten years", () => {
   const { scenario: resolved, design } = parseScenarioWithDesign(

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { simulate, solve, stack } from "../../src/index.js";
 import { HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
@@ -62,7 +61,9 @@ describe.each(SCOPES)("if the %s scope decides", (scope) => {
     expect(assessment).toMatchObject({ scope, targets: [{ name: "rpo" }] });
   });
 
-  it("the calibration to a history gives the downtime in production that it announces", async () => {
+  it("the calibration to a history gives the downtime in production that it announces", {
+    tags: ["deep", "rotating"],
+  }, async () => {
     const text = `architecture: single\nenvironment: cloud\nscope: ${scope}\n`;
     const files = { "s.yaml": text, "h.csv": readExampleFile("outages.csv") };
     const { updatedEnvironment } = (await runJson("solve s.yaml --history h.csv", files)).history;
@@ -75,12 +76,16 @@ it.each([
   ["one zone", "single", ONE_ZONE_HOURS],
   ["three zones", "quorum --zones 3", CLOUD.region],
   ["three regions", "quorum --regions 3", 0],
-])("in %s, the infrastructure adds only the outages that take down every node", async (_, design, hours) => {
-  const { assessment } = await runJson(`run --prices cloud --replications 40 --arch ${design}`);
-  const { cluster, infrastructure, production } = assessment.downtimePerYear;
-  expect(Math.abs(infrastructure - cluster - hours * HOUR)).toBeLessThan(0.15 * hours * HOUR + MINUTE);
-  expectRatio(production - infrastructure, OPERATIONS_HOURS * HOUR);
-});
+])(
+  "in %s, the infrastructure adds only the outages that take down every node",
+  { tags: ["deep", "rotating"] },
+  async (_, design, hours) => {
+    const { assessment } = await runJson(`run --prices cloud --replications 40 --arch ${design}`);
+    const { cluster, infrastructure, production } = assessment.downtimePerYear;
+    expect(Math.abs(infrastructure - cluster - hours * HOUR)).toBeLessThan(0.15 * hours * HOUR + MINUTE);
+    expectRatio(production - infrastructure, OPERATIONS_HOURS * HOUR);
+  },
+);
 
 it.each([
   [
@@ -101,7 +106,7 @@ describe("the network partitions of a pair in a stack", () => {
   const getPartitions = ({ assessment }: Pick<ReturnType<typeof stack>, "assessment">) =>
     assessment.causes.find(({ cause }) => cause === "partition")?.downtimePerYear ?? 0;
 
-  it("cost what they do in a pair by itself, once for each pair that is needed", () => {
+  it("cost what they do in a pair by itself, once for each pair that is needed", { tags: ["deep", "rotating"] }, () => {
     const alone = getPartitions(simulate(PAIR, {}, QUICK));
     expect(alone).toBeGreaterThan(MINUTE);
     const two = { app: { ...PAIR, dependsOn: ["db"] }, db: PAIR };
@@ -112,7 +117,7 @@ describe("the network partitions of a pair in a stack", () => {
     expect(getPartitions(evaluate("cluster", { web: { ...PAIR, state: "stateless" } }))).toBe(0);
   });
 
-  it("count against its RPO in production, as they do in a pair by itself", () => {
+  it("count against its RPO in production, as they do in a pair by itself", { tags: ["deep", "rotating"] }, () => {
     const objectives = { rpo: "1h" };
     const { verdicts } = simulate({ ...PAIR, objectives, scope: "production" }, {}, QUICK).assessment.targets[0]!;
     expect(verdicts).toEqual({ cluster: "met", infrastructure: "met", production: "inconclusive" });
@@ -123,6 +128,7 @@ describe("the network partitions of a pair in a stack", () => {
 
 it.each(["--arch n+1 --nodes 6 --rto 2m", "shop.yaml"])(
   "run %s counts the infrastructure, in at most 25 lines",
+  { tags: ["deep", "rotating"] },
   async (input) => {
     const shop = `stack:
   services:

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { expect, test } from "vitest";
 import { runHasim } from "../cli/runCli.js";
 

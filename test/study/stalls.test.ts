@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";

@@ -64,7 +64,7 @@ describe.each(Object.keys(PLATFORM_REGISTRY) as PlatformName[])("on %s", (name) 
   const design = runs.includes("majorityDecides") ? "architecture: quorum" : STANDBYS;
 
   if (!sharesLoad)
-    it("a lost host costs the detection, the stated failover and the start", () => {
+    it("a lost host costs the detection, the stated failover and the start", { tags: "rotating" }, () => {
       const stated = build(design, `platform: ${name}`, HOST, TIMES);
       const usual = solveOutage(build(design, `platform: ${name}`, HOST));
       const { detection, outage } = getOwnTimes(stated.scenario);

@@ -47,18 +47,22 @@ describe.each(ARCHITECTURES)("$name", (architecture) => {
     ...(isMultiSiteArchitecture(architecture) && { sites: SITES }),
   };
 
-  test.each(Object.entries(CONTEXTS))("%s, an input that is said to have no effect changes no figure", (_, context) => {
-    const base = merge(design, architecture.serves === false ? { ...context, service: {} } : context);
-    const { figures, warnings } = evaluate(base);
-    expect(warnings.filter(({ field }) => field)).toEqual([]);
-    for (const [field, input] of Object.entries(INPUTS)) {
-      const document = merge(base, input);
-      if (check(document).length > 0) continue;
-      const changed = evaluate(document);
-      const isReported = changed.warnings.some((warning) => warning.field === field);
-      // With a load, the minimum decides whether one node is enough, which it is here either way.
-      if (field === "service.minimum" && document.service.demand) expect(isReported).toBe(false);
-      else expect.soft({ field, isReported }).toEqual({ field, isReported: changed.figures === figures });
-    }
-  });
+  test.each(Object.entries(CONTEXTS))(
+    "%s, an input that is said to have no effect changes no figure",
+    { tags: "rotating" },
+    (_, context) => {
+      const base = merge(design, architecture.serves === false ? { ...context, service: {} } : context);
+      const { figures, warnings } = evaluate(base);
+      expect(warnings.filter(({ field }) => field)).toEqual([]);
+      for (const [field, input] of Object.entries(INPUTS)) {
+        const document = merge(base, input);
+        if (check(document).length > 0) continue;
+        const changed = evaluate(document);
+        const isReported = changed.warnings.some((warning) => warning.field === field);
+        // With a load, the minimum decides whether one node is enough, which it is here either way.
+        if (field === "service.minimum" && document.service.demand) expect(isReported).toBe(false);
+        else expect.soft({ field, isReported }).toEqual({ field, isReported: changed.figures === figures });
+      }
+    },
+  );
 });

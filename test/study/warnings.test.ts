@@ -136,7 +136,7 @@ describe("warnings of split-brain risks", () => {
     [4, "quorum: dynamic", []],
     [5, "quorum: {policy: votequorum, lastManStanding: true}", ["last-man-not-alone"]],
     [5, "quorum: {policy: votequorum, lastManStanding: true, waitForAll: true}\nfencing: {}", []],
-  ])("%i nodes, %s: %j", (nodes, quorum, codes) => {
+  ])("%i nodes, %s: %j", { tags: "rotating" }, (nodes, quorum, codes) => {
     expect(listQuorumWarnings(nodes, quorum)).toEqual(codes);
   });
 });

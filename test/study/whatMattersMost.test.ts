@@ -49,7 +49,7 @@ describe("what matters most", () => {
 });
 
 describe("what matters most", { tags: "deep" }, () => {
-  it("saves the difference of two transfer times with a faster restore", async () => {
+  it("saves the difference of two transfer times with a faster restore", { tags: "rotating" }, async () => {
     const { seconds, alternative } = (await run(LARGE_RESTORE)).whatMattersMost!;
     expect(seconds - alternative!.seconds).toBeCloseTo(40e12 / 100e6 - 40e12 / 680e6, 0);
   });
@@ -65,7 +65,7 @@ describe("what matters most", { tags: "deep" }, () => {
     ["--rto 70s --availability 99.9%", "rto"],
     ["--rto 1d --availability 99.9995%", "downtime"],
     ["--rto 70s --availability 99.9999%", "downtime"],
-  ])("with %s is about the %s", async (targets, metric) =>
+  ])("with %s is about the %s", { tags: "rotating" }, async (targets, metric) =>
     expect((await run(`${PAIR} ${targets}`)).whatMattersMost!.metric).toBe(metric),
   );
 
@@ -86,7 +86,7 @@ describe("what matters most", { tags: "deep" }, () => {
     ["--arch backup-and-restore --rpo 4h", "backup.every"],
     ["--platform patroni --rto 40s", "platform.settings.ttl"],
     ["--platform redis-sentinel", "takeoverFailed"],
-  ])("in run %s is %s, which the pasted hint replaces", async (flags, what) => {
+  ])("in run %s is %s, which the pasted hint replaces", { tags: "rotating" }, async (flags, what) => {
     const before = await run(flags);
     const after = await run(flags, ...pasteHint(await print(`run ${flags} --method episodes`)));
     expect(before.whatMattersMost!.what).toBe(what);
@@ -97,6 +97,7 @@ describe("what matters most", { tags: "deep" }, () => {
 
   it.each(["--rto 4h --rpo 15m --survive site", "--rto 15m --prices cloud", "--downtime-cost $9000/h"])(
     "in plan %s is no longer assumed with the arguments that it gives",
+    { tags: "rotating" },
     async (flags) => {
       const listDecisive = async (...more: string[]) =>
         (JSON.parse(await print(`plan ${flags} --json`, ...more)) as PlanResult).recommendation!.robustness!.decisive;
@@ -109,12 +110,13 @@ describe("what matters most", { tags: "deep" }, () => {
 });
 
 describe("a default screen", { tags: "deep" }, () => {
-  it("says why an option of a plan misses a target that its cell seems to meet", async () =>
+  it("says why an option of a plan misses a target that its cell seems to meet", { tags: "rotating" }, async () =>
     expect(unwrap(await print("plan --rto node=15m,application=5s --prices cloud"))).toMatch(
       /\ds; others ✗\* .*\* .*pplication failures take \d+s, over the RTO of 5s/,
-    ));
+    ),
+  );
 
-  it("has the nines and the data loss of the main job, in under 110 words", async () => {
+  it("has the nines and the data loss of the main job, in under 110 words", { tags: "rotating" }, async () => {
     const screen = await print("run --arch n+1 --nodes 6");
     const [, minutes, seconds, nines] = /Server failures +(\d+)m (\d+)s +\S+ +(\S+)/.exec(screen)!.map(Number);
     expect(nines).toBeCloseTo(-Math.log10((60 * minutes! + seconds!) / 31_557_600), 1);

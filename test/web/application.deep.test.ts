@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 
 import { copyFileSync } from "node:fs";
 import { join, resolve } from "node:path";

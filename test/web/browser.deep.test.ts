@@ -38,7 +38,9 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     return openPage(chromium, /file:\S+/.exec(stdout)![0]);
   }
 
-  it("plays a failure and computes the metrics without input, from disk and from a server", async () => {
+  it("plays a failure and computes the metrics without input, from disk and from a server", {
+    tags: "rotating",
+  }, async () => {
     const { address: hosted, requested } = await servePage();
     for (const address of [DEFAULT_PAGE_URL, hosted]) {
       const page = await openPage(chromium, address, { reducedMotion: "no-preference", refinesMetrics: true });
@@ -50,7 +52,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(requested).toEqual(["/"]);
   });
 
-  it("shows a retry storm and prevents it", async () => {
+  it("shows a retry storm and prevents it", { tags: "rotating" }, async () => {
     const page = await openPage(chromium, DEFAULT_PAGE_URL);
     await findButton(page, "Retry storm").click();
     await findButton(page, "limit each queue to 25 requests").waitFor();
@@ -60,7 +62,9 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(await readInnerText(page, ".outcome b")).toMatch(/ 5(\.\d)?% of all requests fail/);
   });
 
-  it("shows the first example before any worker responds, as the engine then computes it", async () => {
+  it("shows the first example before any worker responds, as the engine then computes it", {
+    tags: "rotating",
+  }, async () => {
     const early = await chromium.newPage({ reducedMotion: "reduce", viewport: { width: 1280, height: 800 } });
     onTestFinished(() => early.close());
     await early.addInitScript("Worker.prototype.postMessage = () => {}");
@@ -152,7 +156,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     });
   });
 
-  it("injects faults into a zone, a link and a disk", async () => {
+  it("injects faults into a zone, a link and a disk", { tags: "rotating" }, async () => {
     const page = await openPage(chromium);
     await page.getByLabel("Sites").fill("2");
     await waitForPlayback(page);
@@ -169,7 +173,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     }
   });
 
-  it("names every state in full on a phone, above a time axis", async () => {
+  it("names every state in full on a phone, above a time axis", { tags: "rotating" }, async () => {
     const link = await encodeShareLink({ setting: { scenario: "architecture: active-passive\n" } });
     const page = await openPage(chromium, DEFAULT_PAGE_URL + link, {
       colorScheme: "dark",
@@ -198,7 +202,9 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     for (const [i, tick] of ticks.entries()) expect(tick.right).toBeLessThan(ticks[i + 1]?.left ?? 360);
   });
 
-  it("treats a title as text, and keeps its state after an invalid scenario or link", async () => {
+  it("treats a title as text, and keeps its state after an invalid scenario or link", {
+    tags: "rotating",
+  }, async () => {
     const title = "</script><!-- <b>R&D</b> $& {{view}}";
     const page = await openExplored(`title: '${title}'\narchitecture: quorum\n`);
     await unfold(page, "Scenario and commands");
@@ -210,7 +216,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(await readInnerText(page, "h1")).toBe(title);
   });
 
-  it("decides for a scenario that has only needs, and plays the recommended design", async () => {
+  it("decides for a scenario that has only needs, and plays the recommended design", { tags: "rotating" }, async () => {
     const page = await openExplored("needs: {objectives: {rto: 2min}, constraints: {architectures: [quorum]}}\n");
     expect(await page.getByRole("tab", { selected: true }).innerText()).toMatch(/^Decide/);
     await findButton(page, "Watch it fail").click();
@@ -219,7 +225,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(await page.getByLabel("Architecture").inputValue()).toBe("quorum");
   });
 
-  it("plays the file of another program", async () => {
+  it("plays the file of another program", { tags: "rotating" }, async () => {
     const page = await openExplored(scenario("files/patroni.yml"), "patroni.yml");
     expect(await readInnerText(page, ".outcome b")).toMatch(/^Failover/);
     expect(await page.getByLabel("Scenario text").inputValue()).toContain("name: patroni");
@@ -269,7 +275,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
       ({ page } = await visitPage(chromium, DEFAULT_PAGE_URL));
     }, 120_000);
 
-    it.each(texts)("%s", async (_, text) => {
+    it.each(texts)("%s", { tags: "rotating" }, async (_, text) => {
       await page.goto(DEFAULT_PAGE_URL + (await encodeShareLink({ setting: { scenario: text } })));
       await expect.poll(() => page.getByLabel("Scenario text").inputValue(), { timeout: 120_000 }).toBe(text);
       await waitForPlayback(page);

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { expect, it } from "vitest";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { runHasim } from "../cli/runCli.js";

@@ -46,16 +46,20 @@ describe("config files on the page", { tags: "chromium" }, () => {
   }, 120_000);
   afterAll(() => chromium.close(), 120_000);
 
-  it.each(["cloudformation.yml", "cib.xml"])("derives the same scenario from %s as the command", async (name) => {
-    const page = await openPage(chromium);
-    await page.locator(".config-files input[type=file]").setInputFiles([toUpload(name)]);
-    await waitForStatus(page, name);
-    const { stdout } = await runHasim(["explore", name], { [name]: readExample(name) });
-    const html = readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
-    expect(await readScenario(page)).toBe(JSON.parse(/id="given">(.*?)<\/script>/.exec(html)[1]).setting.scenario);
-  });
+  it.each(["cloudformation.yml", "cib.xml"])(
+    "derives the same scenario from %s as the command",
+    { tags: "rotating" },
+    async (name) => {
+      const page = await openPage(chromium);
+      await page.locator(".config-files input[type=file]").setInputFiles([toUpload(name)]);
+      await waitForStatus(page, name);
+      const { stdout } = await runHasim(["explore", name], { [name]: readExample(name) });
+      const html = readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
+      expect(await readScenario(page)).toBe(JSON.parse(/id="given">(.*?)<\/script>/.exec(html)[1]).setting.scenario);
+    },
+  );
 
-  it("shows the findings of a folder, says why it is down, and applies a fix", async () => {
+  it("shows the findings of a folder, says why it is down, and applies a fix", { tags: "rotating" }, async () => {
     const name = "<img src=x onerror=alert(1)>.yaml";
     const folder = writeRepository({
       [name]: `${workload("web", 2, { API_URL: "http://api" })}---\n${workload("api", 0)}`,
@@ -75,7 +79,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
     expect(await readInnerText(page, ".application .caveat")).toMatch(/^Range before the fixes/);
   });
 
-  it("says where a misplaced key of a scenario belongs", async () => {
+  it("says where a misplaced key of a scenario belongs", { tags: "rotating" }, async () => {
     const page = await openPage(chromium);
     await unfold(page, "Scenario and commands");
     await page.getByLabel("Scenario text").fill("architecture: quorum\nrto: 1min\n");
@@ -115,7 +119,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
     await waitForStatus(page, /in pasted-1\.\s*Checked: etcd/);
   });
 
-  it("reads dropped and pasted files, and shares their scenario without them", async () => {
+  it("reads dropped and pasted files, and shares their scenario without them", { tags: "rotating" }, async () => {
     const { address, requested } = await servePage();
     const page = await openPage(chromium, address);
     const dataTransfer = await page.evaluateHandle(

@@ -101,19 +101,23 @@ describe("a bad value", { tags: "deep" }, () => {
     ],
   } as const;
 
-  it.each(Object.entries(JOBS))("is shown at its field, whichever it is, for %s", async (_, [fields, answer]) => {
-    for (const field of fields) {
-      const error = await (async () => answer({ [field.name]: "nonsense" }))().catch((thrown) => thrown);
-      expect(error, field.name).toBeInstanceOf(InputError);
-      const problem = error.problems.find((one) => isProblemOf(field, one));
-      expect(problem, JSON.stringify([field.name, error.problems])).toBeDefined();
-      expect(describeProblem(problem, fields)).not.toContain("--");
-    }
-  });
+  it.each(Object.entries(JOBS))(
+    "is shown at its field, whichever it is, for %s",
+    { tags: "rotating" },
+    async (_, [fields, answer]) => {
+      for (const field of fields) {
+        const error = await (async () => answer({ [field.name]: "nonsense" }))().catch((thrown) => thrown);
+        expect(error, field.name).toBeInstanceOf(InputError);
+        const problem = error.problems.find((one) => isProblemOf(field, one));
+        expect(problem, JSON.stringify([field.name, error.problems])).toBeDefined();
+        expect(describeProblem(problem, fields)).not.toContain("--");
+      }
+    },
+  );
 
   it.each(["compare", "service", "load"])(
     "in another currency gets a fix that works, for %s",
-    { tags: "deep" },
+    { tags: ["deep", "rotating"] },
     async (job) => {
       const [fields, answer] = JOBS[job];
       const form = { "downtime-cost": "€2000/h", price: "€9000" };

@@ -64,31 +64,35 @@ function measureOwnDowntime(scenario: string, name: string): number {
 }
 
 describe("the review on the page of hasim explore", () => {
-  it.each(Object.entries(SYSTEMS))("of %s is that of check, and its fixes do what they say", async (_, system) => {
-    const [path, files] = system;
-    const folder = writeRepository(files);
-    const printed = toWords((await runIn(folder, `check ${path} --format markdown`)).stdout);
-    const { findings } = JSON.parse((await runIn(folder, `check ${path} --json`)).stdout).review;
-    const { setting, review } = await explore(folder, path);
+  it.each(Object.entries(SYSTEMS))(
+    "of %s is that of check, and its fixes do what they say",
+    { tags: "rotating" },
+    async (_, system) => {
+      const [path, files] = system;
+      const folder = writeRepository(files);
+      const printed = toWords((await runIn(folder, `check ${path} --format markdown`)).stdout);
+      const { findings } = JSON.parse((await runIn(folder, `check ${path} --json`)).stdout).review;
+      const { setting, review } = await explore(folder, path);
 
-    for (const text of PRIVATE) expect(JSON.stringify({ setting, review })).not.toContain(text);
-    expect(new Set(review.findings.map(({ code }) => code))).toEqual(new Set(findings.map(({ code }) => code)));
-    for (const text of [review.answer, ...review.findings.map(({ blocks }) => blocks)].flatMap(listTexts))
-      expect(printed).toContain(toWords(text));
-    expect([review.scenario, applyFixes(review.fixable, []).system]).toEqual([setting.scenario, setting.scenario]);
+      for (const text of PRIVATE) expect(JSON.stringify({ setting, review })).not.toContain(text);
+      expect(new Set(review.findings.map(({ code }) => code))).toEqual(new Set(findings.map(({ code }) => code)));
+      for (const text of [review.answer, ...review.findings.map(({ blocks }) => blocks)].flatMap(listTexts))
+        expect(printed).toContain(toWords(text));
+      expect([review.scenario, applyFixes(review.fixable, []).system]).toEqual([setting.scenario, setting.scenario]);
 
-    const promises = review.findings.flatMap(({ code, blocks, fix }) => {
-      const [, service] = /Effect: .* for (.+) alone/.exec(listTexts(blocks).join("\n")) ?? [];
-      return service ? { fix, ...findings.find((one) => one.code === code && one.service === service) } : [];
-    });
-    expect(promises).not.toEqual([]);
-    for (const { fix, service, effect } of promises) {
-      const { before, after } = applyFixes(review.fixable, [fix.index]);
-      const avoided = measureOwnDowntime(before, service) - measureOwnDowntime(after, service);
-      // An effect is estimated to within 10%.
-      expect(Math.abs(avoided - (effect.now.mean - effect.mended.mean))).toBeLessThan(0.1 * effect.now.mean);
-    }
-  });
+      const promises = review.findings.flatMap(({ code, blocks, fix }) => {
+        const [, service] = /Effect: .* for (.+) alone/.exec(listTexts(blocks).join("\n")) ?? [];
+        return service ? { fix, ...findings.find((one) => one.code === code && one.service === service) } : [];
+      });
+      expect(promises).not.toEqual([]);
+      for (const { fix, service, effect } of promises) {
+        const { before, after } = applyFixes(review.fixable, [fix.index]);
+        const avoided = measureOwnDowntime(before, service) - measureOwnDowntime(after, service);
+        // An effect is estimated to within 10%.
+        expect(Math.abs(avoided - (effect.now.mean - effect.mended.mean))).toBeLessThan(0.1 * effect.now.mean);
+      }
+    },
+  );
 
   it("combines a fix that replaces a platform with one that changes its settings, in either order", async () => {
     const database = workload("db", 1, {}, "postgres:16").replace("kind: Deployment", "kind: StatefulSet");

@@ -58,14 +58,16 @@ describe("what people type", () => {
     expect(flags).toEqual(expect.arrayContaining(Object.keys(FLAG_SYNONYMS)));
   });
 
-  test("--sites spreads a design, and lets a plan use that many", async () => {
+  test("--sites spreads a design, and lets a plan use that many", { tags: "rotating" }, async () => {
     const { layout } = await readJson("run pair --sites 2 --runs 2");
     expect(layout.places.map(({ kind }: { kind: string }) => kind)).toEqual(["site", "site"]);
     const small = "plan --rto 2d --architectures single --max-nodes 1";
     expect(await readJson(`${small} --sites 2`)).toEqual(await readJson(`${small} --max-sites 2`));
   });
 
-  test("a load needs no target and its growth no horizon, and the result says what is assumed", async () => {
+  test("a load needs no target and its growth no horizon, and the result says what is assumed", {
+    tags: "rotating",
+  }, async () => {
     const short = await readJson("capacity --load 100/s --per-node 100/s --growth 5%");
     const full = await readJson(
       "capacity --demand 100/s --capacity-per-node 100/s --growth 5% --horizon 5y --availability 99.9%",
@@ -76,13 +78,13 @@ describe("what people type", () => {
     expect(capacity({ demand: "100/s", capacityPerNode: "100/s", growth: "5%" })).toMatchObject({ steps: full.steps });
   });
 
-  test("the library's plan takes its targets at the top level", () => {
+  test("the library's plan takes its targets at the top level", { tags: "rotating" }, () => {
     const constraints = { architectures: ["single"], maxNodes: 1 };
     const targets = { rto: "2d", rpo: "2d" };
     expect(plan({ ...targets, needs: { constraints } })).toEqual(plan({ needs: { constraints, objectives: targets } }));
   });
 
-  test("compare takes products, sizes and a repeated flag", async () => {
+  test("compare takes products, sizes and a repeated flag", { tags: "rotating" }, async () => {
     const listDesigns = async (line: string) =>
       (await readJson(`compare ${line} --runs 2`)).results.map(
         ({ architecture, nodes }: Record<string, unknown>) => `${architecture}/${nodes}`,
@@ -102,7 +104,7 @@ describe("what people type", () => {
   test("capacity answers for GPUs as run does", async () =>
     expect((await readJson("capacity --gpus 8 --horizon 1y")).gpuJob).toMatchObject({ gpus: 8, servers: 1 }));
 
-  test("a report named .pdf is written as a page to print, and replaces no file", async () => {
+  test("a report named .pdf is written as a page to print, and replaces no file", { tags: "rotating" }, async () => {
     const folder = createTempFolder();
     const { code, stderr, files } = await runHasim(
       "solve single --report cio.pdf".split(" "),
@@ -154,7 +156,7 @@ test("names a running VM that has CPUs but no memory", { tags: "deep" }, async (
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/"db2" \(row 3\) has no memory\. No host/);
 });
 
-test("a quote in euros is bought in euros", async () => {
+test("a quote in euros is bought in euros", { tags: "rotating" }, async () => {
   const { stdout } = await runHasim("capacity --load 1200/s --per-node 500/s --host price=€7000".split(" "));
   expect(stdout).toMatch(/^You need 4 nodes .* for €28,000\./);
 });

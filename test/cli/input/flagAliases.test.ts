@@ -25,7 +25,9 @@ describe("other names of flags and values", () => {
     ["run single --Runs 3 --replications 3 --method RareEvent", "run single --replications 3 --method accelerated"],
     ["drill etcd --fault kill --runs 5", "drill etcd --fault kill --trials 5"],
     ["trace single --run 2 --cause os", "trace single --replication 2 --origin os"],
-  ])("hasim %s", async (line, released) => expect(await readJson(line)).toEqual(await readJson(released)));
+  ])("hasim %s", { tags: "rotating" }, async (line, released) =>
+    expect(await readJson(line)).toEqual(await readJson(released)),
+  );
 
   test("a sweep varies a flag under either name", async () => {
     const sweep = (names: string[]) =>
@@ -99,7 +101,7 @@ describe("--format", () => {
     expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }),
   );
 
-  test("a merge prints in the format of its shards, unless it is given another", { tags: "deep" }, async () => {
+  test("a merge prints in the format of its shards, unless it is given another", { tags: "rotating" }, async () => {
     const sweep = "sweep n+1 --vary nodes=3,4 --method monte-carlo --runs 2";
     const whole = async (format: string) => (await hasim(`${sweep} -o ${format}`)).stdout;
     for (const format of ["markdown", "json"]) {
@@ -129,20 +131,20 @@ describe("--zones and --regions", () => {
     ["--zones 2", { architecture: "quorum", sites: [{ name: "rack", nodes: 5 }] }, domains("zone", [3, 2])],
     ["--regions 2", { architecture: "pilot-light", nodes: 6 }, domains("region", [3, 3])],
     ["--regions 2 --zones 2", { architecture: "multi-site" }, regionsOfZones],
-  ])("%s on %j equals the sites written out", async (flags, scenario, sites) => {
+  ])("%s on %j equals the sites written out", { tags: "rotating" }, async (flags, scenario, sites) => {
     const run = "run s.yaml --method monte-carlo --runs 2 --max-events 5000 --environment none";
     expect(await readJson(`${run} ${flags}`, asFile(scenario))).toEqual(
       await readJson(run, asFile({ ...scenario, sites })),
     );
   });
 
-  test("each design of a comparison is spread by its own size", { tags: "deep" }, async () => {
+  test("each design of a comparison is spread by its own size", { tags: "rotating" }, async () => {
     const { results } = await readJson("compare single active-passive --mtbf 1y --zones 2 --method exact");
     expect(results[1].availability).toEqual((await readJson("solve active-passive --mtbf 1y --zones 2")).availability);
     expect(results[0].availability).toEqual((await readJson("solve single --mtbf 1y --zones 1")).availability);
   });
 
-  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "deep" }, async (kind) => {
+  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "rotating" }, async (kind) => {
     const needs = {
       objectives: { rto: { [kind]: "2h" } },
       constraints: { architectures: ["single", "active-passive"] },

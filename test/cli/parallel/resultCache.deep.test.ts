@@ -21,7 +21,7 @@ const blockFolder = (keep: string) => join(keep, readdirSync(keep)[0]!);
 
 afterEach(() => vi.unstubAllEnvs());
 
-it("worker threads compute blocks without changing the output", async () => {
+it("worker threads compute blocks without changing the output", { tags: "rotating" }, async () => {
   vi.stubEnv("HASIM_DEBUG", "1");
   const [one, three] = [
     await runHasim([...run(60_000), "--workers", "1"]),
@@ -32,20 +32,24 @@ it("worker threads compute blocks without changing the output", async () => {
   expect(three.stderr).toMatch(/"elsewhere":[1-9].*"failed":0/);
 });
 
-it.each([run(2_000), sweep("3..5"), PLAN])("%s recomputes only damaged blocks", async (...args) => {
-  const keep = createTempFolder();
-  const { stdout } = await runHasim(args);
-  const kept = () => runHasim([...args, "--keep", keep]);
-  expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/ [1-9]\d* computed/) });
-  expect(await kept()).toMatchObject({ stdout, stderr: expect.stringContaining(" 0 computed") });
-  const files = readdirSync(blockFolder(keep)).map((name) => join(blockFolder(keep), name));
-  const another = readFileSync(files[0]!);
-  for (const [i, file] of files.entries())
-    writeFileSync(file, [readFileSync(file).subarray(0, -1), another, ""][i % 3]!);
-  expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/\d+ damaged and recomputed/) });
-});
+it.each([run(2_000), sweep("3..5"), PLAN])(
+  "%s recomputes only damaged blocks",
+  { tags: "rotating" },
+  async (...args) => {
+    const keep = createTempFolder();
+    const { stdout } = await runHasim(args);
+    const kept = () => runHasim([...args, "--keep", keep]);
+    expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/ [1-9]\d* computed/) });
+    expect(await kept()).toMatchObject({ stdout, stderr: expect.stringContaining(" 0 computed") });
+    const files = readdirSync(blockFolder(keep)).map((name) => join(blockFolder(keep), name));
+    const another = readFileSync(files[0]!);
+    for (const [i, file] of files.entries())
+      writeFileSync(file, [readFileSync(file).subarray(0, -1), another, ""][i % 3]!);
+    expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/\d+ damaged and recomputed/) });
+  },
+);
 
-it("a changed command computes only new blocks, and another seed all of them", async () => {
+it("a changed command computes only new blocks, and another seed all of them", { tags: "rotating" }, async () => {
   const keep = createTempFolder();
   const counts = async (args: string[]) => {
     const { stdout, stderr } = await runHasim([...args, "--keep", keep]);
@@ -60,7 +64,10 @@ it("a changed command computes only new blocks, and another seed all of them", a
   expect((await counts(sweep("3..6")))[0]).toBe(2);
 });
 
-it(`a run that is killed ${KILLS} times still gives identical output`, { timeout: 30_000 * KILLS }, async () => {
+it(`a run that is killed ${KILLS} times still gives identical output`, {
+  tags: "rotating",
+  timeout: 30_000 * KILLS,
+}, async () => {
   const [keep, args] = [createTempFolder(), run(4_000 * KILLS)];
   const kept = [...args, "--keep", keep, "--workers", "2"];
   await runHasim([...run(100), "--keep", keep]);

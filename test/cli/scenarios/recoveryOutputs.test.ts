@@ -18,7 +18,7 @@ async function ask(args: string[], files = {}) {
   return { code, ...JSON.parse(stdout) };
 }
 
-it("buys the hosts that capacity does", async () => {
+it("buys the hosts that capacity does", { tags: "rotating" }, async () => {
   const hosts = ["--quotes", inScenarios("inventory/quotes.csv"), "--overcommit", "3", "--spares", "2"];
   const { disasterRecovery, code } = await ask(["plan", VMS, "--tiers", TIERS, "--restores", RESTORES, ...hosts]);
   const { purchase } = await ask(["capacity", VMS, ...hosts]);
@@ -26,7 +26,7 @@ it("buys the hosts that capacity does", async () => {
   expect(disasterRecovery.restoreRate).toMatchObject({ source: "measured", bytesPerSecond: 7730e9 / (336 * 60) });
 });
 
-it("plans a repository, and keeps the keys of a stack's plan with --max-sites", async () => {
+it("plans a repository, and keeps the keys of a stack's plan with --max-sites", { tags: "rotating" }, async () => {
   const flags = ["--survive", "region", "--rto", "8h", "--restore-rate", "1GB/s", "--set", "recovery.declare=5m"];
   const { disasterRecovery } = await ask(["plan", inScenarios("repository"), ...flags]);
   expect([disasterRecovery.place, disasterRecovery.tiers.length > 1]).toEqual(["cloud", true]);
@@ -65,7 +65,7 @@ const CROWDED = {
 it.each([
   ["the example", { "vms.csv": readFileSync(VMS, "utf8"), "tiers.csv": readFileSync(TIERS, "utf8") }],
   ["a crowded plan", CROWDED],
-])("writes the runbook of %s, and a report of two pages", async (_, files) => {
+])("writes the runbook of %s, and a report of two pages", { tags: "rotating" }, async (_, files) => {
   const folder = createTempFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const [vms, tiers, report, csv] = ["vms.csv", "tiers.csv", "report.html", "runbook.csv"].map((name) =>
@@ -117,7 +117,7 @@ it("asks for the CPUs and memory of a list of disks", async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining('"vCPUs"')]);
 });
 
-it("misses the targets on a link that leaves no room for the first copy", async () => {
+it("misses the targets on a link that leaves no room for the first copy", { tags: "rotating" }, async () => {
   // The changes are 5% of 10.7 TB a day, or 49.7 Mbit/s.
   const codes = [(await planSite(["--link", "50Mbit/s"])).code, (await planSite(["--link", "70Mbit/s"])).code];
   expect(codes).toEqual([1, 0]);
@@ -130,7 +130,7 @@ it("takes the cheaper place if neither is within the budget", async () => {
   });
 });
 
-it("pays for a whole cabinet and for power, whatever the quote", async () => {
+it("pays for a whole cabinet and for power, whatever the quote", { tags: "rotating" }, async () => {
   const listCosts = async (price: string) => {
     const { disasterRecovery } = await planSite(["--host", `cores=32,memory=512GB,power=500W,price=${price}`]);
     const sum = (item: RegExp) =>
@@ -142,7 +142,7 @@ it("pays for a whole cabinet and for power, whatever the quote", async () => {
   expect(inEuros).toEqual([expect.closeTo(0.9 * space), expect.closeTo(0.9 * power)]);
 });
 
-it("gives a service its own RTO, and a tier that of its table", async () => {
+it("gives a service its own RTO, and a tier that of its table", { tags: "rotating" }, async () => {
   const files = {
     "s.yaml": `stack:
   services:

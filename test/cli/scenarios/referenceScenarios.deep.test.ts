@@ -11,7 +11,7 @@ const files = readdirSync(folder)
   .map((name) => folder + name);
 
 describe("the reference scenarios", () => {
-  it("all verify, exactly and by simulation", async () => {
+  it("all verify, exactly and by simulation", { tags: "rotating", timeout: 300_000 }, async () => {
     const { code, stdout, stderr } = await runHasim([
       "verify",
       ...files,
@@ -36,5 +36,5 @@ describe("the reference scenarios", () => {
     expect(skipped).toEqual(["cold-deterministic.yaml exact", "hot-deterministic.yaml exact"]);
     expect(checks.filter((check) => check.reading === "exact" && check.verdict === "pass").length).toBe(88);
     expect(code).toBe(0);
-  }, 300_000);
+  });
 });

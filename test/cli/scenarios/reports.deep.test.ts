@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -46,14 +46,10 @@ describe("rare suspicions match a reference that simulates each loss", () => {
     [0.01, 2, SAMPLES],
     [0.005, 2, SAMPLES],
     [0.01, 3, 2000],
-  ])(
-    "loss %d, %i misses",
-    (loss, misses, count) => {
-      const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
-      expectMatchesReference(distribution, (stream) => simulateEachLoss(loss, misses, stream), { count, seed: 1500 });
-    },
-    LONG,
-  );
+  ])("loss %d, %i misses", { tags: "rotating", timeout: LONG }, (loss, misses, count) => {
+    const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
+    expectMatchesReference(distribution, (stream) => simulateEachLoss(loss, misses, stream), { count, seed: 1500 });
+  });
 
   it("one draw replaces over 10,000 heartbeats at 1% loss or less with three misses", () => {
     for (const loss of [0.01, 0.005, 0.001]) {

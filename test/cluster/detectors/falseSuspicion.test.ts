@@ -33,6 +33,7 @@ const samplesFor = (mean: number): number => Math.max(2000, Math.min(20_000, Mat
 describe("skip-ahead sampling matches simulating each heartbeat, with independent losses", () => {
   it.each(INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })))(
     "loss $loss, $misses misses",
+    { tags: "rotating" },
     ({ loss, misses, i }) => {
       const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
       expectMatchesReference(distribution, (stream) => simulateEachHeartbeat(loss, misses, stream), {
@@ -44,13 +45,17 @@ describe("skip-ahead sampling matches simulating each heartbeat, with independen
 });
 
 describe("skip-ahead sampling matches simulating each heartbeat, with bursty losses (Gilbert-Elliott)", () => {
-  it.each(BURSTY.map(([link, misses], i) => ({ link, misses, i })))("$link, $misses misses", ({ link, misses, i }) => {
-    const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
-    expectMatchesReference(distribution, (s) => simulateBurstyHeartbeats(link, misses, s), {
-      count: samplesFor(distribution.mean),
-      seed: 300 + i,
-    });
-  });
+  it.each(BURSTY.map(([link, misses], i) => ({ link, misses, i })))(
+    "$link, $misses misses",
+    { tags: "rotating" },
+    ({ link, misses, i }) => {
+      const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
+      expectMatchesReference(distribution, (s) => simulateBurstyHeartbeats(link, misses, s), {
+        count: samplesFor(distribution.mean),
+        seed: 300 + i,
+      });
+    },
+  );
 
   it("a link with two identical states has independent losses", () => {
     const same = burstyBeatsUntilSuspicion({ lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 }, 3);

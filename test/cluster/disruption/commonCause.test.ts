@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";

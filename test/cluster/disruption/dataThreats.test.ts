@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatRunResultDetails } from "../../../src/report/run/detailsText.js";
 import { estimateYearlyDataLossCost } from "../../../src/study/dataThreats/dataLossCost.js";

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/runResult.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
@@ -83,21 +82,25 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     ["active-passive", 2, 1],
     ["n+1", 6, 5],
     ["n+m\nservice: {spares: 2}", 6, 4],
-  ])("moves each service of %s once per round, because standbys go first", { tags: "deep" }, (design, nodes, moves) => {
-    const text = `${patched(design)}nodes: ${nodes}\n`
-      .replace("takeover: immediate", "takeover: 30s")
-      .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
-    // A round takes half an hour per node, and the next begins 30 days later.
-    const rounds = YEAR / (720 + nodes / 2);
-    const seen = evaluate(text, MONTE_CARLO);
-    expectCovered(seen.outagesPerYear, moves * rounds);
-    expectCovered(seen.planned, moves * rounds * 30);
-    expect(seen.planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 2);
-    // The exact solver uses the same means, but in one case of sixty the work on a node ends before the takeover from
-    // it.
-    expect(evaluate(text).planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 3);
-    expect(Math.abs(evaluate(text).outagesPerYear.mean! / (moves * rounds) - 1)).toBeLessThan(1 / 60);
-  });
+  ])(
+    "moves each service of %s once per round, because standbys go first",
+    { tags: ["deep", "rotating"] },
+    (design, nodes, moves) => {
+      const text = `${patched(design)}nodes: ${nodes}\n`
+        .replace("takeover: immediate", "takeover: 30s")
+        .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
+      // A round takes half an hour per node, and the next begins 30 days later.
+      const rounds = YEAR / (720 + nodes / 2);
+      const seen = evaluate(text, MONTE_CARLO);
+      expectCovered(seen.outagesPerYear, moves * rounds);
+      expectCovered(seen.planned, moves * rounds * 30);
+      expect(seen.planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 2);
+      // The exact solver uses the same means, but in one case of sixty the work on a node ends before the takeover from
+      // it.
+      expect(evaluate(text).planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 3);
+      expect(Math.abs(evaluate(text).outagesPerYear.mean! / (moves * rounds) - 1)).toBeLessThan(1 / 60);
+    },
+  );
 
   it.each([
     // Four nodes, two at a time: three are done at double speed and the last one alone.
@@ -112,7 +115,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, exact.figures.nodesUp!.mean!);
   });
 
-  it("keeps enough spares for services to move to, and enough room for pods", { tags: "deep" }, () => {
+  it("keeps enough spares for services to move to, and enough room for pods", { tags: ["deep", "rotating"] }, () => {
     const moves = (design: string, atOnce: number) =>
       evaluate(
         patched(design, undefined, `, atOnce: ${atOnce}`).replace(
@@ -334,7 +337,7 @@ crews: unlimited
   });
 
   it("moves a pair's service if it hits the active node, and waits while the other node is down", {
-    tags: "deep",
+    tags: ["deep", "rotating"],
   }, () => {
     const rare = (text: string) => text.replaceAll("1000h", "100000h");
     // Only the active node's two disks count; everything else is negligible.

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
@@ -75,17 +74,21 @@ describe('the cluster model reproduces the table in Microsoft\\\'s "Understandin
     [4, true, 1, 1, 1],
     [5, false, 1, 1, 1],
     [5, true, 1, 1, 1],
-  ])("%i nodes, witness %s: survives one %d, another %d, two at once %d", (nodes, witness, one, then, two) => {
-    const apart = buildUnrepairedModel(nodes, witness, "immediate");
-    const chain = generateMarkovChain(apart);
-    expect(upAfter(chain, ["fail"])).toBeCloseTo(one, 12);
-    expect(survivesSecondLoss(chain)).toBeCloseTo(then, 12);
-    expect(isClose(simulatedUp(apart, 1, RUNS), one)).toBe(true);
-    expect(isClose(simulatedUp(apart, 2, RUNS), one * then)).toBe(true);
-    // Two nodes fail before either is detected, and one regroup excludes both.
-    const together = generateMarkovChain(buildUnrepairedModel(nodes, witness, "{exponential: 1h}"));
-    expect(upAfter(together, ["fail", "fail", "detect", "detect"])).toBeCloseTo(two, 12);
-  });
+  ])(
+    "%i nodes, witness %s: survives one %d, another %d, two at once %d",
+    { tags: ["deep", "rotating"] },
+    (nodes, witness, one, then, two) => {
+      const apart = buildUnrepairedModel(nodes, witness, "immediate");
+      const chain = generateMarkovChain(apart);
+      expect(upAfter(chain, ["fail"])).toBeCloseTo(one, 12);
+      expect(survivesSecondLoss(chain)).toBeCloseTo(then, 12);
+      expect(isClose(simulatedUp(apart, 1, RUNS), one)).toBe(true);
+      expect(isClose(simulatedUp(apart, 2, RUNS), one * then)).toBe(true);
+      // Two nodes fail before either is detected, and one regroup excludes both.
+      const together = generateMarkovChain(buildUnrepairedModel(nodes, witness, "{exponential: 1h}"));
+      expect(upAfter(together, ["fail", "fail", "detect", "detect"])).toBeCloseTo(two, 12);
+    },
+  );
 });
 
 describe("dynamic quorum in the long run", () => {
@@ -121,6 +124,7 @@ quorum: {policy: dynamic, stop: immediate, witness: {life: {exponential: 1000000
 
   it.each([[dynamic], [`quorum: {policy: dynamic, stop: {exponential: 5min}, ${witness}}\n`]])(
     "never lets two groups serve: %s",
+    { tags: ["deep", "rotating"] },
     (quorum) => {
       const fencing = "fencing: {action: {exponential: 30min}, success: 100%}\n";
       expect(solveScenario(buildQuorumScenario([1, 2], quorum + fencing)).twoWriters).toBe(0);

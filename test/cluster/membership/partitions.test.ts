@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import {
@@ -43,24 +42,30 @@ describe("a random partition between two rooms", () => {
     ["active-active\nnodes: 3\nservice: {need: 2}", majority],
   ] as const;
 
-  it.each(cases)("gives the same metrics as a link that fails as often: %s %s", (head, policy) => {
-    const line = solveRewards(
-      buildModel(cluster(head, `${rooms}, link: {life: {exponential: 50h}, repair: ${distribution(4)}}`, policy)),
-    );
-    // A one-way partition has the same effect, because a group needs communication in both directions.
-    for (const [kind, targets] of [
-      ["split", ", between: [here, there]"],
-      ["split", ", nodes: [node-1, node-2]"],
-      ["one-way", ", racks: [there]"],
-    ] as const) {
-      const actual = solveRewards(buildModel(cluster(head, `${rooms}, ${never}, ${partition(kind, targets)}`, policy)));
-      for (const name of ["down", "degraded", "served", "twoWriters", "partitioned", "nodesUp"]) {
-        expect(actual.get(name)!, `${kind}${targets}: ${name}`).toBeCloseTo(line.get(name)!, 8);
+  it.each(cases)(
+    "gives the same metrics as a link that fails as often: %s %s",
+    { tags: ["deep", "rotating"] },
+    (head, policy) => {
+      const line = solveRewards(
+        buildModel(cluster(head, `${rooms}, link: {life: {exponential: 50h}, repair: ${distribution(4)}}`, policy)),
+      );
+      // A one-way partition has the same effect, because a group needs communication in both directions.
+      for (const [kind, targets] of [
+        ["split", ", between: [here, there]"],
+        ["split", ", nodes: [node-1, node-2]"],
+        ["one-way", ", racks: [there]"],
+      ] as const) {
+        const actual = solveRewards(
+          buildModel(cluster(head, `${rooms}, ${never}, ${partition(kind, targets)}`, policy)),
+        );
+        for (const name of ["down", "degraded", "served", "twoWriters", "partitioned", "nodesUp"]) {
+          expect(actual.get(name)!, `${kind}${targets}: ${name}`).toBeCloseTo(line.get(name)!, 8);
+        }
+        expect(actual.get("origin:partition")! + actual.get("origin:link")!).toBeCloseTo(line.get("origin:link")!, 8);
+        expect(actual.get("origin:link")!).toBeLessThan(1e-6);
       }
-      expect(actual.get("origin:partition")! + actual.get("origin:link")!).toBeCloseTo(line.get("origin:link")!, 8);
-      expect(actual.get("origin:link")!).toBeLessThan(1e-6);
-    }
-  });
+    },
+  );
 });
 
 describe("random partitions of every kind", { tags: "deep" }, () => {
@@ -78,19 +83,23 @@ describe("random partitions of every kind", { tags: "deep" }, () => {
     ({ kind, head }) => kind !== "ring" || head.includes("4"),
   );
 
-  it.each(cases)("$kind: a long simulation matches the Markov chain: $head $policy", ({ kind, head, policy }) => {
-    const model = buildModel(cluster(head, partition(kind, targets[kind]), policy));
-    const exact = solveRewards(model);
-    const { of } = simulateLongRun(model, 500 * HOUR, 60);
-    for (const reward of ["down", "served", "twoWriters", "partitioned"]) {
-      const { mean, error } = of(reward);
-      expect(Math.abs(mean - exact.get(reward)!), reward).toBeLessThanOrEqual(3.5 * error + 1e-9);
-    }
-    expect(of("partitioned").mean).toBeGreaterThan(0.01);
-  });
+  it.each(cases)(
+    "$kind: a long simulation matches the Markov chain: $head $policy",
+    { tags: ["deep", "rotating"] },
+    ({ kind, head, policy }) => {
+      const model = buildModel(cluster(head, partition(kind, targets[kind]), policy));
+      const exact = solveRewards(model);
+      const { of } = simulateLongRun(model, 500 * HOUR, 60);
+      for (const reward of ["down", "served", "twoWriters", "partitioned"]) {
+        const { mean, error } = of(reward);
+        expect(Math.abs(mean - exact.get(reward)!), reward).toBeLessThanOrEqual(3.5 * error + 1e-9);
+      }
+      expect(of("partitioned").mean).toBeGreaterThan(0.01);
+    },
+  );
 });
 
-it("rare-event simulation matches the Markov chain for a rare partition", () => {
+it("rare-event simulation matches the Markov chain for a rare partition", { tags: "deep" }, () => {
   const rare = `node: {failures: {hardware: {life: 2000h, detection: immediate, repair: ${distribution(4)}, crew: false}}}\n`;
   const head = `architecture: quorum\nnodes: 3\n${rare}takeover: immediate\ncoverage: 100%\n`;
   const one = `{kind: one, life: {exponential: 3000h}, repair: ${distribution(4)}}`;

@@ -179,14 +179,16 @@ describe("a pair with fencing", () => {
   };
 
   it("never has two writers, and the serving node wins the fence race if only it fences without delay", {
-    tags: "deep",
+    tags: ["deep", "rotating"],
   }, () => {
     const { splitBrain, downtimeByOrigin } = solve(pair({ fencing }));
     expect(splitBrain.secondsPerYear.mean).toBe(0);
     expect(downtimeByOrigin.link).toBeUndefined();
   });
 
-  it("may fence both nodes if neither has a head start and fence actions take time", { tags: "deep" }, () => {
+  it("may fence both nodes if neither has a head start and fence actions take time", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const both = { ...fencing, delayIfServing: now, action: perHour(RATES.shot) };
     const { downtimeByOrigin } = solve(pair({ fencing: both }));
     const headStart = solve(pair({ fencing: { ...both, delayIfServing: perHour(0.001) } })).downtimeByOrigin;

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { isClusterModel } from "../../../src/cluster/clusterModel.js";
 import { withInvariantChecks } from "../../../src/cluster/invariants.js";

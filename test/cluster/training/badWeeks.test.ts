@@ -42,7 +42,7 @@ describe("bad weeks", () => {
     ]);
   });
 
-  test("all solvers give a pool the downtime of its Markov chain", () => {
+  test("all solvers give a pool the downtime of its Markov chain", { tags: "rotating" }, () => {
     const pool = { gpus: 24, service: { demand: "200/s", capacityPerNode: "100/s" }, mttr: { exponential: "189h" } };
     const exact = simulate(pool, {}, { method: "exact" }).unavailability;
     for (const method of ["crude", "accelerated", "episodes"] as const)
@@ -56,7 +56,7 @@ describe("the closed form of a job", () => {
     { gpus: 256, service: { spares: 20 }, coverage: "70%" },
     { gpus: 1024, service: { spares: 4 } },
     { gpus: 1024, mttr: "1d", checkpoints: { every: "4h", restart: { exponential: "30m" } } },
-  ])("agrees with a simulation of %j", (job) => {
+  ])("agrees with a simulation of %j", { tags: "rotating" }, (job) => {
     const solved = computeJobMetrics(build(job).scenario.spec);
     const simulated = simulate(job, {}, { method: "crude", replications: 40, level: 0.999 });
     expectOverlap(solved.unavailability, simulated.unavailability);

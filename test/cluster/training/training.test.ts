@@ -90,7 +90,9 @@ describe("a training job that is interrupted by one failure a day", () => {
     expectCovers(evaluate(daily("every: never, work: 2d").replace("2y", "4y")), "jobTakes", cycle * Math.expm1(2));
   });
 
-  it("saves almost nothing of a long job without checkpoints, from the first measured day", { tags: "deep" }, () => {
+  it("saves almost nothing of a long job without checkpoints, from the first measured day", {
+    tags: "rotating",
+  }, () => {
     const text = daily("every: never, work: 10d, takes: 5min").replace("2y", "1y");
     const exact = (10 * DAY) / Math.expm1(10) / cycle;
     const { low, high } = evaluate(text, { replications: 2000 }).figures.effectiveTime!;
@@ -183,7 +185,7 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
   it.each([
     [16_384, 1.8, 1],
     [131_072, 0.23, 2],
-  ])("%d GPUs run %d h between failures", (gpus, published, digits) => {
+  ])("%d GPUs run %d h between failures", { tags: "rotating" }, (gpus, published, digits) => {
     const hours = run(gpus / 8, "5min").figures.betweenInterruptions!.mean! / HOUR;
     expect(Number(hours.toFixed(digits))).toBeCloseTo(published, 10);
   });

@@ -97,7 +97,9 @@ function save(records, { container, isReversed }) {
   return createWorkbook({ ...(container === "more sheets" && others), List: rows });
 }
 
-it("gives the true totals and targets under any mix of habits, and names what was in doubt", async () => {
+it("gives the true totals and targets under any mix of habits, and names what was in doubt", {
+  tags: "rotating",
+}, async () => {
   const property = fc.asyncProperty(inventories, habits, async (vms, form) => {
     const listed = form.isPastedTwice ? [...vms, vms[0]] : vms;
     const file = save(

@@ -79,11 +79,15 @@ describe("a list of VMs", () => {
     expect([code, stderr]).toEqual([2, expect.stringMatching(/"8192".*\(MB\)/s)]);
   });
 
-  it.each(["70", "see SAN"])("passes no restore of a disk of unknown size, beside %j", async (other) => {
-    const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,${other}` };
-    const { stdout } = await runHasim(["plan", "v.csv", "--survive", "site", "--rto", "2d", "--json"], files);
-    expect(JSON.parse(stdout).disasterRecovery.restoreOnly.tiers[0].verdict).toBe("inconclusive");
-  });
+  it.each(["70", "see SAN"])(
+    "passes no restore of a disk of unknown size, beside %j",
+    { tags: "rotating" },
+    async (other) => {
+      const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,${other}` };
+      const { stdout } = await runHasim(["plan", "v.csv", "--survive", "site", "--rto", "2d", "--json"], files);
+      expect(JSON.parse(stdout).disasterRecovery.restoreOnly.tiers[0].verdict).toBe("inconclusive");
+    },
+  );
 
   it("is no success if it has only hosts", async () => {
     const { code, stdout } = await runHasim(["capacity", "h.csv"], { "h.csv": "Host,Cores,RAM (GB)\nh,32,256" });
@@ -121,7 +125,7 @@ describe("a table of tiers", () => {
     ["Disk<3TB & vCPUs>2", "b"],
     ["vCPUs<>4", "ac"],
     ["shop", "ab"],
-  ])("selects by %s the VMs %s", async (rule, names) => {
+  ])("selects by %s the VMs %s", { tags: "rotating" }, async (rule, names) => {
     const { tierOf } = await planTables(VMS, `Tier,Match,RTO\nIn,${rule},4h\nOut,*,9h`);
     expect([..."abc"].filter((name) => tierOf[name].name === "In").join("")).toBe(names);
   });
@@ -145,7 +149,7 @@ describe("a table of tiers", () => {
     [VMS, "System,RTO\nWebshop,9h", "inconclusive"],
     [VMS, "System,Tier,RTO\nShop,1,9h\nR&D,1,12h", "met"],
     [`${VM},Disk (GB),RTO\na,2,8,50,soon\nb,2,8,50,9h`, undefined, "inconclusive"],
-  ])("%#, which may have unread targets, has the right verdict", async (vms, tiers, verdict) => {
+  ])("%#, which may have unread targets, has the right verdict", { tags: "rotating" }, async (vms, tiers, verdict) => {
     expect((await planTables(vms, tiers)).verdict).toBe(verdict);
   });
 
@@ -158,7 +162,7 @@ describe("a table of tiers", () => {
   it.each([
     [VMS, "System,RTO (current),RTO (target),Freshness\nShop,9d,9h,15m\nR&D,9d,2d,1h"],
     [`${VM},Disk (GB),RTO\na,2,8,50,4h\nb,2,8,50,9h`, undefined],
-  ])("%# has the same targets and doubts on the page", async (vms, tiers) => {
+  ])("%# has the same targets and doubts on the page", { tags: "rotating" }, async (vms, tiers) => {
     const files = [vms, tiers].filter(Boolean).map((text) => toFile(text));
     const kinds = await recognizeTables(files);
     const tables = await readTables(

@@ -56,7 +56,9 @@ describe("between regions", { tags: "deep" }, () => {
   const ask = (rpo: string, more = {}) =>
     search({ survive: "region", objectives: { rto: "15min", rpo }, constraints, ...more });
 
-  test("a replica is asynchronous, unless the RPO, the distance or the limit on latency allows more", () => {
+  test("a replica is asynchronous, unless the RPO, the distance or the limit on latency allows more", {
+    tags: "rotating",
+  }, () => {
     expect(ask("1h").mode).toBe("async");
     expect(ask("1h", { sites: { distances: ["3000km"] } }).mode).toBe("async");
     expect(ask("1h", { sites: { distances: ["100km"] } }).latency).toMatchObject({ isDistanceAssumed: false });
@@ -71,7 +73,9 @@ describe("between regions", { tags: "deep" }, () => {
     expect(ask("0s", { sites: { writeWithin: "5ms" } }).candidate).toBeUndefined();
   });
 
-  test("the answer names the cheaper design that a tighter RTO gets, and a budget does not choose it", () => {
+  test("the answer names the cheaper design that a tighter RTO gets, and a budget does not choose it", {
+    tags: "rotating",
+  }, () => {
     const objectives = (rto: string) => ({ rto: { region: rto }, rpo: { region: "30s" } });
     const [lax, tight] = ["1h", "15min"].map((rto) => search({ objectives: objectives(rto) }));
     const { id, infrastructure } = tight!.candidate!;
@@ -84,7 +88,9 @@ describe("between regions", { tags: "deep" }, () => {
   });
 });
 
-test("clients that know all members follow a quorum to another site within a minute", { tags: "deep" }, () => {
+test("clients that know all members follow a quorum to another site within a minute", {
+  tags: ["deep", "rotating"],
+}, () => {
   const needs = {
     survive: "site",
     objectives: { rto: "1min", rpo: "0s" },

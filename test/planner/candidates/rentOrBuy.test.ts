@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { cachedPlan } from "../planHelpers.js";

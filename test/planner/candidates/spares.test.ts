@@ -43,7 +43,7 @@ describe("the largest size that a plan considers", () => {
     expect(maxNodes(architecture, availability)).toBe(nodes),
   );
 
-  it("is reported if nothing is feasible", () => {
+  it("is reported if nothing is feasible", { tags: "rotating" }, () => {
     const result = createPlan(
       buildRequest(`architecture: active-passive\n${FREQUENT_FAILURES}needs: {budget: $1/y}\n`, "99%"),
     );

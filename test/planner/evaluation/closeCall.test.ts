@@ -16,7 +16,9 @@ function planFor(downtime: number) {
   return { ...result, ...result.candidates[0].unavailability };
 }
 
-test("a design at the availability target is recommended on the right side of it, and the plan says how close it is", () => {
+test("a design at the availability target is recommended on the right side of it, and the plan says how close it is", {
+  tags: "rotating",
+}, () => {
   // A target at the estimate gets the most precise one.
   const { mean, high } = planFor(planFor(0.01).mean);
   const margin = high - mean;

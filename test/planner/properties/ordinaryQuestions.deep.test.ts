@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { describe, expect, test } from "vitest";
 import { plan } from "../../../src/api/libraryCommands.js";
 import { checkQuestion, RECOVERY_QUESTIONS, sampleQuestions } from "./ordinaryQuestions.js";

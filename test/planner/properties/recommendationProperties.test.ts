@@ -45,7 +45,7 @@ describe("for any requirements", () => {
   test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
   test("a dominated candidate is never recommended", () => holds(expectNotDominated));
 
-  test("a full plan recommends the candidate that these properties test", () =>
+  test("a full plan recommends the candidate that these properties test", { tags: "rotating" }, () =>
     fc.assert(
       fc.property(smallRequest, (input) => {
         const text = formatSmallRequest(input);
@@ -54,7 +54,8 @@ describe("for any requirements", () => {
         expect(own?.id ?? null).toBe(recommendFrom(candidateSet, requirements).id);
       }),
       { seed: 7, numRuns: 3 },
-    ));
+    ),
+  );
 });
 
 describe("the recommendation is invariant under", () => {

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { expect, it } from "vitest";
 import { planSiteRecovery, planStack } from "../../../src/index.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { charts, plan, planSiteRecovery, planStack, simulate } from "../../../src/index.js";
 import { range } from "../../../src/kernel/collections.js";
@@ -52,25 +51,29 @@ it.each([
   ["restore", 0.2, undefined],
   ["pilot-light", 5, undefined],
   ["warm-standby", 5, undefined],
-])("gives one VM the answer for one server: %s of %d TB at %s", async (strategy, terabytes, rate) => {
-  const overrides = { "recovery.strategy": strategy, "recovery.place": "second-site", ...(rate && { [RATE]: rate }) };
-  const { tiers, link } = (await planSite(listVms([["a", "", terabytes]]), undefined, overrides)).disasterRecovery;
-  const scenario = { architecture: "single", needs: { survive: "site", data: { size: `${terabytes}TB` } } };
-  const one = simulate(scenario, overrides, { method: "exact" }).disasterRecovery;
-  // Both use the same draws, except for the default time of a restore. Its quantile has a standard error of about 1%.
-  const tolerance = strategy === "restore" && !rate ? 0.03 : 1e-9;
-  expect(Math.abs(tiers[0].recoveryTime / one.recoveryTime - 1)).toBeLessThan(tolerance);
-  // A replica of a VM's disks has a recovery point every five minutes.
-  expect(tiers[0].dataLoss).toBe(strategy === "pilot-light" ? 300 : one.dataLoss);
-  expect(link.bitsPerSecond).toBe(one.link.bitsPerSecond);
-  expect(link.firstCopyTime).toBeCloseTo(one.link.firstCopyTime, 3);
-});
+])(
+  "gives one VM the answer for one server: %s of %d TB at %s",
+  { tags: ["deep", "rotating"] },
+  async (strategy, terabytes, rate) => {
+    const overrides = { "recovery.strategy": strategy, "recovery.place": "second-site", ...(rate && { [RATE]: rate }) };
+    const { tiers, link } = (await planSite(listVms([["a", "", terabytes]]), undefined, overrides)).disasterRecovery;
+    const scenario = { architecture: "single", needs: { survive: "site", data: { size: `${terabytes}TB` } } };
+    const one = simulate(scenario, overrides, { method: "exact" }).disasterRecovery;
+    // Both use the same draws, except for the default time of a restore. Its quantile has a standard error of about 1%.
+    const tolerance = strategy === "restore" && !rate ? 0.03 : 1e-9;
+    expect(Math.abs(tiers[0].recoveryTime / one.recoveryTime - 1)).toBeLessThan(tolerance);
+    // A replica of a VM's disks has a recovery point every five minutes.
+    expect(tiers[0].dataLoss).toBe(strategy === "pilot-light" ? 300 : one.dataLoss);
+    expect(link.bitsPerSecond).toBe(one.link.bitsPerSecond);
+    expect(link.firstCopyTime).toBeCloseTo(one.link.firstCopyTime, 3);
+  },
+);
 
 it.each([
   ["48h", "24h"],
   ["4h", "15m"],
   ["1h", "1m"],
-])("recommends for one VM what it does for one server: %s, %s", { tags: ["deep"] }, async (rto, rpo) => {
+])("recommends for one VM what it does for one server: %s, %s", { tags: ["deep", "rotating"] }, async (rto, rpo) => {
   const overrides = {
     "objectives.rto": rto,
     "objectives.rpo": rpo,
@@ -88,7 +91,7 @@ const THREE = listVms([
   ["rest", "Other", 20],
 ]);
 
-it("meets each RTO at the restore rate that it names, and not at a tenth less", async () => {
+it("meets each RTO at the restore rate that it names, and not at a tenth less", { tags: "deep" }, async () => {
   const tiers = "Tier,RTO,After\nCore,1h,\nERP,8h,Core\nOther,24h,Core";
   const ask = async (rate) =>
     byName((await planSite(THREE, tiers, { [RATE]: `${rate}B/s` })).disasterRecovery.restoreOnly);
@@ -116,16 +119,20 @@ it.each([
   ["Core,,5m,", {}, { link: "200Mbit/s" }, "link"],
   ["Core,4h,,", { "recovery.strategy": "restore" }, {}, "restore"],
   ["Core,,1h,", { "recovery.strategy": "restore" }, {}, "backup"],
-])("names the obstacle to %s with %j and %j", async (row, overrides, options, obstacle) => {
-  const { disasterRecovery } = await planSite(
-    THREE,
-    `Tier,RTO,RPO,After\n${row}\nERP,30d,,\nOther,30d,,`,
-    overrides,
-    options,
-  );
-  expect(byName(disasterRecovery).Core).toMatchObject({ verdict: "missed", obstacles: [obstacle] });
-  expect([disasterRecovery.verdict, byName(disasterRecovery).Other.strategy]).toEqual(["missed", "restore"]);
-});
+])(
+  "names the obstacle to %s with %j and %j",
+  { tags: ["deep", "rotating"] },
+  async (row, overrides, options, obstacle) => {
+    const { disasterRecovery } = await planSite(
+      THREE,
+      `Tier,RTO,RPO,After\n${row}\nERP,30d,,\nOther,30d,,`,
+      overrides,
+      options,
+    );
+    expect(byName(disasterRecovery).Core).toMatchObject({ verdict: "missed", obstacles: [obstacle] });
+    expect([disasterRecovery.verdict, byName(disasterRecovery).Other.strategy]).toEqual(["missed", "restore"]);
+  },
+);
 
 it("backs up more often for an RPO of a day, unless the settings are fixed", async () => {
   const ask = async (more) => (await planSite(THREE, undefined, { "objectives.rpo": "24h", ...more })).disasterRecovery;
@@ -150,7 +157,9 @@ it("names VMs without a size or a tier, and gives them time", async () => {
   expect([result.verdict, (await ask("24h")).verdict]).toEqual(["inconclusive", "met"]);
 });
 
-it("takes the cheaper place, unless hosts are stated and within the budget", async () => {
+it("takes the cheaper place, unless hosts are stated and within the budget", {
+  tags: ["deep", "rotating"],
+}, async () => {
   const ask = async (overrides, options) => (await planSite(THREE, undefined, overrides, options)).disasterRecovery;
   const [open, onSite] = [await ask(), await ask({ "recovery.place": "second-site" })];
   expect(open.purchases.reduce((sum, item) => sum + item.costPerYear, 0)).toBeCloseTo(open.costPerYear);
@@ -181,7 +190,7 @@ describe("a stack", () => {
   const ask = (stack, overrides) =>
     planSiteRecovery({ stack, needs: { constraints: { keep: "all" } } }, { [RATE]: "500MB/s", ...overrides });
 
-  it("shares the restore rate among forty services", () => {
+  it("shares the restore rate among forty services", { tags: ["deep", "rotating"] }, () => {
     const services = Object.fromEntries(range(40).map((i) => [`db${i}`, store("2TB")]));
     const { restoreOnly, tiers, hosts, verdict } = ask(
       { services },
@@ -193,7 +202,7 @@ describe("a stack", () => {
     expect([hosts, verdict]).toEqual([40, "met"]);
   });
 
-  it("starts services after their hard dependencies, with their own targets", () => {
+  it("starts services after their hard dependencies, with their own targets", { tags: ["deep", "rotating"] }, () => {
     const services = {
       db: store("20TB"),
       cache: store("20TB"),
@@ -210,7 +219,9 @@ describe("a stack", () => {
     expect([db.strategy, cache.strategy, others]).toEqual(["pilot-light", "restore", {}]);
   });
 
-  it("fails over what spans the zones, and recovers it when their region is lost", () => {
+  it("fails over what spans the zones, and recovers it when their region is lost", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const sites = ["a", "b", "c"].map((name) => ({ name, kind: "zone" }));
     const stack = { sites, services: { db: { architecture: "quorum", nodes: 3, in: ["a", "b", "c"] } } };
     const [zone, region] = ["zone", "region"].map(
@@ -224,7 +235,7 @@ describe("a stack", () => {
     ]);
   });
 
-  it("adds the recovery to a plan of local changes that may use a second site", () => {
+  it("adds the recovery to a plan of local changes that may use a second site", { tags: "deep" }, () => {
     const scenario = { stack: { services: { db: store("1TB") } }, needs: { constraints: { keep: "all" } } };
     const targets = { "objectives.rto": "4h", "objectives.rpo": "15m" };
     const result = planStack(scenario, { ...targets, "needs.sites.max": "2" });

@@ -1,4 +1,3 @@
-// @module-tag deep
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { byName, listVms, planSite, sites } from "./recoveryHelpers.js";
@@ -27,7 +26,9 @@ it("bills a replica in a cloud for its provisioned size, and copies only what is
   expect([terabytes.cloudStorage, terabytes.backupStorage, storageBytes]).toEqual([20, 4, 4e12]);
 });
 
-it("names exactly the targets that running twice meets, and tiers that are enough for that", async () => {
+it("names exactly the targets that running twice meets, and tiers that are enough for that", {
+  tags: ["deep", "rotating"],
+}, async () => {
   let named = 0;
   const property = fc.asyncProperty(sites, async (site) => {
     const vms = listVms(site.map(({ name, terabytes }) => [name, name, terabytes]));

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 
 import { describe, expect, test } from "vitest";
 import { plan } from "../../../src/index.js";

@@ -15,7 +15,9 @@ needs:
 const settings = ({ recommendation }: PlanResult) => recommendation?.candidate.settings;
 
 describe("a setting that a plan tunes before buying more", () => {
-  test("appears in the exported scenario, costs what the plan says, and meets the objectives", () => {
+  test("appears in the exported scenario, costs what the plan says, and meets the objectives", {
+    tags: "rotating",
+  }, () => {
     const planned = cachedPlan(LEDGER());
     expect(settings(planned)).toBe("logs shipped every 5 min");
     const exported = formatRecommendedScenario(planned)!;

@@ -105,7 +105,7 @@ describe("a plan for a stack", () => {
   });
 
   it("recommends something else just beyond each break-even point, and the same just before it", {
-    tags: "deep",
+    tags: "rotating",
   }, () => {
     const { recommendation } = planStack(SHOP);
     const points = recommendation!.wouldChangeIf;
@@ -157,7 +157,9 @@ describe("an upgrade", () => {
     expect(planned.services.db.downtimePerYear / (HOURS * 3600 * (5 / 2005 + 5 / (5 * HOURS)))).toBeCloseTo(1, 1);
   });
 
-  it("among very many for one cluster is combined only with the most promising, and the plan says so", () => {
+  it("among very many for one cluster is combined only with the most promising, and the plan says so", {
+    tags: "rotating",
+  }, () => {
     const changes = [
       { mtbf: "9000h" },
       { mttr: { exponential: "1h" } },

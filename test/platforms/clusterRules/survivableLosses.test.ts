@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { range } from "../../../src/kernel/collections.js";
@@ -94,7 +93,7 @@ const EXPECTED = {
 };
 
 describe("a drill, an experiment and a long run agree on the losses that a cluster survives", () => {
-  test.each(Object.keys(PLATFORM_REGISTRY))("%s", (name) => {
+  test.each(Object.keys(PLATFORM_REGISTRY))("%s", { tags: ["deep", "rotating"] }, (name) => {
     const survived = range(5, 1).map((nodes) => {
       const cluster = describeCluster(name, nodes);
       const count = range(nodes, 1).findIndex(
@@ -120,13 +119,17 @@ describe("a quorum that shrinks", () => {
     ["consul", { leaves: true }, 4, 2],
     ["consul", {}, 2, 2],
     ["etcd", {}, 2, 2],
-  ])("five nodes of %s with %j survive %i stops and %i failures in turn", (name, settings, stops, failures) => {
-    // The limit on failovers is not the subject here, so the primary is the last to go.
-    const lastFirst = (faults) => faults.map((fault, i) => ({ ...fault, target: `node-${5 - i}` }));
-    const cluster = describeCluster(name, 5, settings);
-    expect(countSurvived(cluster, (count) => lastFirst(loseInTurn(count, "stop")))).toBe(stops);
-    expect(countSurvived(cluster, (count) => lastFirst(loseInTurn(count, "shutdown")))).toBe(failures);
-  });
+  ])(
+    "five nodes of %s with %j survive %i stops and %i failures in turn",
+    { tags: ["deep", "rotating"] },
+    (name, settings, stops, failures) => {
+      // The limit on failovers is not the subject here, so the primary is the last to go.
+      const lastFirst = (faults) => faults.map((fault, i) => ({ ...fault, target: `node-${5 - i}` }));
+      const cluster = describeCluster(name, 5, settings);
+      expect(countSurvived(cluster, (count) => lastFirst(loseInTurn(count, "stop")))).toBe(stops);
+      expect(countSurvived(cluster, (count) => lastFirst(loseInTurn(count, "shutdown")))).toBe(failures);
+    },
+  );
 
   test("a drill of a pair survives a graceful stop on Galera, but not on etcd", () => {
     expect(survivesDrill(describeCluster("galera", 2), "stop")).toBe(true);
@@ -149,12 +152,16 @@ describe("pairs", () => {
     ["active-active", "galera", {}],
     ["orchestrated", "proxmox", {}],
     ["active-passive", "patroni", strict],
-  ])("%s on %s with %j is down whenever either node is", (architecture, name, settings) => {
-    const result = run({ architecture, nodes: 2, platform: { name, settings } });
-    expect(result.perService.unavailability.mean / EITHER_DOWN).toBeGreaterThan(0.995);
-    expect(result.perService.unavailability.mean / EITHER_DOWN).toBeLessThan(1.02);
-    expect(codes(result)).toContain("survives-no-loss");
-  });
+  ])(
+    "%s on %s with %j is down whenever either node is",
+    { tags: ["deep", "rotating"] },
+    (architecture, name, settings) => {
+      const result = run({ architecture, nodes: 2, platform: { name, settings } });
+      expect(result.perService.unavailability.mean / EITHER_DOWN).toBeGreaterThan(0.995);
+      expect(result.perService.unavailability.mean / EITHER_DOWN).toBeLessThan(1.02);
+      expect(codes(result)).toContain("survives-no-loss");
+    },
+  );
 
   test("the witness that the warning suggests cures it", () => {
     const pair = { ...describeCluster("etcd", 2), architecture: "active-passive", quorum: { witness: "node" } };

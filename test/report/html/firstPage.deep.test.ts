@@ -61,6 +61,7 @@ describe("a plan's report, printed", { tags: "chromium" }, () => {
 
   it.each(Object.entries(PLANS))(
     "has one page for the decision and one for its details, on A4 and Letter, with %s",
+    { tags: "rotating" },
     async (_, create) => {
       const page = await browser.newPage({ viewport: { width: 375, height: 700 } });
       await page.setContent(await report({ ...create(), map: MAP }));

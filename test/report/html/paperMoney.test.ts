@@ -86,7 +86,7 @@ describe("a plan that must survive a lost site, and saves nothing without one", 
   });
 });
 
-it("a plan names the rate of losses below which a restore beats its replica", { tags: "deep" }, () => {
+it("a plan names the rate of losses below which a restore beats its replica", { tags: ["deep", "rotating"] }, () => {
   const needs = `needs:
   survive: site
   objectives: {rto: 48h}
@@ -106,7 +106,7 @@ it("a plan names the rate of losses below which a restore beats its replica", { 
 });
 
 it("a plan that needs only DR shows HA with as good a recovery, and offers it if that is cheap", {
-  tags: "deep",
+  tags: ["deep", "rotating"],
 }, () => {
   const { comparison, recommendation, options } = computePlan(`needs:
   survive: site
@@ -127,7 +127,7 @@ prices: {like: own-hardware, server: $3000}`);
 
 it.each(["run --arch single", "compare --arch single,backup-and-restore"])(
   "%s prints the rate of a lost site that its costs count, and heads its report as asked",
-  { tags: "deep" },
+  { tags: ["deep", "rotating"] },
   async (command) => {
     const folder = createTempFolder();
     const args = `${command} --survive site --downtime-cost $900/h --title Billing --date 2027-01-15`.split(" ");

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
 import { buildClusterModel } from "../../../src/cluster/clusterModel.js";

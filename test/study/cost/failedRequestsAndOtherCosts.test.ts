@@ -1,27 +1,33 @@
-// @module-tag deep
 import { expect, it } from "vitest";
 import { check, solve, stack } from "../../../src/index.js";
 
 const QUICK = { maxEvents: 20_000, mttfEvents: 1 } as const;
 
-it.each([3, 5])("requests sent to a dead one of %i nodes cost money until it is detected", (nodes) => {
-  // Each node fails twice a year and loses its 1/n of the requests for 90 s, which makes 3 minutes of all requests.
-  const web = {
-    architecture: "active-active",
-    state: "stateless",
-    nodes,
-    service: { demand: "100/s", capacityPerNode: "100/s" },
-    node: { failures: { crash: { life: "0.5y", repair: { exponential: "10min" }, crew: false } } },
-    detection: { exponential: "90s" },
-    coverage: "100%",
-  };
-  const common = { environment: "none", downtimeCost: "$200/min" };
-  for (const result of [solve({ ...common, ...web }), stack({ ...common, stack: { services: { web } } }, {}, QUICK)]) {
-    expect(result.downtimePerYear.mean ?? 0).toBeLessThan(1);
-    expect(result.cost.outage!.mean! / 600).toBeCloseTo(1, 2);
-    expect((result.assessment.annualCost - result.cost.infrastructure) / 600).toBeCloseTo(1, 2);
-  }
-});
+it.each([3, 5])(
+  "requests sent to a dead one of %i nodes cost money until it is detected",
+  { tags: ["deep", "rotating"] },
+  (nodes) => {
+    // Each node fails twice a year and loses its 1/n of the requests for 90 s, which makes 3 minutes of all requests.
+    const web = {
+      architecture: "active-active",
+      state: "stateless",
+      nodes,
+      service: { demand: "100/s", capacityPerNode: "100/s" },
+      node: { failures: { crash: { life: "0.5y", repair: { exponential: "10min" }, crew: false } } },
+      detection: { exponential: "90s" },
+      coverage: "100%",
+    };
+    const common = { environment: "none", downtimeCost: "$200/min" };
+    for (const result of [
+      solve({ ...common, ...web }),
+      stack({ ...common, stack: { services: { web } } }, {}, QUICK),
+    ]) {
+      expect(result.downtimePerYear.mean ?? 0).toBeLessThan(1);
+      expect(result.cost.outage!.mean! / 600).toBeCloseTo(1, 2);
+      expect((result.assessment.annualCost - result.cost.infrastructure) / 600).toBeCloseTo(1, 2);
+    }
+  },
+);
 
 const withOtherCosts = (costs: string) =>
   `stack: {otherCosts: {${costs}}, services: {db: {availability: 99.9%, price: $1000/y}}}`;

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { countShelfSpares } from "../../../src/cluster/repair/spareParts/shelfStock.js";
 import { sumBy } from "../../../src/kernel/collections.js";

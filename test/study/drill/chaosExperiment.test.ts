@@ -1,4 +1,3 @@
-// @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ChaosExperimentResult } from "../../../src/results/drillResult.js";
@@ -129,7 +128,9 @@ describe("a chaos experiment", () => {
     expect(Math.abs(many.errorRate.mean! - 7.5 / 600)).toBeLessThan(4 * (0.289 / Math.sqrt(600) / 600));
   });
 
-  it("simulates individual heartbeats in agreement with the distribution kH − U(0, H)", () => {
+  it("simulates individual heartbeats in agreement with the distribution kH − U(0, H)", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const delays = (detection: string, seed: string) => {
       const faults = "{at: 20s, kind: shutdown, target: primary, for: 20s, every: {uniform: [40s, 90s]}}";
       const text = `${pair.replace("3s", detection)}seed: ${seed}\nexperiment: {faults: [${faults}], lasts: 20h}\n`;
@@ -167,7 +168,9 @@ describe("a chaos experiment", () => {
     expect(timeline.some(({ what }) => what === "declared")).toBe(suspected);
   });
 
-  it("reports latency before, during and after a fault, as an M/M/1 queue on the serving node", () => {
+  it("reports latency before, during and after a fault, as an M/M/1 queue on the serving node", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const load = "service: {demand: 300/s, capacityPerNode: 500/s}\n";
     const slow = runExperiment(
       pair + load + experiment("{at: 1min, kind: slow, target: primary, speed: 80%, for: 1min}"),
@@ -185,7 +188,7 @@ describe("a chaos experiment", () => {
     expect(slow.errorRate.mean).toBe(0);
   });
 
-  it("builds a backlog when two nodes cannot carry the load of three", () => {
+  it("builds a backlog when two nodes cannot carry the load of three", { tags: ["deep", "rotating"] }, () => {
     const load = "service: {demand: 140/s, capacityPerNode: 50/s, minimum: 50%}\n";
     const text = `${pool.replace("service: {need: 1}\n", load).replace("4", "3")}${experiment("{at: 1min, kind: stop, target: one, for: 1min}")}`;
     const { requests, errorRate, faults } = runExperiment(text);
@@ -250,7 +253,7 @@ describe("properties of experiments", () => {
     seed: fc.nat(1e6),
   });
 
-  it("after any faults, every node recovers and all metrics are in range", () => {
+  it("after any faults, every node recovers and all metrics are in range", { tags: ["deep", "rotating"] }, () => {
     fc.assert(
       fc.property(cases, ({ design, faults, seed }) => {
         const text = `architecture: ${design}\ntakeover: 5s\ncoverage: 100%\nseed: ${seed}\nservice: {demand: 40/s, capacityPerNode: 50/s}\nexperiment: {faults: [${faults}], lasts: 10min}\n`;
@@ -301,7 +304,9 @@ describe("partitions", () => {
     expect(runExperiment(three + cut("node-3")).faults).toMatchObject([{ detectedAfter: 3, recoveredAfter: 0 }]);
   });
 
-  it("with a quorum and reliable fencing never have two writers, whatever other faults occur", () => {
+  it("with a quorum and reliable fencing never have two writers, whatever other faults occur", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const fault = fc
       .record({
         kind: fc.constantFrom("partition", "freeze", "shutdown", "kill"),

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
 
@@ -38,25 +37,33 @@ it.each([
 it.each([
   ["40s", "undecided"],
   ["10s", "met"],
-])("passes no data loss for a standby that was cut off for %s before the primary fails", async (lasts, verdict) => {
-  const cluster = `architecture: active-passive
+])(
+  "passes no data loss for a standby that was cut off for %s before the primary fails",
+  { tags: ["deep", "rotating"] },
+  async (lasts, verdict) => {
+    const cluster = `architecture: active-passive
 nodes: 2
 platform: {name: sentinel, settings: {downAfter: 5s}}
 replication: {mode: async, lag: 1s}`;
-  const faults = `{at: 1m, kind: partition, target: node-2, for: ${lasts}}, {at: 90s, kind: shutdown, target: node-1, for: 5m}`;
-  expect(await listVerdicts(cluster, faults, "dataLoss < 5s")).toEqual([verdict]);
-});
+    const faults = `{at: 1m, kind: partition, target: node-2, for: ${lasts}}, {at: 90s, kind: shutdown, target: node-1, for: 5m}`;
+    expect(await listVerdicts(cluster, faults, "dataLoss < 5s")).toEqual([verdict]);
+  },
+);
 
 it.each([
   [1, ["undecided", "met"]],
   ["majority", ["met", "met"]],
-])("passes no loss at all only if writes wait for a replica (w: %s)", async (w, verdicts) => {
-  const cluster = `architecture: quorum\nnodes: 3\nplatform: {name: mongodb, settings: {writeConcern: ${w}}}`;
-  const fault = "{at: 1m, kind: shutdown, target: primary, for: 5m}";
-  expect(await listVerdicts(cluster, fault, "dataLoss < 1ms, dataLoss < 5s")).toEqual(verdicts);
-});
+])(
+  "passes no loss at all only if writes wait for a replica (w: %s)",
+  { tags: ["deep", "rotating"] },
+  async (w, verdicts) => {
+    const cluster = `architecture: quorum\nnodes: 3\nplatform: {name: mongodb, settings: {writeConcern: ${w}}}`;
+    const fault = "{at: 1m, kind: shutdown, target: primary, for: 5m}";
+    expect(await listVerdicts(cluster, fault, "dataLoss < 1ms, dataLoss < 5s")).toEqual(verdicts);
+  },
+);
 
-it("misses a time to recover while requests to a lost host go on failing", async () => {
+it("misses a time to recover while requests to a lost host go on failing", { tags: ["deep", "rotating"] }, async () => {
   const cluster = `architecture: active-active
 nodes: 4
 state: stateless

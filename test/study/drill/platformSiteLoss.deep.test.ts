@@ -48,27 +48,36 @@ describe("the loss of a site on a platform", () => {
     { name: "orchestrator", settings: {}, holds: (lost: number) => lost !== 0 },
     { name: "patroni", settings: {}, holds: () => false },
     { name: "patroni", settings: { failsafeMode: true }, holds: (lost: number) => lost === 2 },
-  ])("depends on where the coordinators of $name are, with $settings", ({ name, settings, holds }) => {
-    const property = fc.property(fc.tuple(site, site, site), site, (places, lost) => {
-      const platform = { name, settings, coordinatorsIn: places.map(toName) };
-      const hasMajority = places.filter((place) => place !== lost).length >= 2;
-      const cluster = build("active-passive", platform, [1, 1, 0], lost);
-      expect(checkSurvival(cluster, lost)).toEqual(both(hasMajority || holds(lost)));
-    });
-    const examples = [0, 1, 2].map((lost): [[number, number, number], number] => [[lost, lost, (lost + 1) % 3], lost]);
-    fc.assert(property, { seed: 1, numRuns: selectCount(5, 40), examples, endOnFailure: true });
-  });
+  ])(
+    "depends on where the coordinators of $name are, with $settings",
+    { tags: "rotating" },
+    ({ name, settings, holds }) => {
+      const property = fc.property(fc.tuple(site, site, site), site, (places, lost) => {
+        const platform = { name, settings, coordinatorsIn: places.map(toName) };
+        const hasMajority = places.filter((place) => place !== lost).length >= 2;
+        const cluster = build("active-passive", platform, [1, 1, 0], lost);
+        expect(checkSurvival(cluster, lost)).toEqual(both(hasMajority || holds(lost)));
+      });
+      const examples = [0, 1, 2].map((lost): [[number, number, number], number] => [
+        [lost, lost, (lost + 1) % 3],
+        lost,
+      ]);
+      fc.assert(property, { seed: 1, numRuns: selectCount(5, 40), examples, endOnFailure: true });
+    },
+  );
 
   it.each([
     { name: "mongodb", settings: { members: 3 } },
     { name: "windows", settings: {} },
-  ])("takes the outside vote of a $name pair", (platform) => {
+  ])("takes the outside vote of a $name pair", { tags: "rotating" }, (platform) => {
     const check = (place: string) =>
       checkSurvival(build("active-passive", { ...platform, coordinatorsIn: place }, [1, 1, 0], 0), 0);
     expect([check("s0"), check("s2")]).toEqual([both(false), both(true)]);
   });
 
-  it("leaves no failover if the site has most Sentinels, which are assumed to run beside the nodes", () => {
+  it("leaves no failover if the site has most Sentinels, which are assumed to run beside the nodes", {
+    tags: "rotating",
+  }, () => {
     const platform = { name: "sentinel", settings: { sentinels: 5, quorum: 2 } };
     const assumed = loseFirstSite(build("active-passive", platform, [3, 2], 0));
     expect(assumed.faults[0]!.recoveredAfter).toBe(HOUR);

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { buildDesign } from "../../platforms/networkCutHelpers.js";

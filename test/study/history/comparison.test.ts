@@ -63,16 +63,20 @@ describe("the environment updated by a record", () => {
     [20, 3 * HOUR],
     [1, HOUR],
     [0, 0],
-  ])("lies between the presets and %d outages a year of %d s, closer to a longer record", (perYear, length) => {
-    const [short, long] = [1, 20].map((years) => compare(SERVER, years, perYear, length));
-    const [typical, recorded] = [short.forecast!.downtimePerYear.mean, perYear * length];
-    const [afterOne, afterTwenty] = [short, long].map(
-      ({ history }) => (history.updatedEnvironment!.downtimePerYear - typical) / (recorded - typical),
-    );
-    expect(afterOne).toBeGreaterThan(0.3);
-    expect(afterTwenty).toBeGreaterThan(Math.max(0.85, afterOne));
-    expect(afterTwenty).toBeLessThan(1);
-  });
+  ])(
+    "lies between the presets and %d outages a year of %d s, closer to a longer record",
+    { tags: "rotating" },
+    (perYear, length) => {
+      const [short, long] = [1, 20].map((years) => compare(SERVER, years, perYear, length));
+      const [typical, recorded] = [short.forecast!.downtimePerYear.mean, perYear * length];
+      const [afterOne, afterTwenty] = [short, long].map(
+        ({ history }) => (history.updatedEnvironment!.downtimePerYear - typical) / (recorded - typical),
+      );
+      expect(afterOne).toBeGreaterThan(0.3);
+      expect(afterTwenty).toBeGreaterThan(Math.max(0.85, afterOne));
+      expect(afterTwenty).toBeLessThan(1);
+    },
+  );
 
   it.each(["", "changes: {deploys: 20/month, failureRate: 2%}\n", "disruptions: [{kind: overload}]\n"])(
     "gives its downtime when pasted beside %j, and does not count the record twice",

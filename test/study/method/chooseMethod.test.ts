@@ -91,7 +91,7 @@ describe("--method auto", () => {
   });
 
   it("simulates frequent outages plainly and rare ones by importance sampling, and reports why and the effective sample size", {
-    tags: "deep",
+    tags: "rotating",
   }, () => {
     const frequent = evaluate(servers("active-passive", 2, "100h", LOGNORMAL));
     expect(frequent).toMatchObject({ method: "crude", choice: { asked: "auto", fellBack: false } });
@@ -144,7 +144,7 @@ describe("--method auto", () => {
   });
 
   it("distrusts a rare-event run in which a rare fault that cannot be biased hardly occurred", {
-    tags: "deep",
+    tags: "rotating",
   }, () => {
     const shocks = "commonCause: {every: {uniform: [1y, 20000y]}, repair: {exponential: 2000h}}\n";
     const seldom = evaluate(servers("active-passive", 2, "1000h", "{exponential: 8h}", shocks), {
@@ -157,7 +157,7 @@ describe("--method auto", () => {
     );
   });
 
-  it("reproduces a time-limited result from its number of replications", { tags: "deep" }, () => {
+  it("reproduces a time-limited result from its number of replications", { tags: "rotating" }, () => {
     for (const text of [threeOfFive, pair, servers("active-passive", 2, "100h", LOGNORMAL)]) {
       // This counts clock checks, of which a rare-event run makes one before each replication.
       let left = 230;
@@ -171,7 +171,7 @@ describe("--method auto", () => {
 
 describe("a comparison", () => {
   it("is exact if both results are, paired if both are plain simulations, and independent if one uses rare-event simulation", {
-    tags: "deep",
+    tags: "rotating",
   }, () => {
     const options = { ...DEFAULT_RUN_OPTIONS, mttfEvents: 0 };
     const small = compareDesigns(

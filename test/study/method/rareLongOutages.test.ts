@@ -25,18 +25,22 @@ const inRepair = 50 / (50 + 5 * 8766);
 const unavailability = inRepair * inRepair + (5 * 3 + 0.2 * 1) / YEAR;
 
 describe("outages that are too rare to be observed early but make up most of the downtime", () => {
-  it.each(["crude", "auto"] as const)("are covered by the confidence interval: %s", { tags: "deep" }, (method) => {
-    const covered = Array.from({ length: 6 }, (_, seed) => {
-      const { low, high } = simulate(
-        pair,
-        { seed: `${seed}` },
-        { method, precision: 0.1, maxEvents: 1e6 },
-      ).unavailability;
-      return low <= unavailability && unavailability <= high;
-    });
-    // Fewer than four of six 95% intervals contain the true value only once in 450 times.
-    expect(covered.filter(Boolean).length).toBeGreaterThanOrEqual(4);
-  });
+  it.each(["crude", "auto"] as const)(
+    "are covered by the confidence interval: %s",
+    { tags: ["deep", "rotating"] },
+    (method) => {
+      const covered = Array.from({ length: 6 }, (_, seed) => {
+        const { low, high } = simulate(
+          pair,
+          { seed: `${seed}` },
+          { method, precision: 0.1, maxEvents: 1e6 },
+        ).unavailability;
+        return low <= unavailability && unavailability <= high;
+      });
+      // Fewer than four of six 95% intervals contain the true value only once in 450 times.
+      expect(covered.filter(Boolean).length).toBeGreaterThanOrEqual(4);
+    },
+  );
 
   it("are covered by the interval of a run that is too short to observe one", () => {
     const short = simulate(pair, {}, { method: "crude", replications: 40 });

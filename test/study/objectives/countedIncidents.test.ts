@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../../src/jobs/requests/resolveScenarioDesigns.js";
 import { chooseRecommendation, explainPlan } from "../../../src/planner/clusterPlan.js";
@@ -109,7 +108,9 @@ objectives: {rto: 60s}`);
 });
 
 describe("the planner counts the same incidents", () => {
-  it("and rejects a synchronous second region whose failover works 84% of the time", () => {
+  it("and rejects a synchronous second region whose failover works 84% of the time", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const text = `${twoSites("region", `recovery: {${STEPS}}\nreplication: {mode: sync}`)}needs:
   objectives: {rto: {region: 2h}}
   constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}`;

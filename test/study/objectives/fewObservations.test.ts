@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { plan } from "../../../src/index.js";
 import { resolveDesignOrThrow } from "../../../src/jobs/requests/resolveScenarioDesigns.js";
@@ -46,7 +45,7 @@ describe("an RTO judged from drill results", () => {
     expect([28, 29].map((count) => run(twoRegions(repeatDrills(count))).rto!.verdict)).toEqual(["undecided", "met"]);
   });
 
-  it("is not missed for one slow drill in three, but is for three", () => {
+  it("is not missed for one slow drill in three, but is for three", { tags: "deep" }, () => {
     const verdicts = ["115min", "90min"].map((rto) => run(twoRegions(DRILLS, `{rto: {region: ${rto}}}`)).rto!.verdict);
     expect(verdicts).toEqual(["undecided", "missed"]);
   });
@@ -55,7 +54,9 @@ describe("an RTO judged from drill results", () => {
     expect(run(twoRegions(DRILLS, "{rto: {region: 2h}}", "84%")).rto!.verdict).toBe("missed");
   });
 
-  it("is inconclusive in a plan too, which asks for drills and not for a longer simulation", { tags: "deep" }, () => {
+  it("is inconclusive in a plan too, which asks for drills and not for a longer simulation", {
+    tags: ["deep", "rotating"],
+  }, () => {
     const constraints = "{architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}";
     const result = plan(
       `${twoRegions(DRILLS).replace("fails: false", "life: 2y, repair: 8h")}needs: {constraints: ${constraints}}`,

@@ -7,7 +7,7 @@ it.each([
   ["--platform patroni --rpo 1m", "met", true],
   ["--platform patroni --set synchronousMode=true --rpo 0s", "met", false],
   ["--platform etcd --rpo 0s", "met", false],
-])("without a stated lag, %s is %s", { tags: "deep" }, async (flags, verdict, isWarned) => {
+])("without a stated lag, %s is %s", { tags: ["deep", "rotating"] }, async (flags, verdict, isWarned) => {
   const { code, stdout } = await runHasim(`run ${flags} --runs 20 --json`.split(" "));
   const { assessment, warnings } = JSON.parse(stdout);
   expect([assessment.targets[0].verdict, code]).toEqual([verdict, verdict === "met" ? 0 : 1]);

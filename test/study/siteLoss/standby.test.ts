@@ -166,7 +166,7 @@ describe("the same servers, as an architecture and as a strategy", () => {
     );
   });
 
-  test("have the same name and downtime", { tags: "deep" }, () => {
+  test("have the same name and downtime", { tags: ["deep", "rotating"] }, () => {
     fc.assert(
       fc.property(anyDesign, (design) => {
         const [architecture, strategy] = write(design).map(solve);

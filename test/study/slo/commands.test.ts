@@ -32,7 +32,9 @@ describe("run", () => {
     expect(others).toEqual(await json(["run", "s.yaml"]));
   });
 
-  test("the production metrics equal those of the same scenario with its environment named", async () => {
+  test("the production metrics equal those of the same scenario with its environment named", {
+    tags: "rotating",
+  }, async () => {
     const argv = ["run", "s.yaml", "--arch", "active-passive", "--slo", "99.9%", "--longer-than", "15min"];
     const { inProduction, missProbability } = (await json(argv)).slo;
     const modeled = (await json([...argv, "--environment", inProduction.environment])).slo;
@@ -87,7 +89,7 @@ describe("an SLO file", () => {
     [["solve", "sloth.yml", "s.yaml"]],
     [["run", "sloth.yml", "--arch", "single", "--years", "1"]],
     [["run", "sloth.yml", "patroni.yml", "--method", "crude", "--years", "1"]],
-  ])("gives the target in %j", async (argv) => {
+  ])("gives the target in %j", { tags: "rotating" }, async (argv) => {
     const { slo } = await json([...argv, "--environment", "none"], withConfig);
     expect(slo).toMatchObject({ target: 0.999, errorBudget: 2592 });
   });
@@ -134,7 +136,7 @@ test("a stack also has production metrics, in which its environment burns the bu
   expect(slo.inProduction.missProbability).toBe(modeled.slo.missProbability);
 });
 
-test("compare reports the SLO metrics of each design", async () => {
+test("compare reports the SLO metrics of each design", { tags: "rotating" }, async () => {
   const argv = ["compare", "s.yaml", "sloth.yml", "--arch", "single,active-passive", "--environment", "none"];
   const [single, pair] = (await json(argv)).results;
   expect(single.slo.promisable).toBeLessThan(pair.slo.promisable);
@@ -143,7 +145,7 @@ test("compare reports the SLO metrics of each design", async () => {
   );
 });
 
-test("a sweep over deploys shows how often a team may release", async () => {
+test("a sweep over deploys shows how often a team may release", { tags: "rotating" }, async () => {
   // Every deploy that fails misses the SLO, so 5% of windows are reached at 5.2 deploys a month.
   const scenario = `architecture: single
 environment: none

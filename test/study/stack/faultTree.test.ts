@@ -197,7 +197,7 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])("the fault tree agrees with a simulation of ra
   expectWithin(whole.judge(query.scenario.objectives).targets[0]!.result, worst, 0.02);
 });
 
-it("the estimate for clusters in shared zones agrees with their simulation", { tags: "deep" }, () => {
+it("the estimate for clusters in shared zones agrees with their simulation", { tags: ["deep", "rotating"] }, () => {
   const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, life: {exponential: 2000h}, repair: 10h}`);
   const query = parseStackQuery(
     stack(

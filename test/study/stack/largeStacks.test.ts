@@ -10,14 +10,14 @@ import { parseStackQuery } from "./parseStack.js";
 const solved = (text: string) => evaluateStack(parseStackQuery(text), { ...DEFAULT_RUN_OPTIONS, method: "exact" });
 
 describe("a thousand services", { tags: "deep" }, () => {
-  it.each(["chain", "star", "hub"] as const)("in a %s are up when all are", (shape) => {
+  it.each(["chain", "star", "hub"] as const)("in a %s are up when all are", { tags: "rotating" }, (shape) => {
     const { availability, outagesPerYear, singlePoints } = solved(stackScenario(1000, DEPENDENCY_SHAPES[shape]));
     expect(availability.mean).toBeCloseTo(0.99999 ** 1000, 11);
     expect(outagesPerYear.mean).toBeCloseTo(1000 * ((1e-5 * 8766) / 0.5) * 0.99999 ** 999, 6);
     expect(singlePoints).toHaveLength(1000);
   });
 
-  it("in layers of clusters are up when three of every five are", () => {
+  it("in layers of clusters are up when three of every five are", { tags: "rotating" }, () => {
     const { availability } = solved(
       stackScenario(1000, DEPENDENCY_SHAPES.layers, () => "architecture: single") + EXPONENTIAL_SERVERS,
     );
@@ -25,7 +25,7 @@ describe("a thousand services", { tags: "deep" }, () => {
     expect(availability.mean).toBeCloseTo(a ** 5 * (a ** 5 + 5 * a ** 4 * u + 10 * a ** 3 * u ** 2) ** 199, 11);
   });
 
-  it("of which a hundred share a room count its outage once", () => {
+  it("of which a hundred share a room count its outage once", { tags: "rotating" }, () => {
     const own = (s: number) => (s % 10 === 0 ? "architecture: single, in: [a]" : "availability: 99.999%, outage: 5h");
     const room =
       "name: a, kind: room, life: {exponential: 4950h}, repair: {exponential: 50h}, detection: immediate, restart: immediate";
@@ -41,22 +41,26 @@ describe("a thousand services", { tags: "deep" }, () => {
     for (const end of [availability.low, availability.high]) expect(end).toBeCloseTo(0.99 * 0.99999 ** 1000, 12);
   });
 
-  it.each(["chain", "star", "hub", "layers"] as const)("need only a few diagram steps each: %s", (shape) => {
-    const share = exactEstimate(0.001);
-    const { bdd } = buildStackStructureFunction({
-      graph: parseStackQuery(stackScenario(1000, DEPENDENCY_SHAPES[shape])).stack,
-      own: generateList(1000, () => ({
-        unavailability: share,
-        outagesPerYear: share,
-        degraded: share,
-        listKinds: () => [],
-      })),
-      shared: { causes: [], jointLosses: [] },
-    });
-    expect(bdd.steps).toBeLessThan(100 * 1000);
-  });
+  it.each(["chain", "star", "hub", "layers"] as const)(
+    "need only a few diagram steps each: %s",
+    { tags: "rotating" },
+    (shape) => {
+      const share = exactEstimate(0.001);
+      const { bdd } = buildStackStructureFunction({
+        graph: parseStackQuery(stackScenario(1000, DEPENDENCY_SHAPES[shape])).stack,
+        own: generateList(1000, () => ({
+          unavailability: share,
+          outagesPerYear: share,
+          degraded: share,
+          listKinds: () => [],
+        })),
+        shared: { causes: [], jointLosses: [] },
+      });
+      expect(bdd.steps).toBeLessThan(100 * 1000);
+    },
+  );
 
-  it("that are too entangled are rejected", () => {
+  it("that are too entangled are rejected", { tags: "rotating" }, () => {
     expect(() => solved(stackScenario(1000, DEPENDENCY_SHAPES.tangle))).toThrow("too complex to evaluate");
   });
 });

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { expect, it } from "vitest";
 import { solve } from "../../../src/index.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";

@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { expect, it } from "vitest";
 import { check, stack } from "../../../src/index.js";
 
