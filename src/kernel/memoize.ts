@@ -24,15 +24,16 @@ export function memoize<Key, Value>(
   return (key) => getOrCompute(cache, key, compute);
 }
 
-/** A cache for the life of the process: it empties itself when it reaches `capacity` entries. */
+/** A cache for the life of the process: beyond `capacity` entries, it drops the oldest. */
 export class BoundedCache<Value> extends Map<string, Value> {
   constructor(private readonly capacity = 256) {
     super();
   }
 
   override set(key: string, value: Value): this {
-    if (this.size >= this.capacity) this.clear();
-    return super.set(key, value);
+    super.set(key, value);
+    if (this.size > this.capacity) this.delete(this.keys().next().value!);
+    return this;
   }
 }
 
