@@ -1,12 +1,14 @@
 // @module-tag deep
-// Each flag that takes a number changes the answer or gets a warning, in every job.
+// Each flag that takes a number changes the answer, gets a warning, or is refused for a listed reason, in every job.
 import { expect, test } from "vitest";
 import { loadCommand } from "../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { getFlagPlaceholder } from "../../src/cli/help/flagPlaceholders.js";
-import { runHasim } from "../cli/runCli.js";
+import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
 import { describeFigures } from "./tryInput.js";
+
+skipVariedDefaults();
 
 const FILES = { "vms.csv": "Name,Type,Count,CPUs,Memory (GB),Disk (GB)\nh,host,3,32,256,\nv,vm,40,4,8,200\n" };
 
@@ -16,7 +18,7 @@ const QUESTIONS = [
     "plan",
     { architectures: "active-passive", mtbf: "1y", environment: "none", availability: "90%", settings: "false" },
   ],
-  ["plan vms.csv", { survive: "site", rto: "4h", from: "2030-01-01" }],
+  ["plan vms.csv", { survive: "site", rto: "4h" }],
   ["capacity", { demand: "250/s", "capacity-per-node": "100/s", mtbf: "1y", availability: "99%", environment: "none" }],
   ["capacity vms.csv", {}],
 ];
@@ -26,7 +28,7 @@ const EXEMPT_GROUPS = /Input|Output|Simulation|Method|Parallel|History|Help/i;
 /** The kinds of value that are names, files or blocks of keys. The test of the schema has those keys. */
 const NO_NUMBERS = /^(name|file|list|kind|event|spec|design|place|scope|true\|false|name=values?|text|date)$/;
 
-/** By flag or else by kind, two values that are far apart. */
+/** By command and flag, by flag or else by kind, two values that are far apart. */
 const VALUES = {
   duration: ["3s", "9h"],
   n: ["2", "5"],
@@ -41,10 +43,38 @@ const VALUES = {
   ...Object.fromEntries(["mtbf", "delivery", "window", "backup-every"].map((flag) => [flag, ["30d", "300d"]])),
   ...Object.fromEntries(["demand", "capacity-per-node"].map((flag) => [flag, ["90/s", "400/s"]])),
   ...Object.fromEntries(["server-price", "data-value", "power-price"].map((flag) => [flag, ["$1", "$90000"]])),
-  ...Object.fromEntries(["zones", "regions", "max-sites", "max-nodes"].map((flag) => [flag, ["1", "2"]])),
+  ...Object.fromEntries(["regions", "max-sites", "max-nodes"].map((flag) => [flag, ["1", "2"]])),
+  zones: ["2", "3"],
+  "run zones": ["1", "2"],
+  "host-overhead": ["2%", "60%"],
+  gpus: ["8", "32"],
   "start-rate": ["5/h", "5000/h"],
   "exchange-rate": ["0.5EUR", "2EUR"],
 };
+
+/** The flags that do not fit a question, and the reason that the error must give. All others must be accepted. */
+const REFUSALS: [commandAndFlag: RegExp, reason: string][] = [
+  [/^run --gpus$/, "describes a training job"],
+  [/^run --spares$/, "no node is active"],
+  [/^run --(demand|capacity-per-node)$/, "also requires service."],
+  [/^(run|plan|capacity) --need$/, "nodes must be up"],
+  [/^(run|plan|capacity) --checkpoint-/, "unless all nodes run a single job"],
+  [/^(plan|capacity) --(overcommit|memory-overcommit|host-overhead)$/, "applies only to an inventory"],
+  [/^plan --latency-p99$/, "requires demand"],
+  [/^plan --data-value$/, "applies only if ransomware"],
+  [/^plan vms.csv --max-sites$/, "takes a second place"],
+  [/^capacity --power-price$/, "needs the price of a node"],
+  [/^capacity( vms.csv)? --regions$/, "sizes the cluster of one region"],
+  [/^capacity vms.csv --(nodes|season|peak)$/, "is not supported when sizing an inventory"],
+  [/^capacity vms.csv --(gpus$|checkpoint-)/, "is not allowed at the top level"],
+  [
+    /^capacity vms.csv --(need|demand|capacity-per-node|minimum|data-size|restore-rate|hours|days|degraded|rto|rpo|compliance)$/,
+    "does not apply to an inventory",
+  ],
+];
+
+/** The flags that a message may name by the block that they set, or that they need. */
+const OTHER_NAMES = { heartbeat: "detection", "power-price": "host" };
 
 const cases: object[] = [];
 for (const [command, flags] of QUESTIONS)
@@ -53,22 +83,37 @@ for (const [command, flags] of QUESTIONS)
   )) {
     const kind = getFlagPlaceholder(key);
     if (takesValue && !isPositional && !EXEMPT_GROUPS.test(group) && !NO_NUMBERS.test(kind))
-      cases.push({ command, flags, flag: names[0], values: VALUES[key] ?? VALUES[kind] });
+      cases.push({
+        command,
+        flags,
+        flag: names[0],
+        values: VALUES[`${command} ${key}`] ?? VALUES[key] ?? VALUES[kind],
+      });
   }
 
 test("every kind of value has its extremes", () => {
   expect(cases.filter(({ values }) => !values).map(({ flag }) => flag)).toEqual([]);
 });
 
-test.each(sampleCases(24, cases))("$command $flag", async ({ command, flags, flag, values }) => {
+async function checkFlag({ command, flags, flag, values }) {
+  const [, reason] = REFUSALS.find(([pattern]) => pattern.test(`${command} --${flag}`)) ?? [];
+  const name = flag in OTHER_NAMES ? `(${flag}|--${OTHER_NAMES[flag]})` : flag;
   const outcomes: Record<string, string>[] = [];
   for (const value of values) {
     const args = Object.entries({ ...flags, [flag]: value }).flatMap(([name, text]) => [`--${name}`, text]);
     const { code, stdout, stderr } = await runHasim([...command.split(" "), ...args, "--json"], FILES);
-    if (code === 2) return expect(stderr).toContain("--");
+    if (code === 2 && reason) return expect(stderr).toMatch(new RegExp(`^-*${name}\\b.*${reason}`, "m"));
+    expect(code, stderr).toBeLessThan(2);
     const result = JSON.parse(stdout);
     const warnings = [...result.warnings, ...(result.recommendation?.warnings ?? [])];
     outcomes.push({ figures: describeFigures(result), said: stderr + warnings.map(({ text }) => text) });
   }
-  if (outcomes[0].figures === outcomes[1].figures) expect(outcomes[0].said + outcomes[1].said).toContain(flag);
-});
+  expect(reason, "the flag is accepted, so remove it from REFUSALS").toBeUndefined();
+  if (outcomes[0].figures === outcomes[1].figures)
+    expect(outcomes[0].said + outcomes[1].said).toMatch(new RegExp(name));
+}
+
+test.each(sampleCases(24, cases))("$command $flag", checkFlag);
+
+test("a flag for a default that a site's recovery does not read gets a warning", () =>
+  checkFlag(cases.find(({ command, flag }) => command === "plan vms.csv" && flag === "reboot-time")));

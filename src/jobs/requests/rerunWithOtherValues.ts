@@ -51,7 +51,7 @@ export function answerAndReportDroppedValues<Request extends RequestWithOverride
     const path = request.overrides?.[field] === undefined ? joinOverridePath(value.path) : field;
     const use = isWarnedOf(value, warnings) ? "used" : probe(value);
     // The planner explains its own flags.
-    const isOpen = value.path[0] === "prices" || value.name.startsWith(SET_FLAG) || isServerOutageTime(value);
+    const isOpen = /^(prices|defaults)\b/.test(path) || value.name.startsWith(SET_FLAG) || isServerOutageTime(value);
     if (use === "used" || (use === "unknown" && !(value.isFlag && isOpen))) return false;
     const isSame = (other: unknown): boolean | undefined => {
       const overrides = { ...request.overrides, [path]: JSON.stringify(other) };

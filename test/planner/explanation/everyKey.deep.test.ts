@@ -136,6 +136,27 @@ needs.constraints.repairContracts: [next-business-day]
 /** Keys that do not describe the cluster to buy. */
 const NO_INPUT = ["$schema", "title", "description", "seed", "warmup", "expect", "needs.today", "needs.thorough"];
 
+/** The keys that do not fit this request, each with the reason that its error must give. All others must be accepted. */
+const REFUSALS = {
+  service: "2 nodes must be up",
+  nodeClasses: "cannot be combined with nodeClasses",
+  mtbf: "cannot be combined with node.failures",
+  mttr: 'is another name for "repair"',
+  size: "add prices: cloud",
+  pods: "does not schedule pods",
+  replication: "applies only to an architecture with one active node and a standby",
+  checkpoints: "unless all nodes run a single job",
+  stragglers: "unless all nodes run a single job",
+  stream: "requires service.demand",
+  requests: "requires service.demand",
+  pattern: "requires service.demand",
+  stack: "applies only to a single cluster",
+  dataValue: "applies only if ransomware",
+  "needs.dataValue": "applies only if ransomware",
+  "needs.upgrades": "applies only to a stack",
+  "objectives.rtoAt": "requires a platform",
+};
+
 const withKey = (document, [key, ...inner]: string[], value) =>
   key === undefined ? value : { ...document, [key]: withKey(document?.[key], inner, value) };
 
@@ -173,12 +194,18 @@ it("every key of a scenario and of its needs has an extreme value here", async (
   expect(keys.filter((key) => !tried.some((tested) => `${tested}.`.startsWith(`${key}.`)))).toEqual([]);
 });
 
-it.each(Object.entries(EXTREME))("%s changes the plan, is rejected, or is reported as ignored", (key, value) => {
-  const path = key.split(".");
-  const result = evaluateAll(withKey(parse(REQUEST), path, value));
-  if ("problems" in result) return;
-  const namesKey = (field) => field.split(".").includes(path.at(-1)!);
-  const isSame = "figures" in baseline && result.figures === baseline.figures;
-  const isReported = result.unused.some(namesKey) || (isSame && result.dropped().some(({ field }) => namesKey(field)));
-  expect({ isReported }).toEqual({ isReported: isSame });
-});
+it.each(Object.entries(EXTREME))(
+  "%s changes the plan, is refused for its reason, or is reported as ignored",
+  (key, value) => {
+    const path = key.split(".");
+    const result = evaluateAll(withKey(parse(REQUEST), path, value));
+    if (key in REFUSALS)
+      return expect(result.problems.map(({ message }) => message)).toEqual([expect.stringContaining(REFUSALS[key])]);
+    expect(result.problems).toBeUndefined();
+    const namesKey = (field) => field.split(".").includes(path.at(-1)!);
+    const isSame = "figures" in baseline && result.figures === baseline.figures;
+    const isReported =
+      result.unused.some(namesKey) || (isSame && result.dropped().some(({ field }) => namesKey(field)));
+    expect({ isReported }).toEqual({ isReported: isSame });
+  },
+);
