@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
 import { clientSettingsSchema } from "../../src/platforms/shared/clients/clientSettings.js";

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
@@ -37,6 +36,9 @@ describe("an HAProxy health check", () => {
   it("retries sooner after a failure with fastinter", () => {
     expectBetween(times("kill", { fastinter: 0.1 }).ttd, 0.2, 2.2);
   });
+
+  it("waits no longer than inter for a connection, even with timeout check", () =>
+    expectBetween(times("hostLoss", { inter: 2, fall: 3, timeoutConnect: 5, timeoutCheck: 1 }).ttd, 10, 12));
 
   it("has separate connect and read timeouts with timeout check", () => {
     const bounded = { inter: 10, fall: 2, timeoutConnect: 4, timeoutCheck: 1, asks: "answer" } as const;

@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
@@ -22,7 +21,7 @@ const times = (fault: FaultKind, changes: Partial<PlatformSettings<"sentinel">> 
   );
 
 describe("sentinels", () => {
-  it("mark a killed master SDOWN after one tick, down-after and another tick", () => {
+  it("mark a killed master SDOWN after one tick, down-after and another tick", { tags: "deep" }, () => {
     for (const downAfter of [1, 5, 30]) {
       const { ttd } = times("kill", { downAfter });
       expect(ttd[0]).toBeGreaterThanOrEqual(downAfter);
@@ -43,7 +42,7 @@ describe("sentinels", () => {
     expect(ttr.at(-1)).toBeLessThan(1 + 2 * LONGEST_TICK + 4 * LONGEST_TICK + PROMOTION);
   });
 
-  it("take longer with a larger quorum", () => {
+  it("take longer with a larger quorum", { tags: "deep" }, () => {
     const [value, two, three] = [1, 2, 3].map((quorum) => mean(times("freeze", { quorum }).ttr));
     expect(value).toBeLessThan(two);
     expect(two).toBeLessThan(three);
@@ -70,7 +69,7 @@ it("a single sentinel matches the means of its timer within five standard errors
   );
 });
 
-it("matches the measurements of Redis Sentinel", () => {
+it("matches the measurements of Redis Sentinel", { tags: "deep" }, () => {
   const comparisons = compareWithMeasurements(MEASURED_SENTINEL);
   expect(comparisons).toHaveLength(3);
   expect(findMismatches(comparisons)).toEqual([]);

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { range, sum } from "../../../src/kernel/collections.js";
+import { listDemandGrowthSteps } from "../../../src/planner/sizing/capacity/demandGrowthSteps.js";
 import { findMinSpares } from "../../../src/planner/sizing/capacity/minSpares.js";
 import { listCostItems } from "../../../src/planner/sizing/purchase/hostCosts.js";
 import { HostFleet } from "../../../src/planner/sizing/purchase/hostFleet.js";
@@ -11,6 +12,7 @@ import {
   countHostsToRebuild,
   survivesZoneLoss,
 } from "../../../src/planner/sizing/purchase/storageRules.js";
+import { computeLoadOnSurvivors } from "../../../src/study/workload/loadHeadroom.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { sizeLoad } from "../sizeLoad.js";
 
@@ -45,6 +47,12 @@ describe("the hosts for VMs", () => {
     fc.assert(property, { seed: 1 });
   });
 
+  it("may reach their limit on pods, to which the ceiling does not apply", () => {
+    const workloads = [{ ...withCores(0.01), pods: 1, count: 1000 }];
+    const fleet = new HostFleet({ workloads, owned: [], added: { ...withCores(10), pods: 110 }, maxUtilization: 0.8 });
+    expect(fleet.countHosts(1, { spares: 1 })).toBe(11);
+  });
+
   it("each hold whole VMs", () => expect(createFleet({ count: 5, cores: 6 }).countHosts(1, { spares: 1 })).toBe(6));
 
   it("survive the loss of the largest zone: five of eight are left of three zones", () =>
@@ -54,7 +62,7 @@ describe("the hosts for VMs", () => {
 it.each([
   ["100%", undefined, 5],
   ["80%", undefined, 6],
-  ["100%", 3, 6],
+  ["80%", 3, 8],
 ])(
   "a load of 3.5 nodes, at a ceiling of %s and in %s zones, gets %i even for a lax target",
   (ceiling, zones, hosts) => {
@@ -68,6 +76,25 @@ objectives: {availability: 90%}`;
     });
   },
 );
+
+describe("nodes that may be 80% busy with the half of a load that must be served", () => {
+  const load = { demand: 600, capacityPerNode: 100, minimum: 0.5 };
+  const spec = { load, utilizationLimit: { max: 0.8 } };
+
+  it("are above that limit beyond 160/s each", () => {
+    const isAboveLimit = (demand) => computeLoadOnSurvivors(spec, { ...load, demand }, "node", 2, 1).isAboveLimit;
+    expect([320, 321].map(isAboveLimit)).toEqual([false, true]);
+  });
+
+  it("are joined by another whenever a growing load reaches it", () =>
+    expect(listDemandGrowthSteps({ now: 200, growth: 1 }, spec).map(({ need, after }) => [need, after / YEAR])).toEqual(
+      [
+        [2, 0],
+        [3, expect.closeTo(Math.log2(320 / 200), 3)],
+        [4, expect.closeTo(Math.log2(480 / 200), 3)],
+      ],
+    ));
+});
 
 it("the search for spares finds the fewest for every size, or none if the limit is too low", () => {
   const property = fc.property(between(1, 9), between(1, 30), between(1, 9), (first, count, perSpare) => {

@@ -131,6 +131,18 @@ describe("a quorum that shrinks", () => {
     },
   );
 
+  test.each([true, false])("three Consul servers survive two stops in turn only if they leave: %s", (leaves) =>
+    expect(survivesExperiment(describeCluster("consul", 3, { leaves }), loseInTurn(2, "stop"))).toBe(leaves),
+  );
+
+  test.each([
+    [600, true],
+    [1, false],
+  ])("Galera survives three failures of five, %d s apart, only if it detects each first: %s", (gap, survives) => {
+    const faults = loseInTurn(3, "shutdown").map((fault, i) => ({ ...fault, at: `${60 + gap * i}s` }));
+    expect(survivesExperiment(describeCluster("galera", 5), faults)).toBe(survives);
+  });
+
   test("a drill of a pair survives a graceful stop on Galera, but not on etcd", () => {
     expect(survivesDrill(describeCluster("galera", 2), "stop")).toBe(true);
     expect(survivesDrill(describeCluster("etcd", 2), "stop")).toBe(false);

@@ -1,4 +1,3 @@
-// @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
@@ -61,7 +60,9 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     );
   });
 
-  it("permanently: the primary is demoted, a replica takes over when the lease expires, and there are never two writers", () => {
+  it("permanently: the primary is demoted, a replica takes over when the lease expires, and there are never two writers", {
+    tags: "deep",
+  }, () => {
     const settings = { ...PLATFORMS.patroni.defaults };
     const model = PLATFORMS.patroni.incident(settings, "dcsCut");
     const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("for ever"));
@@ -84,7 +85,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     }
   });
 
-  it("for longer: downtime never decreases", () => {
+  it("for longer: downtime never decreases", { tags: "deep" }, () => {
     const downs = [5, 9, 12, 14.8, 25, 60].map((lasts) => mean(simulateCut({}, lasts).map(({ down }) => down)));
     expect(downs[0]).toBe(0);
     for (const [i, down] of downs.slice(0, 4).entries()) expect(downs[i + 1]!).toBeGreaterThanOrEqual(down - 0.3);

@@ -55,6 +55,20 @@ it.each([
 );
 
 it.each([
+  ["architecture: active-active", 3, 3, 1, 70],
+  ["architecture: active-active, storage: {kind: san}", 1, 3, 1, 70],
+  ["architecture: active-passive, replication: {mode: sync}", 3, 3, 0, 50],
+])("three nodes with {%s} pay for %i copies, %i cluster licenses, %i balancers and %i hours", (fields, ...counts) => {
+  const items = ["dataStorage", "clusterLicence", "loadBalancer", "staffHour"];
+  expect(countItems(`{${fields}, nodes: 3, dataSize: 1TB}`, items)).toEqual(counts);
+});
+
+it("backup and restore pays for a backup and a spare server", () =>
+  expect(countItems("{architecture: backup-and-restore, dataSize: 2TB}", ["backupStorage", "spareServer"])).toEqual([
+    2, 1,
+  ]));
+
+it.each([
   [1e6, 1e8, 0.2],
   [1.1e8, 1.5e8, 0.3],
   [6e8, 1e9, 1],

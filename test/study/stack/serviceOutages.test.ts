@@ -1,4 +1,3 @@
-// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
