@@ -131,7 +131,7 @@ const USES: Record<CommandName, () => Promise<void>> = {
 it("every registered command has an end-to-end test here", () =>
   expect(Object.keys(USES).sort()).toEqual(COMMAND_NAMES.toSorted()));
 
-const QUICK_COMMANDS = ["run", "compare", "plan", "capacity", "drill", "check"];
+const QUICK_COMMANDS = ["run", "compare", "plan", "capacity", "drill"];
 
 for (const [name, use] of Object.entries(USES)) {
   const tags = QUICK_COMMANDS.includes(name) ? [] : ["deep", ...(name === "work" ? ["redis"] : [])];

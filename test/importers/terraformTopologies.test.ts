@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { cloudFormationProjectFormat } from "../../src/importers/formats/cloudformation/project.js";

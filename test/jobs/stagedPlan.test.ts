@@ -79,7 +79,9 @@ describe("the screen from a plan's summary is that from its whole result", () =>
   });
 });
 
-it("prints its table before a later step fails, and then says that the answer is incomplete", async () => {
+it("prints its table before a later step fails, and then says that the answer is incomplete", {
+  tags: ["deep", "rotating"],
+}, async () => {
   vi.spyOn(ClusterProbe.prototype, "compareCompliance").mockImplementation(() => {
     throw new Error("a fault");
   });

@@ -126,7 +126,7 @@ node: {failures: {application: {life: 2h, repair: 1s, crew: false, recovery: fai
     expect(Math.abs(mean! - (1 - (2 * HOUR) / cycle))).toBeLessThan(FAILOVER / cycle);
   });
 
-  it("gives the same downtime by rare-event simulation", () => {
+  it("gives the same downtime by rare-event simulation", { tags: ["deep", "rotating"] }, () => {
     const text = crashing.replace("life: 2h", "life: 100h").replace("30d", "1y");
     const { mean, low, high } = evaluateLongRun(text, { method: "accelerated", maxEvents: 300_000 }).unavailability;
     const cycle = HOUR + 100 * HOUR * Math.exp(-(HOUR - FAILOVER) / (100 * HOUR));

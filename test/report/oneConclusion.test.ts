@@ -106,7 +106,9 @@ describe("the answer, the details and the report", () => {
 });
 
 describe("a comparison", () => {
-  it("keeps the architecture's own name in JSON", async () => expect((await compute(COMPARE)).recommended).toBe("n+m"));
+  it("keeps the architecture's own name in JSON", { tags: ["deep", "rotating"] }, async () =>
+    expect((await compute(COMPARE)).recommended).toBe("n+m"),
+  );
 
   it("draws a second of lost data as a sliver of all data", async () => {
     const comparison = structuredClone(await compute(COMPARE));

@@ -1,3 +1,4 @@
+// @module-tag deep
 import asc from "assemblyscript/asc";
 import binaryen from "assemblyscript/binaryen";
 import { describe, expect, it } from "vitest";

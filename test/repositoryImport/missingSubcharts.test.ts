@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { writeApp, writeEnv } from "../importers/graphHelpers.js";
 import { reviewWithoutFigures, workload, writeRepository } from "./repositoryHelpers.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { type ExperimentPlayback, simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { failClusters, setUpFailure } from "../../src/web/engine/jobs/failClusters.js";

@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { mayEvictFromZone } from "../../../src/cluster/failover/massEvictionGuard.js";
 import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
+import { range } from "../../../src/kernel/collections.js";
 import { scriptCluster } from "./scriptedCluster.js";
 
 const FAILOVER = "fail 0, detect 0, takeover 1";
@@ -81,4 +83,31 @@ describe.each([
   it("is not promoted with synchronous replication", () => expect(playWith("sync")).toBe("BROKEN IDLE"));
 
   it("is promoted with semi-synchronous replication", () => expect(playWith("semi-sync")).toBe("BROKEN TAKING_OVER"));
+});
+
+it("calls an operator after the last attempt to fence, and fails over only then", () => {
+  const { play, branches, getMeanTime } = scriptCluster({
+    nodes: 3,
+    quorum: "majority",
+    fencing: { delay: "1s", action: "10s", success: "50%", attempts: 2 },
+  });
+  branches.fencing = 1;
+  play("fail 0, detect 0, aim 0, fence 0, fence 0");
+  expect([getMeanTime("fence 0"), getMeanTime("takeover 1")]).toEqual([undefined, undefined]);
+  expect(play("confirm 0, takeover 1")).toBe("BROKEN ACTIVE IDLE");
+});
+
+it("a pair with a dynamic quorum that has lost its witness survives the loss of one of its nodes", () => {
+  const survives = (vote: number) => {
+    const { play, branches } = scriptCluster({ quorum: { policy: "dynamic", witness: "disk" } });
+    branches.vote = vote;
+    return play("witnessFail 0, fail 0, detect 0") !== "BROKEN IDLE";
+  };
+  expect([0, 1].filter(survives)).toHaveLength(1);
+});
+
+it("evictions stop if most of a small zone is lost, but not if all of it is", () => {
+  const guard = { always: 2, share: 0.55, largest: 50 };
+  const listStopped = (size: number) => range(size, 1).filter((lost) => !mayEvictFromZone(guard, { size, lost }));
+  expect([3, 6, 51].map(listStopped)).toEqual([[], [4, 5], []]);
 });

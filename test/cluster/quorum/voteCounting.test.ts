@@ -1,5 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { markQuorateNodes } from "../../../src/cluster/membership/quorumPolicies/voteCounting.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { withRoughPlatformTiming } from "../../../src/study/platformFaultTiming.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
 import { buildModel, buildQuorumScenario } from "../membership/quorumScenarios.js";
 
 /**
@@ -53,4 +56,15 @@ describe("quorum goes", () => {
   it.each(["none", "{noQuorumPolicy: ignore}"])("to every side with %s", (quorum) =>
     expect(listQuorateSides("a- bb", quorum)).toBe("ab"),
   );
+});
+
+it.each([
+  [4, 5, 2],
+  [5, 7, 2],
+  [6, 7, 3],
+])("of %i MongoDB nodes among %i members, %i make a majority with the arbiters", (nodes, members, needed) => {
+  const platform = { name: "mongodb", settings: { members } };
+  const scenario = parseValidScenario(JSON.stringify({ architecture: "active-passive", nodes, platform }));
+  const { design } = buildDesignFromScenario(withRoughPlatformTiming(scenario));
+  expect(design.model.cluster.config.requiredNodes.minimum).toBe(needed);
 });

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { plan } from "../../../src/index.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
@@ -54,9 +55,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     return [...totals.keys()].filter((spares) => totals[spares]! < Math.min(...totals) + 5000);
   };
 
-  it("are added while the next one pays off, and a run prices lost work as the plan does", {
-    tags: ["deep", "rotating"],
-  }, () => {
+  it("are added while the next one pays off, and a run prices lost work as the plan does", { tags: "rotating" }, () => {
     const recommended = findRecommendation(job("downtimeCost: $6000/h,"))!;
     expect(bestAt(6000 * HOURS)).toContain(recommended.nodes - 16);
     expect(recommended.nodes - 16).toBeGreaterThan(10);
@@ -64,7 +63,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
   });
 
-  it("are weighed against the price of idle nodes if downtime has no cost", { tags: ["deep", "rotating"] }, () => {
+  it("are weighed against the price of idle nodes if downtime has no cost", { tags: "rotating" }, () => {
     const { recommendation, assumptions, candidates } = plan(job(""));
     const withoutSpares = candidates.find(({ nodes }) => nodes === 16)!.infrastructure;
     expect(bestAt(withoutSpares)).toContain(recommendation!.candidate.nodes - 16);
@@ -80,7 +79,7 @@ describe("services that share spares", () => {
 node: {failures: {machine: {life: 90d, repair: {exponential: 10d}, crew: false}}}
 needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {architectures: [n+m], repairContracts: [four-hour]}}`;
 
-  it("get more than two if the availability target requires it", { tags: ["deep", "rotating"] }, () => {
+  it("get more than two if the availability target requires it", { tags: "rotating" }, () => {
     const unserved = (spares: number) =>
       binomial(8 + spares, 0.1).reduce((sum, p, k) => sum + (p * Math.max(0, k - spares)) / 8, 0);
     const recommended = findRecommendation(pool("{availability: 99.97%}"))!;
@@ -108,7 +107,7 @@ needs:
   constraints: {architectures: [orchestrated], repairContracts: [four-hour]}`;
   const VMS = "{count: 120, perNode: 20, are: services}";
 
-  it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: ["deep", "rotating"] }, () => {
+  it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "rotating" }, () => {
     const recommended = findRecommendation(hosts(VMS, "{count: 120}", "99.99%"))!;
     expect(recommended.nodes).toBe(7);
     expectRunToMatchPlan(recommended);
@@ -146,7 +145,7 @@ needs:
     expect(listCandidates(tier(FREQUENT_FAILURES, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesNeeded(200));
   });
 
-  it("capacity planning tries more than twelve spares", { tags: ["deep", "rotating"] }, () => {
+  it("capacity planning tries more than twelve spares", { tags: "rotating" }, () => {
     const text = tier("{life: 1y, repair: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
     const result = sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in result) throw new Error(JSON.stringify(result.problems));
@@ -154,7 +153,7 @@ needs:
     expect(result.steps[0]!.nodes).toBe(3 + 13);
   });
 
-  it("continues if the first estimate misses a source of downtime", { tags: ["deep", "rotating"] }, () => {
+  it("continues if the first estimate misses a source of downtime", { tags: "rotating" }, () => {
     // The estimate counts independent node failures. Here common-cause shocks keep a fifth of the nodes down.
     const shocks = "commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}";
     const text = tier("{life: 100000y, repair: {exponential: 1h}, crew: false}", 1, shocks);

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatAchievableAvailability } from "../../../src/objectives/formatShareResult.js";
 import {
@@ -40,7 +41,7 @@ repair: {exponential: 8h}
 coverage: 100%
 needs: {objectives: {availability: 99%, rto: 15min}, constraints: {maxNodes: 2, settings: false}}`);
 
-  it("has no redundancy, DR and HA, each with a verdict on every target", { tags: "deep" }, () => {
+  it("has no redundancy, DR and HA, each with a verdict on every target", () => {
     expect(plan().comparison!.targets.map(({ label }) => label)).toEqual(["99%", "RTO 15m"]);
     expect(
       listComparisonRows(plan()).map(({ name, verdicts, isRecommended }) => [name, ...verdicts, isRecommended]),
@@ -59,9 +60,7 @@ needs: {objectives: {availability: 99%, rto: 15min}, constraints: {maxNodes: 2, 
   });
 });
 
-it("the deciding reason names the nearest smaller cluster, not the cheapest one", {
-  tags: ["deep", "rotating"],
-}, () => {
+it("the deciding reason names the nearest smaller cluster, not the cheapest one", { tags: "rotating" }, () => {
   const { recommendation } = cachedPlan(`node: {failures: {hardware: {life: {exponential: 30d}}}}
 repair: {exponential: 24h}
 crews: unlimited
@@ -96,9 +95,7 @@ describe("a plan with a current setup", () => {
       { environment: "datacenter" },
     );
 
-  it("names the current setup as it is, and the new practices in every other row", {
-    tags: ["deep", "rotating"],
-  }, () => {
+  it("names the current setup as it is, and the new practices in every other row", { tags: "rotating" }, () => {
     const [today, ...others] = listComparisonRows(plan()).toSorted(
       (a, b) => (a.option.practices?.length ?? 0) - (b.option.practices?.length ?? 0),
     );

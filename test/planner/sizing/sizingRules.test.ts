@@ -2,6 +2,9 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { range, sum } from "../../../src/kernel/collections.js";
+import { countNodesForLatency } from "../../../src/planner/designs/peakLoadLatency.js";
+import { sizeForLoad } from "../../../src/planner/designs/safeSizes.js";
+import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { listDemandGrowthSteps } from "../../../src/planner/sizing/capacity/demandGrowthSteps.js";
 import { findMinSpares } from "../../../src/planner/sizing/capacity/minSpares.js";
 import { listCostItems } from "../../../src/planner/sizing/purchase/hostCosts.js";
@@ -12,8 +15,11 @@ import {
   countHostsToRebuild,
   survivesZoneLoss,
 } from "../../../src/planner/sizing/purchase/storageRules.js";
+import { countClustersForWorkload } from "../../../src/study/compare/clusterCountForWorkload.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { computeLoadOnSurvivors } from "../../../src/study/workload/loadHeadroom.js";
-import { shippedCatalog } from "../../scenario/fixtures.js";
+import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
+import { planSite } from "../recovery/recoveryHelpers.js";
 import { sizeLoad } from "../sizeLoad.js";
 
 const between = (min: number, max: number) => fc.integer({ min, max });
@@ -59,23 +65,26 @@ describe("the hosts for VMs", () => {
     expect(createFleet({ count: 50 }).countHosts(1, { spares: 1, zones: 3 })).toBe(8));
 });
 
-it.each([
-  ["100%", undefined, 5],
-  ["80%", undefined, 6],
-  ["80%", 3, 8],
-])(
-  "a load of 3.5 nodes, at a ceiling of %s and in %s zones, gets %i even for a lax target",
-  (ceiling, zones, hosts) => {
-    const text = `architecture: active-active
+it("a load of 3.5 nodes takes five at a ceiling of 80%, and gets a spare even for a lax target", () => {
+  const text = `architecture: active-active
 environment: none
 mtbf: 10y
-needs: {services: [{demand: 350/s, capacityPerNode: 100/s, maxUtilization: ${ceiling}}]}
+needs: {services: [{demand: 350/s, capacityPerNode: 100/s, maxUtilization: 80%}]}
 objectives: {availability: 90%}`;
-    expect(sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog }, { zones })).toMatchObject({
-      purchase: { hosts, minimumHosts: 4 },
-    });
-  },
-);
+  expect(sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog })).toMatchObject({
+    purchase: { hosts: 6, minimumHosts: 4 },
+  });
+});
+
+it.each([
+  ["shared", { spares: 2 }, 7],
+  ["shared", { spares: 1, zones: 3 }, 8],
+  ["shared", { spares: 0, zones: 3 }, 5],
+  ["pooled", { spares: 1 }, 6],
+])("a %s load that needs five survivors takes, with %j, %i nodes", (spread, rule, nodes) => {
+  const load = { demand: 350, capacityPerNode: 100, minimum: 1 };
+  expect(sizeForLoad({ base: { spec: {} }, needs: {} }, spread, load, 5, rule).minNodes).toBe(nodes);
+});
 
 describe("nodes that may be 80% busy with the half of a load that must be served", () => {
   const load = { demand: 600, capacityPerNode: 100, minimum: 0.5 };
@@ -146,4 +155,27 @@ describe("a purchase", () => {
     const total = sum(listBillOfMaterials(supply, orders, terms).map(({ cost }) => cost));
     expect(total / (4 * 9000 + 2 * perYear * (0.9 + 0.9 - runsOut))).toBeCloseTo(1, 4);
   });
+});
+
+it("a comparison buys whole clusters for its services", () => {
+  const threeAndSpare = buildDesignFromScenario(parseValidScenario("{architecture: n+1, nodes: 4}"));
+  expect([3, 4, 7].map((services) => countClustersForWorkload(services, threeAndSpare).copies)).toEqual([1, 2, 3]);
+});
+
+it("the nodes for a latency target follow the load that is sized, and not the scenario's", () => {
+  const count = (stated: number, sized: number) => {
+    const text = `needs: {services: [{demand: ${stated}/s, capacityPerNode: 100/s, latencyP99: 60ms}], objectives: {availability: 99%}}`;
+    const request = parsePlanRequest({ text, fileName: "x.yaml", catalog: shippedCatalog });
+    return countNodesForLatency(request, { ...request.base.spec.load, demand: sized }, sized / 100);
+  };
+  expect(count(800, 400)).toBe(count(400, 400));
+  expect(count(800, 800)).toBeGreaterThan(count(400, 400));
+});
+
+it("the hosts for a recovery have room for VMs of unknown size, as if they were average", async () => {
+  const countHosts = async (size: string) => {
+    const vms = `Name,Count,vCPUs,Memory (GB),Disk (GB)\na,200,8,64,1\nb,100,${size},1`;
+    return (await planSite(vms, undefined, { "objectives.rto": "30d" })).disasterRecovery.hosts;
+  };
+  expect(await countHosts(",")).toBe(await countHosts("8,64"));
 });

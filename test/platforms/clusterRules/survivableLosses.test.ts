@@ -175,7 +175,7 @@ describe("pairs", () => {
     },
   );
 
-  test("the witness that the warning suggests cures it", () => {
+  test("the witness that the warning suggests cures it", { tags: ["deep", "rotating"] }, () => {
     const pair = { ...describeCluster("etcd", 2), architecture: "active-passive", quorum: { witness: "node" } };
     expect(codes(run(pair))).not.toContain("survives-no-loss");
     expect(run(pair).perService.unavailability.mean).toBeLessThan(EITHER_DOWN / 100);

@@ -108,3 +108,10 @@ describe("the total cost", () => {
     },
   );
 });
+
+it("both lines between two sites are priced for the writes: 8 Gbit/s take a port of 10", () => {
+  const text = `architecture: active-passive
+sites: [{name: a, kind: site, nodes: 1}, {name: b, kind: site, nodes: 1}]
+needs: {data: {writeRate: 250MB/s, writePeak: 4}}`;
+  expect(countItems(text, ["siteLine", "siteBackupLine"])).toEqual([7.5, 7.5]);
+});

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatJunitXml } from "../../../src/report/drill/auditHistoryAndJunitRecords.js";
 import { summarizeThresholds } from "../../../src/report/drill/thresholdsText.js";
@@ -24,7 +25,6 @@ const count = ({ timeline }, kind) => timeline.filter(({ what }) => what === kin
 describe("a pause", () => {
   it.each([ETCD, { ...ETCD, platform: undefined }])(
     "of the followers costs only its length if undetected: %j",
-    { tags: "deep" },
     (cluster) => {
       const result = drill(cluster, { kind: "freeze", target: FOLLOWERS, for: "200ms" });
       expect(result.down).toBeCloseTo(0.2, 6);
@@ -52,7 +52,7 @@ describe("a one-way cut", () => {
   });
 
   it("causes an election when a deaf etcd follower hears again, but only without pre-vote", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     expect(drill(ETCD, oneWay(["node-1", "node-2"])).down).toBe(0);
     expect(drill(NO_PRE_VOTE, oneWay("node-3")).down).toBe(0);
@@ -68,7 +68,7 @@ describe("latency and loss", () => {
     expect([failovers("500ms"), failovers("3s")]).toEqual([0, 1]);
   });
 
-  it("cut a node off as often as three advertisements in a row are lost", { tags: "deep" }, () => {
+  it("cut a node off as often as three advertisements in a row are lost", () => {
     const expected = 36_000 * (1 - 0.25) * 0.25 ** 3;
     const cuts = count(
       drill(pair("keepalived"), { kind: "loss", share: "25%", target: "spare", for: "10h" }),
@@ -99,17 +99,17 @@ describe("a slow member", () => {
   const expectBacklog = (found, capacity, seconds) =>
     expect(Math.abs(found - (900 - capacity) * seconds)).toBeLessThan(4 * Math.sqrt((900 + capacity) * seconds));
 
-  it("holds all Galera nodes to its pace", { tags: ["deep", "rotating"] }, () => {
+  it("holds all Galera nodes to its pace", { tags: "rotating" }, () => {
     const galera = { architecture: "active-active", nodes: 3, platform: "galera" };
     expectBacklog(backlog(galera, "node-3"), 3 * 50, 600);
   });
 
-  it("holds back a leader only if the majority needs it", { tags: ["deep", "rotating"] }, () => {
+  it("holds back a leader only if the majority needs it", { tags: "rotating" }, () => {
     expect(backlog(ETCD, "node-3")).toBe(0);
     expectBacklog(backlog(ETCD, FOLLOWERS), 50, 600);
   });
 
-  it("holds back Kafka until it leaves the in-sync replicas", { tags: ["deep", "rotating"] }, () => {
+  it("holds back Kafka until it leaves the in-sync replicas", { tags: "rotating" }, () => {
     expectBacklog(backlog({ ...ETCD, platform: "kafka" }, "node-3"), 50, 30);
   });
 });
@@ -121,14 +121,14 @@ it("does not fail over if only the clients are cut off", () => {
 });
 
 describe("a reaction that is not modeled", () => {
-  it("makes thresholds inconclusive in every format", { tags: "deep" }, () => {
+  it("makes thresholds inconclusive in every format", () => {
     const result = drill(pair("repmgr"), { kind: "slow", speed: "50%" }, { thresholds: ["ttr < 1h"] });
     expect(result).toMatchObject({ passed: false, verdict: "undecided", thresholds: [{ passed: false }] });
     expect(summarizeThresholds(result).text).toBe("INCONCLUSIVE: 1 of 1 threshold");
     expect(formatJunitXml(result)).toContain('type="inconclusive"');
   });
 
-  it("leaves the timing conclusive if only the writers are unknown", { tags: ["deep", "rotating"] }, () => {
+  it("leaves the timing conclusive if only the writers are unknown", { tags: "rotating" }, () => {
     const { thresholds } = drill(
       pair("serf"),
       { kind: "partition", target: "spare" },
@@ -146,7 +146,7 @@ describe("data loss in a partition", () => {
     expect(cut("keepalived", "1s").dataLossSeconds).toBe(0);
   });
 
-  it("ends when an asynchronous primary is stopped, and is zero for a synchronous one", { tags: "deep" }, () => {
+  it("ends when an asynchronous primary is stopped, and is zero for a synchronous one", () => {
     const { dataLossSeconds, down } = cut("patroni");
     expect(dataLossSeconds).toBeGreaterThan(20);
     expect(dataLossSeconds).toBeLessThan(down);

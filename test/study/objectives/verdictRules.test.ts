@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { costBudgetObjective } from "../../../src/objectives/costBudget.js";
+import { computeClientReroutingCompliance } from "../../../src/objectives/reroutingRtoCompliance.js";
 import { boundLongOutageRate, computeComplianceShare } from "../../../src/objectives/rtoResult.js";
 import { listSiteLossRows } from "../../../src/objectives/siteLoss/judgeSiteLoss.js";
 import { listLostPlaces } from "../../../src/objectives/siteLoss/siteLossTargets.js";
@@ -10,8 +11,15 @@ import {
   judgeAgainstLowerLimit,
   judgeAgainstUpperLimit,
 } from "../../../src/objectives/verdict.js";
+import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
+import { assessCandidate } from "../../../src/planner/judgment/assessCandidate.js";
 import { meetsTargets } from "../../../src/results/assessmentSchema.js";
+import { buildStackClusterDesigns } from "../../../src/study/stack/clusterDesignsAndDomains.js";
+import { judgeStackRpo } from "../../../src/study/stack/stackRpo.js";
+import { buildModel } from "../../cluster/membership/quorumScenarios.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
+import { runDrill } from "../drill/siteLossHelpers.js";
 
 const interval = (low: number, mean: number, high: number) => ({ low, mean, high, level: 0.95 });
 
@@ -92,4 +100,42 @@ describe("the loss of a place", () => {
 it("a budget may be spent, but not exceeded", () => {
   const candidate = { infrastructure: 1000, scenario: { prices: { currency: "USD" } }, inputPeriods: {} };
   expect([1000, 999].map((budget) => costBudgetObjective.judge(budget, candidate).verdict)).toEqual(["met", "missed"]);
+});
+
+it("a detection that outlasts the RTO misses it at each failure of each active node", () => {
+  const model = buildModel("{architecture: active-active, nodes: 6, mtbf: 30y, detection: 2min}");
+  expect(computeClientReroutingCompliance(model, { seconds: 60 }, { compliance: 0.9 })).toMatchObject([
+    { onTime: 0, latePerYear: expect.closeTo(6 / 30, 9) },
+  ]);
+});
+
+it("the copies of a managed database meet an RPO for a node and a zone, but not for a region or corruption", () => {
+  const scenario = parseValidScenario("stack: {services: {db: {managed: aws-rds-multi-az, backup: {every: 1d}}}}");
+  const rpo = { node: 3600, zone: 3600, region: 3600, corruption: 3600 };
+  const { rows } = judgeStackRpo(buildStackClusterDesigns(scenario, scenario.stack), 0, { rpo, compliance: 0.9 });
+  expect(rows.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed", "missed"]);
+});
+
+it("the drill of a lost site holds its time against the RTO, and its data loss against the RPO", () => {
+  const { thresholds } = runDrill({
+    architecture: "single",
+    backup: { every: "1d" },
+    recovery: { strategy: "restore", place: "cloud" },
+    needs: { survive: "site" },
+    objectives: { rto: "30d", rpo: "1h" },
+    experiment: { faults: [{ at: "0s", kind: "zoneDown", target: "all", destroys: true }], lasts: "10s", trials: 40 },
+  });
+  expect(thresholds).toMatchObject([
+    { metric: "ttr", passed: true },
+    { metric: "dataLoss", passed: false },
+  ]);
+});
+
+it("a plan adds the patching of a design without a spare to its failures", () => {
+  // The server's failures take 0.4% of the time, which leaves 0.6%.
+  const text = `{architecture: single, mtbf: 996h, mttr: 4h, environment: none, needs: {objectives: {availability: 99%}}}`;
+  const { space, chosen, requirements } = chooseRecommendation({ text, fileName: "x.yaml", catalog: shippedCatalog });
+  const isFeasible = (patchingWithoutSpare: number) =>
+    assessCandidate(space.evaluator, { ...chosen.candidate, patchingWithoutSpare }, requirements).feasible;
+  expect([0.005, 0.007].map(isFeasible)).toEqual([true, false]);
 });

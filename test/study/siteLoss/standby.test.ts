@@ -230,7 +230,7 @@ describe("the bill", () => {
   });
 });
 
-test("a place of recovery keeps the invariants of the cluster", () => {
+test("a place of recovery keeps the invariants of the cluster", { tags: ["deep", "rotating"] }, () => {
   const anyDocument = fc.record({
     design: fc.constantFrom(
       { architecture: "single" },
