@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import {
   getImportErrors,

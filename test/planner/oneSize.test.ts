@@ -1,7 +1,7 @@
 // @module-tag deep
 // @module-tag rotating
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { runHasim } from "../cli/runCli.js";
 
 async function ask(args: string[], files = {}) {
@@ -23,7 +23,7 @@ function expectOneAssessment({ code, purchase, assessment, pools }) {
   else expect(assessment.downtimePerYear[assessment.scope] / chosen.downtimePerYear).toBeCloseTo(1, 2);
 }
 
-it("gives a load, a pool and an inventory of the same demand the same size, with one verdict", async () => {
+describe("a load, a pool and an inventory of the same demand", () => {
   const questions = fc.record({
     hosts: fc.integer({ min: 2, max: 6 }),
     ceiling: fc.constantFrom("100%", "80%"),
@@ -31,38 +31,41 @@ it("gives a load, a pool and an inventory of the same demand the same size, with
     goal: fc.constantFrom(["95%"], ["99.9%"], ["95%", "$1/h"], ["95%", "$20/min"], ["99.9%", "$1/h"]),
     more: fc.constantFrom([], ["--spares", "0"], ["--spares", "2"], ["--growth", "40%", "--horizon", "1y"]),
   });
-  const property = fc.asyncProperty(questions, async ({ hosts, ceiling, goal: [availability, cost], more }) => {
-    const common = ["--max-utilization", ceiling, ...more];
-    const goals = ["--availability", availability, ...(cost ? ["--downtime-cost", cost] : [])];
-    // Many small VMs, so that they grow as smoothly as a load.
-    const vms = 16 * hosts;
-    const host = ["--host", "cores=16,memory=64GB,price=$8k", "--overcommit", "1", "--host-overhead", "0%"];
-    const perVm = cost?.replace(/\d+/, (amount) => (Number(amount) / vms).toFixed(6));
-    const service = {
-      pool: "p",
-      count: vms,
-      cores: 1,
-      memory: "1GiB",
-      objectives: { availability },
-      downtimeCost: perVm,
-    };
-    const files = {
-      "vms.csv": `Name,Count,vCPUs,RAM GB\nvm,${vms},1,1`,
-      "pool.yaml": JSON.stringify({
-        stack: { pools: { p: { cores: 16, memory: "64GiB" } }, services: { vm: service } },
-      }),
-    };
-    const load = ["--demand", `${100 * hosts}/s`, "--capacity-per-node", "100/s", "--host", "price=$8k"];
-    const results = [
-      await ask(["capacity", ...load, ...goals, ...common]),
-      await ask(["capacity", "vms.csv", ...host, ...goals, ...common], files),
-      await ask(["capacity", "pool.yaml", ...host, ...common], files),
-    ];
-    for (const result of results) expectOneAssessment(result);
-    const sizes = results.map(({ purchase }) => [purchase.minimumHosts, purchase.hosts, purchase.orders[0].cost]);
-    expect(sizes).toEqual([sizes[0], sizes[0], sizes[0]]);
-  });
-  await fc.assert(property, { seed: 1, numRuns: 16, endOnFailure: true });
+  const sample = fc.sample(questions, { seed: 1, numRuns: 16 });
+  it.each(sample)(
+    "get the same size and one verdict for %j",
+    async ({ hosts, ceiling, goal: [availability, cost], more }) => {
+      const common = ["--max-utilization", ceiling, ...more];
+      const goals = ["--availability", availability, ...(cost ? ["--downtime-cost", cost] : [])];
+      // Many small VMs, so that they grow as smoothly as a load.
+      const vms = 16 * hosts;
+      const host = ["--host", "cores=16,memory=64GB,price=$8k", "--overcommit", "1", "--host-overhead", "0%"];
+      const perVm = cost?.replace(/\d+/, (amount) => (Number(amount) / vms).toFixed(6));
+      const service = {
+        pool: "p",
+        count: vms,
+        cores: 1,
+        memory: "1GiB",
+        objectives: { availability },
+        downtimeCost: perVm,
+      };
+      const files = {
+        "vms.csv": `Name,Count,vCPUs,RAM GB\nvm,${vms},1,1`,
+        "pool.yaml": JSON.stringify({
+          stack: { pools: { p: { cores: 16, memory: "64GiB" } }, services: { vm: service } },
+        }),
+      };
+      const load = ["--demand", `${100 * hosts}/s`, "--capacity-per-node", "100/s", "--host", "price=$8k"];
+      const results = [
+        await ask(["capacity", ...load, ...goals, ...common]),
+        await ask(["capacity", "vms.csv", ...host, ...goals, ...common], files),
+        await ask(["capacity", "pool.yaml", ...host, ...common], files),
+      ];
+      for (const result of results) expectOneAssessment(result);
+      const sizes = results.map(({ purchase }) => [purchase.minimumHosts, purchase.hosts, purchase.orders[0].cost]);
+      expect(sizes).toEqual([sizes[0], sizes[0], sizes[0]]);
+    },
+  );
 });
 
 it("counts the patching of nodes against a load's target", async () => {

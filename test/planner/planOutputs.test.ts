@@ -1,3 +1,4 @@
+// @module-tag deep
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { check, simulate } from "../../src/index.js";
@@ -39,7 +40,7 @@ describe("the recommendation as a scenario", () => {
     ["zones in a rack that fails", decision("rack-outage-second-rack")],
     ["a service with its load", WEB],
     ["data that is copied back", FROM_BACKUP],
-  ])("reproduces the plan's metrics: %s", { tags: ["deep", "rotating"] }, (_, text) => {
+  ])("reproduces the plan's metrics: %s", { tags: "rotating" }, (_, text) => {
     const planned = cachedPlan(text);
     const exported = formatRecommendedScenario(planned)!;
     expect(check(exported)).toEqual([]);
@@ -67,7 +68,7 @@ describe("the recommendation as a scenario", () => {
 });
 
 describe("the diff against an earlier plan", () => {
-  it("names the changed requirements and their effect", { tags: "deep" }, () => {
+  it("names the changed requirements and their effect", () => {
     const before = parseSavedPlan(formatJson(cachedPlan(decision("lowest-cost-no-objectives")))) as PlanResult;
     const after = cachedPlan(decision("lowest-cost-no-objectives"), { downtimeCost: "$1/h" });
     const text = formatPlanDiff(before, after, style);

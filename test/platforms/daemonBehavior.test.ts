@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
 import { clientSettingsSchema } from "../../src/platforms/shared/clients/clientSettings.js";

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { clopperPearsonInterval } from "../../src/kernel/statistics/proportions/clopperPearson.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
@@ -41,7 +42,7 @@ describe("held-out settings", () => {
   });
 
   it("Sentinel detects after down-after and one or two ticks, or up to a PING later if the master is unresponsive", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     for (const downAfter of [2.5, 5, 30]) {
       const killed = times("sentinel", "kill", { downAfter });
@@ -82,7 +83,7 @@ describe("held-out settings", () => {
     expect(last(times("patroni", "databaseKill", min).ttr)).toBeLessThan(5 + 2.7);
   });
 
-  it("HAProxy at other intervals detects refusing and unresponsive servers as measured", { tags: "deep" }, () => {
+  it("HAProxy at other intervals detects refusing and unresponsive servers as measured", () => {
     for (const [inter, fall] of [
       [0.5, 2],
       [1, 4],

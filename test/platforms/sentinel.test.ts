@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
@@ -21,7 +22,7 @@ const times = (fault: FaultKind, changes: Partial<PlatformSettings<"sentinel">> 
   );
 
 describe("sentinels", () => {
-  it("mark a killed master SDOWN after one tick, down-after and another tick", { tags: "deep" }, () => {
+  it("mark a killed master SDOWN after one tick, down-after and another tick", () => {
     for (const downAfter of [1, 5, 30]) {
       const { ttd } = times("kill", { downAfter });
       expect(ttd[0]).toBeGreaterThanOrEqual(downAfter);
@@ -42,7 +43,7 @@ describe("sentinels", () => {
     expect(ttr.at(-1)).toBeLessThan(1 + 2 * LONGEST_TICK + 4 * LONGEST_TICK + PROMOTION);
   });
 
-  it("take longer with a larger quorum", { tags: "deep" }, () => {
+  it("take longer with a larger quorum", () => {
     const [value, two, three] = [1, 2, 3].map((quorum) => mean(times("freeze", { quorum }).ttr));
     expect(value).toBeLessThan(two);
     expect(two).toBeLessThan(three);
@@ -69,7 +70,7 @@ it("a single sentinel matches the means of its timer within five standard errors
   );
 });
 
-it("matches the measurements of Redis Sentinel", { tags: "deep" }, () => {
+it("matches the measurements of Redis Sentinel", () => {
   const comparisons = compareWithMeasurements(MEASURED_SENTINEL);
   expect(comparisons).toHaveLength(3);
   expect(findMismatches(comparisons)).toEqual([]);

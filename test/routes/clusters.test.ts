@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag rotating
 import { checkCluster, clusters, testSystems } from "./routes.js";
 
 testSystems("flags, a scenario, a stack, compare and a stack's plan", clusters, checkCluster, 20);

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { rackClusterScenario } from "../../bench/sizes.js";
 import type { RunResult } from "../../src/results/runResult.js";
@@ -49,7 +50,7 @@ describe("input uncertainty", () => {
   });
 
   it("brackets the reported value if the chain is too large to solve, and never exceeds one", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     const many = ["{exponential: {mean: 10h}}", "{exponential: {mean: 2h}}", "{lognormal: {mean: 500h, sigma: 1}}"];
     const range = computeRange(
@@ -104,7 +105,7 @@ describe("input uncertainty", () => {
 });
 
 it("reports no factor and no range from simulations that are too short for the outages that count", {
-  tags: ["deep", "rotating"],
+  tags: "rotating",
 }, async () => {
   // Rare network outages cause over 90% of the downtime. Without them, a slower restart would seem to triple it.
   const args = "run racks.yaml --method monte-carlo --runs 2 --seed 1 --json".split(" ");

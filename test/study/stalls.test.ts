@@ -1,3 +1,5 @@
+// @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";
@@ -67,11 +69,11 @@ describe("a sweep over the timeout", { tags: "deep" }, () => {
     return (await runHasim([...argv, ...more])).stdout.replace(/\s+/g, " ");
   };
 
-  it("names the timeout with the least downtime", { tags: ["deep", "rotating"] }, async () => {
+  it("names the timeout with the least downtime", async () => {
     expect(await swept()).toContain("The optimum is advert=3s. Both lower and higher values add downtime.");
   });
 
-  it("finds no interior minimum if failover is quick and always works", { tags: ["deep", "rotating"] }, async () => {
+  it("finds no interior minimum if failover is quick and always works", async () => {
     const text = await swept("--coverage", "100%");
     expect(text).toContain("Downtime is lowest with advert=1s");
     expect(text).not.toContain("optimum");

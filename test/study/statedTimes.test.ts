@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { isClusterModel } from "../../src/cluster/clusterModel.js";
 import { describePoolFailures } from "../../src/cluster/stack/pools/poolFailures.js";
@@ -63,7 +64,7 @@ describe.each(Object.keys(PLATFORM_REGISTRY) as PlatformName[])("on %s", (name) 
   const design = runs.includes("majorityDecides") ? "architecture: quorum" : STANDBYS;
 
   if (!sharesLoad)
-    it("a lost host costs the detection, the stated failover and the start", { tags: ["deep", "rotating"] }, () => {
+    it("a lost host costs the detection, the stated failover and the start", { tags: "rotating" }, () => {
       const stated = build(design, `platform: ${name}`, HOST, TIMES);
       const usual = solveOutage(build(design, `platform: ${name}`, HOST));
       const { detection, outage } = getOwnTimes(stated.scenario);

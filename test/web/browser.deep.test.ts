@@ -275,7 +275,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
       ({ page } = await visitPage(chromium, DEFAULT_PAGE_URL));
     }, 120_000);
 
-    it.each(texts)("%s", { tags: "rotating" }, async (_, text) => {
+    it.each(texts)("%s", async (_, text) => {
       await page.goto(DEFAULT_PAGE_URL + (await encodeShareLink({ setting: { scenario: text } })));
       await expect.poll(() => page.getByLabel("Scenario text").inputValue(), { timeout: 120_000 }).toBe(text);
       await waitForPlayback(page);

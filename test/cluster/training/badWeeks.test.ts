@@ -1,3 +1,5 @@
+// @module-tag deep
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -40,7 +42,7 @@ describe("bad weeks", () => {
     ]);
   });
 
-  test("all solvers give a pool the downtime of its Markov chain", { tags: ["deep", "rotating"] }, () => {
+  test("all solvers give a pool the downtime of its Markov chain", { tags: "rotating" }, () => {
     const pool = { gpus: 24, service: { demand: "200/s", capacityPerNode: "100/s" }, mttr: { exponential: "189h" } };
     const exact = simulate(pool, {}, { method: "exact" }).unavailability;
     for (const method of ["crude", "accelerated", "episodes"] as const)
@@ -54,7 +56,7 @@ describe("the closed form of a job", () => {
     { gpus: 256, service: { spares: 20 }, coverage: "70%" },
     { gpus: 1024, service: { spares: 4 } },
     { gpus: 1024, mttr: "1d", checkpoints: { every: "4h", restart: { exponential: "30m" } } },
-  ])("agrees with a simulation of %j", { tags: ["deep", "rotating"] }, (job) => {
+  ])("agrees with a simulation of %j", { tags: "rotating" }, (job) => {
     const solved = computeJobMetrics(build(job).scenario.spec);
     const simulated = simulate(job, {}, { method: "crude", replications: 40, level: 0.999 });
     expectOverlap(solved.unavailability, simulated.unavailability);
@@ -82,7 +84,7 @@ describe("the closed form of a job", () => {
   });
 });
 
-test("the spares of 400 servers fit a replay of their hardware faults", { tags: ["deep", "samples"] }, () => {
+test("the spares of 400 servers fit a replay of their hardware faults", { tags: "samples" }, () => {
   const faults = readFileSync(join(process.env.HASIM_SAMPLES!, "../field-data/gpu-server-faults.csv"), "utf8")
     .split("\n")
     .filter((line) => line.includes("Hardware"))

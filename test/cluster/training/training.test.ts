@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
@@ -90,7 +91,7 @@ describe("a training job that is interrupted by one failure a day", () => {
   });
 
   it("saves almost nothing of a long job without checkpoints, from the first measured day", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     const text = daily("every: never, work: 10d, takes: 5min").replace("2y", "1y");
     const exact = (10 * DAY) / Math.expm1(10) / cycle;
@@ -184,7 +185,7 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
   it.each([
     [16_384, 1.8, 1],
     [131_072, 0.23, 2],
-  ])("%d GPUs run %d h between failures", { tags: ["deep", "rotating"] }, (gpus, published, digits) => {
+  ])("%d GPUs run %d h between failures", { tags: "rotating" }, (gpus, published, digits) => {
     const hours = run(gpus / 8, "5min").figures.betweenInterruptions!.mean! / HOUR;
     expect(Number(hours.toFixed(digits))).toBeCloseTo(published, 10);
   });
@@ -208,7 +209,7 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
 describe("Llama 3, forecast from the first half of its 54 days", () => {
   const COUNTS = { gpu: 148, memory: 72, network: 35, sram: 19, system: 17, cpu: 2, other: 126 };
 
-  it("the total interruptions lie within the Poisson interval of the forecast", { tags: "deep" }, () => {
+  it("the total interruptions lie within the Poisson interval of the forecast", () => {
     // Take half of each kind, rounding odd counts down and up alternately.
     let odd = 0;
     const halves = Object.entries(COUNTS).map(([kind, n]) => [kind, n % 2 ? (n + (odd++ % 2 ? 1 : -1)) / 2 : n / 2]);

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, test } from "vitest";
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import { type ExcludedDesign, generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
@@ -65,7 +66,7 @@ describe("site constraints", () => {
   });
 
   test("a write waits a round trip to the nearest replica: 5 µs per km of fiber, over 1.4 times the distance", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     const result = needs(
       "distances: [900km, 400km], writeWithin: 3ms",
@@ -84,7 +85,7 @@ describe("site constraints", () => {
     }
   });
 
-  test("chooses the nearest of equivalent sites, regardless of their order", { tags: ["deep", "rotating"] }, () => {
+  test("chooses the nearest of equivalent sites, regardless of their order", { tags: "rotating" }, () => {
     const sites = "sites: [{name: Berlin, nodes: 2}, {name: Ulm, nodes: 0}, {name: Bonn, nodes: 0}]\nnodes: 2\n";
     const result = cachedPlan(
       `${sites}${needs("distances: [600km, 500km], writeWithin: 8ms", "", "rto: 10min, rpo: 0s, availability: 99.99%")}`,
@@ -96,7 +97,7 @@ describe("site constraints", () => {
     });
   });
 
-  test("without a third site, only designs that need no witness span two sites", { tags: "deep" }, () => {
+  test("without a third site, only designs that need no witness span two sites", () => {
     const text = needs("third: false");
     expect(listStretched(generate(text), "active-passive")).toEqual([]);
     expect(listSettings(generate(text), "active-passive").join()).not.toContain("third site");

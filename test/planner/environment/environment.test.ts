@@ -1,3 +1,5 @@
+// @module-tag deep
+// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
@@ -22,18 +24,12 @@ needs: {${needs}, constraints: {architectures: [${architectures}], maxNodes: 2, 
 const PRODUCTION = "scope: production";
 
 describe("on preset failure data", () => {
-  it.each(["cloud", "own-hardware"])(
-    "no single machine meets four nines with %s prices",
-    { tags: ["deep", "rotating"] },
-    (prices) => {
-      const needs = "{objectives: {availability: 99.99%}, constraints: {maxNodes: 1, settings: false}}";
-      expect(findRecommendation(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
-    },
-  );
+  it.each(["cloud", "own-hardware"])("no single machine meets four nines with %s prices", (prices) => {
+    const needs = "{objectives: {availability: 99.99%}, constraints: {maxNodes: 1, settings: false}}";
+    expect(findRecommendation(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
+  });
 
-  it("99.99% in production takes practices and a second region, which costs less than on-call, and the text, JSON and report say so", {
-    tags: ["deep", "rotating"],
-  }, () => {
+  it("99.99% in production takes practices and a second region, which costs less than on-call, and the text, JSON and report say so", () => {
     const planned = plan(buildRequest("objectives: {availability: 99.99%}, downtimeCost: $100/min", PRODUCTION));
     const { candidate, scenario: exported } = planned.recommendation!;
     expect(candidate).toMatchObject({ nodes: 2, settings: "in 2 regions" });
@@ -112,7 +108,7 @@ describe("practices", () => {
     }
   });
 
-  it("change at the reported break-even points, and stay within a budget", { tags: "deep" }, () => {
+  it("change at the reported break-even points, and stay within a budget", () => {
     const planned = plan(requestAt("$20/min"));
     const points = planned.recommendation!.wouldChangeIf.filter(({ input }) => input === "downtimeCost");
     expect(points.map(({ direction }) => direction)).toEqual(["above", "below"]);
@@ -127,14 +123,14 @@ describe("practices", () => {
     expect(recommended.practices).toEqual(["overload-protection", "dependency-fallbacks"]);
   });
 
-  it("are compared with another node in one sentence", { tags: "deep" }, () => {
+  it("are compared with another node in one sentence", () => {
     const { measures } = plan(buildRequest("downtimeCost: $100/min", RELEASES));
     expect(measures!.conclusion).toMatch(/^Canary releases save more downtime than a second node/);
   });
 });
 
 describe("a run of the scenario that a plan writes", () => {
-  it("reproduces its downtime, its escalating outage cost and its SLA credits", { tags: ["deep", "rotating"] }, () => {
+  it("reproduces its downtime, its escalating outage cost and its SLA credits", { tags: "deep" }, () => {
     const costs =
       "downtimeCost: {flat: $20/min, after: {1h: $60/min}}, slaCredit: {fee: $20k/month, below: {99.99%: 10%, 99.9%: 25%}}";
     const recommended = findRecommendation(buildRequest(costs, PRODUCTION, "single"))!;
@@ -157,7 +153,7 @@ describe("a run of the scenario that a plan writes", () => {
     expect(recommended.downtimePerYear.mean! / solved).toBeCloseTo(1, 2);
   });
 
-  it("meets its RTO, which covers the cluster alone", { tags: ["deep", "rotating"] }, () => {
+  it("meets its RTO, which covers the cluster alone", { tags: "deep" }, () => {
     const planned = plan(buildRequest("objectives: {rto: 2min}", "", "active-active"));
     const { objectives } = simulate(
       formatRecommendedScenario(planned)!,
@@ -189,7 +185,7 @@ describe("an RTO or RPO without a class", () => {
     expect(JSON.stringify(buildPlanReport(planned))).toContain(site!.text);
   });
 
-  it("prices corruption by the backup that meets the RPO", { tags: "deep" }, () => {
+  it("prices corruption by the backup that meets the RPO", () => {
     const request = (rpo: string): string =>
       `environment: none\nneeds: {objectives: {rpo: ${rpo}}, constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}}`;
     const planned = plan(request("1h"));

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { applyStackPatches, getServiceFields } from "../../../src/planner/stack/applyStackPatches.js";
 import { createConflictTest } from "../../../src/planner/stack/changeConflicts.js";
@@ -89,7 +90,7 @@ describe("the changes proposed for a cluster of a stack", () => {
     expect(labels().join()).not.toContain("4 zones");
   });
 
-  it("add a replica to a pair only when it can no longer share storage", { tags: "deep" }, () => {
+  it("add a replica to a pair only when it can no longer share storage", () => {
     const { apply } = proposeInZones({ architecture: "active-passive", in: { a: 2 } });
     expect(apply("add a third node")).toEqual({ architecture: "active-passive", nodes: 3, in: { a: 3 } });
     expect(apply("spread over 2 zones, sync replica")).toMatchObject({
@@ -98,9 +99,7 @@ describe("the changes proposed for a cluster of a stack", () => {
     });
   });
 
-  it("combine a design with a contract and settings, but not with another design", {
-    tags: ["deep", "rotating"],
-  }, () => {
+  it("combine a design with a contract and settings, but not with another design", { tags: "rotating" }, () => {
     const platform = { name: "kubernetes" };
     const { apply, conflict, labels } = proposeFor({
       architecture: "active-passive",
@@ -137,9 +136,7 @@ describe("the changes proposed for a cluster of a stack", () => {
     );
   });
 
-  it("offer backups with and without an immutable copy against ransomware, even if losses have no price", {
-    tags: "deep",
-  }, () => {
+  it("offer backups with and without an immutable copy against ransomware, even if losses have no price", () => {
     const labels = proposeFor({ architecture: "single", ransomware: {} }).labels();
     expect(labels.filter((label) => label.includes("immutable copy"))).toHaveLength(1);
     expect(labels.filter((label) => /^backups kept [^,]+$/.test(label))).toHaveLength(1);
@@ -190,23 +187,21 @@ describe("a stack of one service with downgrades", { tags: "deep" }, () => {
     return { alone: candidate, inStack: getServiceFields(plan.recommendation!.scenario).s };
   }
 
-  it("gets the cluster planner's standby, and the slower repairs that it makes harmless", {
-    tags: ["deep", "rotating"],
-  }, () => {
+  it("gets the cluster planner's standby, and the slower repairs that it makes harmless", { tags: "rotating" }, () => {
     const { alone, inStack } = planBothWays({ architecture: "single" }, { downtimeCost: "$3000/min" });
     const { architecture, nodes, repairContract } = alone;
     expect([nodes, repairContract]).toEqual([2, "next-business-day"]);
     expect(inStack).toMatchObject({ architecture, nodes, repairContract });
   });
 
-  it("shrinks to the cluster planner's design for a modest target", { tags: ["deep", "rotating"] }, () => {
+  it("shrinks to the cluster planner's design for a modest target", { tags: "rotating" }, () => {
     const needs = { objectives: { availability: "99.995%" } };
     const { alone, inStack } = planBothWays({ architecture: "active-passive" }, needs);
     expect(alone.nodes).toBe(1);
     expect(inStack).toMatchObject({ architecture: alone.architecture, nodes: 1 });
   });
 
-  it("gets the cluster planner's number of spares for its load", { tags: ["deep", "rotating"] }, () => {
+  it("gets the cluster planner's number of spares for its load", { tags: "rotating" }, () => {
     const load = { demand: "2000/s", capacityPerNode: "1000/s" };
     const web = { architecture: "active-active", nodes: 2, state: "stateless", service: load };
     const services = [{ kind: "stateless", ...load }];

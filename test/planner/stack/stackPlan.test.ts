@@ -1,3 +1,4 @@
+// @module-tag deep
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -23,7 +24,7 @@ describe("a plan for a stack", () => {
     ),
   });
 
-  it("chooses the set that brute force over a closed form chooses", { tags: "deep" }, () => {
+  it("chooses the set that brute force over a closed form chooses", () => {
     fc.assert(
       fc.property(
         fc.array(service, { minLength: 2, maxLength: 3 }),
@@ -75,7 +76,7 @@ describe("a plan for a stack", () => {
     expect([plan.minimizes, plan.recommendation?.changes]).toEqual(["downtime", ["second payment provider"]]);
   });
 
-  it("buys the cheapest set that meets a target", { tags: "deep" }, () => {
+  it("buys the cheapest set that meets a target", () => {
     // 99.85% allows 13.1 h of today's 21.9 h. The standby and the queue remove 9.6 h for $16k, and nothing cheaper is enough.
     expect(listChosen(unpriced, { "objectives.availability": "99.85%" })).toEqual([
       "database standby",
@@ -104,7 +105,7 @@ describe("a plan for a stack", () => {
   });
 
   it("recommends something else just beyond each break-even point, and the same just before it", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     const { recommendation } = planStack(SHOP);
     const points = recommendation!.wouldChangeIf;
@@ -147,7 +148,7 @@ describe("an upgrade", () => {
   });
   const getPlanned = (...upgrades: object[]) => planStack(withUpgrades(...upgrades)).recommendation!;
 
-  it("combines with one that changes another key of the same service", { tags: "deep" }, () => {
+  it("combines with one that changes another key of the same service", () => {
     const planned = getPlanned(
       { price: "$1/y", change: { db: { mtbf: "2000h" } } },
       { price: "$1/y", change: { db: { mttr: { exponential: "5h" } } } },
@@ -157,7 +158,7 @@ describe("an upgrade", () => {
   });
 
   it("among very many for one cluster is combined only with the most promising, and the plan says so", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     const changes = [
       { mtbf: "9000h" },
@@ -172,15 +173,13 @@ describe("an upgrade", () => {
     expect([plan.search.isExhaustive, plan.recommendation?.changes.toSorted()]).toEqual([false, ["u0", "u1"]]);
   });
 
-  it("excludes one that changes the same key", { tags: "deep" }, () => {
+  it("excludes one that changes the same key", () => {
     expect(
       getPlanned(...["2000h", "4000h"].map((mtbf) => ({ price: "$1/y", change: { db: { mtbf } } }))).changes,
     ).toEqual(["u1"]);
   });
 
-  it("without a price costs what it adds to the infrastructure, and its purchases add up to that", {
-    tags: "deep",
-  }, () => {
+  it("without a price costs what it adds to the infrastructure, and its purchases add up to that", () => {
     const planned = getPlanned({ change: { db: { architecture: "active-passive", nodes: 2 } } });
     const cost = (scenario: object) => stack(scenario, {}, { method: "exact" }).cost.infrastructure;
     expect(planned.extraCost).toBeCloseTo(cost(planned.scenario) - cost({ stack: { sites, services } }), 6);
@@ -193,7 +192,7 @@ describe("an upgrade", () => {
     expect(warnings.map(({ code }) => code)).toEqual(["upgrade-without-price"]);
   });
 
-  it("that replaces a cluster leaves it in its site", { tags: "deep" }, () => {
+  it("that replaces a cluster leaves it in its site", () => {
     const { scenario } = getPlanned({ price: "$1/y", replace: { db: { architecture: "active-passive", nodes: 2 } } });
     expect(scenario).toMatchObject({ stack: { services: { db: { in: ["a"] } } } });
   });
@@ -234,7 +233,7 @@ describe("hasim plan on a stack", () => {
   const files = { "shop.yaml": SHOP };
   const unwrap = (text: string) => text.replaceAll(/\s+/g, " ");
 
-  it("opens with the recommendation, and says that the greedy choice is worse", { tags: "deep" }, async () => {
+  it("opens with the recommendation, and says that the greedy choice is worse", async () => {
     const { code, stdout } = await runHasim(["plan", "shop.yaml", "--details"], files);
     expect(code).toBe(0);
     expect(unwrap(stdout)).toMatch(/^Recommendation: [^.]+ and [^.]+, for \$25,000\/year more\./);
@@ -247,9 +246,7 @@ describe("hasim plan on a stack", () => {
     expect([code, unwrap(stdout)]).toEqual([1, expect.stringContaining("A budget of $29,000/year would be enough")]);
   });
 
-  it("writes a scenario for which run gives the planned downtime, and compares with a saved plan", {
-    tags: "deep",
-  }, async () => {
+  it("writes a scenario for which run gives the planned downtime, and compares with a saved plan", async () => {
     const folder = createTempFolder();
     const planned = await runHasim(
       ["plan", "shop.yaml", "--out", "best.yaml", "--save", "plan.json", "--json"],
@@ -268,7 +265,7 @@ describe("hasim plan on a stack", () => {
     );
   });
 
-  it("lists what to buy", { tags: "deep" }, async () => {
+  it("lists what to buy", async () => {
     expect((await runHasim(["plan", "shop.yaml", "--buy"], files)).stdout).toMatch(
       /database +database standby +1 +\$12,000/,
     );

@@ -1,3 +1,4 @@
+// @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
@@ -60,9 +61,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     );
   });
 
-  it("permanently: the primary is demoted, a replica takes over when the lease expires, and there are never two writers", {
-    tags: "deep",
-  }, () => {
+  it("permanently: the primary is demoted, a replica takes over when the lease expires, and there are never two writers", () => {
     const settings = { ...PLATFORMS.patroni.defaults };
     const model = PLATFORMS.patroni.incident(settings, "dcsCut");
     const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("for ever"));
@@ -85,7 +84,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     }
   });
 
-  it("for longer: downtime never decreases", { tags: "deep" }, () => {
+  it("for longer: downtime never decreases", () => {
     const downs = [5, 9, 12, 14.8, 25, 60].map((lasts) => mean(simulateCut({}, lasts).map(({ down }) => down)));
     expect(downs[0]).toBe(0);
     for (const [i, down] of downs.slice(0, 4).entries()) expect(downs[i + 1]!).toBeGreaterThanOrEqual(down - 0.3);

@@ -1,3 +1,4 @@
+// @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
@@ -38,7 +39,7 @@ function drill(document: object, experiment: object) {
 }
 
 describe("a drill's downtime, availability and failed requests", () => {
-  it("agree over generated drills without overload", { tags: ["deep", "rotating"] }, () => {
+  it("agree over generated drills without overload", { tags: "rotating" }, () => {
     const property = fc.property(fc.constantFrom(...CLUSTERS), faults, ([document, services], faults) => {
       const { timeline, requests, availability, errorRate } = drill(document, { faults });
       const changes = timeline.filter(({ what, at }) => what === "service" && at < LASTS);

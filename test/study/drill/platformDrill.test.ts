@@ -1,3 +1,4 @@
+// @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
@@ -129,7 +130,7 @@ describe("a platform drill", () => {
 
   it.each(Object.keys(PLATFORMS) as PlatformName[])(
     "of %s detects every fault no later than it recovers",
-    { tags: ["deep", "rotating"] },
+    { tags: "rotating" },
     (platform) => {
       for (const fault of getProtocol(platform).faults) {
         const { faults } = runDrill(`drill: {platform: ${platform}, fault: ${fault}, trials: 100}`);

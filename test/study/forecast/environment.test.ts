@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
 import { check, simulate, solve, stack } from "../../../src/index.js";
@@ -52,7 +53,7 @@ describe("the production forecast", () => {
     ["five services with a spare", { architecture: "n+1", nodes: 6, ...SIMPLE }],
   ])(
     "agrees with the simulation and the exact solution of the environment: %s",
-    { tags: ["deep", "rotating"] },
+    { tags: "rotating" },
     (_, scenario) => {
       const { forecast } = solve({ ...scenario, prices: "cloud" });
       const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
@@ -75,7 +76,7 @@ describe("the production forecast", () => {
     },
   );
 
-  it("includes the split-brains of a pair that has no fencing", { tags: "deep" }, () => {
+  it("includes the split-brains of a pair that has no fencing", () => {
     const pair = { architecture: "active-passive", ...SIMPLE, detection: "3s", prices: "cloud" };
     const modeled = simulate({ ...pair, environment: "cloud", horizon: "100y" }, {}, { ...QUICK, replications: 20 });
     expect(modeled.splitBrain!.incidentsPerYear.mean).toBeGreaterThan(0.15);
@@ -102,17 +103,13 @@ describe("an environment", () => {
   const TEAM = ["configuration", "dependency", "overload", "release"];
   const pool = { architecture: "active-active", state: "stateless", ...SIMPLE };
 
-  it.each(ARCHITECTURES.map(({ name }) => name))(
-    "fits the design %s",
-    { tags: ["deep", "rotating"] },
-    (architecture) => {
-      for (const environment of ["cloud", "datacenter", "server-room"]) {
-        const { forecast, perService } = simulate({ architecture, environment }, {}, { ...QUICK, replications: 2 });
-        expect(forecast!.perService.downtimePerYear.mean).toBeCloseTo(perService.downtimePerYear.mean!, 3);
-        expect(forecast!.causes.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1, 9);
-      }
-    },
-  );
+  it.each(ARCHITECTURES.map(({ name }) => name))("fits the design %s", { tags: "rotating" }, (architecture) => {
+    for (const environment of ["cloud", "datacenter", "server-room"]) {
+      const { forecast, perService } = simulate({ architecture, environment }, {}, { ...QUICK, replications: 2 });
+      expect(forecast!.perService.downtimePerYear.mean).toBeCloseTo(perService.downtimePerYear.mean!, 3);
+      expect(forecast!.causes.reduce((sum, { share }) => sum + share, 0)).toBeCloseTo(1, 9);
+    }
+  });
 
   it.each([
     ["nothing", { prices: "cloud" }, ["network", "region", "zone"]],
@@ -127,7 +124,7 @@ describe("an environment", () => {
     expect(listCauses({ ...pool, ...given })).toEqual([...TEAM, ...added].sort());
   });
 
-  it("puts a zone into each of several regions", { tags: ["deep", "rotating"] }, () => {
+  it("puts a zone into each of several regions", { tags: "rotating" }, () => {
     const { layout } = simulate({ architecture: "multi-site", environment: "cloud" }, {}, QUICK);
     expect(layout!.places.map(({ kind }) => kind)).toEqual(["region", "zone", "region", "zone"]);
   });
@@ -140,7 +137,7 @@ describe("an environment", () => {
     expect(listCauses({ ...SINGLE, storage: { kind: "raid" } })).not.toContain("storage");
   });
 
-  it("counts in the verdicts, unless the RTO covers only the cluster", { tags: "deep" }, () => {
+  it("counts in the verdicts, unless the RTO covers only the cluster", () => {
     const verdicts = (covers: string) =>
       simulate(
         {

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
 import { exponential } from "../../../src/kernel/distributions/exponential.js";
@@ -87,7 +88,7 @@ describe("a recovery time", () => {
     expectWithinError(result.outagesPerYear, upAfter(11) * lambda * YEAR);
   });
 
-  it("is followed to its end by rare-event sampling", { tags: "deep" }, () => {
+  it("is followed to its end by rare-event sampling", () => {
     const query = parse(`
     web: {dependsOn: [{name: db, need: 1}], recoveryTime: 11h}
     db: {availability: 99.99%, outage: 3h, count: 2}`);
@@ -150,7 +151,7 @@ describe("an external service in the stack's sites", () => {
     expectExactly(figures["own:2"]!, 0.1);
   });
 
-  it("has the recovery of its dependents counted in the episode after a site failure", { tags: "deep" }, () => {
+  it("has the recovery of its dependents counted in the episode after a site failure", () => {
     const query = parse(
       `
     web: {dependsOn: [db], recoveryTime: 300h}

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { distinctClustersStack } from "../../../bench/stackInputs.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
@@ -55,22 +56,18 @@ describe("identical services", () => {
   it.each([
     ["episodes after site failures", "{exponential: 1y}"],
     ["a simulation of the whole stack", "{weibull: {mean: 1y, shape: 2}}"],
-  ])(
-    "in shared sites get identical numbers from %s if they have the same role",
-    { tags: ["deep", "rotating"] },
-    (_, life) => {
-      const placed = (needs: string) => `{${PAIR}, in: [a, b], dependsOn: [${needs}]}`;
-      const query = parseServices(
-        [`web1: ${placed("db1")}`, `web2: ${placed("db2")}`, `db1: ${placed("")}`, `db2: ${placed("")}`],
-        `  sites: [{name: a, kind: zone, life: ${life}}, {name: b, kind: zone, life: ${life}}]`,
-      );
-      const { web1, web2, db1, db2 } = evaluateStack(query, QUICK).services;
-      expect({ ...web2, dependsOn: [] }).toEqual({ ...web1, dependsOn: [] });
-      expect(db2).toEqual(db1);
-      expect(web1!.own).toEqual(db1!.own);
-      expect(web1!.unavailability.mean).toBeGreaterThan(db1!.unavailability.mean!);
-    },
-  );
+  ])("in shared sites get identical numbers from %s if they have the same role", { tags: "rotating" }, (_, life) => {
+    const placed = (needs: string) => `{${PAIR}, in: [a, b], dependsOn: [${needs}]}`;
+    const query = parseServices(
+      [`web1: ${placed("db1")}`, `web2: ${placed("db2")}`, `db1: ${placed("")}`, `db2: ${placed("")}`],
+      `  sites: [{name: a, kind: zone, life: ${life}}, {name: b, kind: zone, life: ${life}}]`,
+    );
+    const { web1, web2, db1, db2 } = evaluateStack(query, QUICK).services;
+    expect({ ...web2, dependsOn: [] }).toEqual({ ...web1, dependsOn: [] });
+    expect(db2).toEqual(db1);
+    expect(web1!.own).toEqual(db1!.own);
+    expect(web1!.unavailability.mean).toBeGreaterThan(db1!.unavailability.mean!);
+  });
 });
 
 describe("a stack that is out of time", () => {

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
@@ -67,7 +68,7 @@ describe("episodes after site failures", () => {
     for (const number of [17, 29, 3, 3, 0, 4]) expect(other.sampleEpisode(number)).toEqual(inOrder[number]);
   });
 
-  it("combined with the baseline agree with the chain of the whole stack", { tags: "deep" }, () => {
+  it("combined with the baseline agree with the chain of the whole stack", () => {
     const query = inZones(["a", "b"], "1000h", "architecture: active-passive");
     const exact = computeExactMetrics(buildWholeStackModel(query), 0, { insight: false });
     const { longRun: steady, alone } = evaluateStackWithSharedSites(query, {

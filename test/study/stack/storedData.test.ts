@@ -1,3 +1,5 @@
+// @module-tag deep
+// @module-tag rotating
 import { expect, it } from "vitest";
 import { check, stack } from "../../../src/index.js";
 
@@ -22,16 +24,12 @@ it.each([
   ["managed: aws-rds-multi-az", "", "{corruption: 1h}", "inconclusive", "describe its backups"],
   ["pool: vm", NIGHTLY, "26h", "met", "loses up to 26h"],
   ["pool: vm", NIGHTLY, "25h", "missed", "loses up to 26h"],
-])(
-  "a store with %s and {%s} and an RPO of %s is %s",
-  { tags: ["deep", "rotating"] },
-  (kind, backup, rpo, verdict, text) => {
-    const rows = listRows(rpo, `db: {${kind}, ${backup}}`);
-    expect(rows).toMatchObject([{ service: "db", verdict, got: expect.stringContaining(text) }]);
-  },
-);
+])("a store with %s and {%s} and an RPO of %s is %s", (kind, backup, rpo, verdict, text) => {
+  const rows = listRows(rpo, `db: {${kind}, ${backup}}`);
+  expect(rows).toMatchObject([{ service: "db", verdict, got: expect.stringContaining(text) }]);
+});
 
-it("the RPO of a stack applies to each store, unless that has its own", { tags: ["deep", "rotating"] }, () => {
+it("the RPO of a stack applies to each store, unless that has its own", () => {
   const services = [
     "web: {architecture: active-active, state: stateless, dependsOn: [cache, orders, reports, files]}",
     "cache: {managed: gcp-memorystore}",
@@ -50,7 +48,7 @@ it.each([
   ["web: {architecture: active-active, state: stateless}", "met"],
   ["db: {availability: 99.9%}", "inconclusive"],
   ["db: {pool: vm}", "inconclusive"],
-])("without a known store, the RPO of %s is %s", { tags: "deep" }, (services, verdict) => {
+])("without a known store, the RPO of %s is %s", (services, verdict) => {
   expect(listRows("1h", services)).toMatchObject([{ name: "rpo", verdict }]);
 });
 

@@ -1,3 +1,4 @@
+// @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
@@ -49,7 +50,7 @@ describe("a stream with a backlog", () => {
     expect(result.objectives.find(({ name }) => name === "caught up")!.verdict).toBe("missed");
   });
 
-  it("is tracked alongside a rare-event simulation, and unknown without any simulation", { tags: "deep" }, () => {
+  it("is tracked alongside a rare-event simulation, and unknown without any simulation", () => {
     const pair = fraud(500, "{exponential: 10min}").replace("single", "active-passive");
     expect(evaluate(pair, { method: "accelerated" }).figures.behind!.high).toBeLessThan(0.001);
     expect(evaluate(pair, { method: "exact" }).figures.behind).toEqual({
@@ -95,9 +96,7 @@ describe("a batch deadline on a server that fails", () => {
     expectCovers(result, "deadlinesMissedPerYear", (missed * YEAR) / (24 * HOUR), 0.3);
   });
 
-  it("is missed more often if an outage restarts the job, which must then fit after the last outage", {
-    tags: "deep",
-  }, () => {
+  it("is missed more often if an outage restarts the job, which must then fit after the last outage", () => {
     const [life, repair, takes, slack] = [100, 1, 5, 3];
     const batch = `batch: {takes: ${takes}h, deadline: ${takes + slack}h, startsOver: true}`;
     const result = evaluate(server(`${life}h`, `${repair}h`, `${batch}\nhorizon: 5y`));
@@ -153,7 +152,7 @@ requests: {takes: 10ms${more}}`;
   }
 
   it("match individually simulated requests with all nodes and with one lost; with two lost the queue is unstable", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     const { figures } = evaluate(pool(), { replications: 3 });
     expect(figures.latencyP99!.mean! / simulateP99(4, 250, 0.01)).toBeCloseTo(1, 1);
@@ -262,7 +261,7 @@ describe("a demand that changes over day and year", () => {
   });
 
   it("builds the same backlog every day for a thousand years, only in the busy months, and is late each time", {
-    tags: ["deep", "rotating"],
+    tags: "rotating",
   }, () => {
     // The noon peak again, from November on. The backlog at 14:00 is due by 15:00 and is cleared at 16:00.
     const noon = fraud(1200, "10min", hours(every((h) => (h >= 10 && h < 14 ? 1 : 0.5)))).replace("50d", "1000000000y");
