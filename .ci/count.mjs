@@ -1,6 +1,6 @@
 // Merges Vitest's JSON reports of the two groups of tests, and prints "N passed, N failed, N skipped".
 // Exits with 1 unless every test is in exactly one group, and passed or was skipped there. Tests of the other parts are not counted.
-// node .ci/count.mjs FAST.json DEEP.json, in the folder that holds test/
+// node .ci/count.mjs [FAST.json [DEEP.json]], in the folder that holds test/. Leave out a group that was not started.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { relative, resolve } from "node:path";
 
@@ -48,7 +48,7 @@ function listUnreportedFiles(reported) {
   );
 }
 
-const [fast, deep] = process.argv.slice(2).map(readReport);
+const [fast = [], deep = []] = process.argv.slice(2).map(readReport);
 for (const entries of mergeByTest({ fast, deep })) {
   const runs = entries.filter(hasRun);
   if (runs.length > 1) reportFailure(`${entries[0].label}: ran ${runs.length} times`);

@@ -43,6 +43,8 @@ export const createSkipReporter = (prerequisites: readonly Prerequisite[]): Repo
 });
 
 const LISTED_FILES = 15;
+/** A file that takes this many seconds is named when it ends, so that a long run shows its progress. */
+const LONG_FILE = 20;
 
 /** Returns the time for importing a file and running its tests. */
 function getDuration(module: TestModule): number {
@@ -52,6 +54,9 @@ function getDuration(module: TestModule): number {
 
 /** Ends a run with its slowest files, and their share of the time of all. */
 export const slowFileReporter: Reporter = {
+  onTestModuleEnd(module) {
+    if (getDuration(module) > LONG_FILE) console.log(`${module.state()}: ${module.relativeModuleId}`);
+  },
   onTestRunEnd(modules) {
     const files = modules
       .map((module) => ({ path: module.relativeModuleId, duration: getDuration(module) }))
