@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag rotating
 import { describe, expect, it } from "vitest";
 import type { ClusterConfig } from "../../../src/cluster/clusterConfig.js";
 import { buildClusterModel } from "../../../src/cluster/clusterModel.js";
