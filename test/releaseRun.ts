@@ -9,6 +9,6 @@ export const selectSeeds = <Seed>(...seeds: Seed[]): Seed[] => (isReleaseRun ? s
 /** Returns how many generated cases to check. With a fixed seed, the usual cases are the first of those before a release. */
 export const selectCount = (usual: number, beforeRelease: number): number => (isReleaseRun ? beforeRelease : usual);
 
-/** Returns every `step`th case of a property, or all of them before a release. The sample moves with `offset` and with rotation.txt. */
+/** Returns every `step`th case of a property, or all of them before a release. The sample moves with `offset` and with rotation.txt, and is never empty. */
 export const sampleCases = <Case>(step: number, cases: readonly Case[], offset = 0): Case[] =>
-  cases.filter((_, i) => isReleaseRun || i % step === (offset + ROTATION) % step);
+  cases.filter((_, i) => isReleaseRun || i % step === (offset + ROTATION) % Math.min(step, cases.length));
