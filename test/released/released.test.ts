@@ -58,7 +58,8 @@ describe("formats that changed since the last release", () => {
     };
     const { since } = FILE_FORMAT_VERSION_HISTORY[format].at(-1)!;
     const isReleased = RELEASES.includes(since);
-    if (isReleased) expect(shape(now), `a new version of ${format} in src/results/formatVersions.ts is missing`).toEqual(shape(last));
+    if (isReleased)
+      expect(shape(now), `a new version of ${format} in src/results/formatVersions.ts is missing`).toEqual(shape(last));
   });
 });
 

@@ -123,9 +123,13 @@ export const mouseInput: InputDevice = {
     await waitForPlayback(target.page());
   },
   async raise(slider) {
-    const share = await slider.evaluate(({ value, step, min, max }) => (+value + +step - min) / (max - min));
+    const [from, to] = await slider.evaluate(({ value, step, min, max }) =>
+      [0, 1].map((steps) => (+value + steps * step - min) / (max - min)),
+    );
     const { width, height } = (await slider.boundingBox())!;
-    await slider.click({ position: { x: THUMB_PX / 2 + share * (width - THUMB_PX), y: height / 2 } });
+    const locate = (share: number) => ({ x: THUMB_PX / 2 + share * (width - THUMB_PX), y: height / 2 });
+    // The next step may lie under the thumb, where a click changes nothing.
+    await slider.dragTo(slider, { sourcePosition: locate(from), targetPosition: locate(to) });
     await waitForPlayback(slider.page());
   },
 };
