@@ -19,8 +19,8 @@ import { createInputError, InputError, unwrapOrThrowInputError } from "../input/
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy, unique } from "../kernel/collections.js";
-import { formatConfigImportHeader } from "../report/configReview/importText.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
+import { formatConfigImportHeader } from "../review/report/importText.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../scenario/environment/environmentSchema.js";
 import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js";
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";

@@ -7,9 +7,9 @@ import { openMemoryTree } from "../../src/importers/model/memoryTree.js";
 import { RULES } from "../../src/importers/model/rules.js";
 import type { ImportedRepository } from "../../src/importers/repository/importRepository.js";
 import { overridePoolSizes } from "../../src/importers/repository/serviceOverrides.js";
-import { buildEndToEndFacts } from "../../src/report/configReview/endToEndText.js";
 import { paragraph } from "../../src/report/format/document.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
+import { buildEndToEndFacts } from "../../src/review/report/endToEndText.js";
 import { checkLostServices } from "../../src/study/configReview/checkLostServices.js";
 import { matchRenames } from "../../src/study/configReview/matchRenames.js";
 import { groupAlikeFindings } from "../../src/study/configReview/rankFindings.js";
@@ -140,7 +140,7 @@ it("no source searches the wording of a finding, fix, assumption or reason, whic
   const search = new RegExp(
     String.raw`\b${wording}\.(?:includes|startsWith|endsWith|match|replace|split)\w*\(|\.(?:test|exec)\([\w.]*\b${wording}\)`,
   );
-  const readers = ["importers", "study/configReview", "report/configReview"].flatMap((name) => {
+  const readers = ["importers", "study/configReview", "review/report"].flatMap((name) => {
     const folder = new URL(`../../src/${name}/`, import.meta.url);
     return readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
       (file) => file.endsWith(".ts") && search.test(readFileSync(new URL(file, folder), "utf8")),

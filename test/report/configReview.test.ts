@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { reviewFiles } from "../../src/index.js";
-import { diffConfigReviews } from "../../src/report/configReview/baselineDiff.js";
-import { describeFindingEffect } from "../../src/report/configReview/findingText.js";
 import { CURRENT_RELEASE } from "../../src/results/formatVersions.js";
+import { diffConfigReviews } from "../../src/review/report/baselineDiff.js";
+import { describeFindingEffect } from "../../src/review/report/findingText.js";
 import { runHasim } from "../cli/runCli.js";
 import { readExampleFile } from "../importers/importHelpers.js";
 

@@ -7,18 +7,18 @@ import { resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioD
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../../parallel/serializedTask.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
-import { type Baseline, diffConfigReviews } from "../../report/configReview/baselineDiff.js";
-import { buildComparisonSections } from "../../report/configReview/comparisonText.js";
-import { buildConfigReviewSections } from "../../report/configReview/reviewText.js";
-import { formatSarif } from "../../report/configReview/sarif.js";
+import { renderDocument } from "../../report/format/renderDocument.js";
+import { checkCommandResultSchema, formatProblemsJson } from "../../results/checkResultSchema.js";
+import { formatJson } from "../../results/json.js";
+import { type Baseline, diffConfigReviews } from "../../review/report/baselineDiff.js";
+import { buildComparisonSections } from "../../review/report/comparisonText.js";
+import { buildConfigReviewSections } from "../../review/report/reviewText.js";
+import { formatSarif } from "../../review/report/sarif.js";
 import {
   buildInputErrorSection,
   buildValidFileSections,
   type ValidFile,
-} from "../../report/configReview/scenarioCheckText.js";
-import { renderDocument } from "../../report/format/renderDocument.js";
-import { checkCommandResultSchema, formatProblemsJson } from "../../results/checkResultSchema.js";
-import { formatJson } from "../../results/json.js";
+} from "../../review/report/scenarioCheckText.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";

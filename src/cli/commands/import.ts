@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
-import { formatImportSummary } from "../../report/configReview/importText.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { importResultSchema } from "../../results/configImportAndReviewSchemas.js";
 import { createJsonFormatter } from "../../results/json.js";
+import { formatImportSummary } from "../../review/report/importText.js";
 import { inferHostingEnvironment } from "../../study/configReview/systemScope.js";
 import { convertSystemToScenario } from "../../study/configReview/systemToScenario.js";
 import { readMachineFiles } from "../capacityFiles.js";

@@ -7,12 +7,6 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import {
-  type ConfigReview,
-  type ConfigReviewFinding,
-  FINDING_SEVERITIES,
-} from "../../results/configImportAndReviewSchemas.js";
-import type { Estimate } from "../../results/runResult.js";
-import {
   code,
   fail,
   heading,
@@ -25,8 +19,14 @@ import {
   strong,
   table,
   warning,
-} from "../format/document.js";
-import type { TerminalStyle } from "../format/renderDocument.js";
+} from "../../report/format/document.js";
+import type { TerminalStyle } from "../../report/format/renderDocument.js";
+import {
+  type ConfigReview,
+  type ConfigReviewFinding,
+  FINDING_SEVERITIES,
+} from "../../results/configImportAndReviewSchemas.js";
+import type { Estimate } from "../../results/runResult.js";
 
 type Severity = ConfigReviewFinding["severity"];
 type System = Pick<ConfigReview, "services" | "endToEnd">;

@@ -4,14 +4,7 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { formatDuration } from "../../input/units/duration.js";
 import { HOUR } from "../../input/units/timeConstants.js";
 import { groupBy } from "../../kernel/collections.js";
-import type {
-  ConfigReview,
-  ConfigReviewFinding,
-  RevisionComparison,
-} from "../../results/configImportAndReviewSchemas.js";
-import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
-import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
-import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
+import { formatDowntimeAsAvailability } from "../../report/forecast/phrases.js";
 import {
   code,
   headline,
@@ -23,8 +16,15 @@ import {
   strong,
   table,
   titledSection,
-} from "../format/document.js";
-import type { TerminalStyle } from "../format/renderDocument.js";
+} from "../../report/format/document.js";
+import type { TerminalStyle } from "../../report/format/renderDocument.js";
+import type {
+  ConfigReview,
+  ConfigReviewFinding,
+  RevisionComparison,
+} from "../../results/configImportAndReviewSchemas.js";
+import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import {
   describeGaps,
   describeTarget,

@@ -6,11 +6,11 @@ import { formatDuration } from "../../input/units/duration.js";
 import { formatAvailability } from "../../input/units/fraction.js";
 import { MINUTE, YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
+import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
+import { code, type Inline, list, muted, paragraph, type Section, table } from "../../report/format/document.js";
+import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { DowntimeRange, EndToEndReview, OpenQuestion } from "../../results/systemReviewSchemas.js";
-import { quoteShellWord } from "../format/assumptionsAndProvenance.js";
-import { code, type Inline, list, muted, paragraph, type Section, table } from "../format/document.js";
-import type { TerminalStyle } from "../format/renderDocument.js";
 import { formatSeconds } from "./findingText.js";
 
 /** Whether the ends of a range differ by enough to show both: a minute, or a tenth of the high end. */

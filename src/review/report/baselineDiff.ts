@@ -1,9 +1,9 @@
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { list, paragraph, type Section, titledSection } from "../../report/format/document.js";
+import { explainOtherRelease } from "../../report/format/otherRelease.js";
 import type { ConfigReview, ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
-import { list, paragraph, type Section, titledSection } from "../format/document.js";
-import { explainOtherRelease } from "../format/otherRelease.js";
 import { formatDowntime, formatFailoverTime, getRuleTitle } from "./findingText.js";
 
 type Service = ConfigReview["services"][number];

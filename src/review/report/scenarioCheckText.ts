@@ -2,8 +2,8 @@ import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
-import { headline, list, paragraph, type Section } from "../format/document.js";
-import { buildWarningsSection } from "../format/verdictBlocks.js";
+import { headline, list, paragraph, type Section } from "../../report/format/document.js";
+import { buildWarningsSection } from "../../report/format/verdictBlocks.js";
 
 /** A scenario or SLO file that passed validation. */
 export interface ValidFile {

@@ -11,12 +11,12 @@ import {
   MAX_CREDIBLE_AVAILABILITY,
 } from "../../input/units/fraction.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
+import { formatDowntimeAsAvailability } from "../../report/forecast/phrases.js";
+import { type Inline, type Section, table, verdictMark, warning } from "../../report/format/document.js";
+import { formatTargetName } from "../../report/format/labels.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, RepositoryReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
-import { formatDowntimeAsAvailability } from "../forecast/phrases.js";
-import { type Inline, type Section, table, verdictMark, warning } from "../format/document.js";
-import { formatTargetName } from "../format/labels.js";
 import { formatSeconds } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";
 import { formatNames } from "./nameLists.js";

@@ -4,10 +4,18 @@ import { formatSourceLocation, type SourceLocation } from "../../input/configFil
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
+import {
+  heading,
+  list,
+  muted,
+  paragraph,
+  preformatted,
+  type Section,
+  titledSection,
+} from "../../report/format/document.js";
+import { measureLine, wrapInline } from "../../report/format/wrapInline.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
-import { heading, list, muted, paragraph, preformatted, type Section, titledSection } from "../format/document.js";
-import { measureLine, wrapInline } from "../format/wrapInline.js";
 import { formatDowntime, formatSeconds } from "./findingText.js";
 import { formatNames } from "./nameLists.js";
 

@@ -3,9 +3,7 @@ import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
-import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
-import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
-import { buildScopeTable, formatScopeDowntime } from "../assessment/assessmentText.js";
+import { buildScopeTable, formatScopeDowntime } from "../../report/assessment/assessmentText.js";
 import {
   code,
   headline,
@@ -16,8 +14,10 @@ import {
   table,
   titledSection,
   warning,
-} from "../format/document.js";
-import type { TerminalStyle } from "../format/renderDocument.js";
+} from "../../report/format/document.js";
+import type { TerminalStyle } from "../../report/format/renderDocument.js";
+import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
+import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
 import { buildCountedSection, buildDependencySections } from "./dependencyTreeText.js";
 import { buildEndToEndFacts, describeEndToEnd, describeGaps, isDowntimeKnown } from "./endToEndText.js";
