@@ -96,8 +96,8 @@ const plannerLayers = [
 const plannerTop = "^src/planner/[^/]+\\.ts$";
 /** What a front end may import from the layers that compute. It reaches everything else in them through src/jobs. */
 const besideTheJobs = [
-  // The commands that are no job: drill, trace, check, import, fit, verify and export.
-  ...["drill", "measuredDrill", "configReview", "history", "verify"].map((name) => `^src/study/${name}/`),
+  // The commands that are no job: drill, trace, fit, verify and export.
+  ...["drill", "measuredDrill", "history", "verify"].map((name) => `^src/study/${name}/`),
   "^src/study/siteLoss/drillSiteLoss\\.ts$",
   "^src/solvers/markov/stateSpace/generateChain\\.ts$",
   // Requests, options and the warnings about them.

@@ -3,7 +3,7 @@ import type { ConfigFinding, ImportedService } from "../importers/model/imported
 import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import { formatServicesAsScenario, patchImportedService } from "../importers/scenario/toScenario.js";
 import { serializeDuration } from "../input/units/duration.js";
-import { draftScenario, type ScenarioDraft } from "../study/configReview/systemToScenario.js";
+import { draftScenario, type ScenarioDraft } from "../review/study/systemToScenario.js";
 
 /** The fix of a group of alike findings. */
 export interface ScenarioFix {

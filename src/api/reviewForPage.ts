@@ -10,9 +10,9 @@ import { buildFindingSection } from "../review/report/findingText.js";
 import { formatNames } from "../review/report/nameLists.js";
 import { formatRange, isWide } from "../review/report/questionText.js";
 import { buildAnswerSections, buildImportLimitSections } from "../review/report/reviewText.js";
-import { groupAlikeFindings } from "../study/configReview/rankFindings.js";
-import { createSystemReviewer } from "../study/configReview/reviewSystem.js";
-import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
+import { groupAlikeFindings } from "../review/study/rankFindings.js";
+import { createSystemReviewer } from "../review/study/reviewSystem.js";
+import { buildImportSummaryAndScenario } from "../review/study/systemToScenario.js";
 import { type ScenarioFix, serializeFixableScenario } from "./fixableScenario.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 

@@ -21,11 +21,11 @@ import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.j
 import { sumBy, unique } from "../kernel/collections.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { formatConfigImportHeader } from "../review/report/importText.js";
+import { withEnvironmentAndScope } from "../review/study/systemScope.js";
+import { buildImportSummaryAndScenario } from "../review/study/systemToScenario.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../scenario/environment/environmentSchema.js";
 import { STACK_SCENARIO_TOP_LEVEL_KEYS } from "../scenario/stack/stackChecks.js";
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
-import { withEnvironmentAndScope } from "../study/configReview/systemScope.js";
-import { buildImportSummaryAndScenario } from "../study/configReview/systemToScenario.js";
 import { readMachineFiles } from "./capacityFiles.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { asksForSiteRecovery } from "./flags/recoveryFlags.js";

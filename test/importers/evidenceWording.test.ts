@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { classifyServices } from "../../src/study/configReview/classifyServices.js";
+import { classifyServices } from "../../src/review/study/classifyServices.js";
 import { runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { importTexts, writeEcsService } from "../repositoryImport/systemHelpers.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";

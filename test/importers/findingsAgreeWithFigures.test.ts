@@ -8,9 +8,9 @@ import { RULES } from "../../src/importers/model/rules.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
+import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
+import { buildImportSummaryAndScenario } from "../../src/review/study/systemToScenario.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
-import { createSystemReviewer } from "../../src/study/configReview/reviewSystem.js";
-import { buildImportSummaryAndScenario } from "../../src/study/configReview/systemToScenario.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
 
 const etcd = (members: number, more = "") =>

@@ -13,9 +13,9 @@ import {
 } from "../../src/importers/scenario/toScenario.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { reviewImportedSystem } from "../../src/review/study/reviewSystem.js";
+import { buildImportSummaryAndScenario } from "../../src/review/study/systemToScenario.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
-import { reviewImportedSystem } from "../../src/study/configReview/reviewSystem.js";
-import { buildImportSummaryAndScenario } from "../../src/study/configReview/systemToScenario.js";
 
 type File = string | ImportedTextFile;
 

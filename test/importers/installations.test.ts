@@ -7,7 +7,7 @@ import { listProjectFormats } from "../../src/importers/repository/projectFormat
 import { overrideNodeCount } from "../../src/importers/repository/serviceOverrides.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { buildConfigReviewSections } from "../../src/review/report/reviewText.js";
-import { reviewImportedSystem } from "../../src/study/configReview/reviewSystem.js";
+import { reviewImportedSystem } from "../../src/review/study/reviewSystem.js";
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
 

@@ -6,7 +6,7 @@ import { listImportedPools } from "../../src/importers/scenario/pooledServices.j
 import { buildStackDocument, patchImportedService } from "../../src/importers/scenario/toScenario.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
-import { createImportedServiceEvaluator } from "../../src/study/configReview/cachedServiceEvaluator.js";
+import { createImportedServiceEvaluator } from "../../src/review/study/cachedServiceEvaluator.js";
 import { createStackEstimator } from "../../src/study/stack/estimateStack.js";
 import { runHasim } from "../cli/runCli.js";
 import { parseStackQuery } from "../study/stack/parseStack.js";

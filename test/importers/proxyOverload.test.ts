@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
-import { checkOverload } from "../../src/study/configReview/checkOverload.js";
+import { checkOverload } from "../../src/review/study/checkOverload.js";
 import { runHasim } from "../cli/runCli.js";
 import { importChecked } from "./importHelpers.js";
 

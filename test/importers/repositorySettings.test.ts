@@ -8,8 +8,8 @@ import { readRepository } from "../../src/cli/repository/readRepository.js";
 import type { SettingsTolerance } from "../../src/importers/repository/repositorySettings.js";
 import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { convertSystemToScenario } from "../../src/review/study/systemToScenario.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
-import { convertSystemToScenario } from "../../src/study/configReview/systemToScenario.js";
 import { createTempFolder } from "../cli/runCli.js";
 import { describeGraph, writeApp, writeEnv } from "./graphHelpers.js";
 

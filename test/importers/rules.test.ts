@@ -10,10 +10,10 @@ import { overridePoolSizes } from "../../src/importers/repository/serviceOverrid
 import { paragraph } from "../../src/report/format/document.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { buildEndToEndFacts } from "../../src/review/report/endToEndText.js";
-import { checkLostServices } from "../../src/study/configReview/checkLostServices.js";
-import { matchRenames } from "../../src/study/configReview/matchRenames.js";
-import { groupAlikeFindings } from "../../src/study/configReview/rankFindings.js";
-import { createSystemReviewer } from "../../src/study/configReview/reviewSystem.js";
+import { checkLostServices } from "../../src/review/study/checkLostServices.js";
+import { matchRenames } from "../../src/review/study/matchRenames.js";
+import { groupAlikeFindings } from "../../src/review/study/rankFindings.js";
+import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
 import { runHasim } from "../cli/runCli.js";
 import { runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { readExampleFile } from "./importHelpers.js";
@@ -140,7 +140,7 @@ it("no source searches the wording of a finding, fix, assumption or reason, whic
   const search = new RegExp(
     String.raw`\b${wording}\.(?:includes|startsWith|endsWith|match|replace|split)\w*\(|\.(?:test|exec)\([\w.]*\b${wording}\)`,
   );
-  const readers = ["importers", "study/configReview", "review/report"].flatMap((name) => {
+  const readers = ["importers", "review/study", "review/report"].flatMap((name) => {
     const folder = new URL(`../../src/${name}/`, import.meta.url);
     return readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
       (file) => file.endsWith(".ts") && search.test(readFileSync(new URL(file, folder), "utf8")),

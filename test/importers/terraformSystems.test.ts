@@ -5,8 +5,8 @@ import { terraformImporter } from "../../src/importers/formats/terraform/importe
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { HOUR } from "../../src/input/units/timeConstants.js";
-import { classifyServices } from "../../src/study/configReview/classifyServices.js";
-import { createSystemEstimator, type SystemEstimate } from "../../src/study/configReview/systemEstimator.js";
+import { classifyServices } from "../../src/review/study/classifyServices.js";
+import { createSystemEstimator, type SystemEstimate } from "../../src/review/study/systemEstimator.js";
 import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { importChecked } from "./importHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";

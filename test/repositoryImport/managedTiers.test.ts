@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { scaleDownFleet } from "../../src/study/configReview/scaleDownFleet.js";
+import { scaleDownFleet } from "../../src/review/study/scaleDownFleet.js";
 import { toHcl } from "../importers/terraformSystemHelpers.js";
 import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
 import { importTexts } from "./systemHelpers.js";

@@ -11,10 +11,10 @@ import { draftSettingsFile } from "../../src/cli/init/initRepository.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { buildComparisonSections } from "../../src/review/report/comparisonText.js";
 import { formatSettingsFile } from "../../src/review/report/settingsFileText.js";
-import { estimateRange } from "../../src/study/configReview/estimateRange.js";
-import { reviewEndToEnd } from "../../src/study/configReview/reviewEndToEnd.js";
-import { createSystemEstimator } from "../../src/study/configReview/systemEstimator.js";
-import { withDefaultScope } from "../../src/study/configReview/systemScope.js";
+import { estimateRange } from "../../src/review/study/estimateRange.js";
+import { reviewEndToEnd } from "../../src/review/study/reviewEndToEnd.js";
+import { createSystemEstimator } from "../../src/review/study/systemEstimator.js";
+import { withDefaultScope } from "../../src/review/study/systemScope.js";
 import { checkAsJson, compareFiles, readFiles, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 type Files = Record<string, string>;

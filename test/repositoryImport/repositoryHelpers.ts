@@ -9,8 +9,8 @@ import { readRepository } from "../../src/cli/repository/readRepository.js";
 import { restoreSecondaryServices } from "../../src/importers/inference/secondaryServices.js";
 import { openMemoryTree } from "../../src/importers/model/memoryTree.js";
 import { formatJson } from "../../src/results/json.js";
-import { compareRevisions } from "../../src/study/configReview/compareRevisions.js";
-import { createSystemReviewer } from "../../src/study/configReview/reviewSystem.js";
+import { compareRevisions } from "../../src/review/study/compareRevisions.js";
+import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 
 /** Writes files into a folder, by default a new one. Null deletes a file. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { BddTooLargeError } from "../../src/kernel/decisionDiagram/binaryDecisionDiagram.js";
-import { attemptComputation, computeIfFeasible } from "../../src/study/configReview/attemptComputation.js";
+import { attemptComputation, computeIfFeasible } from "../../src/review/study/attemptComputation.js";
 
 const throwing = (error: Error) => () => {
   throw error;

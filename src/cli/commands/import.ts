@@ -5,8 +5,8 @@ import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js"
 import { importResultSchema } from "../../results/configImportAndReviewSchemas.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { formatImportSummary } from "../../review/report/importText.js";
-import { inferHostingEnvironment } from "../../study/configReview/systemScope.js";
-import { convertSystemToScenario } from "../../study/configReview/systemToScenario.js";
+import { inferHostingEnvironment } from "../../review/study/systemScope.js";
+import { convertSystemToScenario } from "../../review/study/systemToScenario.js";
 import { readMachineFiles } from "../capacityFiles.js";
 import { listImportedConfigFindings, readSystemForStack } from "../configImport.js";
 import { type Flags, stringFlag } from "../flags/flagHelpers.js";

@@ -7,7 +7,7 @@ import { createInputError } from "../../input/diagnostics/inputError.js";
 import { parseDuration } from "../../input/units/duration.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseThroughput } from "../../input/units/throughput.js";
-import { checkOverload } from "../../study/configReview/checkOverload.js";
+import { checkOverload } from "../../review/study/checkOverload.js";
 import { type Flags, parseIntegerFlag, parseQuantityFlag, stringFlag } from "./flagHelpers.js";
 
 const MAX_SERVERS = 1000;

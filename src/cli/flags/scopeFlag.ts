@@ -1,10 +1,10 @@
+import type { ScopeOptions } from "../../review/study/systemScope.js";
 import {
   HOSTING_ENVIRONMENT_NAMES,
   type HostingEnvironmentName,
 } from "../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { SCOPES } from "../../scenario/environment/scope.js";
-import type { ScopeOptions } from "../../study/configReview/systemScope.js";
 import type { Flags } from "./flagHelpers.js";
 import { choiceFlag, stringFlag } from "./flagHelpers.js";
 

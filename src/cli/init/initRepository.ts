@@ -10,10 +10,10 @@ import { createInputError, InputError } from "../../input/diagnostics/inputError
 import type { OpenQuestion } from "../../results/systemReviewSchemas.js";
 import { formatQuestion, formatStake } from "../../review/report/questionText.js";
 import { formatSettingsFile } from "../../review/report/settingsFileText.js";
-import { classifyServices, withAnswers, withOutsideServices } from "../../study/configReview/classifyServices.js";
-import { estimateRange } from "../../study/configReview/estimateRange.js";
-import { createSystemEstimator, type EstimatedSystem } from "../../study/configReview/systemEstimator.js";
-import { withDefaultScope } from "../../study/configReview/systemScope.js";
+import { classifyServices, withAnswers, withOutsideServices } from "../../review/study/classifyServices.js";
+import { estimateRange } from "../../review/study/estimateRange.js";
+import { createSystemEstimator, type EstimatedSystem } from "../../review/study/systemEstimator.js";
+import { withDefaultScope } from "../../review/study/systemScope.js";
 import type { Flags } from "../flags/flagHelpers.js";
 import { readRepository } from "../repository/readRepository.js";
 import type { Prompter } from "./scenarioWizard.js";

@@ -24,7 +24,7 @@ import type {
   RevisionComparison,
 } from "../../results/configImportAndReviewSchemas.js";
 import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
-import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
+import { groupAlikeFindings } from "../study/rankFindings.js";
 import {
   describeGaps,
   describeTarget,

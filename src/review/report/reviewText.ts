@@ -17,7 +17,7 @@ import {
 } from "../../report/format/document.js";
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
-import { groupAlikeFindings } from "../../study/configReview/rankFindings.js";
+import { groupAlikeFindings } from "../study/rankFindings.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
 import { buildCountedSection, buildDependencySections } from "./dependencyTreeText.js";
 import { buildEndToEndFacts, describeEndToEnd, describeGaps, isDowntimeKnown } from "./endToEndText.js";

@@ -5,8 +5,8 @@ import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.j
 import { nameSchema } from "../../input/document/nameSchema.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { OpenQuestion } from "../../results/systemReviewSchemas.js";
-import type { ServiceNeed } from "../../study/configReview/classifyServices.js";
-import type { RangeEstimate } from "../../study/configReview/estimateRange.js";
+import type { ServiceNeed } from "../study/classifyServices.js";
+import type { RangeEstimate } from "../study/estimateRange.js";
 import { formatStake } from "./questionText.js";
 
 const HEADING = [

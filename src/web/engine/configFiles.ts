@@ -7,8 +7,8 @@ import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { createInputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../../input/units/duration.js";
+import { buildImportSummaryAndScenario } from "../../review/study/systemToScenario.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../../scenario/recognizeScenario.js";
-import { buildImportSummaryAndScenario } from "../../study/configReview/systemToScenario.js";
 
 /** A file that the user opened or pasted. It may hold secrets, so it must never enter the page's shared state. */
 export interface OpenedFile {

@@ -13,7 +13,7 @@ import type {
   RevisionComparison,
 } from "../../results/configImportAndReviewSchemas.js";
 import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
-import type { ProgressCallback } from "../method/solverRunOptions.js";
+import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { attributeChanges } from "./attributeChanges.js";
 import { checkLostServices, SERVICE_LOST } from "./checkLostServices.js";
 import { checkRequestPaths } from "./checkRequestPaths.js";

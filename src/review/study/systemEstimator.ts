@@ -14,15 +14,15 @@ import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewS
 import { STATED_STAFF_HOURS } from "../../scenario/managed/resolveManagedService.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { ClusterService, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
-import { annualize } from "../annualCost.js";
-import { withRoughPlatformTiming } from "../platformFaultTiming.js";
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
-import { createStackEstimator } from "../stack/estimateStack.js";
-import { buildPoolResults } from "../stack/pools/poolResult.js";
-import { findSinglePointsOfFailure } from "../stack/singlePointsOfFailure.js";
-import { listStackCosts } from "../stack/stackCost.js";
-import type { StackEstimate } from "../stack/stackEstimate.js";
-import { describeFailureDomains } from "../stack/stackStructure.js";
+import { annualize } from "../../study/annualCost.js";
+import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
+import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { createStackEstimator } from "../../study/stack/estimateStack.js";
+import { buildPoolResults } from "../../study/stack/pools/poolResult.js";
+import { findSinglePointsOfFailure } from "../../study/stack/singlePointsOfFailure.js";
+import { listStackCosts } from "../../study/stack/stackCost.js";
+import type { StackEstimate } from "../../study/stack/stackEstimate.js";
+import { describeFailureDomains } from "../../study/stack/stackStructure.js";
 import { attemptComputation } from "./attemptComputation.js";
 import { scaleDownFleet } from "./scaleDownFleet.js";
 

@@ -10,11 +10,11 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wor
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { range, sumBy } from "../../kernel/collections.js";
-import { COLLAPSED_ERROR_RATE, getFinalErrorRate } from "../requests/collapse.js";
-import { createRequestSimulator } from "../requests/proxiedRequestSimulator.js";
-import { chooseRequestResolution } from "../requests/requestBudget.js";
-import { computeSafeLoad, SEARCH_BUDGET } from "../requests/safeLoad.js";
-import { ABSENT_BACKEND, HEALTHY_BACKEND } from "../requests/servingTimeline.js";
+import { COLLAPSED_ERROR_RATE, getFinalErrorRate } from "../../study/requests/collapse.js";
+import { createRequestSimulator } from "../../study/requests/proxiedRequestSimulator.js";
+import { chooseRequestResolution } from "../../study/requests/requestBudget.js";
+import { computeSafeLoad, SEARCH_BUDGET } from "../../study/requests/safeLoad.js";
+import { ABSENT_BACKEND, HEALTHY_BACKEND } from "../../study/requests/servingTimeline.js";
 
 /** What a load balancer's files do not say: the load per second, the workers of a server, and how clients behave. */
 export interface BackendLoad extends Pick<RequestSettings, "concurrency" | "timeout" | "retries"> {

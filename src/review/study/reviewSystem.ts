@@ -19,8 +19,8 @@ import { type Assessment, withoutMetTargets } from "../../results/assessmentSche
 import type { ConfigReview, ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { EndToEndReview, RepositoryReview } from "../../results/systemReviewSchemas.js";
-import type { ProgressCallback } from "../method/solverRunOptions.js";
-import { ROUND_NUMBER_TIMEOUTS } from "../suggestShorterTimeout.js";
+import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
+import { ROUND_NUMBER_TIMEOUTS } from "../../study/suggestShorterTimeout.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
 import { estimateRange } from "./estimateRange.js";
 import { mergeAlikeFindings, rankFindings } from "./rankFindings.js";

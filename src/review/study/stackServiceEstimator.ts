@@ -6,8 +6,8 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
-import { buildEstimatedDiagram } from "../stack/estimateStack.js";
+import { buildStackClusterDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { buildEstimatedDiagram } from "../../study/stack/estimateStack.js";
 import { computeIfFeasible } from "./attemptComputation.js";
 
 /** Returns a service that takes the same room on its pool, and needs no simulation. */
