@@ -4,11 +4,11 @@ import { findLoadUnit } from "../importers/inventory/loadUnits.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../importers/inventory/machineColumns.js";
 import { QUOTE_COLUMNS } from "../importers/inventory/quoteColumns.js";
 import { readQuotes } from "../importers/inventory/quotes.js";
-import { readInventoryOrLoad, readSheets } from "../importers/inventory/readFiles.js";
 import { RESTORE_COLUMNS } from "../importers/recovery/restoreTable.js";
 import { TIER_COLUMNS } from "../importers/recovery/tierEntries.js";
 import { ColumnChoices } from "../importers/tables/columnChoices.js";
 import type { ColumnUse } from "../importers/tables/columns.js";
+import { readSheets } from "../importers/tables/readSheets.js";
 import { SheetChoices } from "../importers/tables/sheetChoices.js";
 import type { InputFile, Sheet } from "../importers/tables/sheets.js";
 import { TableReading } from "../importers/tables/tableReading.js";
@@ -16,6 +16,7 @@ import { catchUnparsable, UnparsableFileError } from "../input/configFiles/confi
 import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { unique } from "../kernel/collections.js";
+import { readInventoryOrLoad } from "./readInventoryOrLoad.js";
 
 /** The roles that `--columns` can give in any table. */
 const COLUMN_ROLES = unique(

@@ -1,0 +1,37 @@
+import {
+  catchUnparsable,
+  createImportedTextFile,
+  type ImportedTextFile,
+  UnparsableFileError,
+} from "../../input/configFiles/configFileText.js";
+import { decodeLeniently, detectEncoding } from "../../input/configFiles/decodeText.js";
+import type { InputFile, Sheet } from "./sheets.js";
+import { isWorkbook, readCsv, readWorkbook } from "./sheets.js";
+
+export const TABLE_FILE = /\.(?:csv|tsv|xls[xm]?)$/i;
+
+/** A pipe has no extension. */
+const MAYBE_TABLE_FILE = /(?:^|[\\/])[^.]*$|\.(?:txt|tab|dat)$/i;
+
+/** Decodes text. Excel saves CSV in the Windows code page, where the euro sign is 0x80, unless it is told otherwise. */
+export function decode({ name, bytes }: InputFile): ImportedTextFile {
+  const text = decodeLeniently(bytes);
+  const isLegacy = text.includes("\uFFFD") && detectEncoding(bytes) === "utf-8" && bytes[0] !== 0xef;
+  return createImportedTextFile(
+    name,
+    isLegacy ? new TextDecoder("windows-1252").decode(bytes).replaceAll("\x80", "€") : text,
+  );
+}
+
+/**
+ * Reads the sheets of a file. Text that is not named like a table and does not parse as one has none.
+ * @param wanted the sheets to read even from an export whose other sheets are skipped.
+ */
+export async function readSheets(file: InputFile, wanted: readonly string[] = []): Promise<Sheet[]> {
+  if (isWorkbook(file.bytes)) return readWorkbook(file, wanted);
+  if (!TABLE_FILE.test(file.name) && !MAYBE_TABLE_FILE.test(file.name)) return [];
+  const sheet = catchUnparsable(() => readCsv(decode(file)));
+  if (!(sheet instanceof UnparsableFileError)) return [sheet];
+  if (TABLE_FILE.test(file.name)) throw sheet;
+  return [];
+}
