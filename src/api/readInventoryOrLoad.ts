@@ -2,7 +2,6 @@
 
 import { kubernetesImporter } from "../importers/formats/kubernetes/importer.js";
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
-import { readKubernetesDump } from "../importers/inventory/kubernetesDump.js";
 import { readLoadTable } from "../importers/inventory/loadTable.js";
 import type { LoadUnit } from "../importers/inventory/loadUnits.js";
 import { readMachineTables, rejectListOfDisks } from "../importers/inventory/machineTables.js";
@@ -14,6 +13,7 @@ import { isWorkbook } from "../importers/tables/sheets.js";
 import type { TableReading } from "../importers/tables/tableReading.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { advice, flag, forTerminal, say } from "../input/format/messages/message.js";
+import { readKubernetesDump } from "../review/inventory/kubernetesDump.js";
 
 /**
  * Reads the machines or the load in one file, or in several of one kind, such as the CSV files of RVTools. Returns undefined

@@ -1,5 +1,4 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { inventoryToSystem } from "../importers/inventory/inventoryToScenario.js";
 import { sumResources } from "../importers/inventory/inventoryTotals.js";
 import type { Inventory, InventoryCluster } from "../importers/inventory/inventoryTypes.js";
 import type { ImportedSystem } from "../importers/repository/importSystem.js";
@@ -11,6 +10,7 @@ import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { list, paragraph } from "../report/format/document.js";
 import { renderDocument } from "../report/format/renderDocument.js";
 import { describeInventory } from "../report/plan/inventoryText.js";
+import { inventoryToSystem } from "../review/inventory/inventoryToScenario.js";
 import { buildImportSummaryAndScenario } from "../review/study/systemToScenario.js";
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
 import type { Flags } from "./flags/flagHelpers.js";

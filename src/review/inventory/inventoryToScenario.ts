@@ -1,19 +1,19 @@
 // Describes an inventory as a stack: a pool for each cluster, and a service for each size of VM.
 
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
+import { sumResources } from "../../importers/inventory/inventoryTotals.js";
+import type { Inventory, InventoryCluster, Resources } from "../../importers/inventory/inventoryTypes.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
   type ImportedPool,
   type ImportedScenarioFields,
   type ImportedService,
-} from "../model/importedService.js";
-import { buildZoneFailureDomains } from "../model/zones.js";
-import type { ImportedSystem } from "../repository/importSystem.js";
-import { formatMebibytes, MEBIBYTE } from "../scenario/pooledServices.js";
-import { sumResources } from "./inventoryTotals.js";
-import type { Inventory, InventoryCluster, Resources } from "./inventoryTypes.js";
+} from "../../importers/model/importedService.js";
+import { buildZoneFailureDomains } from "../../importers/model/zones.js";
+import type { ImportedSystem } from "../../importers/repository/importSystem.js";
+import { formatMebibytes, MEBIBYTE } from "../../importers/scenario/pooledServices.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
 
 /** The host that is assumed if the file lists none. */
 const TYPICAL_HOST = { cores: 64, memoryBytes: 512 * 1024 * MEBIBYTE };

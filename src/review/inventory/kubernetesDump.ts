@@ -1,26 +1,26 @@
-import { formatSourceLocation, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
-import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
-import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { groupBy, maxBy, sumBy } from "../../kernel/collections.js";
 import {
   type CpuMemoryAmounts,
   type KubernetesManifest,
   parseKubernetesManifests,
-} from "../formats/kubernetes/manifests.js";
-import { type KubernetesNode, parseKubernetesNode } from "../formats/kubernetes/nodes.js";
-import { listLivePods } from "../formats/kubernetes/observedPods.js";
-import { listPodSpreadRules, nodeAcceptsWorkload } from "../formats/kubernetes/schedulingRules.js";
+} from "../../importers/formats/kubernetes/manifests.js";
+import { type KubernetesNode, parseKubernetesNode } from "../../importers/formats/kubernetes/nodes.js";
+import { listLivePods } from "../../importers/formats/kubernetes/observedPods.js";
+import { listPodSpreadRules, nodeAcceptsWorkload } from "../../importers/formats/kubernetes/schedulingRules.js";
 import {
   isOwnedByController,
   type KubernetesWorkload,
   parseKubernetesWorkloads,
   sumPodRequests,
-} from "../formats/kubernetes/workloads.js";
-import { ImportDiagnostics } from "../model/configValueReader.js";
-import { UNNAMED_CLUSTER as cluster, InventoryBuilder } from "./buildInventory.js";
-import { sumResources } from "./inventoryTotals.js";
-import type { Inventory, Resources } from "./inventoryTypes.js";
+} from "../../importers/formats/kubernetes/workloads.js";
+import { UNNAMED_CLUSTER as cluster, InventoryBuilder } from "../../importers/inventory/buildInventory.js";
+import { sumResources } from "../../importers/inventory/inventoryTotals.js";
+import type { Inventory, Resources } from "../../importers/inventory/inventoryTypes.js";
+import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
+import { formatSourceLocation, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
+import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { groupBy, maxBy, sumBy } from "../../kernel/collections.js";
 
 /**
  * Reads the nodes that can run pods, and the pods' requests.
