@@ -1,5 +1,4 @@
 import type { ConfigFileImporter } from "../model/importerInterface.js";
-import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
 import { cloudFormationImporter } from "./cloudformation/importer.js";
 import { composeImporter } from "./compose/importer.js";
 import { elasticsearchImporter } from "./elasticsearch/importer.js";
@@ -14,6 +13,7 @@ import { nginxImporter } from "./nginx/importer.js";
 import { pacemakerImporter } from "./pacemaker/importer.js";
 import { patroniImporter } from "./patroni/importer.js";
 import { rabbitmqImporter } from "./rabbitmq/importer.js";
+import { outageHistoryFileDetector } from "./recognized/detectHistoryFile.js";
 import { sentinelImporter } from "./sentinel/importer.js";
 import { terraformImporter } from "./terraform/importer.js";
 import { dependencyListImporter } from "./tracing/importer.js";

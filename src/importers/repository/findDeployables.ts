@@ -19,6 +19,7 @@ import { cloudFormationImporter } from "../formats/cloudformation/importer.js";
 import { isForLocalTesting } from "../formats/cloudformation/template.js";
 import { composeImporter } from "../formats/compose/importer.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
+import { outageHistoryFileDetector } from "../formats/recognized/detectHistoryFile.js";
 import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recognized/unsupportedFiles.js";
 import { terraformImporter } from "../formats/terraform/importer.js";
 import type { UnmodeledConfigItem } from "../model/configValueReader.js";
@@ -33,7 +34,6 @@ import {
   type SkippedFile,
 } from "../model/project.js";
 import { isConfigFileName, type Repository } from "../model/walkTree.js";
-import { outageHistoryFileDetector } from "../outages/detectHistoryFile.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { detectImporter } from "./importSystem.js";
 import { findRenderedTemplates } from "./renderedTemplates.js";
