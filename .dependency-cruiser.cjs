@@ -77,7 +77,6 @@ const importerLayers = [
   "formats",
   "inference",
   "settings",
-  "repository",
   "inventory",
   "recovery",
 ];

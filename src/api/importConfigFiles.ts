@@ -1,9 +1,9 @@
 import { openMemoryTree } from "../importers/model/memoryTree.js";
-import { type ImportedSystem, importSystemFromFiles } from "../importers/repository/importSystem.js";
 import { createImportedTextFile } from "../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, ImportResult } from "../results/configImportAndReviewSchemas.js";
+import { type ImportedSystem, importSystemFromFiles } from "../review/repository/importSystem.js";
 import { reviewImportedSystem } from "../review/study/reviewSystem.js";
 import { withDefaultScope } from "../review/study/systemScope.js";
 import { convertSystemToScenario } from "../review/study/systemToScenario.js";

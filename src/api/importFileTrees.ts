@@ -2,19 +2,19 @@ import type { HelmRenderer } from "../importers/formats/helm/renderer.js";
 import { isTerraformSourceFile } from "../importers/formats/terraform/source/terraformFormat.js";
 import type { SkippedFile } from "../importers/model/project.js";
 import { type FileTree, openRepository, RepositoryLimitError } from "../importers/model/walkTree.js";
-import type { ImportedRepository, RepositoryImportOptions } from "../importers/repository/importRepository.js";
-import { listProjectFormats } from "../importers/repository/projectFormats.js";
-import {
-  importRepositoryWithSettings,
-  readRepositorySettings,
-  type SettingsTolerance,
-} from "../importers/repository/repositorySettings.js";
-import { listUnknownApplications } from "../importers/repository/unknownApplications.js";
 import type { RepositorySettings } from "../importers/settings/parseSettings.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { groupBy } from "../kernel/collections.js";
+import type { ImportedRepository, RepositoryImportOptions } from "../review/repository/importRepository.js";
+import { listProjectFormats } from "../review/repository/projectFormats.js";
+import {
+  importRepositoryWithSettings,
+  readRepositorySettings,
+  type SettingsTolerance,
+} from "../review/repository/repositorySettings.js";
+import { listUnknownApplications } from "../review/repository/unknownApplications.js";
 import { loadHclParser } from "./hclParser.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 

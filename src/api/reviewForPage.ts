@@ -1,5 +1,4 @@
 import { restoreSecondaryServices } from "../importers/inference/secondaryServices.js";
-import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../kernel/collections.js";
@@ -10,6 +9,7 @@ import { buildFindingSection } from "../review/report/findingText.js";
 import { formatNames } from "../review/report/nameLists.js";
 import { formatRange, isWide } from "../review/report/questionText.js";
 import { buildAnswerSections, buildImportLimitSections } from "../review/report/reviewText.js";
+import type { ImportedSystem } from "../review/repository/importSystem.js";
 import { groupAlikeFindings } from "../review/study/rankFindings.js";
 import { createSystemReviewer } from "../review/study/reviewSystem.js";
 import { buildImportSummaryAndScenario } from "../review/study/systemToScenario.js";

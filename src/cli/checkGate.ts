@@ -1,4 +1,3 @@
-import { isSettingsFile } from "../importers/repository/findDeployables.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { createInputError } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
@@ -9,6 +8,7 @@ import {
   FINDING_SEVERITIES,
   type RevisionComparison,
 } from "../results/configImportAndReviewSchemas.js";
+import { isSettingsFile } from "../review/repository/findDeployables.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 
 export const FAIL_ON_CONDITIONS = [...FINDING_SEVERITIES, "new-finding", "missed-target", "never"] as const;

@@ -4,8 +4,6 @@ import { countWorkloadsInYamlText } from "../importers/formats/kubernetes/manife
 import { listNeededUnmodeledServices } from "../importers/inference/modeledSystem.js";
 import { ImportDiagnostics } from "../importers/model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
-import { type ImportedSystem, importSystemFromFiles } from "../importers/repository/importSystem.js";
-import { isReplacedInAnotherZone } from "../importers/repository/serviceOverrides.js";
 import { toStandaloneService } from "../importers/scenario/pooledServices.js";
 import {
   getServiceNodeCount,
@@ -21,6 +19,8 @@ import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.j
 import { sumBy, unique } from "../kernel/collections.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { formatConfigImportHeader } from "../review/report/importText.js";
+import { type ImportedSystem, importSystemFromFiles } from "../review/repository/importSystem.js";
+import { isReplacedInAnotherZone } from "../review/repository/serviceOverrides.js";
 import { withEnvironmentAndScope } from "../review/study/systemScope.js";
 import { buildImportSummaryAndScenario } from "../review/study/systemToScenario.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../scenario/environment/environmentSchema.js";

@@ -1,18 +1,18 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import type { ImportedService } from "../importers/model/importedService.js";
 import { formatDistinctNames } from "../importers/model/listHelpers.js";
-import type { ImportedSystem } from "../importers/repository/importSystem.js";
-import {
-  overrideNodeCount,
-  overridePlatformSettings,
-  overridePoolSizes,
-} from "../importers/repository/serviceOverrides.js";
 import { formatServicesAsScenario, patchImportedService } from "../importers/scenario/toScenario.js";
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { stripNounFromCount } from "../input/document/coerceScalar.js";
 import { findSchemasAtPath } from "../input/document/keyAliases.js";
 import { parseYaml } from "../input/yaml/parseYaml.js";
 import { unique } from "../kernel/collections.js";
+import type { ImportedSystem } from "../review/repository/importSystem.js";
+import {
+  overrideNodeCount,
+  overridePlatformSettings,
+  overridePoolSizes,
+} from "../review/repository/serviceOverrides.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { resolveOverrideKeys } from "../scenario/overrides/resolveKeys.js";
 import { parseScenario } from "../scenario/parseScenario.js";

@@ -1,7 +1,6 @@
 import { closeSync, openSync, readdirSync, readFileSync, readSync, type Stats, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { COMPILED_PRESETS_PATH, packageRootDir } from "../api/presetCatalog.js";
-import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import {
   createImportedTextFile,
   type ImportedTextFile,
@@ -13,6 +12,7 @@ import { createInputError, InputError } from "../input/diagnostics/inputError.js
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { parsePresetCatalog } from "../input/presets/catalog.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
+import type { ImportedSystem } from "../review/repository/importSystem.js";
 import { writeFileAtomically } from "./outputs/atomicWrite.js";
 import { followRenamedExample } from "./renamedExamples.js";
 

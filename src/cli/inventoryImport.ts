@@ -1,7 +1,6 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { sumResources } from "../importers/inventory/inventoryTotals.js";
 import type { Inventory, InventoryCluster } from "../importers/inventory/inventoryTypes.js";
-import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { createInputError } from "../input/diagnostics/inputError.js";
 import { selectCluster } from "../jobs/requests/selectCluster.js";
@@ -11,6 +10,7 @@ import { list, paragraph } from "../report/format/document.js";
 import { renderDocument } from "../report/format/renderDocument.js";
 import { describeInventory } from "../report/plan/inventoryText.js";
 import { inventoryToSystem } from "../review/inventory/inventoryToScenario.js";
+import type { ImportedSystem } from "../review/repository/importSystem.js";
 import { buildImportSummaryAndScenario } from "../review/study/systemToScenario.js";
 import { MAX_STACK_SERVICES } from "../scenario/stack/stackSchema.js";
 import type { Flags } from "./flags/flagHelpers.js";

@@ -1,9 +1,9 @@
 import { explainEmptyRepository, isEmptyRepository } from "../api/importFileTrees.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import type { ImportedSystem } from "../importers/repository/importSystem.js";
 import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, RevisionComparison } from "../results/configImportAndReviewSchemas.js";
+import type { ImportedSystem } from "../review/repository/importSystem.js";
 import { compareRevisions } from "../review/study/compareRevisions.js";
 import { reviewImportedSystem } from "../review/study/reviewSystem.js";
 import { withDefaultScope } from "../review/study/systemScope.js";

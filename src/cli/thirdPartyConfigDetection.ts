@@ -30,7 +30,7 @@ export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
   if (textHasScenarioMarkerKey(source.text)) return false;
   if (mentionsSloFormat(source.text) || resemblesHelmValues(source) || /\.(tf|tofu|tfvars)(\.json)?$/.test(file))
     return true;
-  const { detectImporter } = await import("../importers/repository/importSystem.js");
+  const { detectImporter } = await import("../review/repository/importSystem.js");
   return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
 }
 

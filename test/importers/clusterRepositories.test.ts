@@ -5,9 +5,9 @@ import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { parseEndpoints } from "../../src/importers/catalog/parseEndpoints.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createUnmodeledService } from "../../src/importers/model/importedService.js";
-import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
-import { linkServices } from "../../src/importers/repository/linkServices.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
+import { linkServices } from "../../src/review/repository/linkServices.js";
+import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";

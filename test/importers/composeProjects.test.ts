@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { interpolate, parseEnvFile } from "../../src/importers/formats/compose/variables.js";
-import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
-import { overridePoolSizes } from "../../src/importers/repository/serviceOverrides.js";
 import { buildStackDocument } from "../../src/importers/scenario/toScenario.js";
+import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
+import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
+import { overridePoolSizes } from "../../src/review/repository/serviceOverrides.js";
 
 /** Imports a repository that holds these files. */
 function importFolder(texts: Readonly<Record<string, string>>, environment?: string) {

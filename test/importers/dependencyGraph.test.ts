@@ -11,10 +11,10 @@ import { mergeImportedServices } from "../../src/importers/inference/mergeServic
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createVariableEvidence } from "../../src/importers/model/evidence.js";
 import { createUnmodeledService, type ImportedService } from "../../src/importers/model/importedService.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
-import { linkServices } from "../../src/importers/repository/linkServices.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { range } from "../../src/kernel/collections.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
+import { linkServices } from "../../src/review/repository/linkServices.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";
 import { importChecked } from "./importHelpers.js";
 

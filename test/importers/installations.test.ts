@@ -2,11 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { loadHclParser } from "../../src/api/hclParser.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
-import { overrideNodeCount } from "../../src/importers/repository/serviceOverrides.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { buildConfigReviewSections } from "../../src/review/report/reviewText.js";
+import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
+import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
+import { overrideNodeCount } from "../../src/review/repository/serviceOverrides.js";
 import { reviewImportedSystem } from "../../src/review/study/reviewSystem.js";
 import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";

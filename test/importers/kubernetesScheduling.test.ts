@@ -1,8 +1,8 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { checkAsJson, reviewWithoutFigures, runIn, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { importChecked, testWithRealSample } from "./importHelpers.js";
 

@@ -6,8 +6,8 @@ import { filterByEnvironment } from "../../src/importers/catalog/environments.js
 import { parseKubernetesManifests } from "../../src/importers/formats/kubernetes/manifests.js";
 import { kustomizeFormat } from "../../src/importers/formats/kustomize/format.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import { findDeployables } from "../../src/importers/repository/findDeployables.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { findDeployables } from "../../src/review/repository/findDeployables.js";
 import { createDeployment, createRepositoryFiles, renderProject, type TestFiles } from "./kustomizeHelpers.js";
 
 /** Returns "name=replicas" for the workloads of each environment, and the files that nothing deploys. */

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { applyOverridesToSystem } from "../../src/cli/importOverrides.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { importChecked, readExampleFile } from "./importHelpers.js";
 
 const importText = (text: string) =>

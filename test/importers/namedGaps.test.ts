@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";
 
 const importText = (...texts: string[]) =>

@@ -1,8 +1,8 @@
 // @module-tag deep
 import { expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { checkOverload } from "../../src/review/study/checkOverload.js";
 import { runHasim } from "../cli/runCli.js";
 import { importChecked } from "./importHelpers.js";

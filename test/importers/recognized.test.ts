@@ -5,8 +5,8 @@ import { parseKubernetesManifests } from "../../src/importers/formats/kubernetes
 import { gitOpsReleasesToServices } from "../../src/importers/formats/recognized/gitOpsReleases.js";
 import { recognizeUnsupportedFile } from "../../src/importers/formats/recognized/unsupportedFiles.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import { detectImporter } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { detectImporter } from "../../src/review/repository/importSystem.js";
 import { getImportErrors, importChecked, readExampleFile, testWithRealSample } from "./importHelpers.js";
 
 const CHAOS = "apiVersion: chaos-mesh.org/v1alpha1\nkind: ";

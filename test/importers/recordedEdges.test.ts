@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { importSystemFromFiles } from "../../src/importers/repository/importSystem.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { reviewWithoutFigures, runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { describeGraph, writeApp } from "./graphHelpers.js";
 import { getImportErrors, testWithRealSample } from "./importHelpers.js";

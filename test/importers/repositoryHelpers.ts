@@ -1,7 +1,7 @@
 import { loadHclParser } from "../../src/api/hclParser.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
+import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
 
 const formats = listProjectFormats({ hclParser: await loadHclParser() });

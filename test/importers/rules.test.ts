@@ -5,11 +5,11 @@ import { explainEmptyRepository, importFileTrees } from "../../src/api/importFil
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { openMemoryTree } from "../../src/importers/model/memoryTree.js";
 import { RULES } from "../../src/importers/model/rules.js";
-import type { ImportedRepository } from "../../src/importers/repository/importRepository.js";
-import { overridePoolSizes } from "../../src/importers/repository/serviceOverrides.js";
 import { paragraph } from "../../src/report/format/document.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { buildEndToEndFacts } from "../../src/review/report/endToEndText.js";
+import type { ImportedRepository } from "../../src/review/repository/importRepository.js";
+import { overridePoolSizes } from "../../src/review/repository/serviceOverrides.js";
 import { checkLostServices } from "../../src/review/study/checkLostServices.js";
 import { matchRenames } from "../../src/review/study/matchRenames.js";
 import { groupAlikeFindings } from "../../src/review/study/rankFindings.js";

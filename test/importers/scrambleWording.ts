@@ -1,6 +1,6 @@
 import { onTestFinished, vi } from "vitest";
 import { IMPORTERS } from "../../src/importers/formats/registry.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 
 /** The keys whose values are sentences for people. */
 export const WORDING = new Set(["text", "shortText", "change", "summary", "reason", "message", "whyDown"]);

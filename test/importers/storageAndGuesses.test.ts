@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { parseEndpoints } from "../../src/importers/catalog/parseEndpoints.js";
-import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
+import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
 

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { loadHclParser } from "../../src/api/hclParser.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { type ImportedRepository, importRepository } from "../../src/importers/repository/importRepository.js";
-import { listProjectFormats } from "../../src/importers/repository/projectFormats.js";
+import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
+import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { runHasim } from "../cli/runCli.js";
 import { writeApp } from "../importers/graphHelpers.js";
 import {

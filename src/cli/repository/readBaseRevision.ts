@@ -1,7 +1,7 @@
 import type { FileTree } from "../../importers/model/walkTree.js";
-import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import { readRepositorySettings } from "../../importers/repository/repositorySettings.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
+import type { ImportedRepository } from "../../review/repository/importRepository.js";
+import { readRepositorySettings } from "../../review/repository/repositorySettings.js";
 import type { Revisions } from "../../review/study/compareRevisions.js";
 import { listSettingsChanges, withVariablesOf } from "../../review/study/compareSettings.js";
 import type { Flags } from "../flags/flagHelpers.js";

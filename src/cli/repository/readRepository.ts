@@ -1,10 +1,10 @@
 import { dirname } from "node:path";
 import { type FileTreeImportOptions, importFileTrees } from "../../api/importFileTrees.js";
 import type { FileTree } from "../../importers/model/walkTree.js";
-import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import type { SettingsTolerance } from "../../importers/repository/repositorySettings.js";
 import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
+import type { ImportedRepository } from "../../review/repository/importRepository.js";
+import type { SettingsTolerance } from "../../review/repository/repositorySettings.js";
 import type { Flags } from "../flags/flagHelpers.js";
 import { isFolder } from "../inputFiles.js";
 import { readFilesBesideFolders } from "../terraformSourceFiles.js";

@@ -1,5 +1,4 @@
 import { getFileName } from "../../importers/model/paths.js";
-import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -11,6 +10,7 @@ import { code, type Inline, list, muted, paragraph, type Section, table } from "
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { DowntimeRange, EndToEndReview, OpenQuestion } from "../../results/systemReviewSchemas.js";
+import { isSettingsFile } from "../repository/findDeployables.js";
 import { formatSeconds } from "./findingText.js";
 
 /** Whether the ends of a range differ by enough to show both: a minute, or a tenth of the high end. */

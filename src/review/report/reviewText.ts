@@ -1,5 +1,4 @@
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { isSettingsFile } from "../../importers/repository/findDeployables.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -17,6 +16,7 @@ import {
 } from "../../report/format/document.js";
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
+import { isSettingsFile } from "../repository/findDeployables.js";
 import { groupAlikeFindings } from "../study/rankFindings.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";
 import { buildCountedSection, buildDependencySections } from "./dependencyTreeText.js";

@@ -1,5 +1,4 @@
 import type { ImportedService } from "../../importers/model/importedService.js";
-import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { getImportedPlatformSettings } from "../../importers/rules/daemonSettingLimits.js";
 import { survivesNoLoss } from "../../importers/rules/writeCopyFindings.js";
 import { isImportedWorkload, toStandaloneService } from "../../importers/scenario/pooledServices.js";
@@ -18,6 +17,7 @@ import { simulatePlatformDrill } from "../../study/drill/simulatePlatformDrill.j
 import { buildDesignFromScenario, evaluateDesign } from "../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
 import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
+import type { ImportedSystem } from "../repository/importSystem.js";
 import { computeIfFeasible } from "./attemptComputation.js";
 import { scaleDownFleet } from "./scaleDownFleet.js";
 import { createStackServiceEstimator, withoutProbeSettings } from "./stackServiceEstimator.js";

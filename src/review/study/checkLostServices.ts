@@ -2,10 +2,10 @@ import { listCalledServices } from "../../importers/catalog/serviceTraits.js";
 import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
 import { type ImportEvidence, isAssumedEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
-import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import { isCarrier } from "../../importers/repository/unknownApplications.js";
 import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
+import type { ImportedRepository } from "../repository/importRepository.js";
+import { isCarrier } from "../repository/unknownApplications.js";
 import { classifyServices } from "./classifyServices.js";
 import { findWaysIn } from "./waysIn.js";
 

@@ -2,8 +2,8 @@ import { listCalledServices, listTargets } from "../../importers/catalog/service
 import type { ServiceGraph } from "../../importers/inference/modeledSystem.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import type { RequestPath } from "../../importers/model/requestPaths.js";
-import { isCarrier } from "../../importers/repository/unknownApplications.js";
 import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";
+import { isCarrier } from "../repository/unknownApplications.js";
 import { classifyServices } from "./classifyServices.js";
 import { compareEntrances, comparePaths, type PathChange } from "./comparePaths.js";
 import { findWaysIn, type Hop, isPublished, listProxies, type WaysIn } from "./waysIn.js";

@@ -2,7 +2,6 @@ import { listServicesThatUsersNeed } from "../../importers/inference/modeledSyst
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { findRule } from "../../importers/model/rules.js";
-import type { ImportedRepository } from "../../importers/repository/importRepository.js";
 import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import { getStackFields } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -14,6 +13,7 @@ import type {
 } from "../../results/configImportAndReviewSchemas.js";
 import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
+import type { ImportedRepository } from "../repository/importRepository.js";
 import { attributeChanges } from "./attributeChanges.js";
 import { checkLostServices, SERVICE_LOST } from "./checkLostServices.js";
 import { checkRequestPaths } from "./checkRequestPaths.js";

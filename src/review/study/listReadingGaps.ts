@@ -3,12 +3,12 @@ import { listNeededUnmodeledServices } from "../../importers/inference/modeledSy
 import { isRouteVia, isSetInSettings } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { getFolder } from "../../importers/model/paths.js";
-import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import type { ImportedSystem } from "../../importers/repository/importSystem.js";
-import { isCarrier, isStore } from "../../importers/repository/unknownApplications.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import type { ImportedRepository } from "../repository/importRepository.js";
+import type { ImportedSystem } from "../repository/importSystem.js";
+import { isCarrier, isStore } from "../repository/unknownApplications.js";
 
 type Gap = EndToEndReview["gaps"][number];
 

@@ -1,6 +1,6 @@
-import type { ImportedRepository } from "../../importers/repository/importRepository.js";
-import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
+import type { ImportedRepository } from "../repository/importRepository.js";
+import type { ImportedSystem } from "../repository/importSystem.js";
 
 /** Gives an account of a repository's files as plain data. Returns no key for a system of named files. */
 export function summarizeRepository(

@@ -3,7 +3,6 @@ import {
   findNeededServiceThatIsDown,
   type ServiceGraph,
 } from "../../importers/inference/modeledSystem.js";
-import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { buildStackDocument } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -23,6 +22,7 @@ import { findSinglePointsOfFailure } from "../../study/stack/singlePointsOfFailu
 import { listStackCosts } from "../../study/stack/stackCost.js";
 import type { StackEstimate } from "../../study/stack/stackEstimate.js";
 import { describeFailureDomains } from "../../study/stack/stackStructure.js";
+import type { ImportedSystem } from "../repository/importSystem.js";
 import { attemptComputation } from "./attemptComputation.js";
 import { scaleDownFleet } from "./scaleDownFleet.js";
 

@@ -1,8 +1,8 @@
-import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import type { HostingEnvironmentName } from "../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { resolveScope, SCOPE_COMMENT } from "../../scenario/environment/scope.js";
+import type { ImportedSystem } from "../repository/importSystem.js";
 
 /** What the user has said about a system's environment and scope, with flags or options. */
 export interface ScopeOptions {

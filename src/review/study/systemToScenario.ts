@@ -1,6 +1,5 @@
 import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import type { ImportedSystem } from "../../importers/repository/importSystem.js";
 import { toStandaloneService } from "../../importers/scenario/pooledServices.js";
 import { runsInCloud } from "../../importers/scenario/stackSites.js";
 import {
@@ -13,6 +12,7 @@ import { formatSourceLocation } from "../../input/configFiles/configFileText.js"
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import type { ConfigImportSummary, ImportResult } from "../../results/configImportAndReviewSchemas.js";
+import type { ImportedSystem } from "../repository/importSystem.js";
 import { listUnknownParts } from "./judgeTargets.js";
 import { summarizeRepository } from "./summarizeRepository.js";
 import type { ScopeOptions } from "./systemScope.js";

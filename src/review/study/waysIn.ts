@@ -3,8 +3,8 @@ import { listNeededServices } from "../../importers/inference/entryPoints.js";
 import { listServicesThatUsersNeed, type ServiceGraph } from "../../importers/inference/modeledSystem.js";
 import { isAssumedEvidence, isStructuralEvidence } from "../../importers/model/evidence.js";
 import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
-import { isCarrier } from "../../importers/repository/unknownApplications.js";
 import { groupBy } from "../../kernel/collections.js";
+import { isCarrier } from "../repository/unknownApplications.js";
 
 /** An edge along which a service that users need sends requests. */
 export interface Hop {

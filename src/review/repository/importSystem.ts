@@ -1,4 +1,48 @@
 import { findArchitecture } from "../../architectures/registry.js";
+import type { ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
+import { kubernetesImporter } from "../../importers/formats/kubernetes/importer.js";
+import {
+  adviseOnHelmValues,
+  recognizeUnsupportedFile,
+  resemblesHelmValues,
+} from "../../importers/formats/recognized/unsupportedFiles.js";
+import { IMPORTERS } from "../../importers/formats/registry.js";
+import { terraformImporter } from "../../importers/formats/terraform/importer.js";
+import { listBackgroundWorkers } from "../../importers/inference/backgroundWorkers.js";
+import type { ImportedEntryPoint } from "../../importers/inference/entryPoints.js";
+import { foldDockerHost } from "../../importers/inference/foldHost.js";
+import { foldNodePools } from "../../importers/inference/foldNodePools.js";
+import type { EdgeEvidence } from "../../importers/inference/inferEdges.js";
+import { mergeImportedServices } from "../../importers/inference/mergeServices.js";
+import { addRecordedEdges } from "../../importers/inference/recordedEdges.js";
+import { setAsideSecondaryServices } from "../../importers/inference/secondaryServices.js";
+import {
+  type BackgroundWork,
+  ImportDiagnostics,
+  type ImportProblem,
+  isEmbeddedFile,
+  type UnmodeledConfigItem,
+} from "../../importers/model/configValueReader.js";
+import { createUnmodeledService, type ImportedService } from "../../importers/model/importedService.js";
+import type { ConfigFileImporter, ConfiguredNodes } from "../../importers/model/importerInterface.js";
+import { applyDaemonSettingLimits } from "../../importers/rules/daemonSettingLimits.js";
+import { reportIfScaledToZero } from "../../importers/rules/redundancy.js";
+import { cautionAboutLocalState, heedReplicaComments } from "../../importers/rules/replicaAdvice.js";
+import { checkWriteCopies } from "../../importers/rules/writeCopyFindings.js";
+import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
+import { toStandaloneService } from "../../importers/scenario/pooledServices.js";
+import { fillInPresetValues } from "../../importers/scenario/presetValues.js";
+import { runsInCloud } from "../../importers/scenario/stackSites.js";
+import {
+  formatServicesAsScenario,
+  listImportedServiceFields,
+  serviceToScenarioValues,
+} from "../../importers/scenario/toScenario.js";
+import type { UnknownServiceName } from "../../importers/settings/applySettings.js";
+import type { RepositorySettings } from "../../importers/settings/parseSettings.js";
+import { validateSettingsInStack } from "../../importers/settings/validateSettings.js";
+import { extractSlosFromFiles } from "../../importers/slo/extractSlosFromFiles.js";
+import type { ImportedSlo } from "../../importers/slo/selectStrictestSlo.js";
 import {
   formatSourceLocation,
   type ImportedTextFile,
@@ -12,50 +56,6 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import type { ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
-import { kubernetesImporter } from "../formats/kubernetes/importer.js";
-import {
-  adviseOnHelmValues,
-  recognizeUnsupportedFile,
-  resemblesHelmValues,
-} from "../formats/recognized/unsupportedFiles.js";
-import { IMPORTERS } from "../formats/registry.js";
-import { terraformImporter } from "../formats/terraform/importer.js";
-import { listBackgroundWorkers } from "../inference/backgroundWorkers.js";
-import type { ImportedEntryPoint } from "../inference/entryPoints.js";
-import { foldDockerHost } from "../inference/foldHost.js";
-import { foldNodePools } from "../inference/foldNodePools.js";
-import type { EdgeEvidence } from "../inference/inferEdges.js";
-import { mergeImportedServices } from "../inference/mergeServices.js";
-import { addRecordedEdges } from "../inference/recordedEdges.js";
-import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
-import {
-  type BackgroundWork,
-  ImportDiagnostics,
-  type ImportProblem,
-  isEmbeddedFile,
-  type UnmodeledConfigItem,
-} from "../model/configValueReader.js";
-import { createUnmodeledService, type ImportedService } from "../model/importedService.js";
-import type { ConfigFileImporter, ConfiguredNodes } from "../model/importerInterface.js";
-import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
-import { reportIfScaledToZero } from "../rules/redundancy.js";
-import { cautionAboutLocalState, heedReplicaComments } from "../rules/replicaAdvice.js";
-import { checkWriteCopies } from "../rules/writeCopyFindings.js";
-import { isScaledToZero } from "../scenario/fatalFindings.js";
-import { toStandaloneService } from "../scenario/pooledServices.js";
-import { fillInPresetValues } from "../scenario/presetValues.js";
-import { runsInCloud } from "../scenario/stackSites.js";
-import {
-  formatServicesAsScenario,
-  listImportedServiceFields,
-  serviceToScenarioValues,
-} from "../scenario/toScenario.js";
-import type { UnknownServiceName } from "../settings/applySettings.js";
-import type { RepositorySettings } from "../settings/parseSettings.js";
-import { validateSettingsInStack } from "../settings/validateSettings.js";
-import { extractSlosFromFiles } from "../slo/extractSlosFromFiles.js";
-import type { ImportedSlo } from "../slo/selectStrictestSlo.js";
 import { linkServices } from "./linkServices.js";
 
 /** The system that a set of config files describes. */

@@ -1,12 +1,4 @@
 import {
-  createImportedTextFile,
-  type ImportedTextFile,
-  UnparsableFileError,
-} from "../../input/configFiles/configFileText.js";
-import type { Problem } from "../../input/diagnostics/inputProblem.js";
-import { groupBy } from "../../kernel/collections.js";
-import { memoize } from "../../kernel/memoize.js";
-import {
   CLOUD,
   type Deployable,
   findEnvironmentsOwner,
@@ -14,17 +6,17 @@ import {
   inferEnvironment,
   isForDevelopers,
   stripEnvironmentFromPath,
-} from "../catalog/environments.js";
-import { cloudFormationImporter } from "../formats/cloudformation/importer.js";
-import { isForLocalTesting } from "../formats/cloudformation/template.js";
-import { composeImporter } from "../formats/compose/importer.js";
-import { kubernetesImporter } from "../formats/kubernetes/importer.js";
-import { outageHistoryFileDetector } from "../formats/recognized/detectHistoryFile.js";
-import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recognized/unsupportedFiles.js";
-import { terraformImporter } from "../formats/terraform/importer.js";
-import type { UnmodeledConfigItem } from "../model/configValueReader.js";
-import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
-import { getFileName, getFolder, isInFolder, joinPath } from "../model/paths.js";
+} from "../../importers/catalog/environments.js";
+import { cloudFormationImporter } from "../../importers/formats/cloudformation/importer.js";
+import { isForLocalTesting } from "../../importers/formats/cloudformation/template.js";
+import { composeImporter } from "../../importers/formats/compose/importer.js";
+import { kubernetesImporter } from "../../importers/formats/kubernetes/importer.js";
+import { outageHistoryFileDetector } from "../../importers/formats/recognized/detectHistoryFile.js";
+import { holdsOnlyComments, recognizeUnsupportedFile } from "../../importers/formats/recognized/unsupportedFiles.js";
+import { terraformImporter } from "../../importers/formats/terraform/importer.js";
+import type { UnmodeledConfigItem } from "../../importers/model/configValueReader.js";
+import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
+import { getFileName, getFolder, isInFolder, joinPath } from "../../importers/model/paths.js";
 import {
   GIT_CRYPT_HEADER,
   GIT_CRYPT_REASON,
@@ -32,9 +24,17 @@ import {
   type ProjectFormat,
   type RepositoryFiles,
   type SkippedFile,
-} from "../model/project.js";
-import { isConfigFileName, type Repository } from "../model/walkTree.js";
-import { mentionsSloFormat } from "../slo/detectSloFormat.js";
+} from "../../importers/model/project.js";
+import { isConfigFileName, type Repository } from "../../importers/model/walkTree.js";
+import { mentionsSloFormat } from "../../importers/slo/detectSloFormat.js";
+import {
+  createImportedTextFile,
+  type ImportedTextFile,
+  UnparsableFileError,
+} from "../../input/configFiles/configFileText.js";
+import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { groupBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
 import { detectImporter } from "./importSystem.js";
 import { findRenderedTemplates } from "./renderedTemplates.js";
 

@@ -1,3 +1,22 @@
+import { resizeSwarm } from "../../importers/formats/compose/swarmPool.js";
+import { checkSentinelCount } from "../../importers/formats/sentinel/importer.js";
+import {
+  type ConfigFinding,
+  type ImportedPool,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+  withSummary,
+} from "../../importers/model/importedService.js";
+import type { RuleCode } from "../../importers/model/rules.js";
+import { applyDaemonSettingLimits } from "../../importers/rules/daemonSettingLimits.js";
+import { checkVoterCount } from "../../importers/rules/redundancy.js";
+import { checkWriteCopies } from "../../importers/rules/writeCopyFindings.js";
+import {
+  getServiceNodeCount,
+  listImportedServiceFields,
+  patchImportedService,
+  serviceToScenarioValues,
+} from "../../importers/scenario/toScenario.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -6,25 +25,6 @@ import type { PlatformName } from "../../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { resizeSwarm } from "../formats/compose/swarmPool.js";
-import { checkSentinelCount } from "../formats/sentinel/importer.js";
-import {
-  type ConfigFinding,
-  type ImportedPool,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-  withSummary,
-} from "../model/importedService.js";
-import type { RuleCode } from "../model/rules.js";
-import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
-import { checkVoterCount } from "../rules/redundancy.js";
-import { checkWriteCopies } from "../rules/writeCopyFindings.js";
-import {
-  getServiceNodeCount,
-  listImportedServiceFields,
-  patchImportedService,
-  serviceToScenarioValues,
-} from "../scenario/toScenario.js";
 
 /** The findings that a node count resolves, each with the counts for which it still holds. */
 const HOLDS_FOR_NODES = new Map<RuleCode, (nodes: number) => boolean>([

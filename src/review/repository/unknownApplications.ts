@@ -1,10 +1,10 @@
-import { getStoreKind, isInfrastructure } from "../catalog/serviceTraits.js";
+import { getStoreKind, isInfrastructure } from "../../importers/catalog/serviceTraits.js";
 import {
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
   type ServiceGraph,
-} from "../inference/modeledSystem.js";
-import type { ImportedService } from "../model/importedService.js";
+} from "../../importers/inference/modeledSystem.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 
 export const isStore = (service: ImportedService): boolean =>
   getStoreKind({ format: "Terraform", ...service }) !== undefined;

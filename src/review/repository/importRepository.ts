@@ -1,7 +1,4 @@
-import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
-import type { PresetCatalog } from "../../input/presets/catalog.js";
-import { groupBy, unique } from "../../kernel/collections.js";
-import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
+import { classifyAuxiliaryRole } from "../../importers/catalog/auxiliaryRoles.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
@@ -10,18 +7,21 @@ import {
   isForDevelopers,
   type SelectedEnvironment,
   selectEnvironment,
-} from "../catalog/environments.js";
-import { runsOnContainerService } from "../catalog/serviceTraits.js";
-import { composeImporter } from "../formats/compose/importer.js";
-import { findSoleMachine } from "../inference/foldHost.js";
-import type { ImportProblem } from "../model/configValueReader.js";
-import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
-import type { ImportedService } from "../model/importedService.js";
-import { getFileName, getFolder } from "../model/paths.js";
-import type { ProjectFormat, SkippedFile } from "../model/project.js";
-import { describeRole } from "../model/roles.js";
-import type { Repository } from "../model/walkTree.js";
-import type { RepositorySettings } from "../settings/parseSettings.js";
+} from "../../importers/catalog/environments.js";
+import { runsOnContainerService } from "../../importers/catalog/serviceTraits.js";
+import { composeImporter } from "../../importers/formats/compose/importer.js";
+import { findSoleMachine } from "../../importers/inference/foldHost.js";
+import type { ImportProblem } from "../../importers/model/configValueReader.js";
+import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
+import { getFileName, getFolder } from "../../importers/model/paths.js";
+import type { ProjectFormat, SkippedFile } from "../../importers/model/project.js";
+import { describeRole } from "../../importers/model/roles.js";
+import type { Repository } from "../../importers/model/walkTree.js";
+import type { RepositorySettings } from "../../importers/settings/parseSettings.js";
+import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
 import { borrowsCloudEnvironment, type DevelopmentCompose, findDevelopmentCompose } from "./developmentCompose.js";
 import { findDeployables, isSettingsFile, type RepositoryDeployable } from "./findDeployables.js";

@@ -1,0 +1,29 @@
+import { cloudFormationProjectFormat } from "../../importers/formats/cloudformation/project.js";
+import { composeProjectFormat } from "../../importers/formats/compose/projectFormat.js";
+import { createHelmFormat } from "../../importers/formats/helm/format.js";
+import type { HelmRenderer } from "../../importers/formats/helm/renderer.js";
+import { kustomizeFormat } from "../../importers/formats/kustomize/format.js";
+import { nginxProjectFormat } from "../../importers/formats/nginx/projectFormat.js";
+import { clusterlessFileFormat } from "../../importers/formats/recognized/clusterlessFiles.js";
+import type { HclParser } from "../../importers/formats/terraform/source/syntax/ast.js";
+import { createTerraformFormat } from "../../importers/formats/terraform/source/terraformFormat.js";
+import type { ProjectFormat } from "../../importers/model/project.js";
+
+/** What some formats need from the layers above. */
+export interface ProjectTools {
+  /** Needed only if a file passes `isTerraformSourceFile`. */
+  readonly hclParser?: HclParser | undefined;
+  /** Without it, Helm charts are only recognized. */
+  readonly helmRenderer?: HelmRenderer | undefined;
+}
+
+/** Lists the formats whose files mean something only together. The first to claim a file gets it. */
+export const listProjectFormats = ({ hclParser, helmRenderer }: ProjectTools = {}): ProjectFormat[] => [
+  ...(hclParser ? [createTerraformFormat(hclParser)] : []),
+  createHelmFormat(helmRenderer),
+  kustomizeFormat,
+  cloudFormationProjectFormat,
+  composeProjectFormat,
+  nginxProjectFormat,
+  clusterlessFileFormat,
+];
