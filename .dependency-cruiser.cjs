@@ -76,7 +76,6 @@ const importerLayers = [
   "rules",
   "formats",
   "inference",
-  "settings",
   "inventory",
   "recovery",
 ];

@@ -2,7 +2,6 @@ import type { HelmRenderer } from "../importers/formats/helm/renderer.js";
 import { isTerraformSourceFile } from "../importers/formats/terraform/source/terraformFormat.js";
 import type { SkippedFile } from "../importers/model/project.js";
 import { type FileTree, openRepository, RepositoryLimitError } from "../importers/model/walkTree.js";
-import type { RepositorySettings } from "../importers/settings/parseSettings.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
@@ -15,6 +14,7 @@ import {
   type SettingsTolerance,
 } from "../review/repository/repositorySettings.js";
 import { listUnknownApplications } from "../review/repository/unknownApplications.js";
+import type { RepositorySettings } from "../review/settings/parseSettings.js";
 import { loadHclParser } from "./hclParser.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 

@@ -4,11 +4,11 @@ import { interpolate } from "../../importers/formats/compose/variables.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import type { RepositoryFiles } from "../../importers/model/project.js";
 import type { Repository } from "../../importers/model/walkTree.js";
-import type { RepositorySettings } from "../../importers/settings/parseSettings.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { memoize } from "../../kernel/memoize.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
 
 /** Manifests, their templates, Compose files and env files. */
 const TEMPLATED_FILE = /\.(?:ya?ml|tmpl|tpl|envsubst|env)$|(?:^|\/)\.env\.[\w.-]+$/;

@@ -5,8 +5,8 @@ import { hasWord } from "../../importers/catalog/words.js";
 import { listNeededServices } from "../../importers/inference/entryPoints.js";
 import { isAssumedEvidence } from "../../importers/model/evidence.js";
 import { createUnmodeledService, type ImportedService } from "../../importers/model/importedService.js";
-import type { RepositorySettings } from "../../importers/settings/parseSettings.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportedSystem, PartialImport } from "./importSystem.js";
 
 /**

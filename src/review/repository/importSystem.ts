@@ -38,9 +38,6 @@ import {
   listImportedServiceFields,
   serviceToScenarioValues,
 } from "../../importers/scenario/toScenario.js";
-import type { UnknownServiceName } from "../../importers/settings/applySettings.js";
-import type { RepositorySettings } from "../../importers/settings/parseSettings.js";
-import { validateSettingsInStack } from "../../importers/settings/validateSettings.js";
 import { extractSlosFromFiles } from "../../importers/slo/extractSlosFromFiles.js";
 import type { ImportedSlo } from "../../importers/slo/selectStrictestSlo.js";
 import {
@@ -56,6 +53,9 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import type { UnknownServiceName } from "../settings/applySettings.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
+import { validateSettingsInStack } from "../settings/validateSettings.js";
 import { linkServices } from "./linkServices.js";
 
 /** The system that a set of config files describes. */

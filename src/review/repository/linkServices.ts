@@ -4,9 +4,9 @@ import { findEntryPoints, type ImportedEntryPoint } from "../../importers/infere
 import { dropUncalledUnknowns, type EdgeEvidence, inferEdges } from "../../importers/inference/inferEdges.js";
 import { dropFindingsOfCopies } from "../../importers/inference/shards.js";
 import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
-import { applyRepositorySettings, type UnknownServiceName } from "../../importers/settings/applySettings.js";
-import { applyStatedNeeds } from "../../importers/settings/applyStatedNeeds.js";
-import type { RepositorySettings } from "../../importers/settings/parseSettings.js";
+import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
+import { applyStatedNeeds } from "../settings/applyStatedNeeds.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
 
 type Service = ServiceWithConfigFormat;
 

@@ -1,7 +1,6 @@
 import type { EnvironmentError } from "../../importers/catalog/environments.js";
 import { joinPath } from "../../importers/model/paths.js";
 import type { FileTree, Repository } from "../../importers/model/walkTree.js";
-import { parseRepositorySettings, type RepositorySettings } from "../../importers/settings/parseSettings.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import {
   compareBySourcePosition,
@@ -9,6 +8,7 @@ import {
   MAX_REPORTED_INPUT_ERRORS,
 } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { parseRepositorySettings, type RepositorySettings } from "../settings/parseSettings.js";
 import { applyVariables, checkVariablesAreUsed } from "./deploymentVariables.js";
 import { isSettingsFile } from "./findDeployables.js";
 import { type ImportedRepository, importRepository, type RepositoryImportOptions } from "./importRepository.js";

@@ -11,11 +11,11 @@ import {
   isStructuralEvidence,
 } from "../../importers/model/evidence.js";
 import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
-import { applyStatedNeeds, listReachable } from "../../importers/settings/applyStatedNeeds.js";
-import { addOutsideServices } from "../../importers/settings/outsideServices.js";
 import { groupBy, minBy } from "../../kernel/collections.js";
 import type { ServiceStatus } from "../../results/systemReviewSchemas.js";
 import { isCarrier, isStore } from "../repository/unknownApplications.js";
+import { applyStatedNeeds, listReachable } from "../settings/applyStatedNeeds.js";
+import { addOutsideServices } from "../settings/outsideServices.js";
 
 /** What is known about whether users need a service. */
 export interface ServiceNeed {

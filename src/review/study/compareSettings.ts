@@ -1,9 +1,9 @@
 // A change may edit hasim.yaml, which says how it is judged. So it is also judged by the hasim.yaml of its base.
 
-import type { RepositorySettings } from "../../importers/settings/parseSettings.js";
 import { isObject, listEntries, unique } from "../../kernel/collections.js";
 import type { ConfigReviewFinding, RevisionComparison } from "../../results/configImportAndReviewSchemas.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
+import type { RepositorySettings } from "../settings/parseSettings.js";
 
 const listValues = (value: unknown, path = ""): [key: string, text: string][] =>
   isObject(value) && !Array.isArray(value)

@@ -1,14 +1,18 @@
+import { listTargets, type ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
+import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../../importers/inference/entryPoints.js";
+import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
+import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../../importers/model/evidence.js";
+import {
+  createUnmodeledService,
+  type ImportedDependency,
+  type ImportedService,
+} from "../../importers/model/importedService.js";
 import {
   type FieldPathSegment,
   MAX_REPORTED_INPUT_ERRORS,
   type Problem,
 } from "../../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
-import { listTargets, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
-import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
-import type { ImportDiagnostics } from "../model/configValueReader.js";
-import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../model/evidence.js";
-import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../model/importedService.js";
 import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
 import { addOutsideServices } from "./outsideServices.js";
 import type { RepositorySettings } from "./parseSettings.js";
