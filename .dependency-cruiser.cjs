@@ -75,7 +75,6 @@ const importerLayers = [
   "scenario",
   "rules",
   "formats",
-  "inference",
   "inventory",
   "recovery",
 ];

@@ -1,9 +1,9 @@
-import { restoreSecondaryServices } from "../importers/inference/secondaryServices.js";
 import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../kernel/collections.js";
 import type { Section } from "../report/format/document.js";
 import type { ConfigReview, ConfigReviewFinding } from "../results/configImportAndReviewSchemas.js";
+import { restoreSecondaryServices } from "../review/inference/secondaryServices.js";
 import { buildEndToEndFacts } from "../review/report/endToEndText.js";
 import { buildFindingSection } from "../review/report/findingText.js";
 import { formatNames } from "../review/report/nameLists.js";

@@ -1,7 +1,6 @@
 import { explainEmptyRepository } from "../api/importFileTrees.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { countWorkloadsInYamlText } from "../importers/formats/kubernetes/manifests.js";
-import { listNeededUnmodeledServices } from "../importers/inference/modeledSystem.js";
 import { ImportDiagnostics } from "../importers/model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
 import { toStandaloneService } from "../importers/scenario/pooledServices.js";
@@ -18,6 +17,7 @@ import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy, unique } from "../kernel/collections.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
+import { listNeededUnmodeledServices } from "../review/inference/modeledSystem.js";
 import { formatConfigImportHeader } from "../review/report/importText.js";
 import { type ImportedSystem, importSystemFromFiles } from "../review/repository/importSystem.js";
 import { isReplacedInAnotherZone } from "../review/repository/serviceOverrides.js";

@@ -1,4 +1,4 @@
-import { listNeededServices } from "../../src/importers/inference/entryPoints.js";
+import { listNeededServices } from "../../src/review/inference/entryPoints.js";
 import type { ImportedSystem } from "../../src/review/repository/importSystem.js";
 
 /** Writes a Deployment and a Service of the same name. `container` and `pod` are further keys in flow style. */

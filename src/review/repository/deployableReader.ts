@@ -1,6 +1,4 @@
 import { kubernetesImporter } from "../../importers/formats/kubernetes/importer.js";
-import { addEdgesFromCode } from "../../importers/inference/applicationCode/addEdges.js";
-import { listCodeFolders } from "../../importers/inference/applicationCode/codeFolders.js";
 import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import type { RepositoryFiles } from "../../importers/model/project.js";
@@ -9,6 +7,8 @@ import { heedReplicaComments } from "../../importers/rules/replicaAdvice.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { addEdgesFromCode } from "../inference/applicationCode/addEdges.js";
+import { listCodeFolders } from "../inference/applicationCode/codeFolders.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { readExampleSecrets } from "./exampleSecrets.js";
 import type { RepositoryDeployable } from "./findDeployables.js";

@@ -2,10 +2,10 @@
 
 import { hasWorkerName, listTargets } from "../../importers/catalog/serviceTraits.js";
 import { hasWord } from "../../importers/catalog/words.js";
-import { listNeededServices } from "../../importers/inference/entryPoints.js";
 import { isAssumedEvidence } from "../../importers/model/evidence.js";
 import { createUnmodeledService, type ImportedService } from "../../importers/model/importedService.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
+import { listNeededServices } from "../inference/entryPoints.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportedSystem, PartialImport } from "./importSystem.js";
 

@@ -8,14 +8,6 @@ import {
 } from "../../importers/formats/recognized/unsupportedFiles.js";
 import { IMPORTERS } from "../../importers/formats/registry.js";
 import { terraformImporter } from "../../importers/formats/terraform/importer.js";
-import { listBackgroundWorkers } from "../../importers/inference/backgroundWorkers.js";
-import type { ImportedEntryPoint } from "../../importers/inference/entryPoints.js";
-import { foldDockerHost } from "../../importers/inference/foldHost.js";
-import { foldNodePools } from "../../importers/inference/foldNodePools.js";
-import type { EdgeEvidence } from "../../importers/inference/inferEdges.js";
-import { mergeImportedServices } from "../../importers/inference/mergeServices.js";
-import { addRecordedEdges } from "../../importers/inference/recordedEdges.js";
-import { setAsideSecondaryServices } from "../../importers/inference/secondaryServices.js";
 import {
   type BackgroundWork,
   ImportDiagnostics,
@@ -53,6 +45,14 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import { listBackgroundWorkers } from "../inference/backgroundWorkers.js";
+import type { ImportedEntryPoint } from "../inference/entryPoints.js";
+import { foldDockerHost } from "../inference/foldHost.js";
+import { foldNodePools } from "../inference/foldNodePools.js";
+import type { EdgeEvidence } from "../inference/inferEdges.js";
+import { mergeImportedServices } from "../inference/mergeServices.js";
+import { addRecordedEdges } from "../inference/recordedEdges.js";
+import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
 import type { UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { validateSettingsInStack } from "../settings/validateSettings.js";

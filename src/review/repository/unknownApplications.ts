@@ -1,10 +1,10 @@
 import { getStoreKind, isInfrastructure } from "../../importers/catalog/serviceTraits.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
 import {
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
   type ServiceGraph,
-} from "../../importers/inference/modeledSystem.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
+} from "../inference/modeledSystem.js";
 
 export const isStore = (service: ImportedService): boolean =>
   getStoreKind({ format: "Terraform", ...service }) !== undefined;

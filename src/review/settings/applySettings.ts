@@ -1,5 +1,4 @@
 import { listTargets, type ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
-import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../../importers/inference/entryPoints.js";
 import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../../importers/model/evidence.js";
 import {
@@ -13,6 +12,7 @@ import {
   type Problem,
 } from "../../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
+import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
 import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
 import { addOutsideServices } from "./outsideServices.js";
 import type { RepositorySettings } from "./parseSettings.js";

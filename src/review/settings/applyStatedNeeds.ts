@@ -1,7 +1,7 @@
 import { listCalledServices, listTargets } from "../../importers/catalog/serviceTraits.js";
-import { type ImportedEntryPoint, listNeededServices } from "../../importers/inference/entryPoints.js";
 import { createSettingsEvidence, isSetInSettings } from "../../importers/model/evidence.js";
 import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
+import { type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
 
 /**
  * Applies each service's `statedNeed` to a finished graph, so that an answer never changes what is inferred. Edges to an

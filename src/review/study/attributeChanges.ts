@@ -1,9 +1,9 @@
-import type { ImportedEntryPoint } from "../../importers/inference/entryPoints.js";
 import type { ImportedPool, ImportedService } from "../../importers/model/importedService.js";
 import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { summarizeImportedService } from "../../importers/scenario/toScenario.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { RevisionComparison } from "../../results/configImportAndReviewSchemas.js";
+import type { ImportedEntryPoint } from "../inference/entryPoints.js";
 import { type ChangeDescription, describePoolChange, describeServiceChange } from "./describeChange.js";
 import type { EstimatedSystem, SystemEstimate, SystemEstimator } from "./systemEstimator.js";
 

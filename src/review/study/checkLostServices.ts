@@ -1,9 +1,9 @@
 import { listCalledServices } from "../../importers/catalog/serviceTraits.js";
-import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
 import { type ImportEvidence, isAssumedEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
+import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../inference/modeledSystem.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import { isCarrier } from "../repository/unknownApplications.js";
 import { classifyServices } from "./classifyServices.js";

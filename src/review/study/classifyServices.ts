@@ -2,8 +2,6 @@
 // unconfirmed, and only hasim.yaml settles the last.
 
 import { describesDeployment, getStoreKind, listTargets } from "../../importers/catalog/serviceTraits.js";
-import { listNeededServices } from "../../importers/inference/entryPoints.js";
-import { listServicesThatUsersNeed, type ServiceGraph } from "../../importers/inference/modeledSystem.js";
 import {
   type ImportEvidence,
   isAssumedEvidence,
@@ -13,6 +11,8 @@ import {
 import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
 import { groupBy, minBy } from "../../kernel/collections.js";
 import type { ServiceStatus } from "../../results/systemReviewSchemas.js";
+import { listNeededServices } from "../inference/entryPoints.js";
+import { listServicesThatUsersNeed, type ServiceGraph } from "../inference/modeledSystem.js";
 import { isCarrier, isStore } from "../repository/unknownApplications.js";
 import { applyStatedNeeds, listReachable } from "../settings/applyStatedNeeds.js";
 import { addOutsideServices } from "../settings/outsideServices.js";

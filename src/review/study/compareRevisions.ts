@@ -1,4 +1,3 @@
-import { listServicesThatUsersNeed } from "../../importers/inference/modeledSystem.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { findRule } from "../../importers/model/rules.js";
@@ -13,6 +12,7 @@ import type {
 } from "../../results/configImportAndReviewSchemas.js";
 import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
+import { listServicesThatUsersNeed } from "../inference/modeledSystem.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import { attributeChanges } from "./attributeChanges.js";
 import { checkLostServices, SERVICE_LOST } from "./checkLostServices.js";

@@ -1,9 +1,9 @@
 import { isWorker, listTargets } from "../../importers/catalog/serviceTraits.js";
-import { listNeededServices } from "../../importers/inference/entryPoints.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { parseFraction } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { DowntimeRange, OpenQuestion } from "../../results/systemReviewSchemas.js";
+import { listNeededServices } from "../inference/entryPoints.js";
 import { isStore } from "../repository/unknownApplications.js";
 import { classifyServices, type ServiceNeed, withAnswers } from "./classifyServices.js";
 import type { EstimatedSystem, SystemEstimate, SystemEstimator } from "./systemEstimator.js";

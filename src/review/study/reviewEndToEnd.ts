@@ -1,11 +1,5 @@
 import { getStoreKind, listCalledServices, runsManagedCode } from "../../importers/catalog/serviceTraits.js";
 import { findStoreKind } from "../../importers/catalog/storeKinds.js";
-import {
-  createModeledServiceResolver,
-  listNeededUnmodeledServices,
-  listServicesThatUsersNeed,
-  type ServiceGraph,
-} from "../../importers/inference/modeledSystem.js";
 import { type EvidenceBasis, getVariableName, isAssumedEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
@@ -14,6 +8,12 @@ import { RULES } from "../../importers/model/rules.js";
 import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import {
+  createModeledServiceResolver,
+  listNeededUnmodeledServices,
+  listServicesThatUsersNeed,
+  type ServiceGraph,
+} from "../inference/modeledSystem.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { isStore, listUnknownApplications } from "../repository/unknownApplications.js";

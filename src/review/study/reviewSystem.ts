@@ -1,6 +1,4 @@
 import { getStoreKind } from "../../importers/catalog/serviceTraits.js";
-import { listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
-import { restoreSecondaryServices } from "../../importers/inference/secondaryServices.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
 import { applyDaemonSettingLimits } from "../../importers/rules/daemonSettingLimits.js";
 import { explainNeverWorks, withoutFatalFindings } from "../../importers/scenario/fatalFindings.js";
@@ -20,6 +18,8 @@ import type { Estimate } from "../../results/runResult.js";
 import type { EndToEndReview, RepositoryReview } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../../study/suggestShorterTimeout.js";
+import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
+import { restoreSecondaryServices } from "../inference/secondaryServices.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
 import { estimateRange } from "./estimateRange.js";

@@ -1,8 +1,3 @@
-import {
-  bypassUnmodeledServices,
-  findNeededServiceThatIsDown,
-  type ServiceGraph,
-} from "../../importers/inference/modeledSystem.js";
 import { buildStackDocument } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -22,6 +17,7 @@ import { findSinglePointsOfFailure } from "../../study/stack/singlePointsOfFailu
 import { listStackCosts } from "../../study/stack/stackCost.js";
 import type { StackEstimate } from "../../study/stack/stackEstimate.js";
 import { describeFailureDomains } from "../../study/stack/stackStructure.js";
+import { bypassUnmodeledServices, findNeededServiceThatIsDown, type ServiceGraph } from "../inference/modeledSystem.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { attemptComputation } from "./attemptComputation.js";
 import { scaleDownFleet } from "./scaleDownFleet.js";

@@ -1,4 +1,3 @@
-import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../../importers/inference/modeledSystem.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { toStandaloneService } from "../../importers/scenario/pooledServices.js";
 import { runsInCloud } from "../../importers/scenario/stackSites.js";
@@ -12,6 +11,7 @@ import { formatSourceLocation } from "../../input/configFiles/configFileText.js"
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import type { ConfigImportSummary, ImportResult } from "../../results/configImportAndReviewSchemas.js";
+import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { listUnknownParts } from "./judgeTargets.js";
 import { summarizeRepository } from "./summarizeRepository.js";

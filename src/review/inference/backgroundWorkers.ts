@@ -8,8 +8,8 @@ import {
   listTargets,
   runsContainers,
   type ServiceWithConfigFormat,
-} from "../catalog/serviceTraits.js";
-import type { BackgroundWork } from "../model/configValueReader.js";
+} from "../../importers/catalog/serviceTraits.js";
+import type { BackgroundWork } from "../../importers/model/configValueReader.js";
 import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 
 /** Lists the workers that no request needs, such as queue consumers and schedulers. */

@@ -1,14 +1,14 @@
-import { groupBy, unique } from "../../../kernel/collections.js";
-import { getServiceLabel, isInternalHost } from "../../catalog/hostNames.js";
+import { getServiceLabel, isInternalHost } from "../../../importers/catalog/hostNames.js";
 import {
   getStoreKind,
   isApplication,
   listCalledServices,
   listTargets,
   type ServiceWithConfigFormat,
-} from "../../catalog/serviceTraits.js";
-import { findStoreKind, type StoreKind } from "../../catalog/storeKinds.js";
-import { nginxImporter } from "../../formats/nginx/importer.js";
+} from "../../../importers/catalog/serviceTraits.js";
+import { findStoreKind, type StoreKind } from "../../../importers/catalog/storeKinds.js";
+import { nginxImporter } from "../../../importers/formats/nginx/importer.js";
+import { groupBy, unique } from "../../../kernel/collections.js";
 import { type CodeFolder, matchCodeFolders, toCommonName } from "./codeFolders.js";
 
 type Service = ServiceWithConfigFormat;

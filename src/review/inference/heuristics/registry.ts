@@ -1,11 +1,11 @@
-import { groupBy } from "../../../kernel/collections.js";
 import {
   getStoreKind,
   isUnnamedStore,
   listCalledServices,
   type ServiceWithConfigFormat,
-} from "../../catalog/serviceTraits.js";
-import { createAssumedEvidence } from "../../model/evidence.js";
+} from "../../../importers/catalog/serviceTraits.js";
+import { createAssumedEvidence } from "../../../importers/model/evidence.js";
+import { groupBy } from "../../../kernel/collections.js";
 import { frontEndCalls, proxyRoutes, soleTarget } from "./frontDoors.js";
 import type { Heuristic, ProposedEdge } from "./heuristic.js";
 import { neighbors } from "./neighbors.js";

@@ -1,8 +1,10 @@
-import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
-import { groupBy, unique } from "../../kernel/collections.js";
-import { getOrCompute } from "../../kernel/memoize.js";
-import { classifyAuxiliaryRole, findIngressControllerKind } from "../catalog/auxiliaryRoles.js";
-import { formatIngressHost, getServiceLabel, isInternalHost, listNamePrefixes } from "../catalog/hostNames.js";
+import { classifyAuxiliaryRole, findIngressControllerKind } from "../../importers/catalog/auxiliaryRoles.js";
+import {
+  formatIngressHost,
+  getServiceLabel,
+  isInternalHost,
+  listNamePrefixes,
+} from "../../importers/catalog/hostNames.js";
 import {
   compareNames,
   getManagedName,
@@ -13,7 +15,7 @@ import {
   runsContainers,
   runsOnContainerService,
   type ServiceWithConfigFormat,
-} from "../catalog/serviceTraits.js";
+} from "../../importers/catalog/serviceTraits.js";
 import {
   areCompatibleKinds,
   findStoreKind,
@@ -22,10 +24,17 @@ import {
   pickStoreKind,
   SPECIAL_PURPOSE_STORE,
   type StoreKind,
-} from "../catalog/storeKinds.js";
-import { listDistinctiveWords } from "../catalog/words.js";
-import { getVariableName, type OtherUse } from "../model/evidence.js";
-import { type CalledAddress, createUnmodeledService, type ImportedDependency } from "../model/importedService.js";
+} from "../../importers/catalog/storeKinds.js";
+import { listDistinctiveWords } from "../../importers/catalog/words.js";
+import { getVariableName, type OtherUse } from "../../importers/model/evidence.js";
+import {
+  type CalledAddress,
+  createUnmodeledService,
+  type ImportedDependency,
+} from "../../importers/model/importedService.js";
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
 
 type Service = ServiceWithConfigFormat;
 

@@ -1,4 +1,3 @@
-import { groupBy } from "../../kernel/collections.js";
 import {
   compareNames,
   describesDeployment,
@@ -10,10 +9,11 @@ import {
   listCalledServices,
   runsContainers,
   type ServiceWithConfigFormat,
-} from "../catalog/serviceTraits.js";
-import { hasWord } from "../catalog/words.js";
-import type { ImportEvidence } from "../model/evidence.js";
-import type { ImportedService } from "../model/importedService.js";
+} from "../../importers/catalog/serviceTraits.js";
+import { hasWord } from "../../importers/catalog/words.js";
+import type { ImportEvidence } from "../../importers/model/evidence.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
+import { groupBy } from "../../kernel/collections.js";
 
 /** A service that users reach, and how the files show it. */
 export interface ImportedEntryPoint extends ImportEvidence {
