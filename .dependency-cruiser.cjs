@@ -74,7 +74,6 @@ const importerLayers = [
   "loadTests",
   "scenario",
   "rules",
-  "formats",
   "inventory",
   "recovery",
 ];

@@ -1,5 +1,5 @@
-import type { HclParser } from "../importers/formats/terraform/source/syntax/ast.js";
-import { createHclParser } from "../importers/formats/terraform/source/syntax/hclParser.js";
+import type { HclParser } from "../review/formats/terraform/source/syntax/ast.js";
+import { createHclParser } from "../review/formats/terraform/source/syntax/hclParser.js";
 import { packageRootDir } from "./presetCatalog.js";
 
 let parser: Promise<HclParser> | undefined;

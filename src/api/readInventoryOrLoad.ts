@@ -1,6 +1,5 @@
 // Recognizes what a file holds by its content, and hands it to that reader.
 
-import { kubernetesImporter } from "../importers/formats/kubernetes/importer.js";
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import { readLoadTable } from "../importers/inventory/loadTable.js";
 import type { LoadUnit } from "../importers/inventory/loadUnits.js";
@@ -13,6 +12,7 @@ import { isWorkbook } from "../importers/tables/sheets.js";
 import type { TableReading } from "../importers/tables/tableReading.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { advice, flag, forTerminal, say } from "../input/format/messages/message.js";
+import { kubernetesImporter } from "../review/formats/kubernetes/importer.js";
 import { readKubernetesDump } from "../review/inventory/kubernetesDump.js";
 
 /**

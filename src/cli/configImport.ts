@@ -1,6 +1,5 @@
 import { explainEmptyRepository } from "../api/importFileTrees.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { countWorkloadsInYamlText } from "../importers/formats/kubernetes/manifests.js";
 import { ImportDiagnostics } from "../importers/model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
 import { toStandaloneService } from "../importers/scenario/pooledServices.js";
@@ -17,6 +16,7 @@ import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import { sumBy, unique } from "../kernel/collections.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
+import { countWorkloadsInYamlText } from "../review/formats/kubernetes/manifests.js";
 import { listNeededUnmodeledServices } from "../review/inference/modeledSystem.js";
 import { formatConfigImportHeader } from "../review/report/importText.js";
 import { type ImportedSystem, importSystemFromFiles } from "../review/repository/importSystem.js";

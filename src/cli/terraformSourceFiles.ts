@@ -1,8 +1,5 @@
 import { relative, sep } from "node:path";
 import { loadHclParser } from "../api/hclParser.js";
-import { isModuleFile } from "../importers/formats/terraform/source/moduleSource.js";
-import { createTerraformFormat } from "../importers/formats/terraform/source/terraformFormat.js";
-import { isVariableFile } from "../importers/formats/terraform/source/variableFiles.js";
 import { ImportDiagnostics } from "../importers/model/configValueReader.js";
 import { joinPath } from "../importers/model/paths.js";
 import type { RepositoryFiles } from "../importers/model/project.js";
@@ -11,6 +8,9 @@ import { decodeLeniently } from "../input/configFiles/decodeText.js";
 import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import { groupBy } from "../kernel/collections.js";
+import { isModuleFile } from "../review/formats/terraform/source/moduleSource.js";
+import { createTerraformFormat } from "../review/formats/terraform/source/terraformFormat.js";
+import { isVariableFile } from "../review/formats/terraform/source/variableFiles.js";
 import { readInputBytes, readThirdPartyFile } from "./inputFiles.js";
 
 const isTerraform = (path: string): boolean => isModuleFile(path) || isVariableFile(path);

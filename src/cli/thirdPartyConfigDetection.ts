@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
+import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
+import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
+import { createInputError } from "../input/diagnostics/inputError.js";
 import {
   holdsOnlyComments,
   recognizeUnsupportedFile,
   resemblesHelmValues,
-} from "../importers/formats/recognized/unsupportedFiles.js";
-import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
-import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
-import { createInputError } from "../input/diagnostics/inputError.js";
+} from "../review/formats/recognized/unsupportedFiles.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { readMachineFiles } from "./capacityFiles.js";
 import type { ImportedScenarioKind } from "./configImport.js";

@@ -1,8 +1,8 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { interpolate, parseEnvFile } from "../../src/importers/formats/compose/variables.js";
 import { buildStackDocument } from "../../src/importers/scenario/toScenario.js";
+import { interpolate, parseEnvFile } from "../../src/review/formats/compose/variables.js";
 import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { overridePoolSizes } from "../../src/review/repository/serviceOverrides.js";

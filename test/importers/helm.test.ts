@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { renderWithHelm } from "../../src/cli/repository/helmRenderer.js";
-import { createHelmFormat } from "../../src/importers/formats/helm/format.js";
 import { catchUnparsable } from "../../src/input/configFiles/configFileText.js";
+import { createHelmFormat } from "../../src/review/formats/helm/format.js";
 import { findDeployables } from "../../src/review/repository/findDeployables.js";
 import { createRepositoryFiles, renderProject, type TestFiles, writeTemporaryFolder } from "./kustomizeHelpers.js";
 

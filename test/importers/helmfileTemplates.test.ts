@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { resolveForEnvironment } from "../../src/importers/formats/helm/helmfileTemplates.js";
 import { parseYamlConfigDocuments } from "../../src/input/configFiles/yamlConfigTree.js";
+import { resolveForEnvironment } from "../../src/review/formats/helm/helmfileTemplates.js";
 
 const IS_PRODUCTION = 'eq .Environment.Name "prod"';
 

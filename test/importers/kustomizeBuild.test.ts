@@ -4,9 +4,9 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
-import { kustomizeFormat } from "../../src/importers/formats/kustomize/format.js";
-import { compileTargetPattern } from "../../src/importers/formats/kustomize/targetPattern.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
+import { kustomizeFormat } from "../../src/review/formats/kustomize/format.js";
+import { compileTargetPattern } from "../../src/review/formats/kustomize/targetPattern.js";
 import {
   createDeployment,
   createRepositoryFiles,

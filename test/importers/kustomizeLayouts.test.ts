@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
 import { filterByEnvironment } from "../../src/importers/catalog/environments.js";
-import { parseKubernetesManifests } from "../../src/importers/formats/kubernetes/manifests.js";
-import { kustomizeFormat } from "../../src/importers/formats/kustomize/format.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { parseKubernetesManifests } from "../../src/review/formats/kubernetes/manifests.js";
+import { kustomizeFormat } from "../../src/review/formats/kustomize/format.js";
 import { findDeployables } from "../../src/review/repository/findDeployables.js";
 import { createDeployment, createRepositoryFiles, renderProject, type TestFiles } from "./kustomizeHelpers.js";
 

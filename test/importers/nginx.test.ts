@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { nginxProjectFormat } from "../../src/importers/formats/nginx/projectFormat.js";
+import { nginxProjectFormat } from "../../src/review/formats/nginx/projectFormat.js";
 import {
   getImportErrors,
   importChecked,

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { terraformImporter } from "../../src/importers/formats/terraform/importer.js";
-import { getNestedTerraformAttribute } from "../../src/importers/formats/terraform/parseResources.js";
-import { translateRegistryModule } from "../../src/importers/formats/terraform/registryModules/translateModule.js";
+import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
+import { terraformImporter } from "../../src/review/formats/terraform/importer.js";
+import { getNestedTerraformAttribute } from "../../src/review/formats/terraform/parseResources.js";
+import { translateRegistryModule } from "../../src/review/formats/terraform/registryModules/translateModule.js";
 import {
   explainUnknownValue,
   formatUnknownValue,
   listResourceReferences,
-} from "../../src/importers/formats/terraform/valueMarkers.js";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
+} from "../../src/review/formats/terraform/valueMarkers.js";
 
 import { evaluateFiles } from "./terraformSource/sourceHelpers.js";
 

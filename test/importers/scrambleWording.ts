@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from "vitest";
-import { IMPORTERS } from "../../src/importers/formats/registry.js";
+import { IMPORTERS } from "../../src/review/formats/registry.js";
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 
 /** The keys whose values are sentences for people. */

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import type { HelmRenderer } from "../../src/importers/formats/helm/renderer.js";
+import type { HelmRenderer } from "../../src/review/formats/helm/renderer.js";
 import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";

@@ -1,7 +1,7 @@
 // @module-tag deep
 // @module-tag rotating
 import { describe, expect, it } from "vitest";
-import { createHelmFormat } from "../../src/importers/formats/helm/format.js";
+import { createHelmFormat } from "../../src/review/formats/helm/format.js";
 import { writeApp, writeEnv, writeIngress } from "../importers/graphHelpers.js";
 import { createRepositoryFiles } from "../importers/kustomizeHelpers.js";
 import { reviewWithoutFigures, writeRepository } from "./repositoryHelpers.js";

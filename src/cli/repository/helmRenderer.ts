@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
-import type { HelmRenderRequest, HelmRenderResult } from "../../importers/formats/helm/renderer.js";
 import { normalizeLineEnds } from "../../input/configFiles/configFileText.js";
+import type { HelmRenderRequest, HelmRenderResult } from "../../review/formats/helm/renderer.js";
 
 const MAX_RENDER_SECONDS = 30;
 const MAX_OUTPUT_MEBIBYTES = 16;

@@ -1,17 +1,3 @@
-import {
-  type CpuMemoryAmounts,
-  type KubernetesManifest,
-  parseKubernetesManifests,
-} from "../../importers/formats/kubernetes/manifests.js";
-import { type KubernetesNode, parseKubernetesNode } from "../../importers/formats/kubernetes/nodes.js";
-import { listLivePods } from "../../importers/formats/kubernetes/observedPods.js";
-import { listPodSpreadRules, nodeAcceptsWorkload } from "../../importers/formats/kubernetes/schedulingRules.js";
-import {
-  isOwnedByController,
-  type KubernetesWorkload,
-  parseKubernetesWorkloads,
-  sumPodRequests,
-} from "../../importers/formats/kubernetes/workloads.js";
 import { UNNAMED_CLUSTER as cluster, InventoryBuilder } from "../../importers/inventory/buildInventory.js";
 import { sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory, Resources } from "../../importers/inventory/inventoryTypes.js";
@@ -21,6 +7,20 @@ import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, sumBy } from "../../kernel/collections.js";
+import {
+  type CpuMemoryAmounts,
+  type KubernetesManifest,
+  parseKubernetesManifests,
+} from "../formats/kubernetes/manifests.js";
+import { type KubernetesNode, parseKubernetesNode } from "../formats/kubernetes/nodes.js";
+import { listLivePods } from "../formats/kubernetes/observedPods.js";
+import { listPodSpreadRules, nodeAcceptsWorkload } from "../formats/kubernetes/schedulingRules.js";
+import {
+  isOwnedByController,
+  type KubernetesWorkload,
+  parseKubernetesWorkloads,
+  sumPodRequests,
+} from "../formats/kubernetes/workloads.js";
 
 /**
  * Reads the nodes that can run pods, and the pods' requests.

@@ -1,4 +1,3 @@
-import { kubernetesImporter } from "../../importers/formats/kubernetes/importer.js";
 import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import type { RepositoryFiles } from "../../importers/model/project.js";
@@ -7,6 +6,7 @@ import { heedReplicaComments } from "../../importers/rules/replicaAdvice.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import { addEdgesFromCode } from "../inference/applicationCode/addEdges.js";
 import { listCodeFolders } from "../inference/applicationCode/codeFolders.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";

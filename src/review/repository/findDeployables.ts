@@ -7,13 +7,6 @@ import {
   isForDevelopers,
   stripEnvironmentFromPath,
 } from "../../importers/catalog/environments.js";
-import { cloudFormationImporter } from "../../importers/formats/cloudformation/importer.js";
-import { isForLocalTesting } from "../../importers/formats/cloudformation/template.js";
-import { composeImporter } from "../../importers/formats/compose/importer.js";
-import { kubernetesImporter } from "../../importers/formats/kubernetes/importer.js";
-import { outageHistoryFileDetector } from "../../importers/formats/recognized/detectHistoryFile.js";
-import { holdsOnlyComments, recognizeUnsupportedFile } from "../../importers/formats/recognized/unsupportedFiles.js";
-import { terraformImporter } from "../../importers/formats/terraform/importer.js";
 import type { UnmodeledConfigItem } from "../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import { getFileName, getFolder, isInFolder, joinPath } from "../../importers/model/paths.js";
@@ -35,6 +28,13 @@ import {
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
+import { cloudFormationImporter } from "../formats/cloudformation/importer.js";
+import { isForLocalTesting } from "../formats/cloudformation/template.js";
+import { composeImporter } from "../formats/compose/importer.js";
+import { kubernetesImporter } from "../formats/kubernetes/importer.js";
+import { outageHistoryFileDetector } from "../formats/recognized/detectHistoryFile.js";
+import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recognized/unsupportedFiles.js";
+import { terraformImporter } from "../formats/terraform/importer.js";
 import { detectImporter } from "./importSystem.js";
 import { findRenderedTemplates } from "./renderedTemplates.js";
 

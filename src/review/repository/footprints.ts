@@ -8,12 +8,12 @@ import {
 } from "../../importers/catalog/serviceTraits.js";
 import { findStoreKind } from "../../importers/catalog/storeKinds.js";
 import { listDistinctiveWords } from "../../importers/catalog/words.js";
-import { parseKubernetesManifests } from "../../importers/formats/kubernetes/manifests.js";
 import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import { isInFolder } from "../../importers/model/paths.js";
 import type { RepositoryFiles } from "../../importers/model/project.js";
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import { parseKubernetesManifests } from "../formats/kubernetes/manifests.js";
 import type { ImportedSystem } from "./importSystem.js";
 
 /** What a file or project deploys, in a form that can be compared across formats. */

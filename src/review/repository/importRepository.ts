@@ -9,7 +9,6 @@ import {
   selectEnvironment,
 } from "../../importers/catalog/environments.js";
 import { runsOnContainerService } from "../../importers/catalog/serviceTraits.js";
-import { composeImporter } from "../../importers/formats/compose/importer.js";
 import type { ImportProblem } from "../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
@@ -20,6 +19,7 @@ import type { Repository } from "../../importers/model/walkTree.js";
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
+import { composeImporter } from "../formats/compose/importer.js";
 import { findSoleMachine } from "../inference/foldHost.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";

@@ -1,13 +1,5 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import type { ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
-import { kubernetesImporter } from "../../importers/formats/kubernetes/importer.js";
-import {
-  adviseOnHelmValues,
-  recognizeUnsupportedFile,
-  resemblesHelmValues,
-} from "../../importers/formats/recognized/unsupportedFiles.js";
-import { IMPORTERS } from "../../importers/formats/registry.js";
-import { terraformImporter } from "../../importers/formats/terraform/importer.js";
 import {
   type BackgroundWork,
   ImportDiagnostics,
@@ -45,6 +37,14 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import { kubernetesImporter } from "../formats/kubernetes/importer.js";
+import {
+  adviseOnHelmValues,
+  recognizeUnsupportedFile,
+  resemblesHelmValues,
+} from "../formats/recognized/unsupportedFiles.js";
+import { IMPORTERS } from "../formats/registry.js";
+import { terraformImporter } from "../formats/terraform/importer.js";
 import { listBackgroundWorkers } from "../inference/backgroundWorkers.js";
 import type { ImportedEntryPoint } from "../inference/entryPoints.js";
 import { foldDockerHost } from "../inference/foldHost.js";

@@ -1,13 +1,13 @@
-import { cloudFormationProjectFormat } from "../../importers/formats/cloudformation/project.js";
-import { composeProjectFormat } from "../../importers/formats/compose/projectFormat.js";
-import { createHelmFormat } from "../../importers/formats/helm/format.js";
-import type { HelmRenderer } from "../../importers/formats/helm/renderer.js";
-import { kustomizeFormat } from "../../importers/formats/kustomize/format.js";
-import { nginxProjectFormat } from "../../importers/formats/nginx/projectFormat.js";
-import { clusterlessFileFormat } from "../../importers/formats/recognized/clusterlessFiles.js";
-import type { HclParser } from "../../importers/formats/terraform/source/syntax/ast.js";
-import { createTerraformFormat } from "../../importers/formats/terraform/source/terraformFormat.js";
 import type { ProjectFormat } from "../../importers/model/project.js";
+import { cloudFormationProjectFormat } from "../formats/cloudformation/project.js";
+import { composeProjectFormat } from "../formats/compose/projectFormat.js";
+import { createHelmFormat } from "../formats/helm/format.js";
+import type { HelmRenderer } from "../formats/helm/renderer.js";
+import { kustomizeFormat } from "../formats/kustomize/format.js";
+import { nginxProjectFormat } from "../formats/nginx/projectFormat.js";
+import { clusterlessFileFormat } from "../formats/recognized/clusterlessFiles.js";
+import type { HclParser } from "../formats/terraform/source/syntax/ast.js";
+import { createTerraformFormat } from "../formats/terraform/source/terraformFormat.js";
 
 /** What some formats need from the layers above. */
 export interface ProjectTools {

@@ -1,5 +1,3 @@
-import { resizeSwarm } from "../../importers/formats/compose/swarmPool.js";
-import { checkSentinelCount } from "../../importers/formats/sentinel/importer.js";
 import {
   type ConfigFinding,
   type ImportedPool,
@@ -25,6 +23,8 @@ import type { PlatformName } from "../../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import { resizeSwarm } from "../formats/compose/swarmPool.js";
+import { checkSentinelCount } from "../formats/sentinel/importer.js";
 
 /** The findings that a node count resolves, each with the counts for which it still holds. */
 const HOLDS_FOR_NODES = new Map<RuleCode, (nodes: number) => boolean>([

@@ -1,11 +1,11 @@
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { type DisplayedReview, reviewForPage } from "../../api/reviewForPage.js";
-import { recognizeUnsupportedFile } from "../../importers/formats/recognized/unsupportedFiles.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import { createInputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../../input/units/duration.js";
+import { recognizeUnsupportedFile } from "../../review/formats/recognized/unsupportedFiles.js";
 import { detectImporter, importSystemFromFiles } from "../../review/repository/importSystem.js";
 import { buildImportSummaryAndScenario } from "../../review/study/systemToScenario.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../../scenario/recognizeScenario.js";

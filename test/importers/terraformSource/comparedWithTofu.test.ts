@@ -2,13 +2,13 @@
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { toJson } from "../../../src/importers/formats/terraform/source/conversions.js";
-import { evaluateOrUnknown } from "../../../src/importers/formats/terraform/source/evaluateExpression.js";
-import { TERRAFORM_FUNCTIONS } from "../../../src/importers/formats/terraform/source/functions/registry.js";
-import { EvaluationBudget } from "../../../src/importers/formats/terraform/source/limits.js";
-import type { Scope } from "../../../src/importers/formats/terraform/source/scope.js";
-import { containsMarker, createValue, type Value } from "../../../src/importers/formats/terraform/source/values.js";
-import { convertValue, parseType } from "../../../src/importers/formats/terraform/source/valueTypes.js";
+import { toJson } from "../../../src/review/formats/terraform/source/conversions.js";
+import { evaluateOrUnknown } from "../../../src/review/formats/terraform/source/evaluateExpression.js";
+import { TERRAFORM_FUNCTIONS } from "../../../src/review/formats/terraform/source/functions/registry.js";
+import { EvaluationBudget } from "../../../src/review/formats/terraform/source/limits.js";
+import type { Scope } from "../../../src/review/formats/terraform/source/scope.js";
+import { containsMarker, createValue, type Value } from "../../../src/review/formats/terraform/source/values.js";
+import { convertValue, parseType } from "../../../src/review/formats/terraform/source/valueTypes.js";
 import { writeTemporaryFolder } from "../kustomizeHelpers.js";
 import { parser } from "./sourceHelpers.js";
 

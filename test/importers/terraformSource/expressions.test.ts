@@ -1,11 +1,11 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { toJson } from "../../../src/importers/formats/terraform/source/conversions.js";
-import { evaluateOrUnknown } from "../../../src/importers/formats/terraform/source/evaluateExpression.js";
-import { TERRAFORM_FUNCTIONS } from "../../../src/importers/formats/terraform/source/functions/registry.js";
-import { EvaluationBudget } from "../../../src/importers/formats/terraform/source/limits.js";
-import { createValue } from "../../../src/importers/formats/terraform/source/values.js";
+import { toJson } from "../../../src/review/formats/terraform/source/conversions.js";
+import { evaluateOrUnknown } from "../../../src/review/formats/terraform/source/evaluateExpression.js";
+import { TERRAFORM_FUNCTIONS } from "../../../src/review/formats/terraform/source/functions/registry.js";
+import { EvaluationBudget } from "../../../src/review/formats/terraform/source/limits.js";
+import { createValue } from "../../../src/review/formats/terraform/source/values.js";
 import { parser } from "./sourceHelpers.js";
 import { TOFU_RESULTS } from "./tofuResults.js";
 

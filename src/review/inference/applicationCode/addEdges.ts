@@ -7,8 +7,8 @@ import {
   type ServiceWithConfigFormat,
 } from "../../../importers/catalog/serviceTraits.js";
 import { findStoreKind, type StoreKind } from "../../../importers/catalog/storeKinds.js";
-import { nginxImporter } from "../../../importers/formats/nginx/importer.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
+import { nginxImporter } from "../../formats/nginx/importer.js";
 import { type CodeFolder, matchCodeFolders, toCommonName } from "./codeFolders.js";
 
 type Service = ServiceWithConfigFormat;
