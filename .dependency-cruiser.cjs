@@ -70,7 +70,6 @@ const importerLayers = [
   "catalog",
   "outages",
   "tables",
-  "slo",
   "loadTests",
   "scenario",
   "rules",

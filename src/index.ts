@@ -185,7 +185,6 @@ export type {
 } from "./importers/outages/options.js";
 export type { MeasuredRestores } from "./importers/recovery/restoreTable.js";
 export type { TierTable } from "./importers/recovery/tierTable.js";
-export type { ImportedSlo } from "./importers/slo/selectStrictestSlo.js";
 export type { Problem } from "./input/diagnostics/inputProblem.js";
 export type { JudgedDesign } from "./jobs/plan/planJudge.js";
 export type { RecoveryPlanOptions } from "./jobs/plan/siteRecovery.js";
@@ -289,6 +288,7 @@ export type {
   /** @deprecated Use `ExpectedMetricCheck`. */
   ExpectedMetricCheck as Check,
 } from "./results/verifyResultSchema.js";
+export type { ImportedSlo } from "./review/slo/selectStrictestSlo.js";
 export type {
   ScenarioOverrides,
   /** @deprecated Use `ScenarioOverrides`. */

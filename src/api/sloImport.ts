@@ -1,6 +1,6 @@
-import { parseSloFile } from "../importers/slo/parseDefinitions.js";
-import { type ImportedSlo, selectStrictestSlo } from "../importers/slo/selectStrictestSlo.js";
 import { createImportedTextFile, UnparsableFileError } from "../input/configFiles/configFileText.js";
+import { parseSloFile } from "../review/slo/parseDefinitions.js";
+import { type ImportedSlo, selectStrictestSlo } from "../review/slo/selectStrictestSlo.js";
 import {
   createArgumentError,
   ScenarioError,

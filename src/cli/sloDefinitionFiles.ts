@@ -1,7 +1,4 @@
 import { existsSync } from "node:fs";
-import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
-import type { SloFile } from "../importers/slo/parseDefinitions.js";
-import type { ImportedSlo } from "../importers/slo/selectStrictestSlo.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { createInputError, InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
@@ -9,6 +6,9 @@ import { parseAvailability } from "../input/units/timeFraction.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { paragraph } from "../report/format/document.js";
 import { renderDocument } from "../report/format/renderDocument.js";
+import { mentionsSloFormat } from "../review/slo/detectSloFormat.js";
+import type { SloFile } from "../review/slo/parseDefinitions.js";
+import type { ImportedSlo } from "../review/slo/selectStrictestSlo.js";
 import { textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { isFolder, readThirdPartyFile, STDIN_PATH } from "./inputFiles.js";
@@ -23,7 +23,7 @@ export async function readSloFile(file: string): Promise<SloFile | undefined> {
   if (isFolder(file)) return undefined;
   const source = readThirdPartyFile(file);
   if (!mentionsSloFormat(source.text) || textHasScenarioMarkerKey(source.text)) return undefined;
-  const { parseSloFile } = await import("../importers/slo/parseDefinitions.js");
+  const { parseSloFile } = await import("../review/slo/parseDefinitions.js");
   try {
     return parseSloFile(source);
   } catch (error) {
@@ -130,7 +130,7 @@ function withoutFiles(flags: Flags, named: readonly string[], removed: readonly 
 }
 
 async function select(files: readonly SloFile[], name: string | undefined): Promise<ImportedSlo | { none: string }> {
-  const { selectStrictestSlo } = await import("../importers/slo/selectStrictestSlo.js");
+  const { selectStrictestSlo } = await import("../review/slo/selectStrictestSlo.js");
   const definitions = files.flatMap((file) => file.definitions);
   return unwrapOrThrowInputError(selectStrictestSlo(definitions, name, "--slo-name"));
 }

@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { mentionsSloFormat } from "../importers/slo/detectSloFormat.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { createInputError } from "../input/diagnostics/inputError.js";
 import {
@@ -8,6 +7,7 @@ import {
   recognizeUnsupportedFile,
   resemblesHelmValues,
 } from "../review/formats/recognized/unsupportedFiles.js";
+import { mentionsSloFormat } from "../review/slo/detectSloFormat.js";
 import { resemblesScenario, textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
 import { readMachineFiles } from "./capacityFiles.js";
 import type { ImportedScenarioKind } from "./configImport.js";

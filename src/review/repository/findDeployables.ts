@@ -19,7 +19,6 @@ import {
   type SkippedFile,
 } from "../../importers/model/project.js";
 import { isConfigFileName, type Repository } from "../../importers/model/walkTree.js";
-import { mentionsSloFormat } from "../../importers/slo/detectSloFormat.js";
 import {
   createImportedTextFile,
   type ImportedTextFile,
@@ -35,6 +34,7 @@ import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import { outageHistoryFileDetector } from "../formats/recognized/detectHistoryFile.js";
 import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recognized/unsupportedFiles.js";
 import { terraformImporter } from "../formats/terraform/importer.js";
+import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { detectImporter } from "./importSystem.js";
 import { findRenderedTemplates } from "./renderedTemplates.js";
 

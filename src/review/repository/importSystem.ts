@@ -22,8 +22,6 @@ import {
   listImportedServiceFields,
   serviceToScenarioValues,
 } from "../../importers/scenario/toScenario.js";
-import { extractSlosFromFiles } from "../../importers/slo/extractSlosFromFiles.js";
-import type { ImportedSlo } from "../../importers/slo/selectStrictestSlo.js";
 import {
   formatSourceLocation,
   type ImportedTextFile,
@@ -56,6 +54,8 @@ import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
 import type { UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { validateSettingsInStack } from "../settings/validateSettings.js";
+import { extractSlosFromFiles } from "../slo/extractSlosFromFiles.js";
+import type { ImportedSlo } from "../slo/selectStrictestSlo.js";
 import { linkServices } from "./linkServices.js";
 
 /** The system that a set of config files describes. */

@@ -1,3 +1,4 @@
+import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import {
   type ImportedTextFile,
   type LocatedConfigEntry,
@@ -10,7 +11,6 @@ import {
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
 import { parseSloWindow } from "../../input/units/sloWindow.js";
-import type { ImportDiagnostics } from "../model/configValueReader.js";
 import { identifySloFormat, mentionsSloFormat, type SloFormat } from "./detectSloFormat.js";
 
 /** One SLO as a file defines it. */
