@@ -1,7 +1,7 @@
 import { isApplication, type ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
-import { replaceFix } from "../../importers/rules/findings.js";
 import { DOCKER_HOST } from "../formats/compose/importer.js";
+import { replaceFix } from "../rules/findings.js";
 import { findEntryPoints } from "./entryPoints.js";
 
 /** Finds the virtual machine of infrastructure code that creates nothing else to run an application on. */

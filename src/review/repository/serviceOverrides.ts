@@ -6,9 +6,6 @@ import {
   withSummary,
 } from "../../importers/model/importedService.js";
 import type { RuleCode } from "../../importers/model/rules.js";
-import { applyDaemonSettingLimits } from "../../importers/rules/daemonSettingLimits.js";
-import { checkVoterCount } from "../../importers/rules/redundancy.js";
-import { checkWriteCopies } from "../../importers/rules/writeCopyFindings.js";
 import {
   getServiceNodeCount,
   listImportedServiceFields,
@@ -25,6 +22,9 @@ import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocumen
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { resizeSwarm } from "../formats/compose/swarmPool.js";
 import { checkSentinelCount } from "../formats/sentinel/importer.js";
+import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
+import { checkVoterCount } from "../rules/redundancy.js";
+import { checkWriteCopies } from "../rules/writeCopyFindings.js";
 
 /** The findings that a node count resolves, each with the counts for which it still holds. */
 const HOLDS_FOR_NODES = new Map<RuleCode, (nodes: number) => boolean>([

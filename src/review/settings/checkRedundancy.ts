@@ -1,9 +1,9 @@
 import { findArchitecture, listArchitectureNames } from "../../architectures/registry.js";
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
 import type { ConfigFinding } from "../../importers/model/importedService.js";
-import { reportSingleInstance } from "../../importers/rules/redundancy.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
+import { reportSingleInstance } from "../rules/redundancy.js";
 import type { RepositorySettings } from "./parseSettings.js";
 
 /** Reports a service that hasim.yaml describes as one server or one managed instance. */

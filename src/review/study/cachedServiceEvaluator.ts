@@ -1,6 +1,4 @@
 import type { ImportedService } from "../../importers/model/importedService.js";
-import { getImportedPlatformSettings } from "../../importers/rules/daemonSettingLimits.js";
-import { survivesNoLoss } from "../../importers/rules/writeCopyFindings.js";
 import { isImportedWorkload, toStandaloneService } from "../../importers/scenario/pooledServices.js";
 import { serviceToScenarioValues } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -18,6 +16,8 @@ import { buildDesignFromScenario, evaluateDesign } from "../../study/evaluateDes
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
 import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
+import { getImportedPlatformSettings } from "../rules/daemonSettingLimits.js";
+import { survivesNoLoss } from "../rules/writeCopyFindings.js";
 import { computeIfFeasible } from "./attemptComputation.js";
 import { scaleDownFleet } from "./scaleDownFleet.js";
 import { createStackServiceEstimator, withoutProbeSettings } from "./stackServiceEstimator.js";

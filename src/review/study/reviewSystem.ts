@@ -1,6 +1,5 @@
 import { getStoreKind } from "../../importers/catalog/serviceTraits.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
-import { applyDaemonSettingLimits } from "../../importers/rules/daemonSettingLimits.js";
 import { explainNeverWorks, withoutFatalFindings } from "../../importers/scenario/fatalFindings.js";
 import {
   getServiceNodeCount,
@@ -21,6 +20,7 @@ import { ROUND_NUMBER_TIMEOUTS } from "../../study/suggestShorterTimeout.js";
 import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import { restoreSecondaryServices } from "../inference/secondaryServices.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
+import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
 import { estimateRange } from "./estimateRange.js";
 import { mergeAlikeFindings, rankFindings } from "./rankFindings.js";

@@ -1,8 +1,8 @@
 import type { ConfigFinding } from "../../../importers/model/importedService.js";
-import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../../importers/rules/findings.js";
-import { checkVoterCount } from "../../../importers/rules/redundancy.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";
+import { checkVoterCount } from "../../rules/redundancy.js";
 import type { ComposeContainer } from "./containers.js";
 import { type ComposeReplicaGroup, hasUnsharedData } from "./replicaGroups.js";
 

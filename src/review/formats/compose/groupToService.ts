@@ -7,9 +7,9 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { reportSingleInstance } from "../../../importers/rules/redundancy.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
+import { reportSingleInstance } from "../../rules/redundancy.js";
 import { assumeMinHealthyReplicas } from "../shared/replicaZonesAndFindings.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";
 import { findSwarmPlacementConstraint, hasContainerRestartPolicy, listComposeFindings } from "./findings.js";

@@ -10,11 +10,11 @@ import type { ConfigFileImporter } from "../../../importers/model/importerInterf
 import { withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../../importers/model/paths.js";
 import { RULES } from "../../../importers/model/rules.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { ImportedTextFile, SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { createFinding } from "../../rules/findings.js";
 import { connectComposeGroups } from "./connections.js";
 import {
   type ComposeContainer,

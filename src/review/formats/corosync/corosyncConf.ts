@@ -6,7 +6,6 @@ import type {
   SummaryWriter,
 } from "../../../importers/model/importedService.js";
 import { findDuplicate } from "../../../importers/model/listHelpers.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import {
   type ImportedTextFile,
   splitConfigLines,
@@ -15,6 +14,7 @@ import {
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding } from "../../rules/findings.js";
 
 /** A parsed corosync.conf. */
 export interface CorosyncConf {

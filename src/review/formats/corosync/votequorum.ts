@@ -7,11 +7,11 @@ import {
   type ImportedServicePatch,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { createFinding, daemonRejectsConfigFinding } from "../../../importers/rules/findings.js";
 import { isLoopbackOrWildcardHost, type SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { sum } from "../../../kernel/collections.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 
 /** The votequorum options in effect. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */
 export interface VotequorumOptions {

@@ -3,11 +3,11 @@ import type { ImportDiagnostics } from "../../../importers/model/configValueRead
 import { createDurationWithUnit } from "../../../importers/model/configValueReader.js";
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import { withSummary } from "../../../importers/model/importedService.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { LocatedConfigEntry, SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding } from "../../rules/findings.js";
 import {
   buildIgnoredQuorumBeforeAfterSpec,
   describeQuorumCluster,

@@ -5,7 +5,6 @@ import {
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { detectNodesOnSameHost } from "../../../importers/rules/redundancy.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -15,6 +14,7 @@ import {
 import { parseYamlConfigDocuments } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { buildElasticsearchCluster, type ElasticsearchSettings, flattenElasticsearchSettings } from "./cluster.js";
 

@@ -7,7 +7,6 @@ import {
   withSummary,
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { createFinding, daemonRejectsConfigFinding } from "../../../importers/rules/findings.js";
 import {
   assertTemplateRendered,
   extractHost,
@@ -18,6 +17,7 @@ import {
 import { parseYamlConfigDocuments } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 
 const ETCD_OPTION = "(initial.cluster|(listen|advertise).(peer|client).urls|election.timeout)";

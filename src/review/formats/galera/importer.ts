@@ -7,7 +7,6 @@ import {
   withSummary,
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { createFinding, daemonRejectsConfigFinding } from "../../../importers/rules/findings.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -18,6 +17,7 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, parseDuration } from "../../../input/units/duration.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildIgnoredQuorumBeforeAfterSpec, buildImportedQuorumService } from "../shared/quorumService.js";
 
 export const galeraImporter: ConfigFileImporter = {

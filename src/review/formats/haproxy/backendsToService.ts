@@ -13,9 +13,9 @@ import {
   withSummary,
 } from "../../../importers/model/importedService.js";
 import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
-import { detectNodesOnSameHost } from "../../../importers/rules/redundancy.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";
 import { listHaproxyBackendFindings } from "./findings.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";

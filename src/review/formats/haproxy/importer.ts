@@ -3,7 +3,6 @@ import { createRouteEvidence } from "../../../importers/model/evidence.js";
 import type { ConfigFinding, ImportedDependency, ImportedService } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import { findDuplicate, formatDistinctNames, groupByMatch } from "../../../importers/model/listHelpers.js";
-import { daemonRejectsConfigFinding } from "../../../importers/rules/findings.js";
 import {
   type ImportedTextFile,
   isLoopbackOrWildcardHost,
@@ -12,6 +11,7 @@ import {
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
+import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { haproxyBackendsToService } from "./backendsToService.js";
 import { type HaproxyRoute, listHaproxyRoutes } from "./fallbacks.js";

@@ -7,13 +7,13 @@ import {
   type ImportedValueWithOrigin,
   withSummary,
 } from "../../../importers/model/importedService.js";
-import { createFinding } from "../../../importers/rules/findings.js";
-import { reportSingleInstance } from "../../../importers/rules/redundancy.js";
-import { needsSeveralNodes } from "../../../importers/rules/writeCopyFindings.js";
 import type { LocatedConfigEntry, SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { minBy } from "../../../kernel/collections.js";
+import { createFinding } from "../../rules/findings.js";
+import { reportSingleInstance } from "../../rules/redundancy.js";
+import { needsSeveralNodes } from "../../rules/writeCopyFindings.js";
 import { describeQuorumCluster, type ImportedCluster } from "../shared/quorumService.js";
 
 /** Kafka's settings by their names in server.properties. */

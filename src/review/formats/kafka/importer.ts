@@ -8,8 +8,6 @@ import {
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import { findDuplicate } from "../../../importers/model/listHelpers.js";
-import { createFinding } from "../../../importers/rules/findings.js";
-import { checkVoterCount, detectNodesOnSameHost } from "../../../importers/rules/redundancy.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -22,6 +20,8 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
+import { createFinding } from "../../rules/findings.js";
+import { checkVoterCount, detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import {
   buildKafkaBrokerCluster,

@@ -1,11 +1,11 @@
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../../../importers/model/importedService.js";
 import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
-import { createFinding } from "../../../importers/rules/findings.js";
-import { detectNodesOnSameHost } from "../../../importers/rules/redundancy.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../../input/units/duration.js";
+import { createFinding } from "../../rules/findings.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 
 const listRealServers = (virtual: ConfigFileDirective): ConfigFileDirective[] =>
   virtual.findAll("real_server").filter((block) => block.get("weight")?.text !== "0");

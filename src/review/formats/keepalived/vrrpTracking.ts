@@ -1,10 +1,10 @@
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import type { ConfigFinding } from "../../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding } from "../../rules/findings.js";
 import { listKeepalivedBlockEntries, type VrrpInstance } from "./vrrpInstance.js";
 
 /** One line of track_script, track_process or track_file. */

@@ -1,6 +1,6 @@
 import type { ImportedService } from "../../../importers/model/importedService.js";
-import { reportSingleInstance } from "../../../importers/rules/redundancy.js";
 import { DEFAULT_REGION } from "../../../scenario/managed/defaultZones.js";
+import { reportSingleInstance } from "../../rules/redundancy.js";
 import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { countAutoscaledInstances } from "../terraform/machineGroup.js";
 import { findCommonestRegion, placeInRegion } from "../terraform/regions.js";

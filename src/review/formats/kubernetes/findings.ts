@@ -6,9 +6,9 @@ import type {
   ImportedServicePatch,
 } from "../../../importers/model/importedService.js";
 import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../importers/model/zones.js";
-import { addCaveat, createFinding, createSettingsFix } from "../../../importers/rules/findings.js";
-import { checkAllNodesInOneZone, reportSingleInstance } from "../../../importers/rules/redundancy.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { addCaveat, createFinding, createSettingsFix } from "../../rules/findings.js";
+import { checkAllNodesInOneZone, reportSingleInstance } from "../../rules/redundancy.js";
 import { MOVE_SQLITE } from "../shared/localData.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";

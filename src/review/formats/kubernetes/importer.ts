@@ -8,7 +8,6 @@ import {
 import type { ConfigFileImporter, ConfiguredNodes } from "../../../importers/model/importerInterface.js";
 import { formatDistinctNames, joinDistinctNames } from "../../../importers/model/listHelpers.js";
 import { assignZonesRoundRobin } from "../../../importers/model/zones.js";
-import { addCaveat } from "../../../importers/rules/findings.js";
 import {
   assertTemplateRendered,
   type ImportedTextFile,
@@ -17,6 +16,7 @@ import {
   UnparsableFileError,
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { addCaveat } from "../../rules/findings.js";
 import { gitOpsReleasesToServices, isGitOpsRelease, RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
 import { cloudRunToService, runsOnCloudRun } from "./cloudRun.js";
 import { findClusterNodes, withConfiguredNodes } from "./clusterNodes.js";

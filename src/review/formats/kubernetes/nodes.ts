@@ -9,11 +9,11 @@ import {
 } from "../../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
 import { buildZoneFailureDomains } from "../../../importers/model/zones.js";
-import { createFinding } from "../../../importers/rules/findings.js";
-import { checkAllNodesInOneZone, checkVoterCount, reportSingleInstance } from "../../../importers/rules/redundancy.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { createFinding } from "../../rules/findings.js";
+import { checkAllNodesInOneZone, checkVoterCount, reportSingleInstance } from "../../rules/redundancy.js";
 import { CLOUD_VM_SCENARIO_FIELDS, extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import {
   type CpuMemoryAmounts,

@@ -5,11 +5,11 @@ import type {
   ImportedService,
   ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { adviseStartupProbe } from "../../../importers/rules/daemonSettingLimits.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { assumeStartTime, type ContainerStart } from "../../../platforms/shared/incident/containerStart.js";
+import { adviseStartupProbe } from "../../rules/daemonSettingLimits.js";
+import { createFinding } from "../../rules/findings.js";
 import type { KubernetesWorkload } from "./workloads.js";
 
 type Seconds = ImportedValueWithOrigin<number>;

@@ -1,6 +1,6 @@
 import type { ConfigFinding, ImportedService } from "../../../importers/model/importedService.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { createFinding } from "../../rules/findings.js";
 import {
   hasAllLabels,
   type KubernetesManifest,

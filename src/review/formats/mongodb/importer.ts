@@ -3,7 +3,6 @@ import { createImportedDuration, type ImportDiagnostics } from "../../../importe
 import { type ConfigFinding, type ImportedService, withSummary } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import { findDuplicate } from "../../../importers/model/listHelpers.js";
-import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../../importers/rules/findings.js";
 import {
   assertTemplateRendered,
   extractHost,
@@ -19,6 +18,7 @@ import {
 } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 
 const MEMBERS = /\bmembers["']?\s*:\s*\[/;

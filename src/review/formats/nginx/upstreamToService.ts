@@ -7,13 +7,13 @@ import {
   withSummary,
 } from "../../../importers/model/importedService.js";
 import { formatDistinctNames, withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
-import { createFinding } from "../../../importers/rules/findings.js";
-import { detectNodesOnSameHost } from "../../../importers/rules/redundancy.js";
 import { extractHost, isLoopbackOrWildcardHost } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { maxBy } from "../../../kernel/collections.js";
+import { createFinding } from "../../rules/findings.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import type { NginxRoute } from "./parseConfig.js";

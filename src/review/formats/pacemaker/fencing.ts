@@ -5,10 +5,10 @@ import {
   createAssumedValue,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { createFinding, WITH_AUTOMATIC_FAILOVER } from "../../../importers/rules/findings.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding, WITH_AUTOMATIC_FAILOVER } from "../../rules/findings.js";
 import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 /** How a Pacemaker cluster makes sure that a lost node is off. */

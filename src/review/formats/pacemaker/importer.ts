@@ -9,8 +9,6 @@ import {
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import { groupByMatch } from "../../../importers/model/listHelpers.js";
-import { createFinding, noFailoverFinding } from "../../../importers/rules/findings.js";
-import { checkVoterCount } from "../../../importers/rules/redundancy.js";
 import {
   formatSourceLocation,
   type ImportedTextFile,
@@ -19,6 +17,8 @@ import {
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { MAX_COROSYNC_RING_NODES } from "../../../platforms/corosync.js";
+import { createFinding, noFailoverFinding } from "../../rules/findings.js";
+import { checkVoterCount } from "../../rules/redundancy.js";
 import {
   type CorosyncConf,
   countCorosyncNodes,

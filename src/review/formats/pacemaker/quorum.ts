@@ -7,9 +7,9 @@ import {
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 import { type CorosyncConf, listCorosyncHosts } from "../corosync/corosyncConf.js";
 import {
   checkVoteDistribution,

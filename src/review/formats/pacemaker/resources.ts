@@ -2,9 +2,9 @@ import type { ImportDiagnostics } from "../../../importers/model/configValueRead
 import type { ConfigFinding, ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
 import { RULES, type RuleCode } from "../../../importers/model/rules.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 
 export const listCibResources = (cib: PacemakerCib): ConfigFileDirective[] =>

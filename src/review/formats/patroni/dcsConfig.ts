@@ -6,7 +6,6 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { checkVoterCount } from "../../../importers/rules/redundancy.js";
 import {
   extractHost,
   isLoopbackOrWildcardHost,
@@ -15,6 +14,7 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { checkVoterCount } from "../../rules/redundancy.js";
 
 /** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */
 export interface PatroniDcs {

@@ -9,7 +9,6 @@ import {
   withSummary,
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { createFinding, noFailoverFinding } from "../../../importers/rules/findings.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -22,6 +21,7 @@ import {
 } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding, noFailoverFinding } from "../../rules/findings.js";
 import { resemblesHelmValues } from "../recognized/unsupportedFiles.js";
 import { countSyncStandbys } from "../shared/synchronousStandbys.js";
 import { buildPatroniDcsService, checkPatroniDcsMembers, type PatroniDcs, parsePatroniDcs } from "./dcsConfig.js";

@@ -6,7 +6,6 @@ import {
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import {
   assertTemplateRendered,
   createOffsetToLineMapper,
@@ -17,6 +16,7 @@ import {
   splitConfigLines,
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 import { buildIgnoredQuorumBeforeAfterSpec, buildImportedQuorumService } from "../shared/quorumService.js";
 
 const ERLANG_CONFIG = /\{\s*rabbit\s*,\s*\[/;

@@ -10,8 +10,6 @@ import {
   withSummary,
 } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { createFinding, daemonRejectsConfigFinding } from "../../../importers/rules/findings.js";
-import { detectNodesOnSameHost } from "../../../importers/rules/redundancy.js";
 import {
   type ImportedTextFile,
   isTemplatePlaceholder,
@@ -21,6 +19,8 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
+import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 
 export const sentinelImporter: ConfigFileImporter = {
   name: "Redis Sentinel",

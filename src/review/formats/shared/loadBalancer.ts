@@ -7,11 +7,11 @@ import {
   type ProxyRequestHandling,
 } from "../../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
+import { createFinding } from "../../rules/findings.js";
 
 /** Together with the balancer, this many backends fill a stack. */
 export const MAX_BACKENDS = 99;

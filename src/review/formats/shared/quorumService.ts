@@ -6,7 +6,7 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { checkVoterCount, detectNodesOnSameHost } from "../../../importers/rules/redundancy.js";
+import { checkVoterCount, detectNodesOnSameHost } from "../../rules/redundancy.js";
 
 /** The part of a service that follows from its settings, wherever these are written. */
 export type ImportedCluster = Pick<

@@ -3,9 +3,9 @@ import {
   type Fix,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { createSettingsFix } from "../../../importers/rules/findings.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
+import { createSettingsFix } from "../../rules/findings.js";
 import { listStringValues, type TerraformResource } from "./parseResources.js";
 import { getOriginalKey, RenamedScalar } from "./translatedResource.js";
 import { explainUnknownValue } from "./valueMarkers.js";

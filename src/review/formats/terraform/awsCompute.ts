@@ -1,8 +1,8 @@
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import { createAssumedValue, type Fix } from "../../../importers/model/importedService.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { createFinding } from "../../rules/findings.js";
 import {
   assumeUnknown,
   createFix,

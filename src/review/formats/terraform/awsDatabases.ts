@@ -1,6 +1,6 @@
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import { buildPlatformScenarioFields, createAssumedValue } from "../../../importers/model/importedService.js";
-import { createFinding } from "../../../importers/rules/findings.js";
+import { createFinding } from "../../rules/findings.js";
 import {
   createFix,
   createProviderDefault,

@@ -5,9 +5,9 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
 } from "../../../importers/model/importedService.js";
-import { createFinding, replaceFix } from "../../../importers/rules/findings.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { unique } from "../../../kernel/collections.js";
+import { createFinding, replaceFix } from "../../rules/findings.js";
 import { dropUnknown, explainUnknownAttribute, formatLocalName, getAttribute, listKnownNames } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";
 import { listStringValues, type TerraformInventory, type TerraformResource } from "./parseResources.js";

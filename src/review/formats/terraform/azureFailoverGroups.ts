@@ -1,7 +1,7 @@
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import type { ConfigFinding } from "../../../importers/model/importedService.js";
-import { createFinding } from "../../../importers/rules/findings.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { createFinding } from "../../rules/findings.js";
 import { formatLocalName, getAttribute } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferencedResources, findReferringResources } from "./references.js";

@@ -6,11 +6,11 @@ import {
   type ImportedService,
 } from "../../../importers/model/importedService.js";
 import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../../importers/model/paths.js";
-import { createFinding, replaceFix } from "../../../importers/rules/findings.js";
 import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
+import { createFinding, replaceFix } from "../../rules/findings.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";
 import { AWS_DATABASE_TERRAFORM_READERS } from "./awsDatabases.js";

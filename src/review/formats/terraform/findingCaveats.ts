@@ -1,8 +1,8 @@
 // What can keep a finding about Terraform code from being true, or its fix from taking effect.
 
 import type { ConfigFinding } from "../../../importers/model/importedService.js";
-import { addCaveat } from "../../../importers/rules/findings.js";
 import { formatSourceLocation } from "../../../input/configFiles/configFileText.js";
+import { addCaveat } from "../../rules/findings.js";
 import { findSetting, getSettingName } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { isExampleFile } from "./source/variableFiles.js";

@@ -9,12 +9,12 @@ import {
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
 import { assignZonesRoundRobin } from "../../../importers/model/zones.js";
-import { createFinding } from "../../../importers/rules/findings.js";
-import { checkAllNodesInOneZone, reportSingleInstance } from "../../../importers/rules/redundancy.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { getPreset } from "../../../input/presets/defaultsTracker.js";
 import { maxBy, sumBy, unique } from "../../../kernel/collections.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
+import { createFinding } from "../../rules/findings.js";
+import { checkAllNodesInOneZone, reportSingleInstance } from "../../rules/redundancy.js";
 import { buildOnePodPerNodeFields } from "../kubernetes/nodes.js";
 import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { listAssumptions } from "./attributes.js";

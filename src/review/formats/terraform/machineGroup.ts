@@ -6,8 +6,8 @@ import {
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
-import { reportMissingBackups } from "../../../importers/rules/redundancy.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { reportMissingBackups } from "../../rules/redundancy.js";
 import { assumeUnknown, explainUnknownAttribute, type ImportedSize } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { getOriginalKey } from "./translatedResource.js";

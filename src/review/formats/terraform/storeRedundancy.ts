@@ -1,6 +1,6 @@
 import type { ConfigFinding } from "../../../importers/model/importedService.js";
 import type { RuleCode } from "../../../importers/model/rules.js";
-import { createFinding } from "../../../importers/rules/findings.js";
+import { createFinding } from "../../rules/findings.js";
 import { createFix, dropUnknown, getAttribute, readChoice } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 

@@ -1,7 +1,6 @@
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import { createAssumedValue, type ImportedService, withSummary } from "../../../importers/model/importedService.js";
 import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { daemonRejectsConfigFinding } from "../../../importers/rules/findings.js";
 import {
   extractHost,
   type LocatedConfigEntry,
@@ -10,6 +9,7 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 
 export const zookeeperImporter: ConfigFileImporter = {

@@ -1,6 +1,6 @@
 import type { ConfigFinding } from "../../../../importers/model/importedService.js";
-import { createFinding } from "../../../../importers/rules/findings.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
+import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { isService, type ServiceDirectory } from "./serviceDirectory.js";
 

@@ -1,8 +1,8 @@
 import type { ConfigFinding, ImportedDependency } from "../../../../importers/model/importedService.js";
 import type { RuleCode } from "../../../../importers/model/rules.js";
-import { createFinding } from "../../../../importers/rules/findings.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { minBy } from "../../../../kernel/collections.js";
+import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest, ManifestIndex } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import { isTrue, type Operator, pickAffinity, pickKeys, readNestedSettings, readPods } from "./operator.js";

@@ -5,7 +5,7 @@ import {
   createUnmodeledService,
   type ImportedService,
 } from "../../../../importers/model/importedService.js";
-import { reportSingleInstance } from "../../../../importers/rules/redundancy.js";
+import { reportSingleInstance } from "../../../rules/redundancy.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 

@@ -1,6 +1,6 @@
 import type { ConfigFinding, ImportedService } from "../../../../importers/model/importedService.js";
 import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../../importers/model/zones.js";
-import { replaceFix } from "../../../../importers/rules/findings.js";
+import { replaceFix } from "../../../rules/findings.js";
 import type { PodPlacement } from "../placement.js";
 import type { ResolvedWorkload } from "./dataStore.js";
 

@@ -8,10 +8,10 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
 } from "../../../../importers/model/importedService.js";
-import { checkVoterCount } from "../../../../importers/rules/redundancy.js";
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../../input/units/duration.js";
+import { checkVoterCount } from "../../../rules/redundancy.js";
 import { buildElasticsearchCluster } from "../../elasticsearch/cluster.js";
 import { buildKafkaBrokerCluster, buildKafkaControllerCluster } from "../../kafka/clusters.js";
 import { checkSentinelCount } from "../../sentinel/importer.js";

@@ -8,12 +8,12 @@ import {
   type UnreadSetting,
 } from "../../../../importers/model/importedService.js";
 import type { RuleCode } from "../../../../importers/model/rules.js";
-import { createFinding } from "../../../../importers/rules/findings.js";
-import { checkVoterCount, reportSingleInstance } from "../../../../importers/rules/redundancy.js";
-import { needsSeveralNodes } from "../../../../importers/rules/writeCopyFindings.js";
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
 import { sumBy } from "../../../../kernel/collections.js";
+import { createFinding } from "../../../rules/findings.js";
+import { checkVoterCount, reportSingleInstance } from "../../../rules/redundancy.js";
+import { needsSeveralNodes } from "../../../rules/writeCopyFindings.js";
 import { buildCluster, type ClusterFacts } from "./buildCluster.js";
 import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";
 import type { DataStore, ResolvedWorkload } from "./dataStore.js";

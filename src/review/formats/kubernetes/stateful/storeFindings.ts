@@ -1,8 +1,8 @@
 import type { DataProduct } from "../../../../importers/catalog/classifyContainerImage.js";
 import type { ConfigFinding, ImportedServicePatch } from "../../../../importers/model/importedService.js";
-import { createFinding } from "../../../../importers/rules/findings.js";
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
+import { createFinding } from "../../../rules/findings.js";
 import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";
 
 /** Builds the change to a cluster of three pods with default settings. */

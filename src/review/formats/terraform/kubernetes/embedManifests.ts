@@ -10,10 +10,10 @@ import {
   type ImportedDependency,
   type ImportedService,
 } from "../../../../importers/model/importedService.js";
-import { addCaveat, createSettingsFix, replaceFix } from "../../../../importers/rules/findings.js";
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { withYamlEntries } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
+import { addCaveat, createSettingsFix, replaceFix } from "../../../rules/findings.js";
 import { kubernetesImporter } from "../../kubernetes/importer.js";
 import { listAssumptions, readCount } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";

@@ -1,6 +1,6 @@
 import { classifyContainerImage } from "../../../../importers/catalog/classifyContainerImage.js";
 import type { ConfigFinding } from "../../../../importers/model/importedService.js";
-import { addCaveat, createFinding, replaceFix } from "../../../../importers/rules/findings.js";
+import { addCaveat, createFinding, replaceFix } from "../../../rules/findings.js";
 import { findSqliteSetting, MOVE_SQLITE } from "../../shared/localData.js";
 import type { CloudComponent } from "../components.js";
 import { LAUNCH_SETTINGS } from "./linkRules.js";

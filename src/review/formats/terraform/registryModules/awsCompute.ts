@@ -1,5 +1,5 @@
-import { createSettingsFix } from "../../../../importers/rules/findings.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { createSettingsFix } from "../../../rules/findings.js";
 import type { TranslatedAttributes, TranslatedValue } from "../translatedResource.js";
 import {
   createSecurityGroup,
