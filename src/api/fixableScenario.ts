@@ -1,8 +1,8 @@
 import { parse, type ScalarTag, stringify, type Tags } from "yaml";
 import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
-import { formatServicesAsScenario, patchImportedService } from "../importers/scenario/toScenario.js";
 import { serializeDuration } from "../input/units/duration.js";
 import type { ImportedSystem } from "../review/repository/importSystem.js";
+import { formatServicesAsScenario, patchImportedService } from "../review/scenario/toScenario.js";
 import { draftScenario, type ScenarioDraft } from "../review/study/systemToScenario.js";
 
 /** The fix of a group of alike findings. */

@@ -2,13 +2,6 @@ import { explainEmptyRepository } from "../api/importFileTrees.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { ImportDiagnostics } from "../importers/model/configValueReader.js";
 import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
-import { toStandaloneService } from "../importers/scenario/pooledServices.js";
-import {
-  getServiceNodeCount,
-  inferServiceArchitecture,
-  patchImportedService,
-  summarizeImportedService,
-} from "../importers/scenario/toScenario.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { createInputError, InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
@@ -21,6 +14,13 @@ import { listNeededUnmodeledServices } from "../review/inference/modeledSystem.j
 import { formatConfigImportHeader } from "../review/report/importText.js";
 import { type ImportedSystem, importSystemFromFiles } from "../review/repository/importSystem.js";
 import { isReplacedInAnotherZone } from "../review/repository/serviceOverrides.js";
+import { toStandaloneService } from "../review/scenario/pooledServices.js";
+import {
+  getServiceNodeCount,
+  inferServiceArchitecture,
+  patchImportedService,
+  summarizeImportedService,
+} from "../review/scenario/toScenario.js";
 import { withEnvironmentAndScope } from "../review/study/systemScope.js";
 import { buildImportSummaryAndScenario } from "../review/study/systemToScenario.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../scenario/environment/environmentSchema.js";

@@ -1,7 +1,6 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import type { ImportedService } from "../importers/model/importedService.js";
 import { formatDistinctNames } from "../importers/model/listHelpers.js";
-import { formatServicesAsScenario, patchImportedService } from "../importers/scenario/toScenario.js";
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { stripNounFromCount } from "../input/document/coerceScalar.js";
 import { findSchemasAtPath } from "../input/document/keyAliases.js";
@@ -13,6 +12,7 @@ import {
   overridePlatformSettings,
   overridePoolSizes,
 } from "../review/repository/serviceOverrides.js";
+import { formatServicesAsScenario, patchImportedService } from "../review/scenario/toScenario.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { resolveOverrideKeys } from "../scenario/overrides/resolveKeys.js";
 import { parseScenario } from "../scenario/parseScenario.js";

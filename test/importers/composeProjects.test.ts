@@ -1,11 +1,11 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { buildStackDocument } from "../../src/importers/scenario/toScenario.js";
 import { interpolate, parseEnvFile } from "../../src/review/formats/compose/variables.js";
 import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { overridePoolSizes } from "../../src/review/repository/serviceOverrides.js";
+import { buildStackDocument } from "../../src/review/scenario/toScenario.js";
 
 /** Imports a repository that holds these files. */
 function importFolder(texts: Readonly<Record<string, string>>, environment?: string) {

@@ -5,14 +5,14 @@ import { expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { findArchitecture } from "../../src/architectures/registry.js";
 import { readThirdPartyFile } from "../../src/cli/inputFiles.js";
+import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import {
   buildStackDocument,
   patchImportedService,
   serviceToScenarioValues,
-} from "../../src/importers/scenario/toScenario.js";
-import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
-import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
-import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
+} from "../../src/review/scenario/toScenario.js";
 import { reviewImportedSystem } from "../../src/review/study/reviewSystem.js";
 import { buildImportSummaryAndScenario } from "../../src/review/study/systemToScenario.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";

@@ -1,11 +1,11 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { listImportedPools } from "../../src/importers/scenario/pooledServices.js";
-import { buildStackDocument, patchImportedService } from "../../src/importers/scenario/toScenario.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
+import { listImportedPools } from "../../src/review/scenario/pooledServices.js";
+import { buildStackDocument, patchImportedService } from "../../src/review/scenario/toScenario.js";
 import { createImportedServiceEvaluator } from "../../src/review/study/cachedServiceEvaluator.js";
 import { createStackEstimator } from "../../src/study/stack/estimateStack.js";
 import { runHasim } from "../cli/runCli.js";

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import { serviceToScenarioValues } from "../../src/importers/scenario/toScenario.js";
 import { terraformImporter } from "../../src/review/formats/terraform/importer.js";
+import { serviceToScenarioValues } from "../../src/review/scenario/toScenario.js";
 import { findProjects } from "./terraformSource/sourceHelpers.js";
 
 type Texts = Readonly<Record<string, string>>;

@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import type { RepositoryFiles } from "../../src/importers/model/project.js";
-import { fillInPresetValues } from "../../src/importers/scenario/presetValues.js";
 import { overridePreset } from "../../src/input/presets/catalog.js";
 import { cloudFormationProjectFormat } from "../../src/review/formats/cloudformation/project.js";
 import type { ParameterizedTemplateFile } from "../../src/review/formats/cloudformation/template.js";
+import { fillInPresetValues } from "../../src/review/scenario/presetValues.js";
 import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { read } from "./terraformSystemHelpers.js";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { listImportedAssumptions, summarizeImportedService } from "../../src/importers/scenario/toScenario.js";
 import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
+import { listImportedAssumptions, summarizeImportedService } from "../../src/review/scenario/toScenario.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
 

@@ -1,12 +1,12 @@
 import { MAX_WORKERS_PER_NODE } from "../../cluster/workload/requestPolicy.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { getServiceNodeCount } from "../../importers/scenario/toScenario.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { parseDuration } from "../../input/units/duration.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseThroughput } from "../../input/units/throughput.js";
 import type { ImportedSystem } from "../../review/repository/importSystem.js";
+import { getServiceNodeCount } from "../../review/scenario/toScenario.js";
 import { checkOverload } from "../../review/study/checkOverload.js";
 import { type Flags, parseIntegerFlag, parseQuantityFlag, stringFlag } from "./flagHelpers.js";
 

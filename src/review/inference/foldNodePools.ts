@@ -1,6 +1,6 @@
 import type { ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import type { ConfigFinding, ImportedPool } from "../../importers/model/importedService.js";
-import { listImportedPools } from "../../importers/scenario/pooledServices.js";
+import { listImportedPools } from "../scenario/pooledServices.js";
 import { findEntryPoints } from "./entryPoints.js";
 
 /**

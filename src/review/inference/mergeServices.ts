@@ -1,10 +1,10 @@
 import { runsContainers, type ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import type { ConfigFinding, ImportedService } from "../../importers/model/importedService.js";
-import { importedValueToScenarioNotation, listImportedServiceFields } from "../../importers/scenario/toScenario.js";
 import { formatSourceLocation, isLoopbackOrWildcardHost } from "../../input/configFiles/configFileText.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { createFinding } from "../rules/findings.js";
+import { importedValueToScenarioNotation, listImportedServiceFields } from "../scenario/toScenario.js";
 
 /**
  * Merges the services of several files into one system. The files of a cluster's nodes become one service, and a stub

@@ -10,10 +10,10 @@ import {
   type ImportedService,
 } from "../../importers/model/importedService.js";
 import { buildZoneFailureDomains } from "../../importers/model/zones.js";
-import { formatMebibytes, MEBIBYTE } from "../../importers/scenario/pooledServices.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
+import { formatMebibytes, MEBIBYTE } from "../scenario/pooledServices.js";
 
 /** The host that is assumed if the file lists none. */
 const TYPICAL_HOST = { cores: 64, memoryBytes: 512 * 1024 * MEBIBYTE };

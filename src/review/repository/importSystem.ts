@@ -9,15 +9,6 @@ import {
 } from "../../importers/model/configValueReader.js";
 import { createUnmodeledService, type ImportedService } from "../../importers/model/importedService.js";
 import type { ConfigFileImporter, ConfiguredNodes } from "../../importers/model/importerInterface.js";
-import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
-import { toStandaloneService } from "../../importers/scenario/pooledServices.js";
-import { fillInPresetValues } from "../../importers/scenario/presetValues.js";
-import { runsInCloud } from "../../importers/scenario/stackSites.js";
-import {
-  formatServicesAsScenario,
-  listImportedServiceFields,
-  serviceToScenarioValues,
-} from "../../importers/scenario/toScenario.js";
 import {
   formatSourceLocation,
   type ImportedTextFile,
@@ -51,6 +42,15 @@ import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { reportIfScaledToZero } from "../rules/redundancy.js";
 import { cautionAboutLocalState, heedReplicaComments } from "../rules/replicaAdvice.js";
 import { checkWriteCopies } from "../rules/writeCopyFindings.js";
+import { isScaledToZero } from "../scenario/fatalFindings.js";
+import { toStandaloneService } from "../scenario/pooledServices.js";
+import { fillInPresetValues } from "../scenario/presetValues.js";
+import { runsInCloud } from "../scenario/stackSites.js";
+import {
+  formatServicesAsScenario,
+  listImportedServiceFields,
+  serviceToScenarioValues,
+} from "../scenario/toScenario.js";
 import type { UnknownServiceName } from "../settings/applySettings.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { validateSettingsInStack } from "../settings/validateSettings.js";

@@ -6,12 +6,6 @@ import {
   withSummary,
 } from "../../importers/model/importedService.js";
 import type { RuleCode } from "../../importers/model/rules.js";
-import {
-  getServiceNodeCount,
-  listImportedServiceFields,
-  patchImportedService,
-  serviceToScenarioValues,
-} from "../../importers/scenario/toScenario.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -25,6 +19,12 @@ import { checkSentinelCount } from "../formats/sentinel/importer.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { checkVoterCount } from "../rules/redundancy.js";
 import { checkWriteCopies } from "../rules/writeCopyFindings.js";
+import {
+  getServiceNodeCount,
+  listImportedServiceFields,
+  patchImportedService,
+  serviceToScenarioValues,
+} from "../scenario/toScenario.js";
 
 /** The findings that a node count resolves, each with the counts for which it still holds. */
 const HOLDS_FOR_NODES = new Map<RuleCode, (nodes: number) => boolean>([

@@ -1,5 +1,4 @@
 import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../../importers/model/importedService.js";
-import { importedValueToScenarioNotation, listImportedServiceFields } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
@@ -8,6 +7,7 @@ import { type ContainerStart, computeStartSuccess } from "../../platforms/shared
 import { withSettingAt } from "../../platforms/shared/settings/applySettingRules.js";
 import { resolvePlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
+import { importedValueToScenarioNotation, listImportedServiceFields } from "../scenario/toScenario.js";
 import { createFinding } from "./findings.js";
 
 const SETTINGS_PREFIX = "platform.settings.";

@@ -1,8 +1,8 @@
 import type { ImportedService } from "../../importers/model/importedService.js";
-import { buildStackDocument } from "../../importers/scenario/toScenario.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import { buildStackDocument } from "../scenario/toScenario.js";
 import { listDescribedKeys } from "./describeService.js";
 import type { RepositorySettings } from "./parseSettings.js";
 

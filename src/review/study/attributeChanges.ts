@@ -1,9 +1,9 @@
 import type { ImportedPool, ImportedService } from "../../importers/model/importedService.js";
-import { listImportedPools } from "../../importers/scenario/pooledServices.js";
-import { summarizeImportedService } from "../../importers/scenario/toScenario.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { RevisionComparison } from "../../results/configImportAndReviewSchemas.js";
 import type { ImportedEntryPoint } from "../inference/entryPoints.js";
+import { listImportedPools } from "../scenario/pooledServices.js";
+import { summarizeImportedService } from "../scenario/toScenario.js";
 import { type ChangeDescription, describePoolChange, describeServiceChange } from "./describeChange.js";
 import type { EstimatedSystem, SystemEstimate, SystemEstimator } from "./systemEstimator.js";
 

@@ -1,6 +1,4 @@
 import type { ImportedService } from "../../importers/model/importedService.js";
-import { isImportedWorkload, toStandaloneService } from "../../importers/scenario/pooledServices.js";
-import { serviceToScenarioValues } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { BoundedCache, memoize } from "../../kernel/memoize.js";
@@ -18,6 +16,8 @@ import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { getImportedPlatformSettings } from "../rules/daemonSettingLimits.js";
 import { survivesNoLoss } from "../rules/writeCopyFindings.js";
+import { isImportedWorkload, toStandaloneService } from "../scenario/pooledServices.js";
+import { serviceToScenarioValues } from "../scenario/toScenario.js";
 import { computeIfFeasible } from "./attemptComputation.js";
 import { scaleDownFleet } from "./scaleDownFleet.js";
 import { createStackServiceEstimator, withoutProbeSettings } from "./stackServiceEstimator.js";

@@ -1,11 +1,11 @@
 import { listCalledServices } from "../../importers/catalog/serviceTraits.js";
 import { type ImportEvidence, isAssumedEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
-import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../inference/modeledSystem.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import { isCarrier } from "../repository/unknownApplications.js";
+import { isScaledToZero } from "../scenario/fatalFindings.js";
 import { classifyServices } from "./classifyServices.js";
 import { findWaysIn } from "./waysIn.js";
 

@@ -5,7 +5,6 @@ import {
   resolveRequestPolicy,
 } from "../../cluster/workload/requestPolicy.js";
 import type { ConfigFinding, ImportedService, ProxyRequestHandling } from "../../importers/model/importedService.js";
-import { getServiceNodeCount } from "../../importers/scenario/toScenario.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
@@ -15,6 +14,7 @@ import { createRequestSimulator } from "../../study/requests/proxiedRequestSimul
 import { chooseRequestResolution } from "../../study/requests/requestBudget.js";
 import { computeSafeLoad, SEARCH_BUDGET } from "../../study/requests/safeLoad.js";
 import { ABSENT_BACKEND, HEALTHY_BACKEND } from "../../study/requests/servingTimeline.js";
+import { getServiceNodeCount } from "../scenario/toScenario.js";
 
 /** What a load balancer's files do not say: the load per second, the workers of a server, and how clients behave. */
 export interface BackendLoad extends Pick<RequestSettings, "concurrency" | "timeout" | "retries"> {

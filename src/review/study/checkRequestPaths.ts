@@ -1,9 +1,9 @@
 import { listCalledServices, listTargets } from "../../importers/catalog/serviceTraits.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import type { RequestPath } from "../../importers/model/requestPaths.js";
-import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";
 import type { ServiceGraph } from "../inference/modeledSystem.js";
 import { isCarrier } from "../repository/unknownApplications.js";
+import { explainNeverWorks } from "../scenario/fatalFindings.js";
 import { classifyServices } from "./classifyServices.js";
 import { compareEntrances, comparePaths, type PathChange } from "./comparePaths.js";
 import { findWaysIn, type Hop, isPublished, listProxies, type WaysIn } from "./waysIn.js";

@@ -1,8 +1,6 @@
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { findRule } from "../../importers/model/rules.js";
-import { isScaledToZero } from "../../importers/scenario/fatalFindings.js";
-import { getStackFields } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type {
@@ -14,6 +12,8 @@ import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSch
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { listServicesThatUsersNeed } from "../inference/modeledSystem.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
+import { isScaledToZero } from "../scenario/fatalFindings.js";
+import { getStackFields } from "../scenario/toScenario.js";
 import { attributeChanges } from "./attributeChanges.js";
 import { checkLostServices, SERVICE_LOST } from "./checkLostServices.js";
 import { checkRequestPaths } from "./checkRequestPaths.js";

@@ -1,15 +1,15 @@
 import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/model/importedService.js";
-import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";
-import { isImportedWorkload } from "../../importers/scenario/pooledServices.js";
+import type { SourceLocation } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { unique } from "../../kernel/collections.js";
+import { explainNeverWorks } from "../scenario/fatalFindings.js";
+import { isImportedWorkload } from "../scenario/pooledServices.js";
 import {
   getStackFields,
   importedValueToScenarioNotation,
   listImportedServiceFields,
   summarizeImportedService,
-} from "../../importers/scenario/toScenario.js";
-import type { SourceLocation } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { unique } from "../../kernel/collections.js";
+} from "../scenario/toScenario.js";
 
 /** How a service or a pool differs from its earlier version, and the line that makes it so. */
 export interface ChangeDescription {

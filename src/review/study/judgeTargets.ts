@@ -3,11 +3,11 @@
 import { createSettingsEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { explainNeverWorks } from "../../importers/scenario/fatalFindings.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
+import { explainNeverWorks } from "../scenario/fatalFindings.js";
 import { classifyServices, type ServiceNeed } from "./classifyServices.js";
 import type { RangeEstimate } from "./estimateRange.js";
 import type { SystemEstimator } from "./systemEstimator.js";

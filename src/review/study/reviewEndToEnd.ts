@@ -5,7 +5,6 @@ import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { describeRole } from "../../importers/model/roles.js";
 import { RULES } from "../../importers/model/rules.js";
-import { listImportedPools } from "../../importers/scenario/pooledServices.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import {
@@ -17,6 +16,7 @@ import {
 import type { ImportedRepository } from "../repository/importRepository.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { isStore, listUnknownApplications } from "../repository/unknownApplications.js";
+import { listImportedPools } from "../scenario/pooledServices.js";
 import type { RangeEstimate } from "./estimateRange.js";
 import { judgeTargets } from "./judgeTargets.js";
 import { listReadingGaps } from "./listReadingGaps.js";

@@ -1,12 +1,5 @@
 import { getStoreKind } from "../../importers/catalog/serviceTraits.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
-import { explainNeverWorks, withoutFatalFindings } from "../../importers/scenario/fatalFindings.js";
-import {
-  getServiceNodeCount,
-  importedValueToScenarioNotation,
-  listImportedServiceFields,
-  patchImportedService,
-} from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -21,6 +14,13 @@ import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import { restoreSecondaryServices } from "../inference/secondaryServices.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
+import { explainNeverWorks, withoutFatalFindings } from "../scenario/fatalFindings.js";
+import {
+  getServiceNodeCount,
+  importedValueToScenarioNotation,
+  listImportedServiceFields,
+  patchImportedService,
+} from "../scenario/toScenario.js";
 import { createImportedServiceEvaluator, type ImportedServiceEvaluator } from "./cachedServiceEvaluator.js";
 import { estimateRange } from "./estimateRange.js";
 import { mergeAlikeFindings, rankFindings } from "./rankFindings.js";

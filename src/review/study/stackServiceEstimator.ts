@@ -1,6 +1,4 @@
 import type { ImportedService } from "../../importers/model/importedService.js";
-import { isImportedWorkload } from "../../importers/scenario/pooledServices.js";
-import { buildStackDocument, getServiceNodeCount, patchImportedService } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
@@ -8,6 +6,8 @@ import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateAr
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { buildStackClusterDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { buildEstimatedDiagram } from "../../study/stack/estimateStack.js";
+import { isImportedWorkload } from "../scenario/pooledServices.js";
+import { buildStackDocument, getServiceNodeCount, patchImportedService } from "../scenario/toScenario.js";
 import { computeIfFeasible } from "./attemptComputation.js";
 
 /** Returns a service that takes the same room on its pool, and needs no simulation. */

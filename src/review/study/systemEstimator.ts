@@ -1,4 +1,3 @@
-import { buildStackDocument } from "../../importers/scenario/toScenario.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
@@ -19,6 +18,7 @@ import type { StackEstimate } from "../../study/stack/stackEstimate.js";
 import { describeFailureDomains } from "../../study/stack/stackStructure.js";
 import { bypassUnmodeledServices, findNeededServiceThatIsDown, type ServiceGraph } from "../inference/modeledSystem.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
+import { buildStackDocument } from "../scenario/toScenario.js";
 import { attemptComputation } from "./attemptComputation.js";
 import { scaleDownFleet } from "./scaleDownFleet.js";
 

@@ -1,18 +1,18 @@
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { toStandaloneService } from "../../importers/scenario/pooledServices.js";
-import { runsInCloud } from "../../importers/scenario/stackSites.js";
-import {
-  formatServicesAsScenario,
-  listImportedAssumptions,
-  serviceToScenarioValues,
-  summarizeImportedService,
-} from "../../importers/scenario/toScenario.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import type { ConfigImportSummary, ImportResult } from "../../results/configImportAndReviewSchemas.js";
 import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
+import { toStandaloneService } from "../scenario/pooledServices.js";
+import { runsInCloud } from "../scenario/stackSites.js";
+import {
+  formatServicesAsScenario,
+  listImportedAssumptions,
+  serviceToScenarioValues,
+  summarizeImportedService,
+} from "../scenario/toScenario.js";
 import { listUnknownParts } from "./judgeTargets.js";
 import { summarizeRepository } from "./summarizeRepository.js";
 import type { ScopeOptions } from "./systemScope.js";

@@ -3,9 +3,9 @@ import {
   type ImportedPool,
   type ImportedService,
 } from "../../../importers/model/importedService.js";
-import { withHosts } from "../../../importers/scenario/pooledServices.js";
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { maxBy, unique } from "../../../kernel/collections.js";
+import { withHosts } from "../../scenario/pooledServices.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";
 import { findSwarmPlacementConstraint } from "./findings.js";
 import { HEARTBEAT, HOST_FAILURES, SWARM_RESTART } from "./groupToService.js";

@@ -7,15 +7,15 @@ import {
   type ImportedValueWithOrigin,
 } from "../../../importers/model/importedService.js";
 import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../importers/model/zones.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { sumBy } from "../../../kernel/collections.js";
 import {
   countHostsForServices,
   formatMebibytes,
   MEBIBYTE,
   withHosts,
   withRoomFor,
-} from "../../../importers/scenario/pooledServices.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
-import { sumBy } from "../../../kernel/collections.js";
+} from "../../scenario/pooledServices.js";
 import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { type ClusterNodes, TYPICAL_NODE } from "./clusterNodes.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts } from "./manifests.js";

@@ -4,9 +4,9 @@ import type {
   ImportedService,
   ImportedValueWithOrigin,
 } from "../../../../importers/model/importedService.js";
-import { importedValueToScenarioNotation } from "../../../../importers/scenario/toScenario.js";
 import type { LocatedConfigEntry } from "../../../../input/configFiles/configFileText.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../../../platforms/shared/settings/schemasByPlatform.js";
+import { importedValueToScenarioNotation } from "../../../scenario/toScenario.js";
 import type { ClusterType } from "./clusterTypes.js";
 import { findSetting, type StoreConfig } from "./storeConfig.js";
 
