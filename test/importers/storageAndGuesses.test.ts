@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { parseEndpoints } from "../../src/importers/catalog/parseEndpoints.js";
+import { parseEndpoints } from "../../src/review/catalog/parseEndpoints.js";
 import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { describeGraph, writeApp, writeEnv, writeIngress, writeObject } from "./graphHelpers.js";

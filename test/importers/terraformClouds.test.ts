@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { inferEnvironment } from "../../src/importers/catalog/environments.js";
 import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
+import { inferEnvironment } from "../../src/review/catalog/environments.js";
 import { cloudFormationImporter } from "../../src/review/formats/cloudformation/importer.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { importTexts } from "../repositoryImport/systemHelpers.js";

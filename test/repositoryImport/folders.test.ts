@@ -2,7 +2,6 @@
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { inferEnvironment } from "../../src/importers/catalog/environments.js";
 import {
   type FileTree,
   MAX_REPOSITORY_BYTES,
@@ -11,6 +10,7 @@ import {
 } from "../../src/importers/model/walkTree.js";
 import { reviewRepository } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
+import { inferEnvironment } from "../../src/review/catalog/environments.js";
 import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const SHOP = { "k8s/web.yaml": workload("web", 2, { API_URL: "http://api" }), "k8s/api.yaml": workload("api", 1) };

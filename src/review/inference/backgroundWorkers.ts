@@ -1,3 +1,4 @@
+import type { BackgroundWork } from "../../importers/model/configValueReader.js";
 import {
   getManagedName,
   getStoreKind,
@@ -8,8 +9,7 @@ import {
   listTargets,
   runsContainers,
   type ServiceWithConfigFormat,
-} from "../../importers/catalog/serviceTraits.js";
-import type { BackgroundWork } from "../../importers/model/configValueReader.js";
+} from "../catalog/serviceTraits.js";
 import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 
 /** Lists the workers that no request needs, such as queue consumers and schedulers. */

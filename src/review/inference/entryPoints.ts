@@ -1,3 +1,6 @@
+import type { ImportEvidence } from "../../importers/model/evidence.js";
+import type { ImportedService } from "../../importers/model/importedService.js";
+import { groupBy } from "../../kernel/collections.js";
 import {
   compareNames,
   describesDeployment,
@@ -9,11 +12,8 @@ import {
   listCalledServices,
   runsContainers,
   type ServiceWithConfigFormat,
-} from "../../importers/catalog/serviceTraits.js";
-import { hasWord } from "../../importers/catalog/words.js";
-import type { ImportEvidence } from "../../importers/model/evidence.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
-import { groupBy } from "../../kernel/collections.js";
+} from "../catalog/serviceTraits.js";
+import { hasWord } from "../catalog/words.js";
 
 /** A service that users reach, and how the files show it. */
 export interface ImportedEntryPoint extends ImportEvidence {

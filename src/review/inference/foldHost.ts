@@ -1,5 +1,5 @@
-import { isApplication, type ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
+import { isApplication, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { DOCKER_HOST } from "../formats/compose/importer.js";
 import { replaceFix } from "../rules/findings.js";
 import { findEntryPoints } from "./entryPoints.js";

@@ -1,5 +1,5 @@
-import type { ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import type { ConfigFinding, ImportedPool } from "../../importers/model/importedService.js";
+import type { ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { listImportedPools } from "../scenario/pooledServices.js";
 import { findEntryPoints } from "./entryPoints.js";
 

@@ -1,4 +1,7 @@
-import { classifyFolderRole } from "../../importers/catalog/auxiliaryRoles.js";
+import type { ImportedDependency } from "../../importers/model/importedService.js";
+import { getFileName, getFolder } from "../../importers/model/paths.js";
+import { groupBy, minBy } from "../../kernel/collections.js";
+import { classifyFolderRole } from "../catalog/auxiliaryRoles.js";
 import {
   getStoreKind,
   isApplication,
@@ -6,12 +9,9 @@ import {
   isUnnamedStore,
   listCalledServices,
   type ServiceWithConfigFormat,
-} from "../../importers/catalog/serviceTraits.js";
-import { mayMeanSameStore } from "../../importers/catalog/storeKinds.js";
-import { hasWord } from "../../importers/catalog/words.js";
-import type { ImportedDependency } from "../../importers/model/importedService.js";
-import { getFileName, getFolder } from "../../importers/model/paths.js";
-import { groupBy, minBy } from "../../kernel/collections.js";
+} from "../catalog/serviceTraits.js";
+import { mayMeanSameStore } from "../catalog/storeKinds.js";
+import { hasWord } from "../catalog/words.js";
 import { assumeHiddenEdges } from "./heuristics/registry.js";
 import { resolveCalls } from "./resolveCalls.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";

@@ -1,10 +1,14 @@
-import { classifyAuxiliaryRole, findIngressControllerKind } from "../../importers/catalog/auxiliaryRoles.js";
+import { getVariableName, type OtherUse } from "../../importers/model/evidence.js";
 import {
-  formatIngressHost,
-  getServiceLabel,
-  isInternalHost,
-  listNamePrefixes,
-} from "../../importers/catalog/hostNames.js";
+  type CalledAddress,
+  createUnmodeledService,
+  type ImportedDependency,
+} from "../../importers/model/importedService.js";
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
+import { groupBy, unique } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
+import { classifyAuxiliaryRole, findIngressControllerKind } from "../catalog/auxiliaryRoles.js";
+import { formatIngressHost, getServiceLabel, isInternalHost, listNamePrefixes } from "../catalog/hostNames.js";
 import {
   compareNames,
   getManagedName,
@@ -15,7 +19,7 @@ import {
   runsContainers,
   runsOnContainerService,
   type ServiceWithConfigFormat,
-} from "../../importers/catalog/serviceTraits.js";
+} from "../catalog/serviceTraits.js";
 import {
   areCompatibleKinds,
   findStoreKind,
@@ -24,17 +28,8 @@ import {
   pickStoreKind,
   SPECIAL_PURPOSE_STORE,
   type StoreKind,
-} from "../../importers/catalog/storeKinds.js";
-import { listDistinctiveWords } from "../../importers/catalog/words.js";
-import { getVariableName, type OtherUse } from "../../importers/model/evidence.js";
-import {
-  type CalledAddress,
-  createUnmodeledService,
-  type ImportedDependency,
-} from "../../importers/model/importedService.js";
-import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
-import { groupBy, unique } from "../../kernel/collections.js";
-import { getOrCompute } from "../../kernel/memoize.js";
+} from "../catalog/storeKinds.js";
+import { listDistinctiveWords } from "../catalog/words.js";
 
 type Service = ServiceWithConfigFormat;
 

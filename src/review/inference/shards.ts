@@ -1,10 +1,6 @@
-import {
-  listTargets,
-  runsOnContainerService,
-  type ServiceWithConfigFormat,
-} from "../../importers/catalog/serviceTraits.js";
 import { isSetInSettings } from "../../importers/model/evidence.js";
 import type { RuleCode } from "../../importers/model/rules.js";
+import { listTargets, runsOnContainerService, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { listNeededServices } from "./entryPoints.js";
 
 type Service = ServiceWithConfigFormat;

@@ -1,4 +1,3 @@
-import { DEFAULT_ENVIRONMENT } from "../../importers/catalog/environments.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -16,6 +15,7 @@ import { formatTargetName } from "../../report/format/labels.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview, RepositoryReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { DEFAULT_ENVIRONMENT } from "../catalog/environments.js";
 import { isSettingsFile } from "../repository/findDeployables.js";
 import { formatSeconds } from "./findingText.js";
 import { describeUnmodeledCauses, isBelowModelLimit } from "./modelLimitText.js";

@@ -1,12 +1,3 @@
-import {
-  CLOUD,
-  type Deployable,
-  findEnvironmentsOwner,
-  findSideFolder,
-  inferEnvironment,
-  isForDevelopers,
-  stripEnvironmentFromPath,
-} from "../../importers/catalog/environments.js";
 import type { UnmodeledConfigItem } from "../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import { getFileName, getFolder, isInFolder, joinPath } from "../../importers/model/paths.js";
@@ -27,6 +18,15 @@ import {
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
+import {
+  CLOUD,
+  type Deployable,
+  findEnvironmentsOwner,
+  findSideFolder,
+  inferEnvironment,
+  isForDevelopers,
+  stripEnvironmentFromPath,
+} from "../catalog/environments.js";
 import { cloudFormationImporter } from "../formats/cloudformation/importer.js";
 import { isForLocalTesting } from "../formats/cloudformation/template.js";
 import { composeImporter } from "../formats/compose/importer.js";

@@ -1,18 +1,18 @@
-import { classifyAuxiliaryRole } from "../../importers/catalog/auxiliaryRoles.js";
+import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
+import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
+import { isInFolder } from "../../importers/model/paths.js";
+import type { RepositoryFiles } from "../../importers/model/project.js";
+import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
 import {
   getManagedName,
   getStoreKind,
   isInfrastructure,
   isWorker,
   runsOnContainerService,
-} from "../../importers/catalog/serviceTraits.js";
-import { findStoreKind } from "../../importers/catalog/storeKinds.js";
-import { listDistinctiveWords } from "../../importers/catalog/words.js";
-import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import { isInFolder } from "../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
-import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
+} from "../catalog/serviceTraits.js";
+import { findStoreKind } from "../catalog/storeKinds.js";
+import { listDistinctiveWords } from "../catalog/words.js";
 import { parseKubernetesManifests } from "../formats/kubernetes/manifests.js";
 import type { ImportedSystem } from "./importSystem.js";
 

@@ -1,14 +1,3 @@
-import { classifyAuxiliaryRole } from "../../importers/catalog/auxiliaryRoles.js";
-import {
-  DEFAULT_ENVIRONMENT,
-  type EnvironmentError,
-  filterByEnvironment,
-  findRivalEnvironment,
-  isForDevelopers,
-  type SelectedEnvironment,
-  selectEnvironment,
-} from "../../importers/catalog/environments.js";
-import { runsOnContainerService } from "../../importers/catalog/serviceTraits.js";
 import type { ImportProblem } from "../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
@@ -19,6 +8,17 @@ import type { Repository } from "../../importers/model/walkTree.js";
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
+import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
+import {
+  DEFAULT_ENVIRONMENT,
+  type EnvironmentError,
+  filterByEnvironment,
+  findRivalEnvironment,
+  isForDevelopers,
+  type SelectedEnvironment,
+  selectEnvironment,
+} from "../catalog/environments.js";
+import { runsOnContainerService } from "../catalog/serviceTraits.js";
 import { composeImporter } from "../formats/compose/importer.js";
 import { findSoleMachine } from "../inference/foldHost.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";

@@ -1,5 +1,4 @@
 import { findArchitecture } from "../../architectures/registry.js";
-import type { ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import {
   type BackgroundWork,
   ImportDiagnostics,
@@ -22,6 +21,7 @@ import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import type { ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import {
   adviseOnHelmValues,

@@ -1,15 +1,15 @@
 // Repositories often hold the same system several times: for each cloud, as one file and as a folder, or for
 // environments with unusual names. Such installations are recognized by the services that they define.
 
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy, sumBy, unique } from "../../kernel/collections.js";
 import {
   CLOUD,
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
   isForDevelopers,
   type SelectedEnvironment,
-} from "../../importers/catalog/environments.js";
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { groupBy, sumBy, unique } from "../../kernel/collections.js";
+} from "../catalog/environments.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import type { Footprint } from "./footprints.js";
 

@@ -1,15 +1,15 @@
-import { classifyAuxiliaryRole } from "../../importers/catalog/auxiliaryRoles.js";
+import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
+import { isInFolder, joinPath } from "../../importers/model/paths.js";
+import type { RepositoryFiles } from "../../importers/model/project.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
 import {
   DEFAULT_ENVIRONMENT,
   type EnvironmentError,
   isForDevelopers,
   type SelectedEnvironment,
-} from "../../importers/catalog/environments.js";
-import { isIngressController } from "../../importers/catalog/serviceTraits.js";
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import { isInFolder, joinPath } from "../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+} from "../catalog/environments.js";
+import { isIngressController } from "../catalog/serviceTraits.js";
 import type { ImportedSystem } from "./importSystem.js";
 
 /** Files that hold more services than this are a system of their own, whatever the environments add. */

@@ -1,5 +1,5 @@
-import { listCalledServices, type ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
+import { listCalledServices, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { breakCycles } from "../inference/breakCycles.js";
 import { findEntryPoints, type ImportedEntryPoint } from "../inference/entryPoints.js";
 import { dropUncalledUnknowns, type EdgeEvidence, inferEdges } from "../inference/inferEdges.js";

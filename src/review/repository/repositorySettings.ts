@@ -1,4 +1,3 @@
-import type { EnvironmentError } from "../../importers/catalog/environments.js";
 import { joinPath } from "../../importers/model/paths.js";
 import type { FileTree, Repository } from "../../importers/model/walkTree.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
@@ -8,6 +7,7 @@ import {
   MAX_REPORTED_INPUT_ERRORS,
 } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import type { EnvironmentError } from "../catalog/environments.js";
 import { parseRepositorySettings, type RepositorySettings } from "../settings/parseSettings.js";
 import { applyVariables, checkVariablesAreUsed } from "./deploymentVariables.js";
 import { isSettingsFile } from "./findDeployables.js";

@@ -1,5 +1,5 @@
-import { getStoreKind, isInfrastructure } from "../../importers/catalog/serviceTraits.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
+import { getStoreKind, isInfrastructure } from "../catalog/serviceTraits.js";
 import {
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,

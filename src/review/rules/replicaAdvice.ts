@@ -1,13 +1,13 @@
 // A second replica helps only if the application can run twice. These steps qualify that advice.
 
+import type { ConfigFinding, ImportedService } from "../../importers/model/importedService.js";
+import { memoize } from "../../kernel/memoize.js";
 import {
   getStoreKind,
   runsContainers,
   runsOnContainerService,
   type ServiceWithConfigFormat,
-} from "../../importers/catalog/serviceTraits.js";
-import type { ConfigFinding, ImportedService } from "../../importers/model/importedService.js";
-import { memoize } from "../../kernel/memoize.js";
+} from "../catalog/serviceTraits.js";
 import { addCaveat, replaceFix } from "./findings.js";
 
 const FORBIDS_REPLICAS =

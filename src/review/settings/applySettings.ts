@@ -1,4 +1,3 @@
-import { listTargets, type ServiceWithConfigFormat } from "../../importers/catalog/serviceTraits.js";
 import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../../importers/model/evidence.js";
 import {
@@ -12,6 +11,7 @@ import {
   type Problem,
 } from "../../input/diagnostics/inputProblem.js";
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
+import { listTargets, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
 import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
 import { addOutsideServices } from "./outsideServices.js";

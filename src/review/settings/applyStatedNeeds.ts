@@ -1,6 +1,6 @@
-import { listCalledServices, listTargets } from "../../importers/catalog/serviceTraits.js";
 import { createSettingsEvidence, isSetInSettings } from "../../importers/model/evidence.js";
 import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
+import { listCalledServices, listTargets } from "../catalog/serviceTraits.js";
 import { type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
 
 /**

@@ -1,6 +1,6 @@
-import { listCalledServices, listTargets } from "../../importers/catalog/serviceTraits.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import type { RequestPath } from "../../importers/model/requestPaths.js";
+import { listCalledServices, listTargets } from "../catalog/serviceTraits.js";
 import type { ServiceGraph } from "../inference/modeledSystem.js";
 import { isCarrier } from "../repository/unknownApplications.js";
 import { explainNeverWorks } from "../scenario/fatalFindings.js";

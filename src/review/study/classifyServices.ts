@@ -1,7 +1,6 @@
 // The files show who has whose address, but not whether requests fail without it. So each service is needed, optional or
 // unconfirmed, and only hasim.yaml settles the last.
 
-import { describesDeployment, getStoreKind, listTargets } from "../../importers/catalog/serviceTraits.js";
 import {
   type ImportEvidence,
   isAssumedEvidence,
@@ -11,6 +10,7 @@ import {
 import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
 import { groupBy, minBy } from "../../kernel/collections.js";
 import type { ServiceStatus } from "../../results/systemReviewSchemas.js";
+import { describesDeployment, getStoreKind, listTargets } from "../catalog/serviceTraits.js";
 import { listNeededServices } from "../inference/entryPoints.js";
 import { listServicesThatUsersNeed, type ServiceGraph } from "../inference/modeledSystem.js";
 import { isCarrier, isStore } from "../repository/unknownApplications.js";

@@ -1,8 +1,8 @@
-import { isWorker, listTargets } from "../../importers/catalog/serviceTraits.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { parseFraction } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { DowntimeRange, OpenQuestion } from "../../results/systemReviewSchemas.js";
+import { isWorker, listTargets } from "../catalog/serviceTraits.js";
 import { listNeededServices } from "../inference/entryPoints.js";
 import { isStore } from "../repository/unknownApplications.js";
 import { classifyServices, type ServiceNeed, withAnswers } from "./classifyServices.js";

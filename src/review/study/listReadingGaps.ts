@@ -1,10 +1,10 @@
-import { getManagedName } from "../../importers/catalog/serviceTraits.js";
 import { isRouteVia, isSetInSettings } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { getFolder } from "../../importers/model/paths.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import { getManagedName } from "../catalog/serviceTraits.js";
 import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import type { ImportedSystem } from "../repository/importSystem.js";

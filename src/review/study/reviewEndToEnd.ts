@@ -1,5 +1,3 @@
-import { getStoreKind, listCalledServices, runsManagedCode } from "../../importers/catalog/serviceTraits.js";
-import { findStoreKind } from "../../importers/catalog/storeKinds.js";
 import { type EvidenceBasis, getVariableName, isAssumedEvidence } from "../../importers/model/evidence.js";
 import type { ImportedService } from "../../importers/model/importedService.js";
 import { formatDistinctNames } from "../../importers/model/listHelpers.js";
@@ -7,6 +5,8 @@ import { describeRole } from "../../importers/model/roles.js";
 import { RULES } from "../../importers/model/rules.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import { getStoreKind, listCalledServices, runsManagedCode } from "../catalog/serviceTraits.js";
+import { findStoreKind } from "../catalog/storeKinds.js";
 import {
   createModeledServiceResolver,
   listNeededUnmodeledServices,

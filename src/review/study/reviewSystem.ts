@@ -1,4 +1,3 @@
-import { getStoreKind } from "../../importers/catalog/serviceTraits.js";
 import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -10,6 +9,7 @@ import type { Estimate } from "../../results/runResult.js";
 import type { EndToEndReview, RepositoryReview } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { ROUND_NUMBER_TIMEOUTS } from "../../study/suggestShorterTimeout.js";
+import { getStoreKind } from "../catalog/serviceTraits.js";
 import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import { restoreSecondaryServices } from "../inference/secondaryServices.js";
 import type { ImportedSystem } from "../repository/importSystem.js";

@@ -1,7 +1,7 @@
-import { listTargets } from "../../importers/catalog/serviceTraits.js";
 import { isAssumedEvidence, isStructuralEvidence } from "../../importers/model/evidence.js";
 import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
 import { groupBy } from "../../kernel/collections.js";
+import { listTargets } from "../catalog/serviceTraits.js";
 import { listNeededServices } from "../inference/entryPoints.js";
 import { listServicesThatUsersNeed, type ServiceGraph } from "../inference/modeledSystem.js";
 import { isCarrier } from "../repository/unknownApplications.js";

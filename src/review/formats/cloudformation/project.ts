@@ -1,4 +1,3 @@
-import { inferEnvironment, isForDevelopers } from "../../../importers/catalog/environments.js";
 import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
 import type { Project, ProjectFormat, RepositoryFiles } from "../../../importers/model/project.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../../input/configFiles/configFileText.js";
@@ -10,6 +9,7 @@ import {
 import { createYamlMapping, withYamlEntries } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, maxBy, minBy } from "../../../kernel/collections.js";
 import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
+import { inferEnvironment, isForDevelopers } from "../../catalog/environments.js";
 import { ENVIRONMENT_PARAMETER } from "./environmentParameters.js";
 import { cloudFormationImporter } from "./importer.js";
 import { isSamConfig, parseSamOverrides } from "./samConfig.js";

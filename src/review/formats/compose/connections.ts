@@ -1,8 +1,3 @@
-import { findAddressesInCommand, findAddressesInEnvironment } from "../../../importers/catalog/addresses.js";
-import { isFeatureDisabled } from "../../../importers/catalog/disabledFeatures.js";
-import { hasWorkerName, listTargets } from "../../../importers/catalog/serviceTraits.js";
-import { findStoreKind, findStoreKindByPort } from "../../../importers/catalog/storeKinds.js";
-import { hasWord } from "../../../importers/catalog/words.js";
 import {
   createRouteEvidence,
   type ImportEvidence,
@@ -14,6 +9,11 @@ import { getFileName, joinPath } from "../../../importers/model/paths.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
+import { findAddressesInCommand, findAddressesInEnvironment } from "../../catalog/addresses.js";
+import { isFeatureDisabled } from "../../catalog/disabledFeatures.js";
+import { hasWorkerName, listTargets } from "../../catalog/serviceTraits.js";
+import { findStoreKind, findStoreKindByPort } from "../../catalog/storeKinds.js";
+import { hasWord } from "../../catalog/words.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { type ComposeContainer, type ComposeDeployment, getCommandText } from "./containers.js";
 import { listNginxMounts } from "./mountedConfigs.js";

@@ -1,8 +1,3 @@
-import {
-  type ContainerImageTraits,
-  classifyContainerImage,
-} from "../../../importers/catalog/classifyContainerImage.js";
-import { hasWord } from "../../../importers/catalog/words.js";
 import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../../importers/model/configValueReader.js";
 import {
   assumeOverridableCount,
@@ -17,6 +12,8 @@ import {
   type SourceLocation,
 } from "../../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { type ContainerImageTraits, classifyContainerImage } from "../../catalog/classifyContainerImage.js";
+import { hasWord } from "../../catalog/words.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeApplication } from "./loadApplication.js";
 

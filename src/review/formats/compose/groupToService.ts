@@ -1,5 +1,3 @@
-import { classifyAuxiliaryRole } from "../../../importers/catalog/auxiliaryRoles.js";
-import { findStoreKind, splitStoreName } from "../../../importers/catalog/storeKinds.js";
 import {
   type ConfigFinding,
   createAssumedValue,
@@ -9,6 +7,8 @@ import {
 } from "../../../importers/model/importedService.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
+import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
+import { findStoreKind, splitStoreName } from "../../catalog/storeKinds.js";
 import { reportSingleInstance } from "../../rules/redundancy.js";
 import { assumeMinHealthyReplicas } from "../shared/replicaZonesAndFindings.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";

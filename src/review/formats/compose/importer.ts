@@ -1,5 +1,3 @@
-import { findStoreKind } from "../../../importers/catalog/storeKinds.js";
-import { toWords } from "../../../importers/catalog/words.js";
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import {
   type ConfigFinding,
@@ -14,6 +12,8 @@ import type { ImportedTextFile, SourceLocation } from "../../../input/configFile
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { findStoreKind } from "../../catalog/storeKinds.js";
+import { toWords } from "../../catalog/words.js";
 import { createFinding } from "../../rules/findings.js";
 import { connectComposeGroups } from "./connections.js";
 import {

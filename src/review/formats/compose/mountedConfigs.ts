@@ -1,5 +1,3 @@
-import { findAddressesInFile } from "../../../importers/catalog/addresses.js";
-import { inferEnvironment } from "../../../importers/catalog/environments.js";
 import { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import type { EvidenceBasis } from "../../../importers/model/evidence.js";
 import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
@@ -13,6 +11,8 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
+import { findAddressesInFile } from "../../catalog/addresses.js";
+import { inferEnvironment } from "../../catalog/environments.js";
 import { elasticsearchImporter } from "../elasticsearch/importer.js";
 import { etcdImporter } from "../etcd/importer.js";
 import { galeraImporter } from "../galera/importer.js";

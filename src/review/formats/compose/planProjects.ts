@@ -1,17 +1,17 @@
 // Decides which Compose files are used together, which are alternatives, and which the repository does not deploy.
 
-import { classifyContainerImage } from "../../../importers/catalog/classifyContainerImage.js";
+import { getFileName, getFolder, joinPath, listOuterFolders } from "../../../importers/model/paths.js";
+import type { Project } from "../../../importers/model/project.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { groupBy, unique } from "../../../kernel/collections.js";
+import { classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import {
   findSideFolder,
   inferEnvironment,
   isForDevelopers,
   stripEnvironmentFromPath,
-} from "../../../importers/catalog/environments.js";
-import { hasWord } from "../../../importers/catalog/words.js";
-import { getFileName, getFolder, joinPath, listOuterFolders } from "../../../importers/model/paths.js";
-import type { Project } from "../../../importers/model/project.js";
-import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { groupBy, unique } from "../../../kernel/collections.js";
+} from "../../catalog/environments.js";
+import { hasWord } from "../../catalog/words.js";
 import { canStart } from "./containers.js";
 import type { ComposeApplication } from "./loadApplication.js";
 

@@ -1,4 +1,3 @@
-import { findSideFolder, inferEnvironment } from "../../../importers/catalog/environments.js";
 import { countSharedParts, getFolder } from "../../../importers/model/paths.js";
 import type {
   FoundProjects,
@@ -7,6 +6,7 @@ import type {
   RepositoryFiles,
   SkippedFile,
 } from "../../../importers/model/project.js";
+import { findSideFolder, inferEnvironment } from "../../catalog/environments.js";
 import { findChildReleases } from "./appOfApps.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { readHelmfiles } from "./helmfiles.js";

@@ -1,4 +1,3 @@
-import { inferEnvironment } from "../../../importers/catalog/environments.js";
 import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
 import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
 import type { RepositoryFiles } from "../../../importers/model/project.js";
@@ -7,6 +6,7 @@ import type { RenderedYamlFile, YamlConfigNode } from "../../../input/configFile
 import { createYamlMapping, mapYamlTexts } from "../../../input/configFiles/yamlTreeEdits.js";
 import { unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { inferEnvironment } from "../../catalog/environments.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import type { Chart } from "./charts.js";
 import { resolveForEnvironment } from "./helmfileTemplates.js";

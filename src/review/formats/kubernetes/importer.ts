@@ -1,4 +1,3 @@
-import { findIngressControllerKind } from "../../../importers/catalog/auxiliaryRoles.js";
 import { type ImportDiagnostics, isEmbeddedFile, SCALED_TO_ZERO } from "../../../importers/model/configValueReader.js";
 import {
   type ConfigFinding,
@@ -16,6 +15,7 @@ import {
   UnparsableFileError,
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { findIngressControllerKind } from "../../catalog/auxiliaryRoles.js";
 import { addCaveat } from "../../rules/findings.js";
 import { gitOpsReleasesToServices, isGitOpsRelease, RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
 import { cloudRunToService, runsOnCloudRun } from "./cloudRun.js";

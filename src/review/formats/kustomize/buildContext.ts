@@ -1,4 +1,3 @@
-import { classifyAuxiliaryRole } from "../../../importers/catalog/auxiliaryRoles.js";
 import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
 import type { RepositoryFiles } from "../../../importers/model/project.js";
@@ -12,6 +11,7 @@ import {
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { measureYamlTree, relocateYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
+import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
 import { normalizeFieldNames } from "./fieldNames.js";
 import { KUSTOMIZATION_NAMES } from "./folderIndex.js";
 

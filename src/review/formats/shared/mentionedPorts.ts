@@ -1,6 +1,6 @@
-import { MAX_ADDRESS_VALUE_LENGTH } from "../../../importers/catalog/addresses.js";
 import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
 import { unique } from "../../../kernel/collections.js";
+import { MAX_ADDRESS_VALUE_LENGTH } from "../../catalog/addresses.js";
 
 /** Lists the numbers that could be ports in a container's commands, and in its variables such as PORT or LISTEN_ADDR. */
 export const listMentionedPorts = (

@@ -1,4 +1,4 @@
-import { toWords } from "../../../importers/catalog/words.js";
+import { toWords } from "../../catalog/words.js";
 
 const ARTIFACT =
   /(?:^|-)(?:(?<!(?:source|custom|vm|os|machine|node|boot|disk)-)image(?:-(?:tag|ur[il]|digest|ref))?|(?:artifact|package|zip)-(?:key|path|ur[il]))$/;

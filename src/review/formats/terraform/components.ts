@@ -1,4 +1,3 @@
-import { anyWord, toWords } from "../../../importers/catalog/words.js";
 import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../../importers/model/configValueReader.js";
 import {
   type ConfigFinding,
@@ -10,6 +9,7 @@ import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTr
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
+import { anyWord, toWords } from "../../catalog/words.js";
 import { createFinding, replaceFix } from "../../rules/findings.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";

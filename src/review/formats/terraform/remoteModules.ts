@@ -1,6 +1,6 @@
-import { anyWord, toWords } from "../../../importers/catalog/words.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { anyWord, toWords } from "../../catalog/words.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import type { ServiceKind } from "./serviceKind.js";
 

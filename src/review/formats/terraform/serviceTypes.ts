@@ -1,6 +1,6 @@
-import { findStoreKind, type StoreKind } from "../../../importers/catalog/storeKinds.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
+import { findStoreKind, type StoreKind } from "../../catalog/storeKinds.js";
 import { getAttribute, isAttributeTrue, listKnownNames } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { guessModuleKind } from "./remoteModules.js";

@@ -1,13 +1,13 @@
-import { getServiceLabel, isInternalHost } from "../../../importers/catalog/hostNames.js";
+import { groupBy, unique } from "../../../kernel/collections.js";
+import { getServiceLabel, isInternalHost } from "../../catalog/hostNames.js";
 import {
   getStoreKind,
   isApplication,
   listCalledServices,
   listTargets,
   type ServiceWithConfigFormat,
-} from "../../../importers/catalog/serviceTraits.js";
-import { findStoreKind, type StoreKind } from "../../../importers/catalog/storeKinds.js";
-import { groupBy, unique } from "../../../kernel/collections.js";
+} from "../../catalog/serviceTraits.js";
+import { findStoreKind, type StoreKind } from "../../catalog/storeKinds.js";
 import { nginxImporter } from "../../formats/nginx/importer.js";
 import { type CodeFolder, matchCodeFolders, toCommonName } from "./codeFolders.js";
 

@@ -5,8 +5,8 @@ import {
   isWorker,
   listCalledServices,
   type ServiceWithConfigFormat,
-} from "../../../importers/catalog/serviceTraits.js";
-import { hasWord } from "../../../importers/catalog/words.js";
+} from "../../catalog/serviceTraits.js";
+import { hasWord } from "../../catalog/words.js";
 import { type Heuristic, listNeeds, MAX_ASSUMED_CALLERS } from "./heuristic.js";
 
 type Service = ServiceWithConfigFormat;

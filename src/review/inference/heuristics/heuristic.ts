@@ -1,6 +1,6 @@
-import { listCalledServices, type ServiceWithConfigFormat } from "../../../importers/catalog/serviceTraits.js";
-import { hasWord } from "../../../importers/catalog/words.js";
 import { type HeuristicId, isMount } from "../../../importers/model/evidence.js";
+import { listCalledServices, type ServiceWithConfigFormat } from "../../catalog/serviceTraits.js";
+import { hasWord } from "../../catalog/words.js";
 
 type Service = ServiceWithConfigFormat;
 

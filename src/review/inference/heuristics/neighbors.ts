@@ -1,12 +1,12 @@
+import { groupBy } from "../../../kernel/collections.js";
 import {
   getStoreKind,
   isApplication,
   isWorker,
   listCalledServices,
   type ServiceWithConfigFormat,
-} from "../../../importers/catalog/serviceTraits.js";
-import { hasWord } from "../../../importers/catalog/words.js";
-import { groupBy } from "../../../kernel/collections.js";
+} from "../../catalog/serviceTraits.js";
+import { hasWord } from "../../catalog/words.js";
 import { findEntryPoints } from "../entryPoints.js";
 import { type Heuristic, listNeeds, listUsedServices, MAX_ASSUMED_CALLERS, type ProposedEdge } from "./heuristic.js";
 

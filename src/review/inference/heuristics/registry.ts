@@ -1,11 +1,11 @@
+import { createAssumedEvidence } from "../../../importers/model/evidence.js";
+import { groupBy } from "../../../kernel/collections.js";
 import {
   getStoreKind,
   isUnnamedStore,
   listCalledServices,
   type ServiceWithConfigFormat,
-} from "../../../importers/catalog/serviceTraits.js";
-import { createAssumedEvidence } from "../../../importers/model/evidence.js";
-import { groupBy } from "../../../kernel/collections.js";
+} from "../../catalog/serviceTraits.js";
 import { frontEndCalls, proxyRoutes, soleTarget } from "./frontDoors.js";
 import type { Heuristic, ProposedEdge } from "./heuristic.js";
 import { neighbors } from "./neighbors.js";

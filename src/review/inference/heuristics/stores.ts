@@ -1,11 +1,11 @@
+import { groupBy } from "../../../kernel/collections.js";
 import {
   getStoreKind,
   isApplication,
   listCalledServices,
   type ServiceWithConfigFormat,
-} from "../../../importers/catalog/serviceTraits.js";
-import { hasWord, listDistinctiveWords } from "../../../importers/catalog/words.js";
-import { groupBy } from "../../../kernel/collections.js";
+} from "../../catalog/serviceTraits.js";
+import { hasWord, listDistinctiveWords } from "../../catalog/words.js";
 import { findEntryPoints, listNeededServices } from "../entryPoints.js";
 import { type Heuristic, listUsedServices, MAX_ASSUMED_CALLERS } from "./heuristic.js";
 

@@ -1,7 +1,3 @@
-import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../../importers/catalog/auxiliaryRoles.js";
-import { formatIngressHost } from "../../../../importers/catalog/hostNames.js";
-import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../../../../importers/catalog/storeKinds.js";
-import { hasWord, listDistinctiveWords, toWords } from "../../../../importers/catalog/words.js";
 import { type ImportEvidence, isRouteVia, type OtherUse, pickEvidence } from "../../../../importers/model/evidence.js";
 import {
   type CalledAddress,
@@ -10,6 +6,10 @@ import {
   type ImportedService,
 } from "../../../../importers/model/importedService.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
+import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../catalog/auxiliaryRoles.js";
+import { formatIngressHost } from "../../../catalog/hostNames.js";
+import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../../../catalog/storeKinds.js";
+import { hasWord, listDistinctiveWords, toWords } from "../../../catalog/words.js";
 import { isGitOpsRelease } from "../../recognized/gitOpsReleases.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";

@@ -1,3 +1,7 @@
+import type { ImportEvidence } from "../../../../importers/model/evidence.js";
+import type { CalledAddress } from "../../../../importers/model/importedService.js";
+import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { getOrCompute } from "../../../../kernel/memoize.js";
 import {
   findAddressesInCommand,
   findAddressesInEnvironment,
@@ -5,14 +9,10 @@ import {
   findAddressesInVariable,
   isSecretKey,
   MAX_ADDRESS_VALUE_LENGTH,
-} from "../../../../importers/catalog/addresses.js";
-import { classifyAuxiliaryRole } from "../../../../importers/catalog/auxiliaryRoles.js";
-import { isFeatureDisabled } from "../../../../importers/catalog/disabledFeatures.js";
-import { findStoreKind } from "../../../../importers/catalog/storeKinds.js";
-import type { ImportEvidence } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
-import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import { getOrCompute } from "../../../../kernel/memoize.js";
+} from "../../../catalog/addresses.js";
+import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
+import { isFeatureDisabled } from "../../../catalog/disabledFeatures.js";
+import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesWorkload } from "../workloads.js";
 import type { ConfigEntry, ConfigSource } from "./configSources.js";

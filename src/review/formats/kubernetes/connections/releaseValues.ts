@@ -1,5 +1,3 @@
-import { findAddressesInVariable } from "../../../../importers/catalog/addresses.js";
-import { hasWord } from "../../../../importers/catalog/words.js";
 import {
   createRouteEvidence,
   createVariableEvidence,
@@ -7,6 +5,8 @@ import {
 } from "../../../../importers/model/evidence.js";
 import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { findAddressesInVariable } from "../../../catalog/addresses.js";
+import { hasWord } from "../../../catalog/words.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 

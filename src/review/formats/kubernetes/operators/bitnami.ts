@@ -1,8 +1,8 @@
 /** Bitnami's charts of data stores, read from their values. Source: bitnami/NAME/values.yaml of bitnami/charts. */
 
-import { classifyContainerImage } from "../../../../importers/catalog/classifyContainerImage.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
+import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
 import {
   isFalse,
   isTrue,

@@ -1,10 +1,10 @@
-import { classifyAuxiliaryRole } from "../../../../importers/catalog/auxiliaryRoles.js";
-import { findStoreKind } from "../../../../importers/catalog/storeKinds.js";
 import {
   type ConfigFinding,
   createUnmodeledService,
   type ImportedService,
 } from "../../../../importers/model/importedService.js";
+import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
+import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { reportSingleInstance } from "../../../rules/redundancy.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";

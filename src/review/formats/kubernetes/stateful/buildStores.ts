@@ -1,5 +1,4 @@
 import { majoritySize } from "../../../../cluster/quorum/majority.js";
-import type { DataProduct } from "../../../../importers/catalog/classifyContainerImage.js";
 import { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
 import {
   type ConfigFinding,
@@ -11,6 +10,7 @@ import type { RuleCode } from "../../../../importers/model/rules.js";
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
 import { sumBy } from "../../../../kernel/collections.js";
+import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
 import { createFinding } from "../../../rules/findings.js";
 import { checkVoterCount, reportSingleInstance } from "../../../rules/redundancy.js";
 import { needsSeveralNodes } from "../../../rules/writeCopyFindings.js";

@@ -1,9 +1,9 @@
+import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import {
   type ContainerImageTraits,
   classifyContainerImage,
   type DataProduct,
-} from "../../../../importers/catalog/classifyContainerImage.js";
-import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+} from "../../../catalog/classifyContainerImage.js";
 import type { ManifestIndex } from "../manifests.js";
 import type { KubernetesWorkload } from "../workloads.js";
 import { findEvidence, findSetting, listCommandWords, readPodConfig, type StoreConfig } from "./storeConfig.js";

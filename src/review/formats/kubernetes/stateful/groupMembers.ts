@@ -1,6 +1,6 @@
-import type { DataProduct } from "../../../../importers/catalog/classifyContainerImage.js";
 import { formatSourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
 import type { ClusterTypeName } from "./clusterTypes.js";
 import { listensOn, type StoreMember } from "./detectStore.js";
 import { findEvidence, findSetting, mergeConfigs } from "./storeConfig.js";

@@ -1,7 +1,5 @@
 // Hands the Kubernetes objects of all roots to the Kubernetes importer, and adds to its services what only Terraform shows.
 
-import { findAddressesInVariable } from "../../../../importers/catalog/addresses.js";
-import { isWorker } from "../../../../importers/catalog/serviceTraits.js";
 import type { EmbeddedFile, ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
 import {
   type CalledAddress,
@@ -13,6 +11,8 @@ import {
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { withYamlEntries } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
+import { findAddressesInVariable } from "../../../catalog/addresses.js";
+import { isWorker } from "../../../catalog/serviceTraits.js";
 import { addCaveat, createSettingsFix, replaceFix } from "../../../rules/findings.js";
 import { kubernetesImporter } from "../../kubernetes/importer.js";
 import { listAssumptions, readCount } from "../attributes.js";

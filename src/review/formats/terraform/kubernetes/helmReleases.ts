@@ -1,12 +1,12 @@
 // Translates a `helm_release` into the Kubernetes objects that its values show. Its chart is not read.
 
-import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../../importers/catalog/auxiliaryRoles.js";
-import { isWorker } from "../../../../importers/catalog/serviceTraits.js";
-import { findStoreKind, isProduct } from "../../../../importers/catalog/storeKinds.js";
-import { anyWord, toWords } from "../../../../importers/catalog/words.js";
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { createYamlMapping, setYamlPath, withYamlEntries } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { unique } from "../../../../kernel/collections.js";
+import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../catalog/auxiliaryRoles.js";
+import { isWorker } from "../../../catalog/serviceTraits.js";
+import { findStoreKind, isProduct } from "../../../catalog/storeKinds.js";
+import { anyWord, toWords } from "../../../catalog/words.js";
 import { mergeValues } from "../../helm/inlineValues.js";
 import { createHelmRelease } from "../../helm/unmodeledRelease.js";
 import { listKnownNames } from "../attributes.js";

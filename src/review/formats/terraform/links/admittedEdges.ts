@@ -1,4 +1,4 @@
-import { isWorker } from "../../../../importers/catalog/serviceTraits.js";
+import { isWorker } from "../../../catalog/serviceTraits.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";

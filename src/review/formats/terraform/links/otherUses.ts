@@ -1,8 +1,8 @@
-import { findAddressesInVariable } from "../../../../importers/catalog/addresses.js";
-import { findStoreKind } from "../../../../importers/catalog/storeKinds.js";
-import { anyWord, toWords } from "../../../../importers/catalog/words.js";
 import { getVariableName, type OtherUse } from "../../../../importers/model/evidence.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import { findAddressesInVariable } from "../../../catalog/addresses.js";
+import { findStoreKind } from "../../../catalog/storeKinds.js";
+import { anyWord, toWords } from "../../../catalog/words.js";
 import type { CloudComponent } from "../components.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { type CloudProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";

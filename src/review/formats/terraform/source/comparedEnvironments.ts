@@ -1,5 +1,5 @@
-import { inferEnvironment } from "../../../../importers/catalog/environments.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import { inferEnvironment } from "../../../catalog/environments.js";
 
 const NAME = "(?:env|environment|stage)(?:_name)?";
 const DECLARATION = new RegExp(`^variable[ \\t]+"?${NAME}"?[ \\t]*\\{`, "im");

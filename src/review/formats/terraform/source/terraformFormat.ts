@@ -1,4 +1,3 @@
-import { inferEnvironment } from "../../../../importers/catalog/environments.js";
 import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
 import { ignoreUnparsable } from "../../../../importers/model/ignoreUnparsable.js";
 import {
@@ -17,6 +16,7 @@ import {
   type RepositoryFiles,
 } from "../../../../importers/model/project.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import { inferEnvironment } from "../../../catalog/environments.js";
 import { findComparedEnvironments } from "./comparedEnvironments.js";
 import { evaluateOrUnknown } from "./evaluateExpression.js";
 import { ENVIRONMENT_VARIABLE, evaluateRootModule } from "./evaluateRootModule.js";

@@ -1,4 +1,3 @@
-import { findSideFolder, inferEnvironment } from "../../../../importers/catalog/environments.js";
 import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
 import {
   findTopFolder,
@@ -10,6 +9,7 @@ import {
 import type { Project, RepositoryFiles } from "../../../../importers/model/project.js";
 import { catchUnparsable, UnparsableFileError } from "../../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import { findSideFolder, inferEnvironment } from "../../../catalog/environments.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { isKnownRegistryModule } from "../registryModules/translateModule.js";
 import { buildEvaluatedFile, instantiateRootModule } from "./evaluateRootModule.js";

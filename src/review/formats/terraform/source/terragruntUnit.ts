@@ -1,4 +1,3 @@
-import { inferEnvironment, isForDevelopers } from "../../../../importers/catalog/environments.js";
 import {
   findTopFolder,
   getFileName,
@@ -9,6 +8,7 @@ import {
 } from "../../../../importers/model/paths.js";
 import { groupBy } from "../../../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../../../kernel/memoize.js";
+import { inferEnvironment, isForDevelopers } from "../../../catalog/environments.js";
 import { formatResourceReference } from "../valueMarkers.js";
 import { evaluateMember } from "./blocks.js";
 import { toEntries, toKnownText } from "./conversions.js";
