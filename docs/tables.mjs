@@ -8,7 +8,6 @@ import { USUAL_DESIGNS } from "../dist/architectures/usualDesigns.js";
 import { listFlagNames } from "../dist/cli/flags/flagAliases.js";
 import { FLAG_SYNONYMS } from "../dist/cli/flags/flagSynonyms.js";
 import { INJECTED_FAULT_KINDS } from "../dist/cluster/faultInjection/injectedFault.js";
-import { RULES } from "../dist/importers/model/rules.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";
@@ -23,6 +22,7 @@ import { getPlatform } from "../dist/platforms/registry.js";
 import { resolvePlatformSettings } from "../dist/platforms/shared/settings/platformDefaults.js";
 import { getMaxRoundTrip } from "../dist/platforms/siteAbilities.js";
 import { IMPORTERS } from "../dist/review/formats/registry.js";
+import { RULES } from "../dist/review/model/rules.js";
 import { getReactionCoverage } from "../dist/study/drill/unmodeledReactions.js";
 
 const here = new URL(".", import.meta.url);

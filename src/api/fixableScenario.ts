@@ -1,6 +1,6 @@
 import { parse, type ScalarTag, stringify, type Tags } from "yaml";
-import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
 import { serializeDuration } from "../input/units/duration.js";
+import type { ConfigFinding, ImportedService } from "../review/model/importedService.js";
 import type { ImportedSystem } from "../review/repository/importSystem.js";
 import { formatServicesAsScenario, patchImportedService } from "../review/scenario/toScenario.js";
 import { draftScenario, type ScenarioDraft } from "../review/study/systemToScenario.js";

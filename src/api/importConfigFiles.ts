@@ -1,8 +1,8 @@
-import { openMemoryTree } from "../importers/model/memoryTree.js";
 import { createImportedTextFile } from "../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../input/units/duration.js";
 import type { ConfigReview, ImportResult } from "../results/configImportAndReviewSchemas.js";
+import { openMemoryTree } from "../review/model/memoryTree.js";
 import { type ImportedSystem, importSystemFromFiles } from "../review/repository/importSystem.js";
 import { reviewImportedSystem } from "../review/study/reviewSystem.js";
 import { withDefaultScope } from "../review/study/systemScope.js";

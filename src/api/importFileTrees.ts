@@ -1,11 +1,11 @@
-import type { SkippedFile } from "../importers/model/project.js";
-import { type FileTree, openRepository, RepositoryLimitError } from "../importers/model/walkTree.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
 import type { InvalidInputResult, Problem } from "../input/diagnostics/inputProblem.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { groupBy } from "../kernel/collections.js";
 import type { HelmRenderer } from "../review/formats/helm/renderer.js";
 import { isTerraformSourceFile } from "../review/formats/terraform/source/terraformFormat.js";
+import type { SkippedFile } from "../review/model/project.js";
+import { type FileTree, openRepository, RepositoryLimitError } from "../review/model/walkTree.js";
 import type { ImportedRepository, RepositoryImportOptions } from "../review/repository/importRepository.js";
 import { listProjectFormats } from "../review/repository/projectFormats.js";
 import {

@@ -1,7 +1,5 @@
 import { explainEmptyRepository } from "../api/importFileTrees.js";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import { ImportDiagnostics } from "../importers/model/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../importers/model/importedService.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
 import { createInputError, InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
@@ -11,6 +9,8 @@ import { sumBy, unique } from "../kernel/collections.js";
 import { quoteShellWord } from "../report/format/assumptionsAndProvenance.js";
 import { countWorkloadsInYamlText } from "../review/formats/kubernetes/manifests.js";
 import { listNeededUnmodeledServices } from "../review/inference/modeledSystem.js";
+import { ImportDiagnostics } from "../review/model/configValueReader.js";
+import type { ConfigFinding, ImportedService } from "../review/model/importedService.js";
 import { formatConfigImportHeader } from "../review/report/importText.js";
 import { type ImportedSystem, importSystemFromFiles } from "../review/repository/importSystem.js";
 import { isReplacedInAnotherZone } from "../review/repository/serviceOverrides.js";

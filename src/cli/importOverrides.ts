@@ -1,11 +1,11 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
-import type { ImportedService } from "../importers/model/importedService.js";
-import { formatDistinctNames } from "../importers/model/listHelpers.js";
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { stripNounFromCount } from "../input/document/coerceScalar.js";
 import { findSchemasAtPath } from "../input/document/keyAliases.js";
 import { parseYaml } from "../input/yaml/parseYaml.js";
 import { unique } from "../kernel/collections.js";
+import type { ImportedService } from "../review/model/importedService.js";
+import { formatDistinctNames } from "../review/model/listHelpers.js";
 import type { ImportedSystem } from "../review/repository/importSystem.js";
 import {
   overrideNodeCount,

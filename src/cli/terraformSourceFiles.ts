@@ -1,8 +1,5 @@
 import { relative, sep } from "node:path";
 import { loadHclParser } from "../api/hclParser.js";
-import { ImportDiagnostics } from "../importers/model/configValueReader.js";
-import { joinPath } from "../importers/model/paths.js";
-import type { RepositoryFiles } from "../importers/model/project.js";
 import { type ImportedTextFile, normalizeLineEnds, UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { decodeLeniently } from "../input/configFiles/decodeText.js";
 import { createInputError, InputError } from "../input/diagnostics/inputError.js";
@@ -11,6 +8,9 @@ import { groupBy } from "../kernel/collections.js";
 import { isModuleFile } from "../review/formats/terraform/source/moduleSource.js";
 import { createTerraformFormat } from "../review/formats/terraform/source/terraformFormat.js";
 import { isVariableFile } from "../review/formats/terraform/source/variableFiles.js";
+import { ImportDiagnostics } from "../review/model/configValueReader.js";
+import { joinPath } from "../review/model/paths.js";
+import type { RepositoryFiles } from "../review/model/project.js";
 import { readInputBytes, readThirdPartyFile } from "./inputFiles.js";
 
 const isTerraform = (path: string): boolean => isModuleFile(path) || isVariableFile(path);

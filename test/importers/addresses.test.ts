@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import type { CalledAddress } from "../../src/importers/model/importedService.js";
 import {
   findAddressesInCommand,
   findAddressesInFile,
   findAddressesInVariable,
 } from "../../src/review/catalog/addresses.js";
 import { classifyAuxiliaryRole } from "../../src/review/catalog/auxiliaryRoles.js";
+import type { CalledAddress } from "../../src/review/model/importedService.js";
 
 const at = { file: "app.yaml", line: 10 };
 

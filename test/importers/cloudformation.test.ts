@@ -1,13 +1,13 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import type { RepositoryFiles } from "../../src/importers/model/project.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { cloudFormationImporter, translateTemplates } from "../../src/review/formats/cloudformation/importer.js";
 import { cloudFormationProjectFormat } from "../../src/review/formats/cloudformation/project.js";
 import { isCloudFormationTemplate } from "../../src/review/formats/cloudformation/template.js";
 import { getNestedTerraformAttribute } from "../../src/review/formats/terraform/parseResources.js";
 import { explainUnknownValue, listResourceReferences } from "../../src/review/formats/terraform/valueMarkers.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
+import type { RepositoryFiles } from "../../src/review/model/project.js";
 import {
   getImportErrors,
   importChecked,

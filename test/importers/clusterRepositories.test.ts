@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { explainEmptyRepository } from "../../src/api/importFileTrees.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import { createUnmodeledService } from "../../src/importers/model/importedService.js";
 import { parseEndpoints } from "../../src/review/catalog/parseEndpoints.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
+import { createUnmodeledService } from "../../src/review/model/importedService.js";
 import { type ImportedRepository, importRepository } from "../../src/review/repository/importRepository.js";
 import { linkServices } from "../../src/review/repository/linkServices.js";
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";

@@ -4,9 +4,9 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { RULES } from "../../src/importers/model/rules.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { MINUTE, YEAR } from "../../src/input/units/timeConstants.js";
+import { RULES } from "../../src/review/model/rules.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
 import { buildImportSummaryAndScenario } from "../../src/review/study/systemToScenario.js";

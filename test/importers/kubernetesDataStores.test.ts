@@ -1,10 +1,10 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { parseKubernetesManifests } from "../../src/review/formats/kubernetes/manifests.js";
 import { resolveDataStores } from "../../src/review/formats/kubernetes/stateful/resolveDataStores.js";
 import { parseKubernetesWorkloads } from "../../src/review/formats/kubernetes/workloads.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { importChecked, readExampleFile, testImporterProperties, testWithRealSample } from "./importHelpers.js";
 
 const toYaml = (...objects: object[]) => objects.map((object) => JSON.stringify(object)).join("\n");

@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
 import { stringify } from "yaml";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import type { Project, RepositoryFiles } from "../../src/importers/model/project.js";
 import { formatSourceLocation } from "../../src/input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
+import type { Project, RepositoryFiles } from "../../src/review/model/project.js";
 
 /** Files by path. An object stands for its YAML. */
 export type TestFiles = Readonly<Record<string, string | object>>;

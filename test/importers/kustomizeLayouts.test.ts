@@ -2,11 +2,11 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { filterByEnvironment } from "../../src/review/catalog/environments.js";
 import { parseKubernetesManifests } from "../../src/review/formats/kubernetes/manifests.js";
 import { kustomizeFormat } from "../../src/review/formats/kustomize/format.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { findDeployables } from "../../src/review/repository/findDeployables.js";
 import { createDeployment, createRepositoryFiles, renderProject, type TestFiles } from "./kustomizeHelpers.js";
 

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { parseKubernetesManifests } from "../../src/review/formats/kubernetes/manifests.js";
 import { gitOpsReleasesToServices } from "../../src/review/formats/recognized/gitOpsReleases.js";
 import { recognizeUnsupportedFile } from "../../src/review/formats/recognized/unsupportedFiles.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { detectImporter } from "../../src/review/repository/importSystem.js";
 import { getImportErrors, importChecked, readExampleFile, testWithRealSample } from "./importHelpers.js";
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../src/input/configFiles/yamlConfigTree.js";
 import { terraformImporter } from "../../src/review/formats/terraform/importer.js";
 import { getNestedTerraformAttribute } from "../../src/review/formats/terraform/parseResources.js";
@@ -9,6 +8,7 @@ import {
   formatUnknownValue,
   listResourceReferences,
 } from "../../src/review/formats/terraform/valueMarkers.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 
 import { evaluateFiles } from "./terraformSource/sourceHelpers.js";
 

@@ -1,6 +1,6 @@
 // For each rule, a repository that breaks it and a similar one that does not.
 
-import type { RuleCode } from "../../src/importers/model/rules.js";
+import type { RuleCode } from "../../src/review/model/rules.js";
 import { workload } from "../repositoryImport/repositoryHelpers.js";
 import { readExampleFile } from "./importHelpers.js";
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import { isConfigFileName } from "../../src/importers/model/walkTree.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { cloudFormationImporter } from "../../src/review/formats/cloudformation/importer.js";
 import { recognizeUnsupportedFile } from "../../src/review/formats/recognized/unsupportedFiles.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
+import { isConfigFileName } from "../../src/review/model/walkTree.js";
 import { read } from "./terraformSystemHelpers.js";
 
 const cloudRun = (name: string, env = "") =>

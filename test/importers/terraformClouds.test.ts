@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { inferEnvironment } from "../../src/review/catalog/environments.js";
 import { cloudFormationImporter } from "../../src/review/formats/cloudformation/importer.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { cloudFormationImporter } from "../../src/review/formats/cloudformation/importer.js";
 import { terraformImporter } from "../../src/review/formats/terraform/importer.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { runIn, writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";
 

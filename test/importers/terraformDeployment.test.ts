@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { cloudFormationImporter } from "../../src/review/formats/cloudformation/importer.js";
 import { terraformImporter } from "../../src/review/formats/terraform/importer.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { writeRepository } from "../repositoryImport/repositoryHelpers.js";
 import { read, render } from "./terraformSystemHelpers.js";
 

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { terraformImporter } from "../../src/review/formats/terraform/importer.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { serviceToScenarioValues } from "../../src/review/scenario/toScenario.js";
 import { findProjects } from "./terraformSource/sourceHelpers.js";
 

@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
 import { HOUR } from "../../src/input/units/timeConstants.js";
 import { terraformImporter } from "../../src/review/formats/terraform/importer.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { classifyServices } from "../../src/review/study/classifyServices.js";
 import { createSystemEstimator, type SystemEstimate } from "../../src/review/study/systemEstimator.js";

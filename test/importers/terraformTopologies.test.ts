@@ -1,11 +1,11 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
-import type { RepositoryFiles } from "../../src/importers/model/project.js";
 import { overridePreset } from "../../src/input/presets/catalog.js";
 import { cloudFormationProjectFormat } from "../../src/review/formats/cloudformation/project.js";
 import type { ParameterizedTemplateFile } from "../../src/review/formats/cloudformation/template.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
+import type { RepositoryFiles } from "../../src/review/model/project.js";
 import { fillInPresetValues } from "../../src/review/scenario/presetValues.js";
 import { importTexts } from "../repositoryImport/systemHelpers.js";
 import { read } from "./terraformSystemHelpers.js";

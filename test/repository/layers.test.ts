@@ -64,7 +64,7 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
     `export type { A } from "../request/planRequirements.js";`,
   ],
   ["every-planner-folder-in-a-layer", "planner/strange.ts", `export type { A } from "./elsewhere/a.js";`],
-  ["every-importer-folder-in-a-layer", "importers/model/strange.ts", `export type { A } from "../elsewhere/a.js";`],
+  ["every-importer-folder-in-a-layer", "review/model/strange.ts", `export type { A } from "../elsewhere/a.js";`],
   ["cluster-root-imports-types-only", "cluster/config.ts", `export { a } from "./node/a.js";`],
   ["every-cluster-folder-in-a-layer", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
   ["kernel-imports-down-only", "kernel/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],

@@ -1,7 +1,7 @@
 // @module-tag deep
 
 import { describe, expect, it } from "vitest";
-import { ImportDiagnostics } from "../../src/importers/model/configValueReader.js";
+import { ImportDiagnostics } from "../../src/review/model/configValueReader.js";
 import { checkAsJson, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const CALLERS = ["cart", "orders", "prices", "search"];

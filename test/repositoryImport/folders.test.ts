@@ -2,15 +2,15 @@
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { reviewRepository } from "../../src/index.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
+import { inferEnvironment } from "../../src/review/catalog/environments.js";
 import {
   type FileTree,
   MAX_REPOSITORY_BYTES,
   MAX_REPOSITORY_ENTRIES,
   openRepository,
-} from "../../src/importers/model/walkTree.js";
-import { reviewRepository } from "../../src/index.js";
-import { YEAR } from "../../src/input/units/timeConstants.js";
-import { inferEnvironment } from "../../src/review/catalog/environments.js";
+} from "../../src/review/model/walkTree.js";
 import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const SHOP = { "k8s/web.yaml": workload("web", 2, { API_URL: "http://api" }), "k8s/api.yaml": workload("api", 1) };

@@ -1,7 +1,7 @@
 // @module-tag deep
 
 import { describe, expect, it } from "vitest";
-import { createVariableEvidence, isAssumedEvidence } from "../../src/importers/model/evidence.js";
+import { createVariableEvidence, isAssumedEvidence } from "../../src/review/model/evidence.js";
 import { importTexts, writeEcsService } from "./systemHelpers.js";
 
 it("does not need the module that holds a service's image", () => {

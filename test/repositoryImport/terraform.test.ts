@@ -1,7 +1,7 @@
 import { join, relative } from "node:path";
 import { describe, expect, it } from "vitest";
 import { readRepository } from "../../src/cli/repository/readRepository.js";
-import { describeRole } from "../../src/importers/model/roles.js";
+import { describeRole } from "../../src/review/model/roles.js";
 import { workload, writeRepository } from "./repositoryHelpers.js";
 
 /** Imports a repository without simulating it, and describes its entry points, edges, findings and files in one line. */

@@ -1,10 +1,10 @@
 import { MAX_WORKERS_PER_NODE } from "../../cluster/workload/requestPolicy.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { parseDuration } from "../../input/units/duration.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseThroughput } from "../../input/units/throughput.js";
+import type { ImportedService } from "../../review/model/importedService.js";
+import { formatDistinctNames } from "../../review/model/listHelpers.js";
 import type { ImportedSystem } from "../../review/repository/importSystem.js";
 import { getServiceNodeCount } from "../../review/scenario/toScenario.js";
 import { checkOverload } from "../../review/study/checkOverload.js";

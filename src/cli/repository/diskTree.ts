@@ -1,8 +1,8 @@
 import { type Dirent, existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { getFolder } from "../../importers/model/paths.js";
-import type { FileTree, TreeEntry } from "../../importers/model/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { getFolder } from "../../review/model/paths.js";
+import type { FileTree, TreeEntry } from "../../review/model/walkTree.js";
 import { runGit } from "./runGit.js";
 
 /** Writes a path with forward slashes. */

@@ -1,9 +1,9 @@
-import { indexByFolder } from "../../importers/model/memoryTree.js";
-import { type FileTree, isConfigFileName, type TreeEntry } from "../../importers/model/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { indexByFolder } from "../../review/model/memoryTree.js";
+import { type FileTree, isConfigFileName, type TreeEntry } from "../../review/model/walkTree.js";
 import { toPortablePath } from "./diskTree.js";
 import { runGit } from "./runGit.js";
 

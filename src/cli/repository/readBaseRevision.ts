@@ -1,5 +1,5 @@
-import type { FileTree } from "../../importers/model/walkTree.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
+import type { FileTree } from "../../review/model/walkTree.js";
 import type { ImportedRepository } from "../../review/repository/importRepository.js";
 import { readRepositorySettings } from "../../review/repository/repositorySettings.js";
 import type { Revisions } from "../../review/study/compareRevisions.js";

@@ -1,8 +1,8 @@
 import { dirname } from "node:path";
 import { type FileTreeImportOptions, importFileTrees } from "../../api/importFileTrees.js";
-import type { FileTree } from "../../importers/model/walkTree.js";
 import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
+import type { FileTree } from "../../review/model/walkTree.js";
 import type { ImportedRepository } from "../../review/repository/importRepository.js";
 import type { SettingsTolerance } from "../../review/repository/repositorySettings.js";
 import type { Flags } from "../flags/flagHelpers.js";

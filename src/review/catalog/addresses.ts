@@ -1,12 +1,12 @@
+import { isLoopbackOrWildcardHost, type LocatedConfigEntry } from "../../input/configFiles/configFileText.js";
 import {
   createRouteEvidence,
   createVariableEvidence,
   type EvidenceBasis,
   getVariableName,
   type ImportEvidence,
-} from "../../importers/model/evidence.js";
-import type { CalledAddress } from "../../importers/model/importedService.js";
-import { isLoopbackOrWildcardHost, type LocatedConfigEntry } from "../../input/configFiles/configFileText.js";
+} from "../model/evidence.js";
+import type { CalledAddress } from "../model/importedService.js";
 import { type Endpoint, parseEndpoints } from "./parseEndpoints.js";
 import { findStoreKind, findStoreKindByPort, isProduct, pickStoreKind } from "./storeKinds.js";
 import { anyWord, toWords } from "./words.js";

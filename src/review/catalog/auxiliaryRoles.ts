@@ -1,4 +1,4 @@
-import type { AuxiliaryRole } from "../../importers/model/roles.js";
+import type { AuxiliaryRole } from "../model/roles.js";
 import { anyWord, toWords } from "./words.js";
 
 /** What is known about a workload or container when its role is decided. */

@@ -1,8 +1,8 @@
-import { getFileName, getFolder } from "../../importers/model/paths.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
+import { getFileName, getFolder } from "../model/paths.js";
 
 const PRODUCTION = "prod";
 

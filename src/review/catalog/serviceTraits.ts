@@ -1,4 +1,4 @@
-import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
+import type { ImportedDependency, ImportedService } from "../model/importedService.js";
 import { findIngressControllerKind } from "./auxiliaryRoles.js";
 import { findStoreKind, pickStoreKind, type StoreKind, splitStoreName } from "./storeKinds.js";
 import { hasWord } from "./words.js";

@@ -1,4 +1,4 @@
-import type { ConfigFileImporter } from "../../importers/model/importerInterface.js";
+import type { ConfigFileImporter } from "../model/importerInterface.js";
 import { cloudFormationImporter } from "./cloudformation/importer.js";
 import { composeImporter } from "./compose/importer.js";
 import { elasticsearchImporter } from "./elasticsearch/importer.js";

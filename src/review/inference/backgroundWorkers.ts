@@ -1,4 +1,3 @@
-import type { BackgroundWork } from "../../importers/model/configValueReader.js";
 import {
   getManagedName,
   getStoreKind,
@@ -10,6 +9,7 @@ import {
   runsContainers,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
+import type { BackgroundWork } from "../model/configValueReader.js";
 import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 
 /** Lists the workers that no request needs, such as queue consumers and schedulers. */

@@ -1,8 +1,8 @@
-import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
-import { isRouteVia } from "../../importers/model/evidence.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { compareNames, listTargets } from "../catalog/serviceTraits.js";
+import type { ImportDiagnostics } from "../model/configValueReader.js";
+import { isRouteVia } from "../model/evidence.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** Lists what a depth-first search reaches, each node after those it leads to. It skips and extends `seen`. */
 function listPostorder(

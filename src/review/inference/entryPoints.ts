@@ -1,5 +1,3 @@
-import type { ImportEvidence } from "../../importers/model/evidence.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
 import { groupBy } from "../../kernel/collections.js";
 import {
   compareNames,
@@ -14,6 +12,8 @@ import {
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
 import { hasWord } from "../catalog/words.js";
+import type { ImportEvidence } from "../model/evidence.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** A service that users reach, and how the files show it. */
 export interface ImportedEntryPoint extends ImportEvidence {

@@ -1,6 +1,6 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import { isApplication, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { DOCKER_HOST } from "../formats/compose/importer.js";
+import type { ImportedService } from "../model/importedService.js";
 import { replaceFix } from "../rules/findings.js";
 import { findEntryPoints } from "./entryPoints.js";
 

@@ -1,5 +1,5 @@
-import type { ConfigFinding, ImportedPool } from "../../importers/model/importedService.js";
 import type { ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
+import type { ConfigFinding, ImportedPool } from "../model/importedService.js";
 import { listImportedPools } from "../scenario/pooledServices.js";
 import { findEntryPoints } from "./entryPoints.js";
 

@@ -1,5 +1,3 @@
-import type { ImportedDependency } from "../../importers/model/importedService.js";
-import { getFileName, getFolder } from "../../importers/model/paths.js";
 import { groupBy, minBy } from "../../kernel/collections.js";
 import { classifyFolderRole } from "../catalog/auxiliaryRoles.js";
 import {
@@ -12,6 +10,8 @@ import {
 } from "../catalog/serviceTraits.js";
 import { mayMeanSameStore } from "../catalog/storeKinds.js";
 import { hasWord } from "../catalog/words.js";
+import type { ImportedDependency } from "../model/importedService.js";
+import { getFileName, getFolder } from "../model/paths.js";
 import { assumeHiddenEdges } from "./heuristics/registry.js";
 import { resolveCalls } from "./resolveCalls.js";
 import { dropUnlikelySharedEdges } from "./sharedSettings.js";

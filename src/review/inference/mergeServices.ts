@@ -1,8 +1,8 @@
-import type { ConfigFinding, ImportedService } from "../../importers/model/importedService.js";
 import { formatSourceLocation, isLoopbackOrWildcardHost } from "../../input/configFiles/configFileText.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { runsContainers, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
+import type { ConfigFinding, ImportedService } from "../model/importedService.js";
 import { createFinding } from "../rules/findings.js";
 import { importedValueToScenarioNotation, listImportedServiceFields } from "../scenario/toScenario.js";
 

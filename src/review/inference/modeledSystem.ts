@@ -1,5 +1,5 @@
-import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
 import { unique } from "../../kernel/collections.js";
+import type { ImportedDependency, ImportedService } from "../model/importedService.js";
 import { type ImportedEntryPoint, listNeededServices } from "./entryPoints.js";
 
 /** The services of a system, modeled or not, and those that users reach. */

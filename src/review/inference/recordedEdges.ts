@@ -1,12 +1,12 @@
 // A recorded call proves that an edge exists. It does not prove that the caller fails without it, and a missing call
 // proves nothing.
 
-import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
-import { createUnmodeledService, type ImportedDependency } from "../../importers/model/importedService.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { parseClusterHostName } from "../catalog/hostNames.js";
 import { getStoreKind, listCalledServices, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
+import type { ImportDiagnostics } from "../model/configValueReader.js";
+import { createUnmodeledService, type ImportedDependency } from "../model/importedService.js";
 import { toCommonName } from "./applicationCode/codeFolders.js";
 
 type Service = ServiceWithConfigFormat;

@@ -1,9 +1,3 @@
-import { getVariableName, type OtherUse } from "../../importers/model/evidence.js";
-import {
-  type CalledAddress,
-  createUnmodeledService,
-  type ImportedDependency,
-} from "../../importers/model/importedService.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
@@ -30,6 +24,8 @@ import {
   type StoreKind,
 } from "../catalog/storeKinds.js";
 import { listDistinctiveWords } from "../catalog/words.js";
+import { getVariableName, type OtherUse } from "../model/evidence.js";
+import { type CalledAddress, createUnmodeledService, type ImportedDependency } from "../model/importedService.js";
 
 type Service = ServiceWithConfigFormat;
 

@@ -1,5 +1,5 @@
-import type { UnmodeledConfigItem } from "../../importers/model/configValueReader.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
+import type { UnmodeledConfigItem } from "../model/configValueReader.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** The parts of an imported system that say what is modeled. */
 interface ModeledParts {

@@ -1,6 +1,6 @@
-import { isSetInSettings } from "../../importers/model/evidence.js";
-import type { RuleCode } from "../../importers/model/rules.js";
 import { listTargets, runsOnContainerService, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
+import { isSetInSettings } from "../model/evidence.js";
+import type { RuleCode } from "../model/rules.js";
 import { listNeededServices } from "./entryPoints.js";
 
 type Service = ServiceWithConfigFormat;

@@ -1,9 +1,9 @@
-import { getVariableName } from "../../importers/model/evidence.js";
-import type { ImportedDependency } from "../../importers/model/importedService.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { groupBy } from "../../kernel/collections.js";
 import { getStoreKind, isWorker, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { hasWord, listDistinctiveWords, toWords } from "../catalog/words.js";
+import { getVariableName } from "../model/evidence.js";
+import type { ImportedDependency } from "../model/importedService.js";
 
 interface ImportedEdge {
   readonly caller: ServiceWithConfigFormat;

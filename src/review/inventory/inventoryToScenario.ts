@@ -2,16 +2,16 @@
 
 import { sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory, InventoryCluster, Resources } from "../../importers/inventory/inventoryTypes.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
   type ImportedPool,
   type ImportedScenarioFields,
   type ImportedService,
-} from "../../importers/model/importedService.js";
-import { buildZoneFailureDomains } from "../../importers/model/zones.js";
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
+} from "../model/importedService.js";
+import { buildZoneFailureDomains } from "../model/zones.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { formatMebibytes, MEBIBYTE } from "../scenario/pooledServices.js";
 

@@ -1,7 +1,6 @@
 import { UNNAMED_CLUSTER as cluster, InventoryBuilder } from "../../importers/inventory/buildInventory.js";
 import { sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory, Resources } from "../../importers/inventory/inventoryTypes.js";
-import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import { formatSourceLocation, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
@@ -21,6 +20,7 @@ import {
   parseKubernetesWorkloads,
   sumPodRequests,
 } from "../formats/kubernetes/workloads.js";
+import { ImportDiagnostics } from "../model/configValueReader.js";
 
 /**
  * Reads the nodes that can run pods, and the pods' requests.

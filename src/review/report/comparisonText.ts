@@ -1,4 +1,3 @@
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -24,6 +23,7 @@ import type {
   RevisionComparison,
 } from "../../results/configImportAndReviewSchemas.js";
 import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
 import { groupAlikeFindings } from "../study/rankFindings.js";
 import {
   describeGaps,

@@ -1,5 +1,3 @@
-import { formatDistinctNames, joinDistinctNames } from "../../importers/model/listHelpers.js";
-import { getFolder } from "../../importers/model/paths.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -16,6 +14,8 @@ import {
 import { measureLine, wrapInline } from "../../report/format/wrapInline.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import { formatDistinctNames, joinDistinctNames } from "../model/listHelpers.js";
+import { getFolder } from "../model/paths.js";
 import { formatDowntime, formatSeconds } from "./findingText.js";
 import { formatNames } from "./nameLists.js";
 

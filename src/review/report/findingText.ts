@@ -1,5 +1,3 @@
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { findRule } from "../../importers/model/rules.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatYearlyRate } from "../../input/format/numbers.js";
@@ -27,6 +25,8 @@ import {
   FINDING_SEVERITIES,
 } from "../../results/configImportAndReviewSchemas.js";
 import type { Estimate } from "../../results/runResult.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
+import { findRule } from "../model/rules.js";
 
 type Severity = ConfigReviewFinding["severity"];
 type System = Pick<ConfigReview, "services" | "endToEnd">;

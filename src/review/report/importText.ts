@@ -1,11 +1,11 @@
-import type { ConfigFinding } from "../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { code, headline, list, paragraph, table } from "../../report/format/document.js";
 import { renderDocument, type TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
+import type { ConfigFinding } from "../model/importedService.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
 import { countFindings, getRuleTitle, markCodeSpans } from "./findingText.js";
 import { buildRepositoryFileSections } from "./repositoryFilesText.js";
 import {

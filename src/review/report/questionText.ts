@@ -1,4 +1,3 @@
-import { getFileName } from "../../importers/model/paths.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -10,6 +9,7 @@ import { code, type Inline, list, muted, paragraph, type Section, table } from "
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigReview } from "../../results/configImportAndReviewSchemas.js";
 import type { DowntimeRange, EndToEndReview, OpenQuestion } from "../../results/systemReviewSchemas.js";
+import { getFileName } from "../model/paths.js";
 import { isSettingsFile } from "../repository/findDeployables.js";
 import { formatSeconds } from "./findingText.js";
 

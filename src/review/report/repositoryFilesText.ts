@@ -1,11 +1,11 @@
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { getFolder } from "../../importers/model/paths.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { list, type Section, titledSection } from "../../report/format/document.js";
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigImportSummary } from "../../results/configImportAndReviewSchemas.js";
 import type { RepositoryReview } from "../../results/systemReviewSchemas.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
+import { getFolder } from "../model/paths.js";
 import { markCodeSpans } from "./findingText.js";
 
 /** Names a few files, or counts many and names their folders. */

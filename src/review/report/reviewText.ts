@@ -1,4 +1,3 @@
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -16,6 +15,7 @@ import {
 } from "../../report/format/document.js";
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
 import type { ConfigImportSummary, ConfigReview } from "../../results/configImportAndReviewSchemas.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
 import { isSettingsFile } from "../repository/findDeployables.js";
 import { groupAlikeFindings } from "../study/rankFindings.js";
 import { buildBaselineDiffSection } from "./baselineDiff.js";

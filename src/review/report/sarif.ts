@@ -1,8 +1,8 @@
-import { findRule } from "../../importers/model/rules.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../results/json.js";
+import { findRule } from "../model/rules.js";
 import { describeFindingEffect } from "./findingText.js";
 
 /** What a SARIF log needs from the program that writes it. */

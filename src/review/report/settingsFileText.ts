@@ -1,10 +1,10 @@
 import { stringify } from "yaml";
-import { describeRole } from "../../importers/model/roles.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
 import { nameSchema } from "../../input/document/nameSchema.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { OpenQuestion } from "../../results/systemReviewSchemas.js";
+import { describeRole } from "../model/roles.js";
 import type { ServiceNeed } from "../study/classifyServices.js";
 import type { RangeEstimate } from "../study/estimateRange.js";
 import { formatStake } from "./questionText.js";

@@ -1,13 +1,13 @@
-import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
-import type { Repository } from "../../importers/model/walkTree.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import { addEdgesFromCode } from "../inference/applicationCode/addEdges.js";
 import { listCodeFolders } from "../inference/applicationCode/codeFolders.js";
+import { ImportDiagnostics } from "../model/configValueReader.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { RepositoryFiles } from "../model/project.js";
+import type { Repository } from "../model/walkTree.js";
 import { heedReplicaComments } from "../rules/replicaAdvice.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { readExampleSecrets } from "./exampleSecrets.js";

@@ -1,13 +1,13 @@
 // The `variables` of hasim.yaml, which stand for what a pipeline passes to Terraform, CloudFormation, Helm, Compose or envsubst.
 
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
-import type { Repository } from "../../importers/model/walkTree.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { memoize } from "../../kernel/memoize.js";
 import { interpolate } from "../formats/compose/variables.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { RepositoryFiles } from "../model/project.js";
+import type { Repository } from "../model/walkTree.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 
 /** Manifests, their templates, Compose files and env files. */

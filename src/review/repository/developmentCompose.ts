@@ -1,6 +1,6 @@
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
 import { composeImporter, DOCKER_HOST } from "../formats/compose/importer.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { RepositoryFiles } from "../model/project.js";
 import { isCloudProject } from "./deployableReader.js";
 import type { RepositoryDeployable } from "./findDeployables.js";
 import type { ImportedSystem } from "./importSystem.js";

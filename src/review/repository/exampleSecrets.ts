@@ -1,11 +1,11 @@
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import { getFileName } from "../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
 import { createImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type RenderedYamlFile } from "../../input/configFiles/yamlConfigTree.js";
 import { createYamlScalar, withoutYamlKeys, withYamlEntries } from "../../input/configFiles/yamlTreeEdits.js";
 import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import { EXAMPLE_SECRET } from "../formats/kubernetes/manifests.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { getFileName } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 
 const isExampleSecret = (path: string): boolean =>
   [/secret/i, /example|sample|template|\.dist\b/i, /\.ya?ml\b/].every((pattern) => pattern.test(getFileName(path)));

@@ -1,15 +1,3 @@
-import type { UnmodeledConfigItem } from "../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import { getFileName, getFolder, isInFolder, joinPath } from "../../importers/model/paths.js";
-import {
-  GIT_CRYPT_HEADER,
-  GIT_CRYPT_REASON,
-  type Project,
-  type ProjectFormat,
-  type RepositoryFiles,
-  type SkippedFile,
-} from "../../importers/model/project.js";
-import { isConfigFileName, type Repository } from "../../importers/model/walkTree.js";
 import {
   createImportedTextFile,
   type ImportedTextFile,
@@ -34,6 +22,18 @@ import { kubernetesImporter } from "../formats/kubernetes/importer.js";
 import { outageHistoryFileDetector } from "../formats/recognized/detectHistoryFile.js";
 import { holdsOnlyComments, recognizeUnsupportedFile } from "../formats/recognized/unsupportedFiles.js";
 import { terraformImporter } from "../formats/terraform/importer.js";
+import type { UnmodeledConfigItem } from "../model/configValueReader.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { getFileName, getFolder, isInFolder, joinPath } from "../model/paths.js";
+import {
+  GIT_CRYPT_HEADER,
+  GIT_CRYPT_REASON,
+  type Project,
+  type ProjectFormat,
+  type RepositoryFiles,
+  type SkippedFile,
+} from "../model/project.js";
+import { isConfigFileName, type Repository } from "../model/walkTree.js";
 import { mentionsSloFormat } from "../slo/detectSloFormat.js";
 import { detectImporter } from "./importSystem.js";
 import { findRenderedTemplates } from "./renderedTemplates.js";

@@ -1,7 +1,3 @@
-import { ImportDiagnostics } from "../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import { isInFolder } from "../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
 import {
@@ -14,6 +10,10 @@ import {
 import { findStoreKind } from "../catalog/storeKinds.js";
 import { listDistinctiveWords } from "../catalog/words.js";
 import { parseKubernetesManifests } from "../formats/kubernetes/manifests.js";
+import { ImportDiagnostics } from "../model/configValueReader.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { isInFolder } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 import type { ImportedSystem } from "./importSystem.js";
 
 /** What a file or project deploys, in a form that can be compared across formats. */

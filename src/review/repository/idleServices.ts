@@ -1,11 +1,11 @@
 // A service that is scaled to 0 is left out of the graph, unless users may need it. Only the graph with it can tell.
 
-import { isAssumedEvidence } from "../../importers/model/evidence.js";
-import { createUnmodeledService, type ImportedService } from "../../importers/model/importedService.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { hasWorkerName, listTargets } from "../catalog/serviceTraits.js";
 import { hasWord } from "../catalog/words.js";
 import { listNeededServices } from "../inference/entryPoints.js";
+import { isAssumedEvidence } from "../model/evidence.js";
+import { createUnmodeledService, type ImportedService } from "../model/importedService.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import type { ImportedSystem, PartialImport } from "./importSystem.js";
 

@@ -1,10 +1,3 @@
-import type { ImportProblem } from "../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
-import { getFileName, getFolder } from "../../importers/model/paths.js";
-import type { ProjectFormat, SkippedFile } from "../../importers/model/project.js";
-import { describeRole } from "../../importers/model/roles.js";
-import type { Repository } from "../../importers/model/walkTree.js";
 import type { ImportedTextFile } from "../../input/configFiles/configFileText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -21,6 +14,13 @@ import {
 import { runsOnContainerService } from "../catalog/serviceTraits.js";
 import { composeImporter } from "../formats/compose/importer.js";
 import { findSoleMachine } from "../inference/foldHost.js";
+import type { ImportProblem } from "../model/configValueReader.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import type { ImportedService } from "../model/importedService.js";
+import { getFileName, getFolder } from "../model/paths.js";
+import type { ProjectFormat, SkippedFile } from "../model/project.js";
+import { describeRole } from "../model/roles.js";
+import type { Repository } from "../model/walkTree.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";
 import { createDeployableReader, isCloudProject, rendersManifests } from "./deployableReader.js";
 import { borrowsCloudEnvironment, type DevelopmentCompose, findDevelopmentCompose } from "./developmentCompose.js";

@@ -1,14 +1,5 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import {
-  type BackgroundWork,
-  ImportDiagnostics,
-  type ImportProblem,
-  isEmbeddedFile,
-  type UnmodeledConfigItem,
-} from "../../importers/model/configValueReader.js";
-import { createUnmodeledService, type ImportedService } from "../../importers/model/importedService.js";
-import type { ConfigFileImporter, ConfiguredNodes } from "../../importers/model/importerInterface.js";
-import {
   formatSourceLocation,
   type ImportedTextFile,
   lineAtOffset,
@@ -38,6 +29,15 @@ import type { EdgeEvidence } from "../inference/inferEdges.js";
 import { mergeImportedServices } from "../inference/mergeServices.js";
 import { addRecordedEdges } from "../inference/recordedEdges.js";
 import { setAsideSecondaryServices } from "../inference/secondaryServices.js";
+import {
+  type BackgroundWork,
+  ImportDiagnostics,
+  type ImportProblem,
+  isEmbeddedFile,
+  type UnmodeledConfigItem,
+} from "../model/configValueReader.js";
+import { createUnmodeledService, type ImportedService } from "../model/importedService.js";
+import type { ConfigFileImporter, ConfiguredNodes } from "../model/importerInterface.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { reportIfScaledToZero } from "../rules/redundancy.js";
 import { cautionAboutLocalState, heedReplicaComments } from "../rules/replicaAdvice.js";

@@ -1,6 +1,3 @@
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import { isInFolder, joinPath } from "../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { classifyAuxiliaryRole } from "../catalog/auxiliaryRoles.js";
 import {
@@ -10,6 +7,9 @@ import {
   type SelectedEnvironment,
 } from "../catalog/environments.js";
 import { isIngressController } from "../catalog/serviceTraits.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { isInFolder, joinPath } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 import type { ImportedSystem } from "./importSystem.js";
 
 /** Files that hold more services than this are a system of their own, whatever the environments add. */

@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import { listCalledServices, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { breakCycles } from "../inference/breakCycles.js";
 import { findEntryPoints, type ImportedEntryPoint } from "../inference/entryPoints.js";
 import { dropUncalledUnknowns, type EdgeEvidence, inferEdges } from "../inference/inferEdges.js";
 import { dropFindingsOfCopies } from "../inference/shards.js";
+import type { ImportDiagnostics } from "../model/configValueReader.js";
 import { applyRepositorySettings, type UnknownServiceName } from "../settings/applySettings.js";
 import { applyStatedNeeds } from "../settings/applyStatedNeeds.js";
 import type { RepositorySettings } from "../settings/parseSettings.js";

@@ -1,4 +1,3 @@
-import type { ProjectFormat } from "../../importers/model/project.js";
 import { cloudFormationProjectFormat } from "../formats/cloudformation/project.js";
 import { composeProjectFormat } from "../formats/compose/projectFormat.js";
 import { createHelmFormat } from "../formats/helm/format.js";
@@ -8,6 +7,7 @@ import { nginxProjectFormat } from "../formats/nginx/projectFormat.js";
 import { clusterlessFileFormat } from "../formats/recognized/clusterlessFiles.js";
 import type { HclParser } from "../formats/terraform/source/syntax/ast.js";
 import { createTerraformFormat } from "../formats/terraform/source/terraformFormat.js";
+import type { ProjectFormat } from "../model/project.js";
 
 /** What some formats need from the layers above. */
 export interface ProjectTools {

@@ -1,6 +1,6 @@
-import { getFolder } from "../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
 import { groupBy } from "../../kernel/collections.js";
+import { getFolder } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 
 const TEMPLATE_FILE = /[._-](?:template|tmpl|tpl|envsubst)(?:\.ya?ml)?$/;
 const WORKLOAD_KIND = /^kind: *["']?(Deployment|StatefulSet)\b/m;

@@ -1,5 +1,3 @@
-import { joinPath } from "../../importers/model/paths.js";
-import type { FileTree, Repository } from "../../importers/model/walkTree.js";
 import { decodeLeniently } from "../../input/configFiles/decodeText.js";
 import {
   compareBySourcePosition,
@@ -8,6 +6,8 @@ import {
 } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { EnvironmentError } from "../catalog/environments.js";
+import { joinPath } from "../model/paths.js";
+import type { FileTree, Repository } from "../model/walkTree.js";
 import { parseRepositorySettings, type RepositorySettings } from "../settings/parseSettings.js";
 import { applyVariables, checkVariablesAreUsed } from "./deploymentVariables.js";
 import { isSettingsFile } from "./findDeployables.js";

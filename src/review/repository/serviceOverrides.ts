@@ -1,11 +1,3 @@
-import {
-  type ConfigFinding,
-  type ImportedPool,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-  withSummary,
-} from "../../importers/model/importedService.js";
-import type { RuleCode } from "../../importers/model/rules.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
@@ -16,6 +8,14 @@ import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocumen
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { resizeSwarm } from "../formats/compose/swarmPool.js";
 import { checkSentinelCount } from "../formats/sentinel/importer.js";
+import {
+  type ConfigFinding,
+  type ImportedPool,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+  withSummary,
+} from "../model/importedService.js";
+import type { RuleCode } from "../model/rules.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { checkVoterCount } from "../rules/redundancy.js";
 import { checkWriteCopies } from "../rules/writeCopyFindings.js";

@@ -1,12 +1,12 @@
 // Finds the loose manifests that are not part of the deployment beside them.
 
-import { ignoreUnparsable } from "../../importers/model/ignoreUnparsable.js";
-import { getFileName, getFolder, joinPath } from "../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../importers/model/project.js";
 import { createImportedTextFile } from "../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../kernel/collections.js";
 import { isForDevelopers } from "../catalog/environments.js";
+import { ignoreUnparsable } from "../model/ignoreUnparsable.js";
+import { getFileName, getFolder, joinPath } from "../model/paths.js";
+import type { RepositoryFiles } from "../model/project.js";
 import { isCloudProject, rendersManifests } from "./deployableReader.js";
 import { MOCK_IMAGE } from "./developmentCompose.js";
 import type { RepositoryDeployable } from "./findDeployables.js";

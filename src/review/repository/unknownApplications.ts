@@ -1,10 +1,10 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import { getStoreKind, isInfrastructure } from "../catalog/serviceTraits.js";
 import {
   listNeededUnmodeledServices,
   listServicesThatUsersNeed,
   type ServiceGraph,
 } from "../inference/modeledSystem.js";
+import type { ImportedService } from "../model/importedService.js";
 
 export const isStore = (service: ImportedService): boolean =>
   getStoreKind({ format: "Terraform", ...service }) !== undefined;

@@ -1,4 +1,3 @@
-import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../../importers/model/importedService.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
@@ -7,6 +6,7 @@ import { type ContainerStart, computeStartSuccess } from "../../platforms/shared
 import { withSettingAt } from "../../platforms/shared/settings/applySettingRules.js";
 import { resolvePlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
+import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../model/importedService.js";
 import { importedValueToScenarioNotation, listImportedServiceFields } from "../scenario/toScenario.js";
 import { createFinding } from "./findings.js";
 

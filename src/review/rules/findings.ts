@@ -1,7 +1,7 @@
-import type { ConfigFinding, Fix, FixCaveat, FixSetting } from "../../importers/model/importedService.js";
-import { RULES, type RuleCode } from "../../importers/model/rules.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import type { ConfigFinding, Fix, FixCaveat, FixSetting } from "../model/importedService.js";
+import { RULES, type RuleCode } from "../model/rules.js";
 
 /** Creates a finding. Its severity, its text and its fix default to those of its rule. */
 export function createFinding(

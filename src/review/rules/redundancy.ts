@@ -1,20 +1,20 @@
 // The rules on redundancy that several formats share. A reader gives the facts and the fix, in its own notation.
 
 import { majoritySize } from "../../cluster/quorum/majority.js";
-import { SCALED_TO_ZERO } from "../../importers/model/configValueReader.js";
+import {
+  isLoopbackOrWildcardHost,
+  isTemplatePlaceholder,
+  type SourceLocation,
+} from "../../input/configFiles/configFileText.js";
+import { SCALED_TO_ZERO } from "../model/configValueReader.js";
 import type {
   ConfigFinding,
   Fix,
   ImportedFailureDomain,
   ImportedService,
   ImportedServicePatch,
-} from "../../importers/model/importedService.js";
-import { assignZonesRoundRobin, buildZoneFailureDomains, PLACEHOLDER_ZONES } from "../../importers/model/zones.js";
-import {
-  isLoopbackOrWildcardHost,
-  isTemplatePlaceholder,
-  type SourceLocation,
-} from "../../input/configFiles/configFileText.js";
+} from "../model/importedService.js";
+import { assignZonesRoundRobin, buildZoneFailureDomains, PLACEHOLDER_ZONES } from "../model/zones.js";
 import { createFinding } from "./findings.js";
 
 /** A service that has only one instance. */

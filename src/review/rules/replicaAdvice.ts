@@ -1,6 +1,5 @@
 // A second replica helps only if the application can run twice. These steps qualify that advice.
 
-import type { ConfigFinding, ImportedService } from "../../importers/model/importedService.js";
 import { memoize } from "../../kernel/memoize.js";
 import {
   getStoreKind,
@@ -8,6 +7,7 @@ import {
   runsOnContainerService,
   type ServiceWithConfigFormat,
 } from "../catalog/serviceTraits.js";
+import type { ConfigFinding, ImportedService } from "../model/importedService.js";
 import { addCaveat, replaceFix } from "./findings.js";
 
 const FORBIDS_REPLICAS =

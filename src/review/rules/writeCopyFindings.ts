@@ -1,4 +1,3 @@
-import type { ConfigFinding, ImportedService } from "../../importers/model/importedService.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { findNodeRequirement, type PlatformCluster } from "../../platforms/clusterRules/nodesNeeded.js";
@@ -6,6 +5,7 @@ import { getWriteCopies } from "../../platforms/clusterRules/writeCopies.js";
 import type { PlatformName } from "../../platforms/registry.js";
 import { resolvePlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
+import type { ConfigFinding, ImportedService } from "../model/importedService.js";
 import { getServiceNodeCount } from "../scenario/toScenario.js";
 import { getImportedPlatformSettings } from "./daemonSettingLimits.js";
 import { createFinding } from "./findings.js";

@@ -1,4 +1,4 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** Returns why a service never works as its files describe it, without a final period. Undefined if it can work. */
 export const explainNeverWorks = ({ findings }: Pick<ImportedService, "findings">): string | undefined =>

@@ -3,15 +3,15 @@
 
 import { countHostsNeeded } from "../../cluster/stack/pools/homePlacement.js";
 import type { PoolWorkload } from "../../cluster/stack/pools/hostPool.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { groupBy, maxBy, range } from "../../kernel/collections.js";
 import {
   createAssumedValue,
   type ImportedPool,
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
-} from "../../importers/model/importedService.js";
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { groupBy, maxBy, range } from "../../kernel/collections.js";
+} from "../model/importedService.js";
 
 export const POOL_FIELD_PREFIX = "pool.";
 const SETTINGS_PREFIX = "platform.settings.";

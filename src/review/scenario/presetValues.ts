@@ -1,5 +1,5 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** Fills in the fields of a service's cluster form that come from presets. */
 export function fillInPresetValues<S extends ImportedService>(service: S, catalog: PresetCatalog): S {

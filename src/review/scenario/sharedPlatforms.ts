@@ -1,6 +1,6 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import { groupBy } from "../../kernel/collections.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** Returns a key that is equal for services that one incident of a multi-tenant product takes down together. */
 function findPlatformKey({ fields, domains = [] }: ImportedService): string | undefined {

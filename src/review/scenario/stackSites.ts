@@ -1,6 +1,6 @@
-import type { ImportedFailureDomain, ImportedPool, ImportedService } from "../../importers/model/importedService.js";
 import { groupBy } from "../../kernel/collections.js";
 import { DEFAULT_REGION } from "../../scenario/managed/defaultZones.js";
+import type { ImportedFailureDomain, ImportedPool, ImportedService } from "../model/importedService.js";
 
 /** An entry of `stack.sites`, in scenario notation. */
 interface StackSite extends Pick<ImportedFailureDomain, "name" | "kind" | "repair"> {

@@ -1,4 +1,9 @@
 import { listArchitectureNames } from "../../architectures/registry.js";
+import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { serializeDuration } from "../../input/units/duration.js";
+import { type CommentedYamlField, formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
+import { unique } from "../../kernel/collections.js";
 import type {
   ImportedDependency,
   ImportedPool,
@@ -6,12 +11,7 @@ import type {
   ImportedService,
   ImportedServicePatch,
   ImportedValueWithOrigin,
-} from "../../importers/model/importedService.js";
-import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { serializeDuration } from "../../input/units/duration.js";
-import { type CommentedYamlField, formatCommentedYaml } from "../../input/yaml/commentedYaml.js";
-import { unique } from "../../kernel/collections.js";
+} from "../model/importedService.js";
 import { explainNeverWorks, isScaledToZero } from "./fatalFindings.js";
 import {
   buildPooledFields,

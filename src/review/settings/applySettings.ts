@@ -1,10 +1,3 @@
-import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
-import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../../importers/model/evidence.js";
-import {
-  createUnmodeledService,
-  type ImportedDependency,
-  type ImportedService,
-} from "../../importers/model/importedService.js";
 import {
   type FieldPathSegment,
   MAX_REPORTED_INPUT_ERRORS,
@@ -13,6 +6,9 @@ import {
 import { checkNameIsDefined } from "../../input/diagnostics/undefinedNameCheck.js";
 import { listTargets, type ServiceWithConfigFormat } from "../catalog/serviceTraits.js";
 import { findEntryPoints, type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
+import type { ImportDiagnostics } from "../model/configValueReader.js";
+import { createSettingsEvidence, isGuessOfCaller, isSetInSettings } from "../model/evidence.js";
+import { createUnmodeledService, type ImportedDependency, type ImportedService } from "../model/importedService.js";
 import { describeService, isFullyDescribed, listDescribedKeys } from "./describeService.js";
 import { addOutsideServices } from "./outsideServices.js";
 import type { RepositorySettings } from "./parseSettings.js";

@@ -1,7 +1,7 @@
-import { createSettingsEvidence, isSetInSettings } from "../../importers/model/evidence.js";
-import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
 import { listCalledServices, listTargets } from "../catalog/serviceTraits.js";
 import { type ImportedEntryPoint, listNeededServices } from "../inference/entryPoints.js";
+import { createSettingsEvidence, isSetInSettings } from "../model/evidence.js";
+import type { ImportedDependency, ImportedService } from "../model/importedService.js";
 
 /**
  * Applies each service's `statedNeed` to a finished graph, so that an answer never changes what is inferred. Edges to an

@@ -1,8 +1,8 @@
 import { findArchitecture, listArchitectureNames } from "../../architectures/registry.js";
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
-import type { ConfigFinding } from "../../importers/model/importedService.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
+import type { ConfigFinding } from "../model/importedService.js";
 import { reportSingleInstance } from "../rules/redundancy.js";
 import type { RepositorySettings } from "./parseSettings.js";
 

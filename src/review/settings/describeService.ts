@@ -1,8 +1,8 @@
-import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../../importers/model/importedService.js";
-import { RULES } from "../../importers/model/rules.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { evenSplitPartSize, isObject, listEntries } from "../../kernel/collections.js";
 import { SERVICE_ROLE_KEYS } from "../../scenario/stack/stackSchema.js";
+import type { ConfigFinding, ImportedService, ImportedValueWithOrigin } from "../model/importedService.js";
+import { RULES } from "../model/rules.js";
 import { isImportedWorkload } from "../scenario/pooledServices.js";
 import { checkRedundancy } from "./checkRedundancy.js";
 import type { RepositorySettings } from "./parseSettings.js";

@@ -1,6 +1,6 @@
-import { createVariableEvidence } from "../../importers/model/evidence.js";
-import { createUnmodeledService, type ImportedService } from "../../importers/model/importedService.js";
 import { groupBy } from "../../kernel/collections.js";
+import { createVariableEvidence } from "../model/evidence.js";
+import { createUnmodeledService, type ImportedService } from "../model/importedService.js";
 
 /**
  * Turns the addresses of outside providers into edges, each to an unmodeled service that is named after its host.

@@ -1,5 +1,4 @@
 import { mapArchitectureSpellings } from "../../architectures/registry.js";
-import type { ConfiguredNodes } from "../../importers/model/importerInterface.js";
 import {
   formatSourceLocation,
   type ImportedTextFile,
@@ -23,6 +22,7 @@ import { parseYaml } from "../../input/yaml/parseYaml.js";
 import { isObject, listEntries, range, unique } from "../../kernel/collections.js";
 import { CLUSTER_ONLY_OBJECTIVES } from "../../objectives/registry.js";
 import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
+import type { ConfiguredNodes } from "../model/importerInterface.js";
 import { type RawRepositorySettings, repositorySettingsSchema, TOP_LEVEL_OBJECTIVES } from "./settingsSchema.js";
 
 type Path = readonly FieldPathSegment[];

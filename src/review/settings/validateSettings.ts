@@ -1,7 +1,7 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import type { ImportedService } from "../model/importedService.js";
 import { buildStackDocument } from "../scenario/toScenario.js";
 import { listDescribedKeys } from "./describeService.js";
 import type { RepositorySettings } from "./parseSettings.js";

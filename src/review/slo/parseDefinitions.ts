@@ -1,4 +1,3 @@
-import type { ImportDiagnostics } from "../../importers/model/configValueReader.js";
 import {
   type ImportedTextFile,
   type LocatedConfigEntry,
@@ -11,6 +10,7 @@ import {
   type YamlConfigNode,
 } from "../../input/configFiles/yamlConfigTree.js";
 import { parseSloWindow } from "../../input/units/sloWindow.js";
+import type { ImportDiagnostics } from "../model/configValueReader.js";
 import { identifySloFormat, mentionsSloFormat, type SloFormat } from "./detectSloFormat.js";
 
 /** One SLO as a file defines it. */

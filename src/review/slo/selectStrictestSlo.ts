@@ -1,10 +1,10 @@
-import { ImportDiagnostics, type UnmodeledConfigItem } from "../../importers/model/configValueReader.js";
 import { formatSourceLocation, type SourceLocation } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatSloWindow, parseSloWindow } from "../../input/units/sloWindow.js";
+import { ImportDiagnostics, type UnmodeledConfigItem } from "../model/configValueReader.js";
 import type { SloDefinition, SloTargetAndWindow } from "./parseDefinitions.js";
 
 /** An SLO that was read from a Sloth, Pyrra or OpenSLO file. */

@@ -1,7 +1,7 @@
-import type { ImportedPool, ImportedService } from "../../importers/model/importedService.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { RevisionComparison } from "../../results/configImportAndReviewSchemas.js";
 import type { ImportedEntryPoint } from "../inference/entryPoints.js";
+import type { ImportedPool, ImportedService } from "../model/importedService.js";
 import { listImportedPools } from "../scenario/pooledServices.js";
 import { summarizeImportedService } from "../scenario/toScenario.js";
 import { type ChangeDescription, describePoolChange, describeServiceChange } from "./describeChange.js";

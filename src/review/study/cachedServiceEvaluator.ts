@@ -1,4 +1,3 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import { BoundedCache, memoize } from "../../kernel/memoize.js";
@@ -13,6 +12,7 @@ import { simulatePlatformDrill } from "../../study/drill/simulatePlatformDrill.j
 import { buildDesignFromScenario, evaluateDesign } from "../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
 import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
+import type { ImportedService } from "../model/importedService.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { getImportedPlatformSettings } from "../rules/daemonSettingLimits.js";
 import { survivesNoLoss } from "../rules/writeCopyFindings.js";

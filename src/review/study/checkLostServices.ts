@@ -1,8 +1,8 @@
-import { type ImportEvidence, isAssumedEvidence } from "../../importers/model/evidence.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
 import type { ConfigReviewFinding } from "../../results/configImportAndReviewSchemas.js";
 import { listCalledServices } from "../catalog/serviceTraits.js";
 import { listNeededUnmodeledServices, listServicesThatUsersNeed } from "../inference/modeledSystem.js";
+import { type ImportEvidence, isAssumedEvidence } from "../model/evidence.js";
+import type { ImportedService } from "../model/importedService.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import { isCarrier } from "../repository/unknownApplications.js";
 import { isScaledToZero } from "../scenario/fatalFindings.js";

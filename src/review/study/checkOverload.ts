@@ -4,7 +4,6 @@ import {
   type RequestSettings,
   resolveRequestPolicy,
 } from "../../cluster/workload/requestPolicy.js";
-import type { ConfigFinding, ImportedService, ProxyRequestHandling } from "../../importers/model/importedService.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
@@ -14,6 +13,7 @@ import { createRequestSimulator } from "../../study/requests/proxiedRequestSimul
 import { chooseRequestResolution } from "../../study/requests/requestBudget.js";
 import { computeSafeLoad, SEARCH_BUDGET } from "../../study/requests/safeLoad.js";
 import { ABSENT_BACKEND, HEALTHY_BACKEND } from "../../study/requests/servingTimeline.js";
+import type { ConfigFinding, ImportedService, ProxyRequestHandling } from "../model/importedService.js";
 import { getServiceNodeCount } from "../scenario/toScenario.js";
 
 /** What a load balancer's files do not say: the load per second, the workers of a server, and how clients behave. */

@@ -1,7 +1,7 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
-import type { RequestPath } from "../../importers/model/requestPaths.js";
 import { listCalledServices, listTargets } from "../catalog/serviceTraits.js";
 import type { ServiceGraph } from "../inference/modeledSystem.js";
+import type { ImportedService } from "../model/importedService.js";
+import type { RequestPath } from "../model/requestPaths.js";
 import { isCarrier } from "../repository/unknownApplications.js";
 import { explainNeverWorks } from "../scenario/fatalFindings.js";
 import { classifyServices } from "./classifyServices.js";

@@ -1,18 +1,13 @@
 // The files show who has whose address, but not whether requests fail without it. So each service is needed, optional or
 // unconfirmed, and only hasim.yaml settles the last.
 
-import {
-  type ImportEvidence,
-  isAssumedEvidence,
-  isSetInSettings,
-  isStructuralEvidence,
-} from "../../importers/model/evidence.js";
-import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
 import { groupBy, minBy } from "../../kernel/collections.js";
 import type { ServiceStatus } from "../../results/systemReviewSchemas.js";
 import { describesDeployment, getStoreKind, listTargets } from "../catalog/serviceTraits.js";
 import { listNeededServices } from "../inference/entryPoints.js";
 import { listServicesThatUsersNeed, type ServiceGraph } from "../inference/modeledSystem.js";
+import { type ImportEvidence, isAssumedEvidence, isSetInSettings, isStructuralEvidence } from "../model/evidence.js";
+import type { ImportedDependency, ImportedService } from "../model/importedService.js";
 import { isCarrier, isStore } from "../repository/unknownApplications.js";
 import { applyStatedNeeds, listReachable } from "../settings/applyStatedNeeds.js";
 import { addOutsideServices } from "../settings/outsideServices.js";

@@ -1,7 +1,7 @@
 // A container may listen on a port that it does not declare, and a Service may be defined elsewhere. So a path is taken to
 // work in the base, and only what a change does to it counts.
 
-import type { PathFault, RequestPath } from "../../importers/model/requestPaths.js";
+import type { PathFault, RequestPath } from "../model/requestPaths.js";
 
 /** What a change does to the path of a request. It is `isCertain` if the files show that the request now fails. */
 export interface PathChange {

@@ -1,6 +1,3 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { findRule } from "../../importers/model/rules.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type {
@@ -11,6 +8,9 @@ import type {
 import type { OpenQuestion, ReviewedTarget } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { listServicesThatUsersNeed } from "../inference/modeledSystem.js";
+import type { ImportedService } from "../model/importedService.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
+import { findRule } from "../model/rules.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import { isScaledToZero } from "../scenario/fatalFindings.js";
 import { getStackFields } from "../scenario/toScenario.js";

@@ -1,7 +1,7 @@
-import type { ImportedDependency, ImportedPool, ImportedService } from "../../importers/model/importedService.js";
 import type { SourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
+import type { ImportedDependency, ImportedPool, ImportedService } from "../model/importedService.js";
 import { explainNeverWorks } from "../scenario/fatalFindings.js";
 import { isImportedWorkload } from "../scenario/pooledServices.js";
 import {

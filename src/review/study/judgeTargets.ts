@@ -1,10 +1,10 @@
 // A target is missed while a needed service is down, and is met only if no open question and nothing unknown can change that.
 
-import { createSettingsEvidence } from "../../importers/model/evidence.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewSchemas.js";
+import { createSettingsEvidence } from "../model/evidence.js";
+import type { ImportedService } from "../model/importedService.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { explainNeverWorks } from "../scenario/fatalFindings.js";

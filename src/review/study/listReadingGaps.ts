@@ -1,11 +1,11 @@
-import { isRouteVia, isSetInSettings } from "../../importers/model/evidence.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
-import { getFolder } from "../../importers/model/paths.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import { getManagedName } from "../catalog/serviceTraits.js";
 import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
+import { isRouteVia, isSetInSettings } from "../model/evidence.js";
+import type { ImportedService } from "../model/importedService.js";
+import { getFolder } from "../model/paths.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { isCarrier, isStore } from "../repository/unknownApplications.js";

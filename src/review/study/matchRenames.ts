@@ -1,6 +1,6 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import { groupBy } from "../../kernel/collections.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
+import type { ImportedService } from "../model/importedService.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { listImportedPools } from "../scenario/pooledServices.js";
 import { describeModel } from "./describeChange.js";

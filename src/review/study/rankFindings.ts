@@ -1,8 +1,8 @@
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { findRule } from "../../importers/model/rules.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { type ConfigReviewFinding, FINDING_SEVERITIES } from "../../results/configImportAndReviewSchemas.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
+import { findRule } from "../model/rules.js";
 
 /** Returns what equal fixes have in common. A chart has a replica count for each component, such as `api.replicas`. */
 function identifyFix({ change, settings = [], caveats }: ConfigReviewFinding): unknown {

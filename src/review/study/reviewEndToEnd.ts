@@ -1,8 +1,3 @@
-import { type EvidenceBasis, getVariableName, isAssumedEvidence } from "../../importers/model/evidence.js";
-import type { ImportedService } from "../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
-import { describeRole } from "../../importers/model/roles.js";
-import { RULES } from "../../importers/model/rules.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { EndToEndReview } from "../../results/systemReviewSchemas.js";
 import { getStoreKind, listCalledServices, runsManagedCode } from "../catalog/serviceTraits.js";
@@ -13,6 +8,11 @@ import {
   listServicesThatUsersNeed,
   type ServiceGraph,
 } from "../inference/modeledSystem.js";
+import { type EvidenceBasis, getVariableName, isAssumedEvidence } from "../model/evidence.js";
+import type { ImportedService } from "../model/importedService.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
+import { describeRole } from "../model/roles.js";
+import { RULES } from "../model/rules.js";
 import type { ImportedRepository } from "../repository/importRepository.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { isStore, listUnknownApplications } from "../repository/unknownApplications.js";

@@ -1,4 +1,3 @@
-import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../../importers/model/importedService.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -12,6 +11,7 @@ import { ROUND_NUMBER_TIMEOUTS } from "../../study/suggestShorterTimeout.js";
 import { getStoreKind } from "../catalog/serviceTraits.js";
 import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import { restoreSecondaryServices } from "../inference/secondaryServices.js";
+import type { ConfigFinding, FindingBeforeAfterSpec, ImportedService } from "../model/importedService.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { applyDaemonSettingLimits } from "../rules/daemonSettingLimits.js";
 import { explainNeverWorks, withoutFatalFindings } from "../scenario/fatalFindings.js";

@@ -1,5 +1,5 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import { sumBy } from "../../kernel/collections.js";
+import type { ImportedService } from "../model/importedService.js";
 
 /** The largest fleet that is simulated as it is. */
 const MAX_FLEET_SIZE = 24;

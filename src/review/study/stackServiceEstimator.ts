@@ -1,4 +1,3 @@
-import type { ImportedService } from "../../importers/model/importedService.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
@@ -6,6 +5,7 @@ import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateAr
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { buildStackClusterDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { buildEstimatedDiagram } from "../../study/stack/estimateStack.js";
+import type { ImportedService } from "../model/importedService.js";
 import { isImportedWorkload } from "../scenario/pooledServices.js";
 import { buildStackDocument, getServiceNodeCount, patchImportedService } from "../scenario/toScenario.js";
 import { computeIfFeasible } from "./attemptComputation.js";

@@ -1,9 +1,9 @@
-import { formatDistinctNames } from "../../importers/model/listHelpers.js";
 import { formatSourceLocation } from "../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import type { ConfigImportSummary, ImportResult } from "../../results/configImportAndReviewSchemas.js";
 import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../inference/modeledSystem.js";
+import { formatDistinctNames } from "../model/listHelpers.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { toStandaloneService } from "../scenario/pooledServices.js";
 import { runsInCloud } from "../scenario/stackSites.js";

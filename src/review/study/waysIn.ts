@@ -1,9 +1,9 @@
-import { isAssumedEvidence, isStructuralEvidence } from "../../importers/model/evidence.js";
-import type { ImportedDependency, ImportedService } from "../../importers/model/importedService.js";
 import { groupBy } from "../../kernel/collections.js";
 import { listTargets } from "../catalog/serviceTraits.js";
 import { listNeededServices } from "../inference/entryPoints.js";
 import { listServicesThatUsersNeed, type ServiceGraph } from "../inference/modeledSystem.js";
+import { isAssumedEvidence, isStructuralEvidence } from "../model/evidence.js";
+import type { ImportedDependency, ImportedService } from "../model/importedService.js";
 import { isCarrier } from "../repository/unknownApplications.js";
 
 /** An edge along which a service that users need sends requests. */

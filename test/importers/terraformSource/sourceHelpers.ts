@@ -1,12 +1,12 @@
 import { loadHclParser } from "../../../src/api/hclParser.js";
-import { ImportDiagnostics } from "../../../src/importers/model/configValueReader.js";
-import type { RepositoryFiles } from "../../../src/importers/model/project.js";
 import type { YamlConfigNode } from "../../../src/input/configFiles/yamlConfigTree.js";
 import type {
   EvaluatedTerraformFile,
   TerraformResource,
 } from "../../../src/review/formats/terraform/parseResources.js";
 import { createTerraformFormat } from "../../../src/review/formats/terraform/source/terraformFormat.js";
+import { ImportDiagnostics } from "../../../src/review/model/configValueReader.js";
+import type { RepositoryFiles } from "../../../src/review/model/project.js";
 
 export const parser = await loadHclParser();
 

@@ -1,8 +1,8 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { getFileName, getFolder } from "../../../importers/model/paths.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { anyWord, toWords } from "../../catalog/words.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { getFileName, getFolder } from "../../model/paths.js";
 import type { Stack } from "./stack.js";
 
 /** Words in the name of a file that `sam package` wrote, or that somebody kept as a copy. */

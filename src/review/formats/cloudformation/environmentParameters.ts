@@ -1,7 +1,7 @@
-import { getFileName } from "../../../importers/model/paths.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
 import { inferEnvironment } from "../../catalog/environments.js";
+import { getFileName } from "../../model/paths.js";
 import { PRODUCTION_NAME } from "./intrinsicFunctions.js";
 import type { Template } from "./template.js";
 

@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ImportedService } from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportedService } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { terraformImporter } from "../terraform/importer.js";
 import type { EvaluatedTerraformFile, TerraformResource } from "../terraform/parseResources.js";
 import { linkStacks } from "./linkStacks.js";

@@ -1,7 +1,7 @@
-import { PLACEHOLDER_ZONES } from "../../../importers/model/zones.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
 import { minBy } from "../../../kernel/collections.js";
+import { PLACEHOLDER_ZONES } from "../../model/zones.js";
 import { explainUnknownValue, formatUnknownValue, listResourceReferences } from "../terraform/valueMarkers.js";
 
 /** What an intrinsic function can ask of the stack in which it is evaluated. */

@@ -1,10 +1,10 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../../importers/model/paths.js";
 import { UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { setYamlPath } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, maxBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../model/paths.js";
 import { dropAlternativeStacks } from "./alternatives.js";
 import { createProductionValueFinder } from "./environmentParameters.js";
 import { toText } from "./intrinsicFunctions.js";

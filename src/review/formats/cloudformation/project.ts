@@ -1,5 +1,3 @@
-import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
-import type { Project, ProjectFormat, RepositoryFiles } from "../../../importers/model/project.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../../input/configFiles/configFileText.js";
 import {
   parseTaggedYamlDocuments,
@@ -10,6 +8,8 @@ import { createYamlMapping, withYamlEntries } from "../../../input/configFiles/y
 import { groupBy, maxBy, minBy } from "../../../kernel/collections.js";
 import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
 import { inferEnvironment, isForDevelopers } from "../../catalog/environments.js";
+import { getFileName, getFolder, joinPath } from "../../model/paths.js";
+import type { Project, ProjectFormat, RepositoryFiles } from "../../model/project.js";
 import { ENVIRONMENT_PARAMETER } from "./environmentParameters.js";
 import { cloudFormationImporter } from "./importer.js";
 import { isSamConfig, parseSamOverrides } from "./samConfig.js";

@@ -1,4 +1,3 @@
-import { getFileName } from "../../../importers/model/paths.js";
 import { UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import {
@@ -9,6 +8,7 @@ import {
   withYamlEntries,
 } from "../../../input/configFiles/yamlTreeEdits.js";
 import { inferEnvironment } from "../../catalog/environments.js";
+import { getFileName } from "../../model/paths.js";
 import { namesBuildArtifact } from "../terraform/buildArtifacts.js";
 import {
   formatMissingInput,

@@ -1,9 +1,9 @@
-import { getFileName } from "../../../importers/model/paths.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { parseTaggedYamlDocuments, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlScalar, setYamlPath } from "../../../input/configFiles/yamlTreeEdits.js";
 import { stripJsonComments } from "../../../input/yaml/cleanPastedText.js";
 import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
+import { getFileName } from "../../model/paths.js";
 
 /** A parsed CloudFormation template. Its short tags are written out: `!Ref Vpc` is `{ Ref: Vpc }`. */
 export interface Template {

@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { getFileName } from "../../../importers/model/paths.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlList, createYamlMapping, createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { getFileName } from "../../model/paths.js";
 import { explainUnknownAttribute, getAttribute, getResourceName } from "../terraform/attributes.js";
 import type { TerraformResource } from "../terraform/parseResources.js";
 import { buildConfigNode, createTranslatedResource } from "../terraform/translatedResource.js";

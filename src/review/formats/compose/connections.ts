@@ -1,11 +1,3 @@
-import {
-  createRouteEvidence,
-  type ImportEvidence,
-  type OtherUse,
-  pickEvidence,
-} from "../../../importers/model/evidence.js";
-import type { CalledAddress, ImportedDependency, ImportedService } from "../../../importers/model/importedService.js";
-import { getFileName, joinPath } from "../../../importers/model/paths.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
@@ -14,6 +6,9 @@ import { isFeatureDisabled } from "../../catalog/disabledFeatures.js";
 import { hasWorkerName, listTargets } from "../../catalog/serviceTraits.js";
 import { findStoreKind, findStoreKindByPort } from "../../catalog/storeKinds.js";
 import { hasWord } from "../../catalog/words.js";
+import { createRouteEvidence, type ImportEvidence, type OtherUse, pickEvidence } from "../../model/evidence.js";
+import type { CalledAddress, ImportedDependency, ImportedService } from "../../model/importedService.js";
+import { getFileName, joinPath } from "../../model/paths.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { type ComposeContainer, type ComposeDeployment, getCommandText } from "./containers.js";
 import { listNginxMounts } from "./mountedConfigs.js";

@@ -1,9 +1,3 @@
-import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../../importers/model/configValueReader.js";
-import {
-  assumeOverridableCount,
-  createAssumedValue,
-  type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
 import {
   type ImportedTextFile,
   isTemplatePlaceholder,
@@ -14,6 +8,12 @@ import {
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import { hasWord } from "../../catalog/words.js";
+import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
+import {
+  assumeOverridableCount,
+  createAssumedValue,
+  type ImportedValueWithOrigin,
+} from "../../model/importedService.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import type { ComposeApplication } from "./loadApplication.js";
 

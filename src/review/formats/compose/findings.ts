@@ -1,6 +1,6 @@
-import type { ConfigFinding } from "../../../importers/model/importedService.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { ConfigFinding } from "../../model/importedService.js";
 import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";
 import { checkVoterCount } from "../../rules/redundancy.js";
 import type { ComposeContainer } from "./containers.js";

@@ -1,14 +1,14 @@
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { formatPlatformName } from "../../../platforms/productNames.js";
+import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
+import { findStoreKind, splitStoreName } from "../../catalog/storeKinds.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
-import { formatPlatformName } from "../../../platforms/productNames.js";
-import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
-import { findStoreKind, splitStoreName } from "../../catalog/storeKinds.js";
+} from "../../model/importedService.js";
 import { reportSingleInstance } from "../../rules/redundancy.js";
 import { assumeMinHealthyReplicas } from "../shared/replicaZonesAndFindings.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";

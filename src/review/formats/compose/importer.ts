@@ -1,19 +1,15 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  type ConfigFinding,
-  createAssumedValue,
-  type ImportedService,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
-import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../../importers/model/paths.js";
-import { RULES } from "../../../importers/model/rules.js";
 import type { ImportedTextFile, SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findStoreKind } from "../../catalog/storeKinds.js";
 import { toWords } from "../../catalog/words.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { type ConfigFinding, createAssumedValue, type ImportedService } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { withoutBeforeAfterSpec } from "../../model/listHelpers.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath, joinPath } from "../../model/paths.js";
+import { RULES } from "../../model/rules.js";
 import { createFinding } from "../../rules/findings.js";
 import { connectComposeGroups } from "./connections.js";
 import {

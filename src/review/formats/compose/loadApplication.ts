@@ -1,5 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
 import {
   type ImportedTextFile,
   type LocatedConfigEntry,
@@ -11,6 +9,8 @@ import {
   parseYamlConfigDocuments,
   YamlConfigNode,
 } from "../../../input/configFiles/yamlConfigTree.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { getFileName, getFolder, joinPath } from "../../model/paths.js";
 import { joinHostPath, MAX_COMPOSE_VALUES, mergeServiceTrees, normalizeService } from "./serviceTree.js";
 import { type ComposeVariables, interpolate, parseEnvFile } from "./variables.js";
 

@@ -1,9 +1,3 @@
-import { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { EvidenceBasis } from "../../../importers/model/evidence.js";
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import type { CalledAddress, ImportedService } from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { getFileName, getFolder, joinPath, listOuterFolders } from "../../../importers/model/paths.js";
 import {
   type ImportedTextFile,
   isLoopbackOrWildcardHost,
@@ -13,6 +7,12 @@ import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.j
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { findAddressesInFile } from "../../catalog/addresses.js";
 import { inferEnvironment } from "../../catalog/environments.js";
+import { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { EvidenceBasis } from "../../model/evidence.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import type { CalledAddress, ImportedService } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { getFileName, getFolder, joinPath, listOuterFolders } from "../../model/paths.js";
 import { elasticsearchImporter } from "../elasticsearch/importer.js";
 import { etcdImporter } from "../etcd/importer.js";
 import { galeraImporter } from "../galera/importer.js";

@@ -1,7 +1,5 @@
 // Decides which Compose files are used together, which are alternatives, and which the repository does not deploy.
 
-import { getFileName, getFolder, joinPath, listOuterFolders } from "../../../importers/model/paths.js";
-import type { Project } from "../../../importers/model/project.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { classifyContainerImage } from "../../catalog/classifyContainerImage.js";
@@ -12,6 +10,8 @@ import {
   stripEnvironmentFromPath,
 } from "../../catalog/environments.js";
 import { hasWord } from "../../catalog/words.js";
+import { getFileName, getFolder, joinPath, listOuterFolders } from "../../model/paths.js";
+import type { Project } from "../../model/project.js";
 import { canStart } from "./containers.js";
 import type { ComposeApplication } from "./loadApplication.js";
 

@@ -1,12 +1,12 @@
 import { majoritySize } from "../../../cluster/quorum/majority.js";
-import { createImportedDuration } from "../../../importers/model/configValueReader.js";
+import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
+import { createImportedDuration } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
-} from "../../../importers/model/importedService.js";
-import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
+} from "../../model/importedService.js";
 import { getCommandText } from "./containers.js";
 import type { ComposeReplicaGroup } from "./replicaGroups.js";
 

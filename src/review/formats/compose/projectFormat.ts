@@ -1,10 +1,10 @@
-import { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
-import type { Project, ProjectFormat, RepositoryFiles } from "../../../importers/model/project.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
+import { ImportDiagnostics } from "../../model/configValueReader.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { getFileName, getFolder, joinPath } from "../../model/paths.js";
+import type { Project, ProjectFormat, RepositoryFiles } from "../../model/project.js";
 import { recognizeUnsupportedFile } from "../recognized/unsupportedFiles.js";
 import type { RenderedComposeFile } from "./containers.js";
 import { composeImporter } from "./importer.js";

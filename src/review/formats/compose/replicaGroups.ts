@@ -1,6 +1,6 @@
-import { createAssumedValue, type ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import { groupBy, sumBy } from "../../../kernel/collections.js";
 import { findStoreKind } from "../../catalog/storeKinds.js";
+import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { type ComposeContainer, getCommandText } from "./containers.js";
 

@@ -1,7 +1,7 @@
-import { getVariableName, type ImportEvidence } from "../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../importers/model/importedService.js";
-import type { ListeningPorts, RequestPath } from "../../../importers/model/requestPaths.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { getVariableName, type ImportEvidence } from "../../model/evidence.js";
+import type { CalledAddress } from "../../model/importedService.js";
+import type { ListeningPorts, RequestPath } from "../../model/requestPaths.js";
 import { listMentionedPorts } from "../shared/mentionedPorts.js";
 import { type ComposeContainer, getCommandText } from "./containers.js";
 

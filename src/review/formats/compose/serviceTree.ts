@@ -1,6 +1,6 @@
-import { joinPath } from "../../../importers/model/paths.js";
 import { UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { joinPath } from "../../model/paths.js";
 import { type ComposeVariables, interpolate } from "./variables.js";
 
 /** What the services of one file are normalized with. */

@@ -1,10 +1,6 @@
-import {
-  assumeOverridableCount,
-  type ImportedPool,
-  type ImportedService,
-} from "../../../importers/model/importedService.js";
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { maxBy, unique } from "../../../kernel/collections.js";
+import { assumeOverridableCount, type ImportedPool, type ImportedService } from "../../model/importedService.js";
 import { withHosts } from "../../scenario/pooledServices.js";
 import { ASSUMED_SWARM_NODE_COUNT, type ComposeContainer } from "./containers.js";
 import { findSwarmPlacementConstraint } from "./findings.js";

@@ -1,11 +1,3 @@
-import { createImportedDuration, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type {
-  ConfigFinding,
-  ImportedScenarioFields,
-  ImportedValueWithOrigin,
-  SummaryWriter,
-} from "../../../importers/model/importedService.js";
-import { findDuplicate } from "../../../importers/model/listHelpers.js";
 import {
   type ImportedTextFile,
   splitConfigLines,
@@ -14,6 +6,14 @@ import {
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type {
+  ConfigFinding,
+  ImportedScenarioFields,
+  ImportedValueWithOrigin,
+  SummaryWriter,
+} from "../../model/importedService.js";
+import { findDuplicate } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 
 /** A parsed corosync.conf. */

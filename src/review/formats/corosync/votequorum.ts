@@ -1,16 +1,16 @@
 import { majoritySize } from "../../../cluster/quorum/majority.js";
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import { isLoopbackOrWildcardHost, type SourceLocation } from "../../../input/configFiles/configFileText.js";
+import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { sum } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedServicePatch,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import { isLoopbackOrWildcardHost, type SourceLocation } from "../../../input/configFiles/configFileText.js";
-import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { sum } from "../../../kernel/collections.js";
+} from "../../model/importedService.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 
 /** The votequorum options in effect. Source: Corosync 3.1, exec/votequorum.c (votequorum_readconfig). */

@@ -1,12 +1,12 @@
 import { majoritySize } from "../../../cluster/quorum/majority.js";
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { createDurationWithUnit } from "../../../importers/model/configValueReader.js";
-import type { ConfigFinding, ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
-import { withSummary } from "../../../importers/model/importedService.js";
 import type { LocatedConfigEntry, SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createDurationWithUnit } from "../../model/configValueReader.js";
+import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
+import { withSummary } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import {
   buildIgnoredQuorumBeforeAfterSpec,

@@ -1,10 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  assumeNodeCount,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -14,6 +7,9 @@ import {
 import { parseYamlConfigDocuments } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { assumeNodeCount, type ImportedService, type ImportedValueWithOrigin } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { buildElasticsearchCluster, type ElasticsearchSettings, flattenElasticsearchSettings } from "./cluster.js";

@@ -1,12 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  assumeNodeCount,
-  type ConfigFinding,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-  withSummary,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import {
   assertTemplateRendered,
   extractHost,
@@ -17,6 +8,15 @@ import {
 import { parseYamlConfigDocuments } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  assumeNodeCount,
+  type ConfigFinding,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+  withSummary,
+} from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 

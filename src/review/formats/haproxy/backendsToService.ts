@@ -1,8 +1,10 @@
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
 import {
   createDurationWithUnit,
   createImportedDuration,
   type ImportDiagnostics,
-} from "../../../importers/model/configValueReader.js";
+} from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
   buildPlatformScenarioFields,
@@ -11,10 +13,8 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
   withSummary,
-} from "../../../importers/model/importedService.js";
-import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../../input/units/duration.js";
+} from "../../model/importedService.js";
+import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";
 import { listHaproxyBackendFindings } from "./findings.js";

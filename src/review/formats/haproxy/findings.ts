@@ -1,7 +1,7 @@
-import type { ConfigFinding } from "../../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../../input/units/duration.js";
+import type { ConfigFinding } from "../../model/importedService.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { CLIENT_SETTINGS_FIELD_PATH } from "./healthCheck.js";
 import { type HaproxyServerPool, redispatchesOnFailure } from "./serverPool.js";

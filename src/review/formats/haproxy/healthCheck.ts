@@ -1,6 +1,6 @@
-import { createDurationWithUnit, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ImportedScenarioFields, ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import { createDurationWithUnit, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportedScenarioFields, ImportedValueWithOrigin } from "../../model/importedService.js";
 import { findHaproxyOption, type HaproxyServer, parseHaproxyDuration } from "./parseProxies.js";
 
 /** The health check of an HAProxy server. */

@@ -1,8 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { createRouteEvidence } from "../../../importers/model/evidence.js";
-import type { ConfigFinding, ImportedDependency, ImportedService } from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { findDuplicate, formatDistinctNames, groupByMatch } from "../../../importers/model/listHelpers.js";
 import {
   type ImportedTextFile,
   isLoopbackOrWildcardHost,
@@ -11,6 +6,11 @@ import {
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createRouteEvidence } from "../../model/evidence.js";
+import type { ConfigFinding, ImportedDependency, ImportedService } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { findDuplicate, formatDistinctNames, groupByMatch } from "../../model/listHelpers.js";
 import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { haproxyBackendsToService } from "./backendsToService.js";

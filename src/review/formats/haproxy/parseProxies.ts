@@ -1,5 +1,3 @@
-import { createDurationWithUnit, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -7,6 +5,8 @@ import {
   tokenizeLine,
 } from "../../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import { createDurationWithUnit, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 
 const SECTION =
   /^(global|defaults|frontend|backend|listen|peers|resolvers|userlist|mailers|cache|program|ring|http-errors|fcgi-app|log-forward|log-profile|crt-store|traces|acme)$/;

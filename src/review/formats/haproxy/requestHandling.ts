@@ -1,6 +1,6 @@
-import { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ProxyRequestHandling } from "../../../importers/model/importedService.js";
 import { maxBy } from "../../../kernel/collections.js";
+import { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ProxyRequestHandling } from "../../model/importedService.js";
 import { findUnequalWeight, listUnmodeledSettings } from "../shared/loadBalancer.js";
 import { parseHaproxyDuration } from "./parseProxies.js";
 import type { HaproxyServerPool } from "./serverPool.js";

@@ -1,6 +1,6 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import { isLoopbackOrWildcardHost } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { type HaproxyHealthCheck, parseHaproxyHealthCheck } from "./healthCheck.js";
 import { findHaproxyOption, type HaproxyServer, parseHaproxyServers } from "./parseProxies.js";
 

@@ -1,11 +1,11 @@
 // Argo CD's "app of apps" pattern: a chart whose templates are the Applications that install other charts.
 
-import { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import type { RepositoryFiles, SkippedFile } from "../../../importers/model/project.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlMapping, haveEqualYamlContent, relocateYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
+import { ImportDiagnostics } from "../../model/configValueReader.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import type { RepositoryFiles, SkippedFile } from "../../model/project.js";
 import { type Chart, getPathInChart, readFirstDocument } from "./charts.js";
 import { type InstalledRelease, readApplications } from "./installedReleases.js";
 import { type ChartRelease, renderChart } from "./renderChart.js";

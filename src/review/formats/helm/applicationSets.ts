@@ -1,11 +1,11 @@
 // Expands Argo CD ApplicationSets: https://argo-cd.readthedocs.io/en/stable/operator-manual/applicationset/Generators/
 
-import type { UnmodeledConfigItem } from "../../../importers/model/configValueReader.js";
-import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { mapYamlTexts, measureYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import type { UnmodeledConfigItem } from "../../model/configValueReader.js";
+import { getFileName, getFolder, joinPath } from "../../model/paths.js";
 import { listFoldersAbove } from "./charts.js";
 import { MAX_APPLICATION_VALUES } from "./inlineValues.js";
 

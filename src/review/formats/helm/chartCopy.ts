@@ -1,8 +1,8 @@
 import { isSeq, parseDocument } from "yaml";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import { UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { undefinedIfThrows } from "../../../kernel/undefinedIfThrows.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { type Chart, getPathInChart } from "./charts.js";
 import { makeTemplateRepeatable } from "./repeatableTemplates.js";
 

@@ -1,7 +1,7 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import { getFileName, getFolder, joinPath, listOuterFolders } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import { parseYamlConfigDocuments, YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { getFileName, getFolder, joinPath, listOuterFolders } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 
 /** A folder with a Chart.yaml. */
 export interface Chart {

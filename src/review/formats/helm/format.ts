@@ -1,12 +1,6 @@
-import { countSharedParts, getFolder } from "../../../importers/model/paths.js";
-import type {
-  FoundProjects,
-  Project,
-  ProjectFormat,
-  RepositoryFiles,
-  SkippedFile,
-} from "../../../importers/model/project.js";
 import { findSideFolder, inferEnvironment } from "../../catalog/environments.js";
+import { countSharedParts, getFolder } from "../../model/paths.js";
+import type { FoundProjects, Project, ProjectFormat, RepositoryFiles, SkippedFile } from "../../model/project.js";
 import { findChildReleases } from "./appOfApps.js";
 import { type Chart, findCharts, getPathInChart } from "./charts.js";
 import { readHelmfiles } from "./helmfiles.js";

@@ -1,12 +1,12 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import { createImportedTextFile } from "../../../input/configFiles/configFileText.js";
 import type { RenderedYamlFile, YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlMapping, mapYamlTexts } from "../../../input/configFiles/yamlTreeEdits.js";
 import { unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { inferEnvironment } from "../../catalog/environments.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { getFileName, getFolder, joinPath } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import type { Chart } from "./charts.js";
 import { resolveForEnvironment } from "./helmfileTemplates.js";

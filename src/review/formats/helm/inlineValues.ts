@@ -1,5 +1,3 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import {
@@ -10,6 +8,8 @@ import {
   setYamlPath,
   withYamlEntries,
 } from "../../../input/configFiles/yamlTreeEdits.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { type Chart, readFirstDocument } from "./charts.js";
 
 /** A larger object is not read. Aliases can make a small file describe a vast tree. */

@@ -1,10 +1,10 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../../catalog/environments.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { createApplicationSetExpander } from "./applicationSets.js";
 import { type Chart, listFoldersAbove } from "./charts.js";
 import { mergeValues, parseDocuments, parseEmbeddedValues, readInlineValues } from "./inlineValues.js";

@@ -1,7 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import { getFileName } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import {
   createImportedTextFile,
   type SourceLocation,
@@ -23,6 +19,10 @@ import {
 } from "../../../input/configFiles/yamlTreeEdits.js";
 import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { getFileName } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
 import { toShellWord } from "../recognized/unsupportedFiles.js";

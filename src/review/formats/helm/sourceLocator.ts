@@ -1,9 +1,9 @@
-import { joinPath } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { updateYamlPath } from "../../../input/configFiles/yamlTreeEdits.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
+import { joinPath } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { listMissingDependencies } from "./chartCopy.js";
 import { type Chart, readFirstDocument } from "./charts.js";

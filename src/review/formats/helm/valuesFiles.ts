@@ -1,8 +1,8 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import { countSharedParts, getFileName, getFolder } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment } from "../../catalog/environments.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { countSharedParts, getFileName, getFolder } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { type Chart, getPathInChart } from "./charts.js";
 
 /** A file that overrides a chart's values for one environment. */

@@ -1,4 +1,8 @@
-import { createImportedDuration, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import type { LocatedConfigEntry, SourceLocation } from "../../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { minBy } from "../../../kernel/collections.js";
+import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
@@ -6,11 +10,7 @@ import {
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
   withSummary,
-} from "../../../importers/model/importedService.js";
-import type { LocatedConfigEntry, SourceLocation } from "../../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../../input/units/duration.js";
-import { minBy } from "../../../kernel/collections.js";
+} from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import { reportSingleInstance } from "../../rules/redundancy.js";
 import { needsSeveralNodes } from "../../rules/writeCopyFindings.js";

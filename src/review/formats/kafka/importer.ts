@@ -1,13 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  assumeNodeCount,
-  type ConfigFinding,
-  createAssumedValue,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { findDuplicate } from "../../../importers/model/listHelpers.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -20,6 +10,16 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { unique } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  assumeNodeCount,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+} from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { findDuplicate } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { checkVoterCount, detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";

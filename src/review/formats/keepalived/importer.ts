@@ -1,5 +1,8 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { createRouteEvidence } from "../../../importers/model/evidence.js";
+import { type ImportedTextFile, NoServicesError } from "../../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createRouteEvidence } from "../../model/evidence.js";
 import {
   assumeNodeCount,
   buildPlatformScenarioFields,
@@ -8,12 +11,9 @@ import {
   type ImportedService,
   type ImportedValueWithOrigin,
   withSummary,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
-import { type ImportedTextFile, NoServicesError } from "../../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../../input/units/duration.js";
+} from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { parseLvsServerPools } from "./lvsServerPools.js";
 import { parseKeepalivedConf } from "./parseBlocks.js";
 import {

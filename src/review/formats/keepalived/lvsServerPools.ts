@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../../../importers/model/importedService.js";
-import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, serializeDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
+import { formatDistinctNames, groupByMatch, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 

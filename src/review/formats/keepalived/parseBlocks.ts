@@ -1,4 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import {
   type ImportedTextFile,
   type SourceLine,
@@ -6,6 +5,7 @@ import {
   UnparsableFileError,
 } from "../../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 
 /**
  * The key of a marker placed before a block whose keyword touches its `{`. keepalived splits tokens only at whitespace,

@@ -1,8 +1,8 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ConfigFinding, ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import { isTemplatePlaceholder } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 
 import { MISSING_SPACE_BEFORE_BRACE_KEY } from "./parseBlocks.js";

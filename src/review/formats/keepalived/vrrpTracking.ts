@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ConfigFinding } from "../../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding } from "../../model/importedService.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { listKeepalivedBlockEntries, type VrrpInstance } from "./vrrpInstance.js";
 

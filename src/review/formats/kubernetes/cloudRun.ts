@@ -1,5 +1,5 @@
-import type { ImportedService } from "../../../importers/model/importedService.js";
 import { DEFAULT_REGION } from "../../../scenario/managed/defaultZones.js";
+import type { ImportedService } from "../../model/importedService.js";
 import { reportSingleInstance } from "../../rules/redundancy.js";
 import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { countAutoscaledInstances } from "../terraform/machineGroup.js";

@@ -1,10 +1,10 @@
-import type { ImportedService, ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
-import type { ConfiguredNodes } from "../../../importers/model/importerInterface.js";
-import { PLACEHOLDER_ZONES } from "../../../importers/model/zones.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { maxBy, sumBy, unique } from "../../../kernel/collections.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
 import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
+import type { ImportedService, ImportedValueWithOrigin } from "../../model/importedService.js";
+import type { ConfiguredNodes } from "../../model/importerInterface.js";
+import { PLACEHOLDER_ZONES } from "../../model/zones.js";
 import { MEBIBYTE } from "../../scenario/pooledServices.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts, type KubernetesManifest } from "./manifests.js";

@@ -1,10 +1,10 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { countSharedParts, getFileName, getFolder } from "../../../importers/model/paths.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { haveEqualYamlContent, measureYamlTree, withoutYamlKeys } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, maxBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { inferEnvironment } from "../../catalog/environments.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { countSharedParts, getFileName, getFolder } from "../../model/paths.js";
 import { applyStrategicMergePatch } from "./strategicMerge.js";
 
 /** One of the places that define a Kubernetes object. */

@@ -1,12 +1,12 @@
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import type {
   ConfigFinding,
   FindingBeforeAfterSpec,
   Fix,
   ImportedService,
   ImportedServicePatch,
-} from "../../../importers/model/importedService.js";
-import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../importers/model/zones.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+} from "../../model/importedService.js";
+import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../model/zones.js";
 import { addCaveat, createFinding, createSettingsFix } from "../../rules/findings.js";
 import { checkAllNodesInOneZone, reportSingleInstance } from "../../rules/redundancy.js";
 import { MOVE_SQLITE } from "../shared/localData.js";

@@ -1,12 +1,3 @@
-import { type ImportDiagnostics, isEmbeddedFile, SCALED_TO_ZERO } from "../../../importers/model/configValueReader.js";
-import {
-  type ConfigFinding,
-  createUnmodeledService,
-  type ImportedService,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter, ConfiguredNodes } from "../../../importers/model/importerInterface.js";
-import { formatDistinctNames, joinDistinctNames } from "../../../importers/model/listHelpers.js";
-import { assignZonesRoundRobin } from "../../../importers/model/zones.js";
 import {
   assertTemplateRendered,
   type ImportedTextFile,
@@ -16,6 +7,11 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { findIngressControllerKind } from "../../catalog/auxiliaryRoles.js";
+import { type ImportDiagnostics, isEmbeddedFile, SCALED_TO_ZERO } from "../../model/configValueReader.js";
+import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../model/importedService.js";
+import type { ConfigFileImporter, ConfiguredNodes } from "../../model/importerInterface.js";
+import { formatDistinctNames, joinDistinctNames } from "../../model/listHelpers.js";
+import { assignZonesRoundRobin } from "../../model/zones.js";
 import { addCaveat } from "../../rules/findings.js";
 import { gitOpsReleasesToServices, isGitOpsRelease, RELEASE_ANNOTATION } from "../recognized/gitOpsReleases.js";
 import { cloudRunToService, runsOnCloudRun } from "./cloudRun.js";

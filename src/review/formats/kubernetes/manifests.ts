@@ -1,4 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import type { ImportedTextFile } from "../../../input/configFiles/configFileText.js";
 import {
   firstExistingConfigNode,
@@ -7,6 +6,7 @@ import {
 } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { extractLeadingIdentifier } from "../shared/replicaZonesAndFindings.js";
 import { resolveDuplicateObjects } from "./duplicateObjects.js";
 

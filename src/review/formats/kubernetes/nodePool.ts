@@ -1,3 +1,5 @@
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { sumBy } from "../../../kernel/collections.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
@@ -5,10 +7,8 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../importers/model/zones.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
-import { sumBy } from "../../../kernel/collections.js";
+} from "../../model/importedService.js";
+import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../model/zones.js";
 import {
   countHostsForServices,
   formatMebibytes,

@@ -1,4 +1,7 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
+import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
@@ -6,12 +9,9 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
-import { buildZoneFailureDomains } from "../../../importers/model/zones.js";
-import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
-import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+} from "../../model/importedService.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
+import { buildZoneFailureDomains } from "../../model/zones.js";
 import { createFinding } from "../../rules/findings.js";
 import { checkAllNodesInOneZone, checkVoterCount, reportSingleInstance } from "../../rules/redundancy.js";
 import { CLOUD_VM_SCENARIO_FIELDS, extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";

@@ -1,7 +1,7 @@
-import { createAssumedValue, type ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
-import { assignZonesRoundRobin, PLACEHOLDER_ZONES } from "../../../importers/model/zones.js";
 import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { maxBy, minBy, sumBy, unique } from "../../../kernel/collections.js";
+import { createAssumedValue, type ImportedValueWithOrigin } from "../../model/importedService.js";
+import { assignZonesRoundRobin, PLACEHOLDER_ZONES } from "../../model/zones.js";
 import { assumeMinHealthyReplicas, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { type CpuMemoryAmounts, createCpuMemoryAmounts, POD_RESOURCE_NAMES } from "./manifests.js";
 import { type KubernetesNode, listNodeZones, ZONE_LABEL_KEYS } from "./nodes.js";

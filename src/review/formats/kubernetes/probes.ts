@@ -1,13 +1,13 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { assumeStartTime, type ContainerStart } from "../../../platforms/shared/incident/containerStart.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import type {
   ConfigFinding,
   ImportedScenarioFields,
   ImportedService,
   ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { formatDuration } from "../../../input/units/duration.js";
-import { assumeStartTime, type ContainerStart } from "../../../platforms/shared/incident/containerStart.js";
+} from "../../model/importedService.js";
 import { adviseStartupProbe } from "../../rules/daemonSettingLimits.js";
 import { createFinding } from "../../rules/findings.js";
 import type { KubernetesWorkload } from "./workloads.js";

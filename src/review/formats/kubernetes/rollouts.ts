@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../../../importers/model/importedService.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { formatDuration, serializeDuration } from "../../../input/units/duration.js";
 import { MINUTE } from "../../../input/units/timeConstants.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import { estimateStartTime } from "./probes.js";
 import type { KubernetesWorkload } from "./workloads.js";

@@ -1,9 +1,9 @@
 // A setting is unread unless it is listed here as read or harmless. A new field of Kubernetes or of an operator
 // therefore makes the single points of failure unknown, and never passes unseen.
 
-import type { UnreadSetting } from "../../../importers/model/importedService.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { anyWord, toWords } from "../../catalog/words.js";
+import type { UnreadSetting } from "../../model/importedService.js";
 import { extractLeadingIdentifier, groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { matchesLabelSelector } from "./manifests.js";
 import { HOSTNAME_LABEL_KEY, ZONE_LABEL_KEYS } from "./nodes.js";

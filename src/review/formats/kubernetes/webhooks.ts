@@ -1,5 +1,5 @@
-import type { ConfigFinding, ImportedService } from "../../../importers/model/importedService.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import type { ConfigFinding, ImportedService } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import {
   hasAllLabels,

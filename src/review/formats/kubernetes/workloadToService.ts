@@ -1,14 +1,14 @@
-import { createImportedDuration, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import { buildZoneFailureDomains } from "../../../importers/model/zones.js";
-import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+} from "../../model/importedService.js";
+import { buildZoneFailureDomains } from "../../model/zones.js";
 import { assumeMinHealthyReplicas, CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import { buildDefaultZoneSpreadFields, getNodeMonitorGracePeriod } from "./nodes.js";
 import type { PodPlacement } from "./placement.js";

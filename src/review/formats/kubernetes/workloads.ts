@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, sumBy } from "../../../kernel/collections.js";
 import { type ContainerImageTraits, classifyContainerImage } from "../../catalog/classifyContainerImage.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 import { pickStricterLimit } from "../shared/scalingLimits.js";
 import { findLocalState, type LocalState } from "./localState.js";
 import {

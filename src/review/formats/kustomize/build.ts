@@ -1,9 +1,9 @@
-import { countSharedParts, getFolder, getRelativePath, isInFolder, joinPath } from "../../../importers/model/paths.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlScalar } from "../../../input/configFiles/yamlTreeEdits.js";
 import { BoundedCache, memoize } from "../../../kernel/memoize.js";
 import { inferEnvironment, isEnvironmentPath } from "../../catalog/environments.js";
+import { countSharedParts, getFolder, getRelativePath, isInFolder, joinPath } from "../../model/paths.js";
 import { createHelmRelease } from "../helm/unmodeledRelease.js";
 import type { BuildContext } from "./buildContext.js";
 import { ROLLOUT_CONFIGURATION } from "./fieldSpecs.js";

@@ -1,6 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import {
   catchUnparsable,
   createImportedTextFile,
@@ -12,6 +9,9 @@ import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../input/co
 import { measureYamlTree, relocateYamlTree } from "../../../input/configFiles/yamlTreeEdits.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { getFileName, getFolder, joinPath } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { normalizeFieldNames } from "./fieldNames.js";
 import { KUSTOMIZATION_NAMES } from "./folderIndex.js";
 

@@ -1,10 +1,10 @@
-import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../../../importers/model/paths.js";
-import type { SkippedFile } from "../../../importers/model/project.js";
 import { catchUnparsable } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment, isEnvironmentPath } from "../../catalog/environments.js";
+import { countSharedParts, getFileName, getFolder, isInFolder, joinPath } from "../../model/paths.js";
+import type { SkippedFile } from "../../model/project.js";
 import { buildKustomization, type EnvironmentBranch } from "./build.js";
 import type { BuildContext } from "./buildContext.js";
 import { type FolderIndex, looksLikeManifest } from "./folderIndex.js";

@@ -1,7 +1,7 @@
-import type { UnmodeledConfigItem } from "../../../importers/model/configValueReader.js";
-import { getFileName, getFolder, joinPath } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
+import type { UnmodeledConfigItem } from "../../model/configValueReader.js";
+import { getFileName, getFolder, joinPath } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 import { createApplicationSetExpander } from "../helm/applicationSets.js";
 
 export const KUSTOMIZATION_NAMES = ["kustomization.yaml", "kustomization.yml", "Kustomization"];

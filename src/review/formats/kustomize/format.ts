@@ -1,7 +1,7 @@
-import { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ProjectFormat } from "../../../importers/model/project.js";
 import type { RenderedYamlFile } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../../kernel/collections.js";
+import { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ProjectFormat } from "../../model/project.js";
 import { kubernetesImporter } from "../kubernetes/importer.js";
 import { buildKustomization } from "./build.js";
 import { BuildContext, createSharedBuildState } from "./buildContext.js";

@@ -1,4 +1,3 @@
-import { getFileName, joinPath } from "../../../importers/model/paths.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlScalar,
@@ -7,6 +6,7 @@ import {
   withoutYamlKeys,
   withYamlEntries,
 } from "../../../input/configFiles/yamlTreeEdits.js";
+import { getFileName, joinPath } from "../../model/paths.js";
 import { UNREAD_ENV_FILE } from "../kubernetes/manifests.js";
 import type { BuildContext } from "./buildContext.js";
 import type { ObjectSet } from "./objectSet.js";

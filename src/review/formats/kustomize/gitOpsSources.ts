@@ -1,6 +1,5 @@
 /** The objects with which Flux and Argo CD deploy a folder: a Flux `Kustomization`, an Argo CD `Application`. */
 
-import { countSharedParts, isInFolder, joinPath } from "../../../importers/model/paths.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlList,
@@ -10,6 +9,7 @@ import {
 } from "../../../input/configFiles/yamlTreeEdits.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { inferEnvironment } from "../../catalog/environments.js";
+import { countSharedParts, isInFolder, joinPath } from "../../model/paths.js";
 import { listFoldersAbove } from "../helm/charts.js";
 import { mergeValues, readInlineValues } from "../helm/inlineValues.js";
 import type { BuildContext } from "./buildContext.js";

@@ -1,8 +1,8 @@
-import { countSharedParts, getFileName, getFolder } from "../../../importers/model/paths.js";
-import type { Project } from "../../../importers/model/project.js";
 import { groupBy, maxBy, unique } from "../../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { findSideFolder, inferEnvironment, isEnvironmentPath } from "../../catalog/environments.js";
+import { countSharedParts, getFileName, getFolder } from "../../model/paths.js";
+import type { Project } from "../../model/project.js";
 import type { EnvironmentBranch } from "./build.js";
 import type { BuildContext } from "./buildContext.js";
 import { type BuildRoot, findMainFolder } from "./findRoots.js";

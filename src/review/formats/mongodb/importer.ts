@@ -1,8 +1,4 @@
 import { majoritySize } from "../../../cluster/quorum/majority.js";
-import { createImportedDuration, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { type ConfigFinding, type ImportedService, withSummary } from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { findDuplicate } from "../../../importers/model/listHelpers.js";
 import {
   assertTemplateRendered,
   extractHost,
@@ -18,6 +14,10 @@ import {
 } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
+import { type ConfigFinding, type ImportedService, withSummary } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { findDuplicate } from "../../model/listHelpers.js";
 import { createFinding, daemonRejectsConfigFinding, noFailoverFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 

@@ -1,8 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { createRouteEvidence } from "../../../importers/model/evidence.js";
-import type { CalledAddress, ImportedService } from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
 import {
   type ImportedTextFile,
   isLoopbackOrWildcardHost,
@@ -10,6 +5,11 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createRouteEvidence } from "../../model/evidence.js";
+import type { CalledAddress, ImportedService } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { addSingleServerFinding, buildBalancerService, MAX_BACKENDS } from "../shared/loadBalancer.js";
 import { groupByKey } from "../shared/replicaZonesAndFindings.js";
 import { collectNginxBlocks, type NginxRoute, parseNginxConfig } from "./parseConfig.js";

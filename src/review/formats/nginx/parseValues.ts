@@ -1,8 +1,8 @@
-import { createDurationWithUnit, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { sumBy } from "../../../kernel/collections.js";
+import { createDurationWithUnit, type ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 
 const SECONDS = new Map(Object.entries({ ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 }));
 

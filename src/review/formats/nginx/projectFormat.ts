@@ -1,7 +1,7 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import { getFolder } from "../../../importers/model/paths.js";
-import type { ProjectFormat } from "../../../importers/model/project.js";
 import { groupBy } from "../../../kernel/collections.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import { getFolder } from "../../model/paths.js";
+import type { ProjectFormat } from "../../model/project.js";
 import { hasBalancedUpstream, nginxImporter } from "./importer.js";
 
 const INCLUDE_FOLDER = /(?:^|\/)(?:conf\.d|stream\.d|sites-\w+|snippets|includes?|vhosts?)$/;

@@ -1,8 +1,8 @@
 import { DEFAULT_PASSIVE_CHECKS } from "../../../cluster/workload/requestPolicy.js";
-import { createDurationWithUnit, ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ImportedValueWithOrigin, ProxyRequestHandling } from "../../../importers/model/importedService.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { maxBy } from "../../../kernel/collections.js";
+import { createDurationWithUnit, ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportedValueWithOrigin, ProxyRequestHandling } from "../../model/importedService.js";
 import { findUnequalWeight, listUnmodeledSettings } from "../shared/loadBalancer.js";
 import type { NginxRoute } from "./parseConfig.js";
 import { findParameter, parseTime } from "./parseValues.js";

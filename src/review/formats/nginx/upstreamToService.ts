@@ -1,17 +1,17 @@
-import { createDurationWithUnit, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import { extractHost, isLoopbackOrWildcardHost } from "../../../input/configFiles/configFileText.js";
+import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import { maxBy } from "../../../kernel/collections.js";
+import { createDurationWithUnit, type ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
   type ImportedService,
   type ImportedValueWithOrigin,
   withSummary,
-} from "../../../importers/model/importedService.js";
-import { formatDistinctNames, withoutBeforeAfterSpec } from "../../../importers/model/listHelpers.js";
-import { extractHost, isLoopbackOrWildcardHost } from "../../../input/configFiles/configFileText.js";
-import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../../input/units/duration.js";
-import { maxBy } from "../../../kernel/collections.js";
+} from "../../model/importedService.js";
+import { formatDistinctNames, withoutBeforeAfterSpec } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 import { buildRequestFields } from "../shared/loadBalancer.js";

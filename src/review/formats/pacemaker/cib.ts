@@ -1,11 +1,11 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import type {
   ImportedTextFile,
   LocatedConfigEntry,
   SourceLocation,
 } from "../../../input/configFiles/configFileText.js";
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 
 /**
  * Pacemaker's configuration (the CIB), independent of the form in which it was printed. It holds:

@@ -1,13 +1,13 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,
   createAssumedValue,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../../input/units/duration.js";
+} from "../../model/importedService.js";
 import { createFinding, WITH_AUTOMATIC_FAILOVER } from "../../rules/findings.js";
 import { getCibProperty, isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 

@@ -1,14 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  buildPlatformScenarioFields,
-  type ConfigFinding,
-  createAssumedValue,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-  withSummary,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { groupByMatch } from "../../../importers/model/listHelpers.js";
 import {
   formatSourceLocation,
   type ImportedTextFile,
@@ -17,6 +6,17 @@ import {
 import { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { MAX_COROSYNC_RING_NODES } from "../../../platforms/corosync.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+  withSummary,
+} from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { groupByMatch } from "../../model/listHelpers.js";
 import { createFinding, noFailoverFinding } from "../../rules/findings.js";
 import { checkVoterCount } from "../../rules/redundancy.js";
 import {

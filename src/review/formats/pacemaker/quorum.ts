@@ -1,4 +1,6 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildTwoRackPartitionPatch,
   type ConfigFinding,
@@ -6,9 +8,7 @@ import {
   type FindingBeforeAfterSpec,
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+} from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import { type CorosyncConf, listCorosyncHosts } from "../corosync/corosyncConf.js";
 import {

@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ConfigFinding, ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
-import { RULES, type RuleCode } from "../../../importers/model/rules.js";
 import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding, ImportedValueWithOrigin } from "../../model/importedService.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
+import { RULES, type RuleCode } from "../../model/rules.js";
 import { createFinding } from "../../rules/findings.js";
 import { isFenceDevice, type PacemakerCib, parsePacemakerInterval } from "./cib.js";
 

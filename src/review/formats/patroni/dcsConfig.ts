@@ -1,11 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  buildPlatformScenarioFields,
-  type ConfigFinding,
-  createAssumedValue,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
 import {
   extractHost,
   isLoopbackOrWildcardHost,
@@ -14,6 +6,14 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+} from "../../model/importedService.js";
 import { checkVoterCount } from "../../rules/redundancy.js";
 
 /** The distributed configuration store (DCS) that holds Patroni's leader key, as the file names it. */

@@ -1,14 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  assumeNodeCount,
-  buildPlatformScenarioFields,
-  type ConfigFinding,
-  createAssumedValue,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-  withSummary,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import {
   extractHost,
   type ImportedTextFile,
@@ -21,6 +10,17 @@ import {
 } from "../../../input/configFiles/yamlConfigTree.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  assumeNodeCount,
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+  withSummary,
+} from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding, noFailoverFinding } from "../../rules/findings.js";
 import { resemblesHelmValues } from "../recognized/unsupportedFiles.js";
 import { countSyncStandbys } from "../shared/synchronousStandbys.js";

@@ -1,11 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  assumeNodeCount,
-  type ConfigFinding,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import {
   assertTemplateRendered,
   createOffsetToLineMapper,
@@ -16,6 +8,14 @@ import {
   splitConfigLines,
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  assumeNodeCount,
+  type ConfigFinding,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+} from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding } from "../../rules/findings.js";
 import { buildIgnoredQuorumBeforeAfterSpec, buildImportedQuorumService } from "../shared/quorumService.js";
 

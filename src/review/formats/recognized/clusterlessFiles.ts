@@ -1,6 +1,6 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import type { ProjectFormat } from "../../../importers/model/project.js";
 import type { ImportedTextFile } from "../../../input/configFiles/configFileText.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import type { ProjectFormat } from "../../model/project.js";
 
 /** Whether a file is one of the single-node samples that come with Kafka, which keep their data in /tmp. */
 export const isKafkaSample = ({ file, text }: ImportedTextFile): boolean =>

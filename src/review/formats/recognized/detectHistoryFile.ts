@@ -1,5 +1,5 @@
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import { UnparsableFileError } from "../../../input/configFiles/configFileText.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 
 const SAMPLE_LENGTH = 20_000;
 const INCIDENT_LIST_KEY =

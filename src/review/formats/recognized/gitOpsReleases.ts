@@ -1,8 +1,8 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { createUnmodeledService, type ImportedService } from "../../../importers/model/importedService.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { unique } from "../../../kernel/collections.js";
 import { classifyAuxiliaryRole } from "../../catalog/auxiliaryRoles.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createUnmodeledService, type ImportedService } from "../../model/importedService.js";
 import type { KubernetesManifest } from "../kubernetes/manifests.js";
 
 /** The annotation with which Helm marks the objects that it installs. Its value is the name of the release. */

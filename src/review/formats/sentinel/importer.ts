@@ -1,15 +1,4 @@
 import { majoritySize } from "../../../cluster/quorum/majority.js";
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import {
-  assumeNodeCount,
-  buildPlatformScenarioFields,
-  type ConfigFinding,
-  createAssumedValue,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-  withSummary,
-} from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import {
   type ImportedTextFile,
   isTemplatePlaceholder,
@@ -19,6 +8,17 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import {
+  assumeNodeCount,
+  buildPlatformScenarioFields,
+  type ConfigFinding,
+  createAssumedValue,
+  type ImportedService,
+  type ImportedValueWithOrigin,
+  withSummary,
+} from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { createFinding, daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { detectNodesOnSameHost } from "../../rules/redundancy.js";
 

@@ -1,16 +1,16 @@
 import { MAX_RETRIES } from "../../../cluster/workload/requestPolicy.js";
+import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
+import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { unique } from "../../../kernel/collections.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedService,
   type ProxyRequestHandling,
-} from "../../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
-import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
-import type { ConfigFileDirective } from "../../../input/configFiles/directive.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { unique } from "../../../kernel/collections.js";
+} from "../../model/importedService.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
 import { createFinding } from "../../rules/findings.js";
 
 /** Together with the balancer, this many backends fill a stack. */

@@ -5,7 +5,7 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
+} from "../../model/importedService.js";
 import { checkVoterCount, detectNodesOnSameHost } from "../../rules/redundancy.js";
 
 /** The part of a service that follows from its settings, wherever these are written. */

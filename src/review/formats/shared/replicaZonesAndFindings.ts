@@ -1,10 +1,10 @@
 import { majoritySize } from "../../../cluster/quorum/majority.js";
+import { groupBy } from "../../../kernel/collections.js";
 import {
   createAssumedValue,
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import { groupBy } from "../../../kernel/collections.js";
+} from "../../model/importedService.js";
 
 /** Groups items by key, in order of first appearance. */
 export const groupByKey = <T>(items: readonly T[], getKey: (item: T) => unknown): [T, ...T[]][] => [

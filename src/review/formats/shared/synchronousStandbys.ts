@@ -1,5 +1,5 @@
-import type { ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
 import type { LocatedConfigEntry } from "../../../input/configFiles/configFileText.js";
+import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 
 /**
  * Reads how many standbys PostgreSQL's `synchronous_standby_names` makes a commit wait for: the number in `2 (a, b, c)`

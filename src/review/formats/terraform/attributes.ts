@@ -1,10 +1,6 @@
-import {
-  createAssumedValue,
-  type Fix,
-  type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
+import { createAssumedValue, type Fix, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import { createSettingsFix } from "../../rules/findings.js";
 import { listStringValues, type TerraformResource } from "./parseResources.js";
 import { getOriginalKey, RenamedScalar } from "./translatedResource.js";

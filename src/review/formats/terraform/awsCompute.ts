@@ -1,7 +1,7 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { createAssumedValue, type Fix } from "../../../importers/model/importedService.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { memoize } from "../../../kernel/memoize.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createAssumedValue, type Fix } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import {
   assumeUnknown,

@@ -1,5 +1,5 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { buildPlatformScenarioFields, createAssumedValue } from "../../../importers/model/importedService.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { buildPlatformScenarioFields, createAssumedValue } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import {
   createFix,

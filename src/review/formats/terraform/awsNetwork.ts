@@ -1,12 +1,12 @@
-import { createImportedDuration, type ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { unique } from "../../../kernel/collections.js";
+import { createImportedDuration, type ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
   type ImportedScenarioFields,
   type ImportedService,
-} from "../../../importers/model/importedService.js";
-import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
-import { unique } from "../../../kernel/collections.js";
+} from "../../model/importedService.js";
 import { createFinding, replaceFix } from "../../rules/findings.js";
 import { dropUnknown, explainUnknownAttribute, formatLocalName, getAttribute, listKnownNames } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";

@@ -1,5 +1,5 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeUnknown,
   createFix,

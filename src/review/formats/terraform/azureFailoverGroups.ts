@@ -1,6 +1,6 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import type { ConfigFinding } from "../../../importers/model/importedService.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import type { ConfigFinding } from "../../model/importedService.js";
 import { createFinding } from "../../rules/findings.js";
 import { formatLocalName, getAttribute } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";

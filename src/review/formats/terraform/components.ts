@@ -1,15 +1,11 @@
-import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../../importers/model/configValueReader.js";
-import {
-  type ConfigFinding,
-  createUnmodeledService,
-  type ImportedService,
-} from "../../../importers/model/importedService.js";
-import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../../importers/model/paths.js";
 import { firstExistingConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
 import { anyWord, toWords } from "../../catalog/words.js";
+import { type ImportDiagnostics, SCALED_TO_ZERO } from "../../model/configValueReader.js";
+import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../model/importedService.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../model/paths.js";
 import { createFinding, replaceFix } from "../../rules/findings.js";
 import { getAttribute, getResourceName, listKnownNames } from "./attributes.js";
 import { AWS_COMPUTE_TERRAFORM_READERS } from "./awsCompute.js";

@@ -1,7 +1,7 @@
 // What can keep a finding about Terraform code from being true, or its fix from taking effect.
 
-import type { ConfigFinding } from "../../../importers/model/importedService.js";
 import { formatSourceLocation } from "../../../input/configFiles/configFileText.js";
+import type { ConfigFinding } from "../../model/importedService.js";
 import { addCaveat } from "../../rules/findings.js";
 import { findSetting, getSettingName } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";

@@ -1,6 +1,6 @@
-import { createAssumedValue } from "../../../importers/model/importedService.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { unique } from "../../../kernel/collections.js";
+import { createAssumedValue } from "../../model/importedService.js";
 import { pickStricterLimit } from "../shared/scalingLimits.js";
 import {
   createFix,

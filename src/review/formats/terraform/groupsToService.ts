@@ -1,3 +1,7 @@
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
+import { getPreset } from "../../../input/presets/defaultsTracker.js";
+import { maxBy, sumBy, unique } from "../../../kernel/collections.js";
+import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
 import {
   type ConfigFinding,
   createAssumedValue,
@@ -7,12 +11,8 @@ import {
   type ImportedService,
   type ImportedServicePatch,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import { assignZonesRoundRobin } from "../../../importers/model/zones.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
-import { getPreset } from "../../../input/presets/defaultsTracker.js";
-import { maxBy, sumBy, unique } from "../../../kernel/collections.js";
-import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
+} from "../../model/importedService.js";
+import { assignZonesRoundRobin } from "../../model/zones.js";
 import { createFinding } from "../../rules/findings.js";
 import { checkAllNodesInOneZone, reportSingleInstance } from "../../rules/redundancy.js";
 import { buildOnePodPerNodeFields } from "../kubernetes/nodes.js";

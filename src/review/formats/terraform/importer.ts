@@ -1,10 +1,10 @@
-import type { ImportDiagnostics, OmissionWriter } from "../../../importers/model/configValueReader.js";
-import type { ImportedService } from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
-import { formatDistinctNames } from "../../../importers/model/listHelpers.js";
-import { describeRole } from "../../../importers/model/roles.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../kernel/collections.js";
+import type { ImportDiagnostics, OmissionWriter } from "../../model/configValueReader.js";
+import type { ImportedService } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
+import { formatDistinctNames } from "../../model/listHelpers.js";
+import { describeRole } from "../../model/roles.js";
 import { formatLocalName, getResourceName, isAttributeTrue, translateName } from "./attributes.js";
 import { checkSingleNatGateway, mayUseNatGateway } from "./awsNetwork.js";
 import { type CloudComponent, readComponents, type TerraformRoot } from "./components.js";

@@ -1,12 +1,12 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
+import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type Fix,
   type ImportedScenarioFields,
   type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
-import type { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+} from "../../model/importedService.js";
 import { reportMissingBackups } from "../../rules/redundancy.js";
 import { assumeUnknown, explainUnknownAttribute, type ImportedSize } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";

@@ -1,10 +1,6 @@
-import {
-  createAssumedValue,
-  type ImportedService,
-  type ImportedValueWithOrigin,
-} from "../../../importers/model/importedService.js";
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
+import { createAssumedValue, type ImportedService, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import { CLOUD_VM_SCENARIO_FIELDS } from "../shared/replicaZonesAndFindings.js";
 import type { ImportedSize } from "./attributes.js";
 import type { TerraformMachineGroup } from "./machineGroup.js";

@@ -1,4 +1,3 @@
-import type { Fix } from "../../../importers/model/importedService.js";
 import {
   type ImportedTextFile,
   type SourceLocation,
@@ -9,6 +8,7 @@ import {
   parseYamlConfigDocuments,
   type YamlConfigNode,
 } from "../../../input/configFiles/yamlConfigTree.js";
+import type { Fix } from "../../model/importedService.js";
 
 /** A use of one resource's attribute in the source code of another, directly or through variables, locals and modules. */
 export interface TerraformReference {

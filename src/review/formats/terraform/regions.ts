@@ -1,7 +1,7 @@
-import type { ImportedFailureDomain } from "../../../importers/model/importedService.js";
-import { buildZoneFailureDomains, PLACEHOLDER_ZONES } from "../../../importers/model/zones.js";
 import { groupBy, maxBy, unique } from "../../../kernel/collections.js";
 import { DEFAULT_REGION } from "../../../scenario/managed/defaultZones.js";
+import type { ImportedFailureDomain } from "../../model/importedService.js";
+import { buildZoneFailureDomains, PLACEHOLDER_ZONES } from "../../model/zones.js";
 import { listKnownNames } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";
 

@@ -1,5 +1,5 @@
 // What an ECS service or an Auto Scaling group runs if the files give it a size of 0.
-import type { ImportedValueWithOrigin } from "../../../importers/model/importedService.js";
+import type { ImportedValueWithOrigin } from "../../model/importedService.js";
 import { assumeUnknown, formatLocalName, getResourceName, readCount } from "./attributes.js";
 import type { TerraformInventory, TerraformResource } from "./parseResources.js";
 import { findReferringResources } from "./references.js";

@@ -1,5 +1,5 @@
-import type { ConfigFinding } from "../../../importers/model/importedService.js";
-import type { RuleCode } from "../../../importers/model/rules.js";
+import type { ConfigFinding } from "../../model/importedService.js";
+import type { RuleCode } from "../../model/rules.js";
 import { createFinding } from "../../rules/findings.js";
 import { createFix, dropUnknown, getAttribute, readChoice } from "./attributes.js";
 import type { TerraformResource } from "./parseResources.js";

@@ -1,7 +1,7 @@
-import type { Fix } from "../../../importers/model/importedService.js";
 import type { SourceLocation } from "../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
 import { createYamlMapping } from "../../../input/configFiles/yamlTreeEdits.js";
+import type { Fix } from "../../model/importedService.js";
 import type { TerraformResource } from "./parseResources.js";
 
 /** A value to give to a translated resource. Nodes keep their source location; anything else gets the resource's. */

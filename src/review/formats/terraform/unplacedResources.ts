@@ -1,5 +1,5 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
 import { groupBy } from "../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import { translateName } from "./attributes.js";
 import { MACHINE_GROUP_READERS } from "./components.js";
 import { isBackgroundResource } from "./links/jobs.js";

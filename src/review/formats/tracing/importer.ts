@@ -1,7 +1,7 @@
-import type { RecordedCall } from "../../../importers/model/configValueReader.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import type { RecordedCall } from "../../model/configValueReader.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 
 /** Jaeger and Zipkin both answer with a list of `{parent, child, callCount}`. Jaeger puts it under `data`. */
 export const dependencyListImporter: ConfigFileImporter = {

@@ -1,6 +1,3 @@
-import type { ImportDiagnostics } from "../../../importers/model/configValueReader.js";
-import { createAssumedValue, type ImportedService, withSummary } from "../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../importers/model/importerInterface.js";
 import {
   extractHost,
   type LocatedConfigEntry,
@@ -9,6 +6,9 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../model/configValueReader.js";
+import { createAssumedValue, type ImportedService, withSummary } from "../../model/importedService.js";
+import type { ConfigFileImporter } from "../../model/importerInterface.js";
 import { daemonRejectsConfigFinding } from "../../rules/findings.js";
 import { buildImportedQuorumService } from "../shared/quorumService.js";
 

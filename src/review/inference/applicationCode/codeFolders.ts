@@ -1,13 +1,13 @@
-import { ignoreUnparsable } from "../../../importers/model/ignoreUnparsable.js";
-import type { CalledAddress, ImportedService } from "../../../importers/model/importedService.js";
-import { getFileName, getRelativePath, isInFolder, joinPath } from "../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../importers/model/project.js";
 import { groupBy, unique } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { findAddressesInFile } from "../../catalog/addresses.js";
 import { classifyContainerImage } from "../../catalog/classifyContainerImage.js";
 import { findSideFolder } from "../../catalog/environments.js";
 import { toWords } from "../../catalog/words.js";
+import { ignoreUnparsable } from "../../model/ignoreUnparsable.js";
+import type { CalledAddress, ImportedService } from "../../model/importedService.js";
+import { getFileName, getRelativePath, isInFolder, joinPath } from "../../model/paths.js";
+import type { RepositoryFiles } from "../../model/project.js";
 
 /** A folder with the code of one program. */
 export interface CodeFolder {

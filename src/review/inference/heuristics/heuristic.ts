@@ -1,6 +1,6 @@
-import { type HeuristicId, isMount } from "../../../importers/model/evidence.js";
 import { listCalledServices, type ServiceWithConfigFormat } from "../../catalog/serviceTraits.js";
 import { hasWord } from "../../catalog/words.js";
+import { type HeuristicId, isMount } from "../../model/evidence.js";
 
 type Service = ServiceWithConfigFormat;
 

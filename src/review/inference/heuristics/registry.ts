@@ -1,4 +1,3 @@
-import { createAssumedEvidence } from "../../../importers/model/evidence.js";
 import { groupBy } from "../../../kernel/collections.js";
 import {
   getStoreKind,
@@ -6,6 +5,7 @@ import {
   listCalledServices,
   type ServiceWithConfigFormat,
 } from "../../catalog/serviceTraits.js";
+import { createAssumedEvidence } from "../../model/evidence.js";
 import { frontEndCalls, proxyRoutes, soleTarget } from "./frontDoors.js";
 import type { Heuristic, ProposedEdge } from "./heuristic.js";
 import { neighbors } from "./neighbors.js";

@@ -1,5 +1,5 @@
-import type { ConfigFinding } from "../../../../importers/model/importedService.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
+import type { ConfigFinding } from "../../../model/importedService.js";
 import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { isService, type ServiceDirectory } from "./serviceDirectory.js";

@@ -1,15 +1,15 @@
-import { type ImportEvidence, isRouteVia, type OtherUse, pickEvidence } from "../../../../importers/model/evidence.js";
-import {
-  type CalledAddress,
-  createUnmodeledService,
-  type ImportedDependency,
-  type ImportedService,
-} from "../../../../importers/model/importedService.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { classifyAuxiliaryRole, findIngressControllerKind } from "../../../catalog/auxiliaryRoles.js";
 import { formatIngressHost } from "../../../catalog/hostNames.js";
 import { findStoreKind, findStoreKindByPort, pickStoreKind } from "../../../catalog/storeKinds.js";
 import { hasWord, listDistinctiveWords, toWords } from "../../../catalog/words.js";
+import { type ImportEvidence, isRouteVia, type OtherUse, pickEvidence } from "../../../model/evidence.js";
+import {
+  type CalledAddress,
+  createUnmodeledService,
+  type ImportedDependency,
+  type ImportedService,
+} from "../../../model/importedService.js";
 import { isGitOpsRelease } from "../../recognized/gitOpsReleases.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";

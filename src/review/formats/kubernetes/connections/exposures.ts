@@ -1,9 +1,9 @@
-import { createRouteEvidence, type ImportEvidence, pickEvidence } from "../../../../importers/model/evidence.js";
-import type { CalledAddress, ImportedService } from "../../../../importers/model/importedService.js";
-import type { RequestPath } from "../../../../importers/model/requestPaths.js";
 import { getServiceLabel } from "../../../catalog/hostNames.js";
 import { compareNames } from "../../../catalog/serviceTraits.js";
 import { hasWord } from "../../../catalog/words.js";
+import { createRouteEvidence, type ImportEvidence, pickEvidence } from "../../../model/evidence.js";
+import type { CalledAddress, ImportedService } from "../../../model/importedService.js";
+import type { RequestPath } from "../../../model/requestPaths.js";
 import type { KubernetesManifest } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import type { PathTracer } from "./pathTracer.js";

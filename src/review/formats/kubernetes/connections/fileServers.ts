@@ -1,8 +1,8 @@
-import type { ImportEvidence } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { parseEndpoints } from "../../../catalog/parseEndpoints.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { type KubernetesManifest, listSameNamespaceManifests } from "../manifests.js";
 import { findBoundVolume, findFileStorage, LOCAL_STORAGE } from "../volumes.js";
 import type { KubernetesWorkload } from "../workloads.js";

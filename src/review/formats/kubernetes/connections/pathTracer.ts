@@ -1,10 +1,10 @@
-import { getVariableName } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
-import { formatPort, type ListeningPorts, type RequestPath } from "../../../../importers/model/requestPaths.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { unique } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import { hasWord } from "../../../catalog/words.js";
+import { getVariableName } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
+import { formatPort, type ListeningPorts, type RequestPath } from "../../../model/requestPaths.js";
 import { listMentionedPorts } from "../../shared/mentionedPorts.js";
 import type { KubernetesManifest } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";

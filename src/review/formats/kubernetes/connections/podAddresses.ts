@@ -1,5 +1,3 @@
-import type { ImportEvidence } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import {
@@ -13,6 +11,8 @@ import {
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { isFeatureDisabled } from "../../../catalog/disabledFeatures.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesWorkload } from "../workloads.js";
 import type { ConfigEntry, ConfigSource } from "./configSources.js";

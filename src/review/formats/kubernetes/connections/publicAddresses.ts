@@ -1,8 +1,8 @@
-import { getVariableName } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { hasWord } from "../../../catalog/words.js";
+import { getVariableName } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import type { ExternalRoute } from "./routes.js";
 import type { ServiceDirectory } from "./serviceDirectory.js";
 

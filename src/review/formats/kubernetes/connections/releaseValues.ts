@@ -1,12 +1,8 @@
-import {
-  createRouteEvidence,
-  createVariableEvidence,
-  type ImportEvidence,
-} from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
 import { hasWord } from "../../../catalog/words.js";
+import { createRouteEvidence, createVariableEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 

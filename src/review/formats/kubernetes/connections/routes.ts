@@ -1,7 +1,7 @@
-import { createRouteEvidence, type ImportEvidence } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { formatIngressHost } from "../../../catalog/hostNames.js";
+import { createRouteEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { findGatewayAttachment, type GatewayAttachment } from "./gateways.js";
 import { NamespacedIndex } from "./namespacedIndex.js";

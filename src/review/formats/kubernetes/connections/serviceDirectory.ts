@@ -1,10 +1,10 @@
-import type { ImportedService } from "../../../../importers/model/importedService.js";
 import { isTemplatePlaceholder } from "../../../../input/configFiles/configFileText.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { minBy, unique } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import { listNamePrefixes, parseClusterHostName } from "../../../catalog/hostNames.js";
 import { hasWord, toWords } from "../../../catalog/words.js";
+import type { ImportedService } from "../../../model/importedService.js";
 import { hasAllLabels, type KubernetesManifest } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";
 import type { KubernetesWorkload } from "../workloads.js";

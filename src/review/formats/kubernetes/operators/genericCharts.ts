@@ -3,11 +3,11 @@
  * value names of `helm create`, so the values show the workload.
  */
 
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { toWords } from "../../../catalog/words.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import { isSmallTree } from "../../helm/inlineValues.js";
 import type { ChartInstallation } from "../../recognized/gitOpsReleases.js";
 import type { KubernetesManifest } from "../manifests.js";

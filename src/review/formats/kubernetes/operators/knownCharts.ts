@@ -1,4 +1,4 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import { type ChartInstallation, readChartInstallation } from "../../recognized/gitOpsReleases.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { isKnownBitnamiChart } from "./bitnami.js";

@@ -1,7 +1,7 @@
-import { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import { createAssumedValue, type ImportedValueWithOrigin } from "../../../../importers/model/importedService.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
+import { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { createAssumedValue, type ImportedValueWithOrigin } from "../../../model/importedService.js";
 import type { KubernetesManifest, ManifestIndex } from "../manifests.js";
 import { HOSTNAME_LABEL_KEY } from "../nodes.js";
 import { PREFERRED, REQUIRED } from "../schedulingRules.js";

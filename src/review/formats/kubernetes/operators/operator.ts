@@ -1,8 +1,8 @@
-import type { ConfigFinding } from "../../../../importers/model/importedService.js";
 import type { LocatedConfigEntry, SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { createYamlTree, type YamlSource } from "../../../../input/configFiles/yamlTreeEdits.js";
 import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
+import type { ConfigFinding } from "../../../model/importedService.js";
 import { reportMissingBackups } from "../../../rules/redundancy.js";
 import type { KubernetesManifest, ManifestIndex } from "../manifests.js";
 import type { ClusterTypeName } from "../stateful/clusterTypes.js";

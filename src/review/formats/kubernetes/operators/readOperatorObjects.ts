@@ -1,9 +1,9 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import type { ConfigFinding, ImportedService } from "../../../../importers/model/importedService.js";
-import type { RuleCode } from "../../../../importers/model/rules.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../../kernel/collections.js";
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import type { ConfigFinding, ImportedService } from "../../../model/importedService.js";
+import type { RuleCode } from "../../../model/rules.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { type ManifestIndex, nameAmongNamesakes } from "../manifests.js";

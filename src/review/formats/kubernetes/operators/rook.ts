@@ -1,7 +1,7 @@
-import type { ConfigFinding, ImportedDependency } from "../../../../importers/model/importedService.js";
-import type { RuleCode } from "../../../../importers/model/rules.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { minBy } from "../../../../kernel/collections.js";
+import type { ConfigFinding, ImportedDependency } from "../../../model/importedService.js";
+import type { RuleCode } from "../../../model/rules.js";
 import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest, ManifestIndex } from "../manifests.js";
 import type { ResolvedWorkload } from "../stateful/dataStore.js";

@@ -1,8 +1,8 @@
-import type { ConfigFinding } from "../../../../importers/model/importedService.js";
-import { formatDistinctNames } from "../../../../importers/model/listHelpers.js";
 import { firstExistingConfigNode, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { createYamlTree } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { flattenAndDropFalsy } from "../../../../input/format/wordingHelpers.js";
+import type { ConfigFinding } from "../../../model/importedService.js";
+import { formatDistinctNames } from "../../../model/listHelpers.js";
 import { createFinding } from "../../../rules/findings.js";
 import type { KubernetesManifest } from "../manifests.js";
 import {

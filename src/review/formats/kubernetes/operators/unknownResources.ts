@@ -1,10 +1,6 @@
-import {
-  type ConfigFinding,
-  createUnmodeledService,
-  type ImportedService,
-} from "../../../../importers/model/importedService.js";
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
+import { type ConfigFinding, createUnmodeledService, type ImportedService } from "../../../model/importedService.js";
 import { reportSingleInstance } from "../../../rules/redundancy.js";
 import { extractLeadingIdentifier } from "../../shared/replicaZonesAndFindings.js";
 import type { KubernetesManifest } from "../manifests.js";

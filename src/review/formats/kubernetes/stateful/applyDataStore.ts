@@ -1,5 +1,5 @@
-import type { ConfigFinding, ImportedService } from "../../../../importers/model/importedService.js";
-import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../../importers/model/zones.js";
+import type { ConfigFinding, ImportedService } from "../../../model/importedService.js";
+import { assignZonesRoundRobin, buildZoneFailureDomains } from "../../../model/zones.js";
 import { replaceFix } from "../../../rules/findings.js";
 import type { PodPlacement } from "../placement.js";
 import type { ResolvedWorkload } from "./dataStore.js";

@@ -1,5 +1,8 @@
 import { majoritySize } from "../../../../cluster/quorum/majority.js";
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
+import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../../../input/units/duration.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import {
   buildPlatformScenarioFields,
   type ConfigFinding,
@@ -7,10 +10,7 @@ import {
   type ImportedScenarioFields,
   type ImportedService,
   type ImportedValueWithOrigin,
-} from "../../../../importers/model/importedService.js";
-import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../../../input/units/duration.js";
+} from "../../../model/importedService.js";
 import { checkVoterCount } from "../../../rules/redundancy.js";
 import { buildElasticsearchCluster } from "../../elasticsearch/cluster.js";
 import { buildKafkaBrokerCluster, buildKafkaControllerCluster } from "../../kafka/clusters.js";

@@ -1,16 +1,16 @@
 import { majoritySize } from "../../../../cluster/quorum/majority.js";
-import { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
+import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
+import { formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
+import { sumBy } from "../../../../kernel/collections.js";
+import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
+import { ImportDiagnostics } from "../../../model/configValueReader.js";
 import {
   type ConfigFinding,
   createAssumedValue,
   type ImportedValueWithOrigin,
   type UnreadSetting,
-} from "../../../../importers/model/importedService.js";
-import type { RuleCode } from "../../../../importers/model/rules.js";
-import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
-import { formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
-import { sumBy } from "../../../../kernel/collections.js";
-import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
+} from "../../../model/importedService.js";
+import type { RuleCode } from "../../../model/rules.js";
 import { createFinding } from "../../../rules/findings.js";
 import { checkVoterCount, reportSingleInstance } from "../../../rules/redundancy.js";
 import { needsSeveralNodes } from "../../../rules/writeCopyFindings.js";

@@ -1,11 +1,11 @@
-import { createImportedDuration, ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
+import type { LocatedConfigEntry } from "../../../../input/configFiles/configFileText.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../../../platforms/shared/settings/schemasByPlatform.js";
+import { createImportedDuration, ImportDiagnostics } from "../../../model/configValueReader.js";
 import type {
   ImportedScenarioFields,
   ImportedService,
   ImportedValueWithOrigin,
-} from "../../../../importers/model/importedService.js";
-import type { LocatedConfigEntry } from "../../../../input/configFiles/configFileText.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../../../../platforms/shared/settings/schemasByPlatform.js";
+} from "../../../model/importedService.js";
 import { importedValueToScenarioNotation } from "../../../scenario/toScenario.js";
 import type { ClusterType } from "./clusterTypes.js";
 import { findSetting, type StoreConfig } from "./storeConfig.js";

@@ -1,5 +1,5 @@
-import type { ConfigFileImporter } from "../../../../importers/model/importerInterface.js";
 import type { PlatformName } from "../../../../platforms/registry.js";
+import type { ConfigFileImporter } from "../../../model/importerInterface.js";
 import { galeraImporter } from "../../galera/importer.js";
 import { mongodbImporter } from "../../mongodb/importer.js";
 import { patroniImporter } from "../../patroni/importer.js";

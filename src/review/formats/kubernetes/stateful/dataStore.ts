@@ -3,8 +3,8 @@ import type {
   ImportedService,
   ImportedValueWithOrigin,
   UnreadSetting,
-} from "../../../../importers/model/importedService.js";
-import type { RuleCode } from "../../../../importers/model/rules.js";
+} from "../../../model/importedService.js";
+import type { RuleCode } from "../../../model/rules.js";
 import type { KubernetesWorkload } from "../workloads.js";
 
 /** Pods that replicate data and fail over by themselves, long before Kubernetes replaces one. Each pod is a node. */

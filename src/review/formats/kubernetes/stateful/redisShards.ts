@@ -1,5 +1,5 @@
-import type { ImportedService } from "../../../../importers/model/importedService.js";
 import { range } from "../../../../kernel/collections.js";
+import type { ImportedService } from "../../../model/importedService.js";
 
 export const MAX_MODELED_SHARDS = 10;
 

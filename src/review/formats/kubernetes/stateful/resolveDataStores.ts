@@ -1,6 +1,6 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import type { ImportedService } from "../../../../importers/model/importedService.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import type { ImportedService } from "../../../model/importedService.js";
 import type { KubernetesManifest } from "../manifests.js";
 import { indexManifests } from "../manifests.js";
 import { readOperatorObjects } from "../operators/readOperatorObjects.js";

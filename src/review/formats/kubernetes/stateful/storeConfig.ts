@@ -1,7 +1,3 @@
-import { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../../../importers/model/ignoreUnparsable.js";
-import type { ImportedService } from "../../../../importers/model/importedService.js";
-import type { ConfigFileImporter } from "../../../../importers/model/importerInterface.js";
 import {
   type ImportedTextFile,
   type LocatedConfigEntry,
@@ -11,6 +7,10 @@ import {
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
+import { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { ignoreUnparsable } from "../../../model/ignoreUnparsable.js";
+import type { ImportedService } from "../../../model/importedService.js";
+import type { ConfigFileImporter } from "../../../model/importerInterface.js";
 import type { ManifestIndex } from "../manifests.js";
 
 /** The configuration of a data store, wherever its manifests keep it. */

@@ -1,7 +1,7 @@
-import type { ConfigFinding, ImportedServicePatch } from "../../../../importers/model/importedService.js";
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { formatCountWithNoun } from "../../../../input/format/wordingHelpers.js";
 import type { DataProduct } from "../../../catalog/classifyContainerImage.js";
+import type { ConfigFinding, ImportedServicePatch } from "../../../model/importedService.js";
 import { createFinding } from "../../../rules/findings.js";
 import { CLUSTER_TYPES, type ClusterTypeName } from "./clusterTypes.js";
 

@@ -1,18 +1,18 @@
 // Hands the Kubernetes objects of all roots to the Kubernetes importer, and adds to its services what only Terraform shows.
 
-import type { EmbeddedFile, ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
+import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
+import { withYamlEntries } from "../../../../input/configFiles/yamlTreeEdits.js";
+import { groupBy, unique } from "../../../../kernel/collections.js";
+import { findAddressesInVariable } from "../../../catalog/addresses.js";
+import { isWorker } from "../../../catalog/serviceTraits.js";
+import type { EmbeddedFile, ImportDiagnostics } from "../../../model/configValueReader.js";
 import {
   type CalledAddress,
   type ConfigFinding,
   createUnmodeledService,
   type ImportedDependency,
   type ImportedService,
-} from "../../../../importers/model/importedService.js";
-import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
-import { withYamlEntries } from "../../../../input/configFiles/yamlTreeEdits.js";
-import { groupBy, unique } from "../../../../kernel/collections.js";
-import { findAddressesInVariable } from "../../../catalog/addresses.js";
-import { isWorker } from "../../../catalog/serviceTraits.js";
+} from "../../../model/importedService.js";
 import { addCaveat, createSettingsFix, replaceFix } from "../../../rules/findings.js";
 import { kubernetesImporter } from "../../kubernetes/importer.js";
 import { listAssumptions, readCount } from "../attributes.js";

@@ -1,6 +1,5 @@
 // Lists the Kubernetes objects that Terraform creates, as manifests that the Kubernetes importer can read.
 
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import {
   createYamlScalar,
@@ -10,6 +9,7 @@ import {
 } from "../../../../input/configFiles/yamlTreeEdits.js";
 import { undefinedIfThrows } from "../../../../kernel/undefinedIfThrows.js";
 import { toWords } from "../../../catalog/words.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
 import type { TerraformResource } from "../parseResources.js";
 import { buildConfigNode, getOriginalKey } from "../translatedResource.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";

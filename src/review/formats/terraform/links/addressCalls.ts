@@ -1,8 +1,8 @@
-import { createVariableEvidence } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import { findAddressesInCommand, findAddressesInVariable } from "../../../catalog/addresses.js";
 import { getServiceLabel, isInternalHost } from "../../../catalog/hostNames.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
+import { createVariableEvidence } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";
 import { callsOthers } from "../serviceTypes.js";

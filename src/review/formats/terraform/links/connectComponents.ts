@@ -1,9 +1,9 @@
-import type { BackgroundWork } from "../../../../importers/model/configValueReader.js";
-import { createRouteEvidence, type ImportEvidence } from "../../../../importers/model/evidence.js";
-import type { ImportedDependency, ImportedService } from "../../../../importers/model/importedService.js";
-import type { AuxiliaryRole } from "../../../../importers/model/roles.js";
 import { groupBy } from "../../../../kernel/collections.js";
 import { getManagedName, isWorker } from "../../../catalog/serviceTraits.js";
+import type { BackgroundWork } from "../../../model/configValueReader.js";
+import { createRouteEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { ImportedDependency, ImportedService } from "../../../model/importedService.js";
+import type { AuxiliaryRole } from "../../../model/roles.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
 import { listCalls } from "./addressCalls.js";

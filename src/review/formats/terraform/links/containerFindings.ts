@@ -1,5 +1,5 @@
-import type { ConfigFinding } from "../../../../importers/model/importedService.js";
 import { classifyContainerImage } from "../../../catalog/classifyContainerImage.js";
+import type { ConfigFinding } from "../../../model/importedService.js";
 import { addCaveat, createFinding, replaceFix } from "../../../rules/findings.js";
 import { findSqliteSetting, MOVE_SQLITE } from "../../shared/localData.js";
 import type { CloudComponent } from "../components.js";

@@ -1,6 +1,6 @@
-import type { ImportEvidence } from "../../../../importers/model/evidence.js";
-import type { RequestPath } from "../../../../importers/model/requestPaths.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
+import type { RequestPath } from "../../../model/requestPaths.js";
 import type { CloudComponent } from "../components.js";
 
 /** A dependency between two components. */

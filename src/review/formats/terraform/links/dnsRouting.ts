@@ -1,5 +1,5 @@
-import { createRouteEvidence } from "../../../../importers/model/evidence.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
+import { createRouteEvidence } from "../../../model/evidence.js";
 import { getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

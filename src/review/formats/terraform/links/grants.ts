@@ -1,6 +1,6 @@
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import { groupBy } from "../../../../kernel/collections.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

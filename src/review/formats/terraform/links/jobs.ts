@@ -1,8 +1,8 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import { getVariableName } from "../../../../importers/model/evidence.js";
-import type { AuxiliaryRole } from "../../../../importers/model/roles.js";
 import { unique } from "../../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { getVariableName } from "../../../model/evidence.js";
+import type { AuxiliaryRole } from "../../../model/roles.js";
 import { getResourceName } from "../attributes.js";
 import type { CloudComponent, TerraformRoot } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

@@ -1,5 +1,5 @@
-import { createRouteEvidence } from "../../../../importers/model/evidence.js";
-import { createUnmodeledService } from "../../../../importers/model/importedService.js";
+import { createRouteEvidence } from "../../../model/evidence.js";
+import { createUnmodeledService } from "../../../model/importedService.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers, isPublicResource } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";

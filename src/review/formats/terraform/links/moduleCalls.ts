@@ -1,7 +1,7 @@
-import type { ImportEvidence } from "../../../../importers/model/evidence.js";
-import { getFolder } from "../../../../importers/model/paths.js";
 import { formatSourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
+import type { ImportEvidence } from "../../../model/evidence.js";
+import { getFolder } from "../../../model/paths.js";
 import type { CloudComponent } from "../components.js";
 
 export type EvidenceLocator = <Evidence extends ImportEvidence>(evidence: Evidence, of: CloudComponent) => Evidence;

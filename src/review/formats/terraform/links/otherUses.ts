@@ -1,8 +1,8 @@
-import { getVariableName, type OtherUse } from "../../../../importers/model/evidence.js";
 import { groupBy } from "../../../../kernel/collections.js";
 import { findAddressesInVariable } from "../../../catalog/addresses.js";
 import { findStoreKind } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
+import { getVariableName, type OtherUse } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { explainUnknownValue, listResourceReferences } from "../valueMarkers.js";
 import { type CloudProduct, findProductByPrefix, findProductByType } from "./cloudProducts.js";

@@ -1,5 +1,5 @@
-import { createVariableEvidence } from "../../../../importers/model/evidence.js";
 import { getManagedName } from "../../../catalog/serviceTraits.js";
+import { createVariableEvidence } from "../../../model/evidence.js";
 import type { CloudComponent } from "../components.js";
 import { callsOthers } from "../serviceTypes.js";
 import type { Dependencies } from "./dependencies.js";

@@ -1,9 +1,9 @@
-import { createRouteEvidence, createVariableEvidence, getVariableName } from "../../../../importers/model/evidence.js";
-import type { CalledAddress } from "../../../../importers/model/importedService.js";
 import type { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { getStoreKind, offersProtocol } from "../../../catalog/serviceTraits.js";
 import { areCompatibleKinds, findStoreKind } from "../../../catalog/storeKinds.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
+import { createRouteEvidence, createVariableEvidence, getVariableName } from "../../../model/evidence.js";
+import type { CalledAddress } from "../../../model/importedService.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

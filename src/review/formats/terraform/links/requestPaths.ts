@@ -1,6 +1,6 @@
-import type { RequestPath } from "../../../../importers/model/requestPaths.js";
 import { unique } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
+import type { RequestPath } from "../../../model/requestPaths.js";
 import { formatLocalName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

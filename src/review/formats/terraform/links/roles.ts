@@ -1,8 +1,8 @@
-import { createRouteEvidence, type ImportEvidence } from "../../../../importers/model/evidence.js";
-import type { AuxiliaryRole } from "../../../../importers/model/roles.js";
 import { classifyAuxiliaryRole } from "../../../catalog/auxiliaryRoles.js";
 import { isWorker } from "../../../catalog/serviceTraits.js";
 import { anyWord, toWords } from "../../../catalog/words.js";
+import { createRouteEvidence, type ImportEvidence } from "../../../model/evidence.js";
+import type { AuxiliaryRole } from "../../../model/roles.js";
 import { formatLocalName, getAttribute, getResourceName, isAttributeTrue } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

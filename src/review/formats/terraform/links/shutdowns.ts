@@ -1,6 +1,6 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import { formatDistinctNames } from "../../../../importers/model/listHelpers.js";
 import { toWords } from "../../../catalog/words.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { formatDistinctNames } from "../../../model/listHelpers.js";
 import { getAttribute, getResourceName } from "../attributes.js";
 import type { CloudComponent } from "../components.js";
 import type { TerraformResource } from "../parseResources.js";

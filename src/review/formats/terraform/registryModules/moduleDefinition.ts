@@ -1,5 +1,5 @@
-import type { Fix } from "../../../../importers/model/importedService.js";
 import type { SourceLocation } from "../../../../input/configFiles/configFileText.js";
+import type { Fix } from "../../../model/importedService.js";
 import type { TranslatedAttributes, TranslatedValue } from "../translatedResource.js";
 import type { ModuleInputs } from "./moduleInputs.js";
 

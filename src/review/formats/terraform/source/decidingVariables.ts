@@ -1,7 +1,7 @@
-import type { ImportDiagnostics, OmissionWriter } from "../../../../importers/model/configValueReader.js";
-import { formatDistinctNames } from "../../../../importers/model/listHelpers.js";
 import { formatSourceLocation, type SourceLocation } from "../../../../input/configFiles/configFileText.js";
 import { groupBy, isObject, unique } from "../../../../kernel/collections.js";
+import type { ImportDiagnostics, OmissionWriter } from "../../../model/configValueReader.js";
+import { formatDistinctNames } from "../../../model/listHelpers.js";
 import type { VariableDefault } from "../parseResources.js";
 import type { Scope } from "./scope.js";
 import { type Block, type Expression, getStaticText } from "./syntax/ast.js";

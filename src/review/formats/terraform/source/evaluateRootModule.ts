@@ -1,7 +1,7 @@
-import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../../../importers/model/paths.js";
 import { YamlConfigNode } from "../../../../input/configFiles/yamlConfigTree.js";
 import { groupBy } from "../../../../kernel/collections.js";
 import { inferEnvironment } from "../../../catalog/environments.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath } from "../../../model/paths.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { NodeWriter } from "./configNodes.js";
 import { compareTexts, toEntries } from "./conversions.js";

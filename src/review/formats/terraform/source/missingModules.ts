@@ -1,5 +1,5 @@
-import { findTopFolder, getRelativePath } from "../../../../importers/model/paths.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import { findTopFolder, getRelativePath } from "../../../model/paths.js";
 import type { SourceLoader } from "./sourceLoader.js";
 import type { Block } from "./syntax/ast.js";
 

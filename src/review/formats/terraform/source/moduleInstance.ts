@@ -1,6 +1,6 @@
-import { getRelativePath, joinPath } from "../../../../importers/model/paths.js";
 import { unique } from "../../../../kernel/collections.js";
 import { memoize } from "../../../../kernel/memoize.js";
+import { getRelativePath, joinPath } from "../../../model/paths.js";
 import { namesBuildArtifact } from "../buildArtifacts.js";
 import type { TerraformResource } from "../parseResources.js";
 import { formatMissingInput } from "../valueMarkers.js";

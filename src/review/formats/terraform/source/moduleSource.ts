@@ -1,5 +1,5 @@
-import { getFileName, getFolder, joinPath, listAncestors } from "../../../../importers/model/paths.js";
 import { groupBy } from "../../../../kernel/collections.js";
+import { getFileName, getFolder, joinPath, listAncestors } from "../../../model/paths.js";
 
 const MODULE_FILE = /\.(tf|tofu)(\.json)?$/;
 

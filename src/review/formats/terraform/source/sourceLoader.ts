@@ -1,12 +1,12 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import { getFileName } from "../../../../importers/model/paths.js";
-import type { RepositoryFiles } from "../../../../importers/model/project.js";
 import {
   catchUnparsable,
   type ImportedTextFile,
   UnparsableFileError,
 } from "../../../../input/configFiles/configFileText.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { getFileName } from "../../../model/paths.js";
+import type { RepositoryFiles } from "../../../model/project.js";
 import type { ModuleFolders } from "./moduleSource.js";
 import type { Block, Body, Expression, HclParser } from "./syntax/ast.js";
 import { parseJsonSyntax } from "./syntax/jsonSyntax.js";

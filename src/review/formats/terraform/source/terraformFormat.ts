@@ -1,12 +1,8 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import { ignoreUnparsable } from "../../../../importers/model/ignoreUnparsable.js";
-import {
-  findTopFolder,
-  getFileName,
-  getFolder,
-  getRelativePath,
-  listAncestors,
-} from "../../../../importers/model/paths.js";
+import { groupBy } from "../../../../kernel/collections.js";
+import { inferEnvironment } from "../../../catalog/environments.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { ignoreUnparsable } from "../../../model/ignoreUnparsable.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath, listAncestors } from "../../../model/paths.js";
 import {
   type FoundProjects,
   GIT_CRYPT_HEADER,
@@ -14,9 +10,7 @@ import {
   type Project,
   type ProjectFormat,
   type RepositoryFiles,
-} from "../../../../importers/model/project.js";
-import { groupBy } from "../../../../kernel/collections.js";
-import { inferEnvironment } from "../../../catalog/environments.js";
+} from "../../../model/project.js";
 import { findComparedEnvironments } from "./comparedEnvironments.js";
 import { evaluateOrUnknown } from "./evaluateExpression.js";
 import { ENVIRONMENT_VARIABLE, evaluateRootModule } from "./evaluateRootModule.js";

@@ -1,15 +1,9 @@
-import type { ImportDiagnostics } from "../../../../importers/model/configValueReader.js";
-import {
-  findTopFolder,
-  getFileName,
-  getFolder,
-  getRelativePath,
-  listAncestors,
-} from "../../../../importers/model/paths.js";
-import type { Project, RepositoryFiles } from "../../../../importers/model/project.js";
 import { catchUnparsable, UnparsableFileError } from "../../../../input/configFiles/configFileText.js";
 import { groupBy } from "../../../../kernel/collections.js";
 import { findSideFolder, inferEnvironment } from "../../../catalog/environments.js";
+import type { ImportDiagnostics } from "../../../model/configValueReader.js";
+import { findTopFolder, getFileName, getFolder, getRelativePath, listAncestors } from "../../../model/paths.js";
+import type { Project, RepositoryFiles } from "../../../model/project.js";
 import type { EvaluatedTerraformFile } from "../parseResources.js";
 import { isKnownRegistryModule } from "../registryModules/translateModule.js";
 import { buildEvaluatedFile, instantiateRootModule } from "./evaluateRootModule.js";

@@ -1,3 +1,6 @@
+import { groupBy } from "../../../../kernel/collections.js";
+import { getOrCompute, memoize } from "../../../../kernel/memoize.js";
+import { inferEnvironment, isForDevelopers } from "../../../catalog/environments.js";
 import {
   findTopFolder,
   getFileName,
@@ -5,10 +8,7 @@ import {
   getRelativePath,
   joinPath,
   listAncestors,
-} from "../../../../importers/model/paths.js";
-import { groupBy } from "../../../../kernel/collections.js";
-import { getOrCompute, memoize } from "../../../../kernel/memoize.js";
-import { inferEnvironment, isForDevelopers } from "../../../catalog/environments.js";
+} from "../../../model/paths.js";
 import { formatResourceReference } from "../valueMarkers.js";
 import { evaluateMember } from "./blocks.js";
 import { toEntries, toKnownText } from "./conversions.js";

@@ -1,7 +1,7 @@
-import { getFileName, getFolder, listAncestors } from "../../../../importers/model/paths.js";
 import { groupBy, unique } from "../../../../kernel/collections.js";
 import { getOrCompute } from "../../../../kernel/memoize.js";
 import { inferEnvironment } from "../../../catalog/environments.js";
+import { getFileName, getFolder, listAncestors } from "../../../model/paths.js";
 import { compareTexts } from "./conversions.js";
 
 /** One way to apply a root module. */

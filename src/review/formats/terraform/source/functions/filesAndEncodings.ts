@@ -1,8 +1,8 @@
-import { getFileName, getFolder, joinPath } from "../../../../../importers/model/paths.js";
 import { type ImportedTextFile, UnparsableFileError } from "../../../../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments, type YamlConfigNode } from "../../../../../input/configFiles/yamlConfigTree.js";
 import { isObject } from "../../../../../kernel/collections.js";
 import { undefinedIfThrows } from "../../../../../kernel/undefinedIfThrows.js";
+import { getFileName, getFolder, joinPath } from "../../../../model/paths.js";
 import { convertNodeToValue, quoteMarkersInJson } from "../configNodes.js";
 import { encodeJson, toJson, toKnownText, toMap, toText } from "../conversions.js";
 import { evaluate } from "../evaluateExpression.js";
