@@ -66,6 +66,21 @@ const clusterTop = [
 ];
 /** The folders of src/importers/, lowest first. A file may import from its own and from earlier ones. See src/importers/README.md. */
 const importerLayers = ["outages", "tables", "loadTests", "inventory", "recovery"];
+/** The folders of src/review/, lowest first. A file may import from its own and from earlier ones. See src/review/README.md. */
+const reviewLayers = [
+  "model",
+  "catalog",
+  "slo",
+  "scenario",
+  "rules",
+  "formats",
+  "inference",
+  "settings",
+  "repository",
+  "inventory",
+  "study",
+  "report",
+];
 /** The folders of src/planner/, lowest first. A file may import from its own and from earlier ones. See src/planner/README.md. */
 const plannerLayers = [
   "request",
@@ -106,6 +121,24 @@ const index = "^src/index\\.ts$";
 /** One pattern per folder rather than one alternation, so that test/repository/configPaths.test.ts can check each. */
 const folders = (parent, names) => names.map((name) => `^${parent}/${name}/`);
 
+/** The rules that keep each folder of a layer from importing a later one. */
+const orderFolders = (layer, names, comment) => [
+  ...names.slice(0, -1).map((name, i) => ({
+    name: `${layer}-${name}-imports-down-only`,
+    comment,
+    severity: "error",
+    from: { path: `^src/${layer}/${name}/` },
+    to: { path: folders(`src/${layer}`, names.slice(i + 1)) },
+  })),
+  {
+    name: `every-${layer}-folder-in-a-layer`,
+    comment: `Why: an unlisted folder escapes the layer rules. Do: list it with the folders of src/${layer} in .dependency-cruiser.cjs.`,
+    severity: "error",
+    from: {},
+    to: { path: `^src/${layer}/`, pathNot: folders(`src/${layer}`, names) },
+  },
+];
+
 module.exports = {
   forbidden: [
     ...layers.map(([layer, advice], i) => ({
@@ -141,22 +174,24 @@ module.exports = {
       from: {},
       to: { path: "^src/cluster/[^/]+/", pathNot: [...clusterTop, ...folders("src/cluster", clusterLayers)] },
     },
-    ...importerLayers.slice(0, -1).map((layer, i) => ({
-      name: `importers-${layer}-imports-down-only`,
-      comment:
-        "Why: readers state what the files say, and only later stages guess or correct. Do: state the fact on the service, or " +
-        "move the shared code into model/ or catalog/.",
-      severity: "error",
-      from: { path: `^src/importers/${layer}/` },
-      to: { path: folders("src/importers", importerLayers.slice(i + 1)) },
-    })),
+    ...orderFolders(
+      "importers",
+      importerLayers,
+      "Why: tables are read in one way, whatever they list. Do: move the shared code into the lower folder.",
+    ),
+    ...orderFolders(
+      "review",
+      reviewLayers,
+      "Why: readers state what the files say, and only later stages guess, correct or evaluate. Do: state the fact on the " +
+        "service, or move the shared code into model/ or catalog/.",
+    ),
     {
-      name: "every-importer-folder-in-a-layer",
+      name: "review-readers-do-not-evaluate",
       comment:
-        "Why: an unlisted folder escapes the layer rules. Do: add it to importerLayers in .dependency-cruiser.cjs.",
+        "Why: what the files say does not depend on any figure. Do: return a scenario, and evaluate it in src/review/study.",
       severity: "error",
-      from: {},
-      to: { path: "^src/importers/", pathNot: folders("src/importers", importerLayers) },
+      from: { path: "^src/review/", pathNot: folders("src/review", ["study", "report"]) },
+      to: { path: folders("src", layerNames.slice(layerNames.indexOf("solvers"), layerNames.indexOf("review"))) },
     },
     ...plannerLayers.map((layer, i) => ({
       name: `planner-${layer}-imports-down-only`,

@@ -140,7 +140,7 @@ it("no source searches the wording of a finding, fix, assumption or reason, whic
   const search = new RegExp(
     String.raw`\b${wording}\.(?:includes|startsWith|endsWith|match|replace|split)\w*\(|\.(?:test|exec)\([\w.]*\b${wording}\)`,
   );
-  const readers = ["importers", "review/study", "review/report"].flatMap((name) => {
+  const readers = ["importers", "review"].flatMap((name) => {
     const folder = new URL(`../../src/${name}/`, import.meta.url);
     return readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(
       (file) => file.endsWith(".ts") && search.test(readFileSync(new URL(file, folder), "utf8")),

@@ -28,11 +28,14 @@ function cruise(tree: string): Cruise {
 
 /** The folders of src/cluster, lowest layer first. */
 const clusterLayers = rules.flatMap(({ name }) => /^cluster-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []);
-/** The folders of src/importers, lowest layer first. The highest needs no rule. */
-const importerLayers = [
-  ...rules.flatMap(({ name }) => /^importers-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []),
-  "recovery",
-];
+/** The folders of src/importers and src/review, lowest layer first. The highest needs no rule. */
+const orderedFolders = Object.entries({ importers: "recovery", review: "report" }).map(([layer, highest]) => ({
+  layer,
+  names: [
+    ...rules.flatMap(({ name }) => new RegExp(`^${layer}-(\\w+)-imports-down-only$`).exec(name)?.[1] ?? []),
+    highest,
+  ],
+}));
 
 /** The folders of src/planner, lowest layer first. */
 const plannerLayers = rules.flatMap(({ name }) => /^planner-(\w+)-imports-down-only$/.exec(name)?.[1] ?? []);
@@ -46,13 +49,15 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
     `cluster/${layer}/up.ts`,
     `export type { A } from "../${i + 1 < clusterLayers.length ? `${clusterLayers[i + 1]}/a` : "clusterModel"}.js";`,
   ]),
-  ...importerLayers
-    .slice(0, -1)
-    .map((layer, i): [string, string, string] => [
-      `importers-${layer}-imports-down-only`,
-      `importers/${layer}/up.ts`,
-      `export type { A } from "../${importerLayers[i + 1]}/a.js";`,
-    ]),
+  ...orderedFolders.flatMap(({ layer, names }) =>
+    names
+      .slice(0, -1)
+      .map((name, i): [string, string, string] => [
+        `${layer}-${name}-imports-down-only`,
+        `${layer}/${name}/up.ts`,
+        `export type { A } from "../${names[i + 1]}/a.js";`,
+      ]),
+  ),
   ...plannerLayers.map((layer, i): [string, string, string] => [
     `planner-${layer}-imports-down-only`,
     `planner/${layer}/up.ts`,
@@ -64,7 +69,9 @@ const violatingFiles: [rule: string, file: string, text: string][] = [
     `export type { A } from "../request/planRequirements.js";`,
   ],
   ["every-planner-folder-in-a-layer", "planner/strange.ts", `export type { A } from "./elsewhere/a.js";`],
-  ["every-importer-folder-in-a-layer", "review/model/strange.ts", `export type { A } from "../elsewhere/a.js";`],
+  ["every-importers-folder-in-a-layer", "importers/tables/strange.ts", `export type { A } from "../elsewhere/a.js";`],
+  ["every-review-folder-in-a-layer", "review/model/strange.ts", `export type { A } from "../elsewhere/a.js";`],
+  ["review-readers-do-not-evaluate", "review/formats/solve.ts", `export { a } from "../../study/a.js";`],
   ["cluster-root-imports-types-only", "cluster/config.ts", `export { a } from "./node/a.js";`],
   ["every-cluster-folder-in-a-layer", "cluster/strange.ts", `export type { A } from "./elsewhere/a.js";`],
   ["kernel-imports-down-only", "kernel/up.ts", `import type { A } from "../cluster/a.js"; export type B = A;`],
@@ -123,10 +130,9 @@ const validFiles: [file: string, text: string][] = [
     "api",
     "cli",
     "elsewhere",
-    "review/model",
     "cluster/elsewhere",
     ...clusterLayers.map((layer) => `cluster/${layer}`),
-    ...[...importerLayers, "elsewhere"].map((layer) => `importers/${layer}`),
+    ...orderedFolders.flatMap(({ layer, names }) => [...names, "elsewhere"].map((name) => `${layer}/${name}`)),
     ...[...plannerLayers, "elsewhere"].map((layer) => `planner/${layer}`),
   ].map((folder): [string, string] => [`src/${folder}/a.ts`, `export type A = number; export const a = 1;`]),
   ["src/study/ring2.ts", `import { one } from "./ring.js"; export const two = () => one;`],
