@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { readExampleFile } from "../importers/importHelpers.js";
+import { readExampleFile } from "../review/importHelpers.js";
 import { createTempFolder, runHasim } from "./runCli.js";
 
 const root = join(import.meta.dirname, "../..");

@@ -8,7 +8,7 @@ import { delimiter, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, it, onTestFinished } from "vitest";
 import { stringify } from "yaml";
-import { createDeployment, writeTemporaryFolder } from "../importers/kustomizeHelpers.js";
+import { createDeployment, writeTemporaryFolder } from "../review/kustomizeHelpers.js";
 
 const ROOT = join(import.meta.dirname, "../..");
 const SCRIPT = "deploy/pull-request.mjs";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../src/study/siteLoss/summarizeRecovery.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
-import { commitAll } from "../repositoryImport/repositoryHelpers.js";
+import { commitAll } from "../review/repository/repositoryHelpers.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import {
   listCodeBlocks,

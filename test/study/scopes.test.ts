@@ -3,7 +3,7 @@ import { simulate, solve, stack } from "../../src/index.js";
 import { HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { SCOPES } from "../../src/scenario/environment/scope.js";
 import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
-import { readExampleFile } from "../importers/importHelpers.js";
+import { readExampleFile } from "../review/importHelpers.js";
 
 skipVariedDefaults();
 

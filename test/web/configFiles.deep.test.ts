@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
-import { runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
+import { runIn, workload, writeRepository } from "../review/repository/repositoryHelpers.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,

@@ -8,7 +8,7 @@ import { resolveStackDesignsOrThrow } from "../../src/jobs/requests/resolveScena
 import { type Section, toPlainText } from "../../src/report/format/document.js";
 import { buildEstimatedDiagram } from "../../src/study/stack/estimateStack.js";
 import { parseScenarioOrThrow } from "../../src/web/engine/parseScenarioText.js";
-import { runIn, workload, writeRepository } from "../repositoryImport/repositoryHelpers.js";
+import { runIn, workload, writeRepository } from "../review/repository/repositoryHelpers.js";
 
 const PRIVATE = ["hunter2", "internal-remark", "private-registry"];
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { fit as fitted, ScenarioError } from "../../../src/index.js";
 import { toPublicJson } from "../../../src/results/json.js";
 import { outageHistoryFitResultSchema } from "../../../src/results/outageHistoryFitResult.js";
-import { getImportErrors, readExampleFile, testWithRealSample } from "../importHelpers.js";
+import { getImportErrors, readExampleFile, testWithRealSample } from "../../review/importHelpers.js";
 
 const [A, B, C, D] = ["2024-01-13 23:45", "2024-01-14 00:15", "2024-02-03 10:00", "2024-02-03 11:00"];
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
-import { testWithRealSample } from "../importHelpers.js";
+import { testWithRealSample } from "../../review/importHelpers.js";
 
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 /** Monday, 1 January 2024. */

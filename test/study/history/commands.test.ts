@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { fit as fitted } from "../../../src/index.js";
 import { INCIDENT_CAUSE_PATTERNS } from "../../../src/study/history/incidentCausePatterns.js";
 import { runHasim } from "../../cli/runCli.js";
-import { readExampleFile } from "../../importers/importHelpers.js";
+import { readExampleFile } from "../../review/importHelpers.js";
 
 const OUTAGES = readExampleFile("outages.csv");
 const node = (repair: string) =>

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
-import { testWithRealSample } from "../../importers/importHelpers.js";
+import { testWithRealSample } from "../../review/importHelpers.js";
 
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };
 const DAY = 86_400;

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { fit as fitted, simulate, solve } from "../../../src/index.js";
 import { fitDistributions } from "../../../src/kernel/statistics/durations/maximumLikelihood.js";
 import { samplePeriodDowntimes } from "../../../src/study/history/samplePeriodDowntimes.js";
-import { readExampleFile } from "../../importers/importHelpers.js";
+import { readExampleFile } from "../../review/importHelpers.js";
 
 type Random = () => number;
 const exponential = (random: Random) => -Math.log(random());

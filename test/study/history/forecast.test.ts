@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { fit as fitHistory } from "../../../src/index.js";
 import { forecastDowntimeFromHistory } from "../../../src/study/history/downtimeForecast.js";
 import { runHasim } from "../../cli/runCli.js";
-import { readExampleFile } from "../../importers/importHelpers.js";
+import { readExampleFile } from "../../review/importHelpers.js";
 
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 /** Monday, 1 January 2024. */

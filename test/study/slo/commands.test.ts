@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { CHART_AND_REPORT_BUILDERS } from "../../../src/report/chartAndReportBuilders.js";
 import { createTempFolder, runHasim, skipVariedDefaults } from "../../cli/runCli.js";
-import { readExampleFile } from "../../importers/importHelpers.js";
+import { readExampleFile } from "../../review/importHelpers.js";
 
 skipVariedDefaults();
 
