@@ -9,7 +9,7 @@ import {
   traceExperimentTrial,
   traceOutage,
 } from "../study/drill/traceTrialOrOutage.js";
-import type { ScenarioWithDesign } from "../study/evaluateDesign.js";
+import type { ScenarioWithDesign } from "../study/scenarioWithDesign.js";
 
 /** The outage or trial that a user asks for. */
 interface TraceRequest extends Omit<OutageTraceSelector, "outage"> {

@@ -40,6 +40,7 @@ import { warnOfEpisodeFallback } from "./method/episodeMethod.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "./method/solverRunOptions.js";
 import { listModelingAssumptionNotes } from "./modelingAssumptionNotes.js";
 import { listResultWarnings, listUnmodeledEffects } from "./resultWarnings.js";
+import type { ScenarioWithDesign } from "./scenarioWithDesign.js";
 import { simulateSiteFailover, summarizeClusterLayout } from "./siteLayoutAndFailoverTimes.js";
 import { addStandby } from "./siteLoss/addStandby.js";
 import { evaluateSiteLoss, listSiteLossDefaults } from "./siteLoss/evaluateSiteLoss.js";
@@ -51,12 +52,6 @@ import { buildCheckpointEfficiencyCurve } from "./workload/checkpoints/lostWork.
 import { assessGpuJob, priceUsefulTime } from "./workload/gpuJob.js";
 import { listOverloadRows } from "./workload/loadHeadroom.js";
 import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
-
-/** A scenario together with the design built from it: the input to an evaluation. */
-export interface ScenarioWithDesign {
-  readonly scenario: Scenario;
-  readonly design: ClusterDesign;
-}
 
 /**
  * Builds the design that a scenario names and applies its platform's distributions to the scenario. Returns validation

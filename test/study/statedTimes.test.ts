@@ -9,10 +9,11 @@ import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
 import { applyPlatformFailoverTiming, applyWorkloadPlatformTiming } from "../../src/study/applyPlatformTiming.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
-import { buildDesignFromScenario, evaluateDesign, type ScenarioWithDesign } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { warnOfFailoverWithoutOutage } from "../../src/study/failoverWithoutOutage.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { distillFault, meanIncidentTime, withRoughPlatformTiming } from "../../src/study/platformFaultTiming.js";
+import type { ScenarioWithDesign } from "../../src/study/scenarioWithDesign.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 

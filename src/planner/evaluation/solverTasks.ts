@@ -6,7 +6,6 @@ import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import { refineRecoveries, sketchRecoveries, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
-import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
 import { buildMeasurementSpec } from "../../study/method/buildMeasurementSpec.js";
 import type { MonteCarloRunSpec } from "../../study/method/monteCarloSampleSource.js";
 import { ImportanceSamplingRun } from "../../study/method/rareEventRun.js";
@@ -16,6 +15,7 @@ import {
   RARE_EVENT_EFFORT,
   solveSmallChain,
 } from "../../study/quickEvaluation.js";
+import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import { buildWorkloadTrackers } from "../../study/workload/workloadTrackers.js";
 import { PLAN_CONFIDENCE, THOROUGH_FACTOR, withoutRto } from "./simulatedYears.js";
 

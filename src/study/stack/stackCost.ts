@@ -3,7 +3,7 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import { STATED_STAFF_HOURS } from "../../scenario/managed/resolveManagedService.js";
 import type { Purchase, Scenario, StackPoolSpec, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize, listInfrastructureItems } from "../annualCost.js";
-import type { ScenarioWithDesign } from "../evaluateDesign.js";
+import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { identifySharedPurchase, SHARED_SITE_PURCHASES } from "../siteCosts.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 

@@ -23,7 +23,7 @@ import type { RawScenario } from "../../scenario/schema.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
 import { extractServiceScenario } from "../../scenario/stack/stackSpec.js";
 import { simulateChaosExperiment } from "../../study/drill/simulateExperiment.js";
-import type { ScenarioWithDesign } from "../../study/evaluateDesign.js";
+import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import { wordForPage } from "../forms/wordForPage.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js";
 import { type ApplicationDiagram, buildApplicationDiagram } from "./application/applicationDiagram.js";

@@ -10,13 +10,9 @@ import type { RunResult } from "../../../results/runResult.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { spreadOverFailureDomains } from "../../../scenario/spreadOverFailureDomains.js";
 import { sumCostOfClusters } from "../../../study/annualCost.js";
-import {
-  buildDesignFromScenario,
-  evaluateDesign,
-  listDefaultsUsedByDesign,
-  type ScenarioWithDesign,
-} from "../../../study/evaluateDesign.js";
+import { buildDesignFromScenario, evaluateDesign, listDefaultsUsedByDesign } from "../../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type ProgressCallback } from "../../../study/method/solverRunOptions.js";
+import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";
 import { kOutOfNUnavailability, meanFractionOfServicesDown } from "../../designs/kOutOfN.js";
 import { getArchitectureDefaultServices } from "../../designs/servicesPerArchitecture.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
