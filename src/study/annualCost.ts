@@ -26,7 +26,7 @@ import {
   estimateTrainingTimeLostShare,
   expectedShortfall,
 } from "./outageCost.js";
-import { needsUnstatedArbiter } from "./platformQuorum.js";
+import { needsUnstatedArbiter } from "./platform/platformQuorum.js";
 import { countPayingClusters, countSitePurchases, listSiteStaffHours, SPARE_SERVER } from "./siteCosts.js";
 import { restateAsRecoveryStrategy, type SecondSite } from "./siteLoss/asRecoveryStrategy.js";
 import { listRecoveryPurchases, RECOVERY_ONLY_PRICES } from "./siteLoss/recoveryCosts.js";

@@ -6,7 +6,7 @@ import { advice, flag, say, toTypedText } from "../input/format/messages/message
 import { formatDuration } from "../input/units/duration.js";
 import { getRecoveryTargetForDisruption } from "../objectives/rtoRpoTargets.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { findStatedRerouting } from "./statedRerouting.js";
+import { findStatedRerouting } from "./platform/statedRerouting.js";
 
 /** Explains why a stated failover time that exceeds the RTO does not by itself miss it. */
 export function warnOfFailoverWithoutOutage(scenario: Scenario, { model }: ClusterDesign): ScenarioWarning[] {

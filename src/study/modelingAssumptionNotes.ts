@@ -11,7 +11,7 @@ import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import { resolveServiceHours } from "../objectives/availability.js";
 import { formatPlatformName } from "../platforms/productNames.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { listAssumedPlaces } from "./platformPlacement.js";
+import { listAssumedPlaces } from "./platform/platformPlacement.js";
 import { repairsOnlyInWorkingHours } from "./workload/serviceHoursDowntime.js";
 
 /** Notes on the data that a node failure loses, by where else the data is kept. */

@@ -5,7 +5,7 @@ import type { RpoResult } from "../objectives/objectiveResultSchemas.js";
 import { getIsolatedWriteRule } from "../platforms/clusterRules/isolatedWrites.js";
 import { formatPlatformName } from "../platforms/productNames.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { findIsolatedWriteWindow } from "./isolatedWrites.js";
+import { findIsolatedWriteWindow } from "./platform/isolatedWrites.js";
 
 /** A healthy asynchronous replica can be this many seconds behind. */
 export const SMALL_LAG = 0.1;

@@ -5,8 +5,8 @@ import { clientSettingsSchema } from "../../src/platforms/shared/clients/clientS
 import { createFailoverModelWithClients } from "../../src/platforms/shared/clients/failoverWithClients.js";
 import { listUnusedClientSettingWarnings } from "../../src/platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import { mergeSettingDefaults } from "../../src/platforms/shared/settings/platformDefaults.js";
-import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
+import { applyPlatformFailoverTiming } from "../../src/study/platform/applyPlatformTiming.js";
 import { runHasim } from "../cli/runCli.js";
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 import { getProtocol } from "./getProtocol.js";

@@ -7,7 +7,7 @@ import { createRunRequest, runJob } from "../../src/jobs/run.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
-import { withRoughPlatformTiming } from "../../src/study/platformFaultTiming.js";
+import { withRoughPlatformTiming } from "../../src/study/platform/platformFaultTiming.js";
 
 const catalog = loadPresetCatalog();
 const CONTEXTS = Object.entries(parse(readFileSync(new URL("contexts.yaml", import.meta.url), "utf8")));

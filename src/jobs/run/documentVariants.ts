@@ -14,7 +14,7 @@ import { listEntries } from "../../kernel/collections.js";
 import { withField } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
-import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
+import { withRoughPlatformTiming } from "../../study/platform/platformFaultTiming.js";
 import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import type { RangeEnd, VariedDefault, VariedStatedValue } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import type { ParsedValidScenario } from "../requests/resolveScenarioDesigns.js";

@@ -5,7 +5,7 @@ import { formatDuration, formatRoughDuration } from "../../input/units/duration.
 import { formatPercent } from "../../input/units/fraction.js";
 import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
 import { COARSE_BATCHES_WARNING_CODE } from "../../study/drill/requestNotes.js";
-import { NO_LOSS_WARNING_CODE } from "../../study/platformQuorum.js";
+import { NO_LOSS_WARNING_CODE } from "../../study/platform/platformQuorum.js";
 import { capitalize } from "../format/labels.js";
 import { getFaultedNodeNoun } from "./drillLabels.js";
 import { describeCollapse } from "./overloadText.js";

@@ -11,7 +11,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { simulatePlatformDrill } from "../../study/drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
-import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
+import { withRoughPlatformTiming } from "../../study/platform/platformFaultTiming.js";
 import type { ImportedService } from "../model/importedService.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { getImportedPlatformSettings } from "../rules/daemonSettingLimits.js";

@@ -8,7 +8,7 @@ import { STATED_STAFF_HOURS } from "../../scenario/managed/resolveManagedService
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { ClusterService, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize } from "../../study/annualCost.js";
-import { withRoughPlatformTiming } from "../../study/platformFaultTiming.js";
+import { withRoughPlatformTiming } from "../../study/platform/platformFaultTiming.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../../study/stack/estimateStack.js";
 import { buildPoolResults } from "../../study/stack/pools/poolResult.js";

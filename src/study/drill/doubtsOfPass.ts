@@ -8,9 +8,9 @@ import type { PlatformSettings } from "../../platforms/shared/settings/platformD
 import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/experimentSpec.js";
 import { type DrillThreshold, meetsThreshold } from "../../scenario/drill/passThresholds.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { findIsolatedWriteWindow } from "../isolatedWrites.js";
-import { BEYOND_PLATFORM_WARNING_CODE, explainPlatformLimit } from "../platformAcrossSites.js";
-import { PLATFORM_UNMODELED_WARNING_CODE } from "../platformPartitionBehavior.js";
+import { findIsolatedWriteWindow } from "../platform/isolatedWrites.js";
+import { BEYOND_PLATFORM_WARNING_CODE, explainPlatformLimit } from "../platform/platformAcrossSites.js";
+import { PLATFORM_UNMODELED_WARNING_CODE } from "../platform/platformPartitionBehavior.js";
 import { explainUnstatedLag, SMALL_LAG } from "../unstatedLag.js";
 import { PLATFORM_FAULT } from "./injectedFaults.js";
 import { PROXY_UNMODELED_WARNING_CODE } from "./requestNotes.js";

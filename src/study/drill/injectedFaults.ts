@@ -18,7 +18,7 @@ import {
   isPermanentLoss,
 } from "../../scenario/drill/experimentSpec.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { applyPlatformToFailureMode } from "../applyPlatformTiming.js";
+import { applyPlatformToFailureMode } from "../platform/applyPlatformTiming.js";
 import { type PlannedRecovery, sumTimeUntilNodesRun } from "../siteLoss/planRecovery.js";
 import { listProtocolEffects } from "./protocolReactions.js";
 import { losesWholeSite } from "./siteLossInDrill.js";

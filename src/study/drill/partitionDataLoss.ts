@@ -1,6 +1,6 @@
 import { WRITER_REWARD_NAMES } from "../../cluster/faultInjection/writerRewards.js";
 import type { RewardTrajectory } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
-import type { IsolatedWriteWindow } from "../isolatedWrites.js";
+import type { IsolatedWriteWindow } from "../platform/isolatedWrites.js";
 
 /**
  * Returns the seconds of writes that a trial loses to partitions. What a primary acknowledges while it is cut off is

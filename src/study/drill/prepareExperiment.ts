@@ -36,8 +36,8 @@ import {
   type EventLogEntry,
   HeartbeatThinningEventLog,
 } from "../../solvers/simulation/drill/heartbeatThinningEventLog.js";
-import { derivePlatformPartitionBehavior } from "../platformPartitionBehavior.js";
-import { listNetworkFaults, type NetworkFault } from "../sampleNetworkFaultHandling.js";
+import { derivePlatformPartitionBehavior } from "../platform/platformPartitionBehavior.js";
+import { listNetworkFaults, type NetworkFault } from "../platform/sampleNetworkFaultHandling.js";
 import { buildInjectedFaults } from "./injectedFaults.js";
 import { describeWritePath, findElectionTime } from "./protocolReactions.js";
 import { findRecoveryInDrill } from "./siteLossInDrill.js";

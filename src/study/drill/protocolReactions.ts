@@ -22,9 +22,9 @@ import { getIsolatedWriteRule } from "../../platforms/clusterRules/isolatedWrite
 import { getPlatform } from "../../platforms/registry.js";
 import type { ExperimentFault } from "../../scenario/drill/experimentSpec.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { findDemotionRule } from "../isolatedWrites.js";
-import { distillFault } from "../platformFaultTiming.js";
-import { listFailoverIncidents } from "../platformStatedTimes.js";
+import { findDemotionRule } from "../platform/isolatedWrites.js";
+import { distillFault } from "../platform/platformFaultTiming.js";
+import { listFailoverIncidents } from "../platform/platformStatedTimes.js";
 
 const findRules = ({ platform, spec }: Scenario): GrayFailureRules | undefined =>
   platform && spec.nodes > 1 ? getGrayFailureRules(platform.name, platform.settings) : undefined;

@@ -28,9 +28,9 @@ import type {
 import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
-import { PLATFORM_UNMODELED_WARNING_CODE } from "../platformPartitionBehavior.js";
-import { warnOfAssumedPlaces } from "../platformPlacement.js";
-import { warnOfPlatformQuorum } from "../platformQuorum.js";
+import { PLATFORM_UNMODELED_WARNING_CODE } from "../platform/platformPartitionBehavior.js";
+import { warnOfAssumedPlaces } from "../platform/platformPlacement.js";
+import { warnOfPlatformQuorum } from "../platform/platformQuorum.js";
 import type { LatencyStats } from "../requests/requestLog.js";
 import { findEndOfFaults } from "../requests/servingTimeline.js";
 import { assessOverload } from "./assessOverload.js";

@@ -32,7 +32,12 @@ import { simulateFailoverIncident } from "../../solvers/simulation/drill/simulat
 import { StepwiseSimulation } from "../../solvers/simulation/stepwiseSimulation.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
-import { explainTooFewNodes, hasSeparateClusters, toPlatformCluster, warnOfVotesAndCopies } from "../platformQuorum.js";
+import {
+  explainTooFewNodes,
+  hasSeparateClusters,
+  toPlatformCluster,
+  warnOfVotesAndCopies,
+} from "../platform/platformQuorum.js";
 import { warnOfNoOpClientSettings } from "./noOpClientSettings.js";
 import { runTrialsInParallelBatches } from "./parallelTrials.js";
 import { applyStatedTimes, describeStatedTimes, type TrialTimes } from "./statedTimesInDrill.js";

@@ -4,8 +4,8 @@ import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/na
 import type { FaultKind } from "../../platforms/platformFailoverModel.js";
 import { getPlatform } from "../../platforms/registry.js";
 import type { DrillSpec, Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { launchesNodes } from "../platformFaultTiming.js";
-import { describesClients, findStatedRestart } from "../platformStatedTimes.js";
+import { launchesNodes } from "../platform/platformFaultTiming.js";
+import { describesClients, findStatedRestart } from "../platform/platformStatedTimes.js";
 
 /** Times in seconds from the fault, per trial; +Infinity if the event never occurred. */
 export interface TrialTimes {

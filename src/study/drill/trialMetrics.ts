@@ -14,8 +14,8 @@ import {
 } from "../../scenario/drill/passThresholds.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { FaultInjectionTrialResult } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
-import { findIsolatedWriteWindow } from "../isolatedWrites.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
+import { findIsolatedWriteWindow } from "../platform/isolatedWrites.js";
 import type { RequestOutcomes } from "../requests/requestLog.js";
 import { computePartitionDataLoss } from "./partitionDataLoss.js";
 import { computeRestoreAndLagDataLoss, drawSiteDataLoss } from "./restoreAndLagDataLoss.js";

@@ -8,8 +8,8 @@ import { getPlatform, type PlatformName } from "../../platforms/registry.js";
 import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/experimentSpec.js";
 import type { DrillThresholdMetric } from "../../scenario/drill/passThresholds.js";
 import type { ResolvedPlatform, Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { findDemotionRule } from "../isolatedWrites.js";
-import { describePartialPartitions } from "../platformPartitionBehavior.js";
+import { findDemotionRule } from "../platform/isolatedWrites.js";
+import { describePartialPartitions } from "../platform/platformPartitionBehavior.js";
 import { PLATFORM_FAULT, treatsPartitionAsNodeLoss } from "./injectedFaults.js";
 
 /** How much of a platform's reaction to a fault is modeled: all of it, its timing but not who writes, or nothing. */

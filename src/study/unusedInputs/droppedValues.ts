@@ -8,7 +8,7 @@ import type { ScenarioParseResult, ScenarioSource } from "../../scenario/parseSc
 import type { StatedValue } from "../../scenario/statedValues.js";
 import type { ComparedScenario } from "../compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../evaluateDesign.js";
-import { withRoughPlatformTiming } from "../platformFaultTiming.js";
+import { withRoughPlatformTiming } from "../platform/platformFaultTiming.js";
 import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { SIMULATED_NEEDS } from "./clusterInputs.js";
 import { isServerOutageTime } from "./explainDroppedValues.js";

@@ -6,7 +6,7 @@ import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperi
 import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
-import { withRoughPlatformTiming } from "../../../src/study/platformFaultTiming.js";
+import { withRoughPlatformTiming } from "../../../src/study/platform/platformFaultTiming.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

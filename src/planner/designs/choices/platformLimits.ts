@@ -1,7 +1,7 @@
 import { findArchitecture } from "../../../architectures/registry.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
 import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
-import { findPlatformLimit } from "../../../study/platformAcrossSites.js";
+import { findPlatformLimit } from "../../../study/platform/platformAcrossSites.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import type { PlanCandidate } from "../planCandidate.js";

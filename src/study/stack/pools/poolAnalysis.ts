@@ -2,7 +2,7 @@ import type { HostPool, PoolWorkload } from "../../../cluster/stack/pools/hostPo
 import { describePoolFailures, type PoolFailures } from "../../../cluster/stack/pools/poolFailures.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import type { Scenario, StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
-import { applyPlatformFailoverTiming, applyWorkloadPlatformTiming } from "../../applyPlatformTiming.js";
+import { applyPlatformFailoverTiming, applyWorkloadPlatformTiming } from "../../platform/applyPlatformTiming.js";
 import { type Shortage, sampleShortages } from "./capacityShortage.js";
 import { computeHostsDown, type HostsDown } from "./hostsDown.js";
 

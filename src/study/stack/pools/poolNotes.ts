@@ -10,7 +10,7 @@ import type {
   StackPoolSpec,
 } from "../../../scenario/resolvedScenarioTypes.js";
 import { NAMED_PRIORITIES } from "../../../scenario/stack/poolSchema.js";
-import { NO_LOSS_WARNING_CODE } from "../../platformQuorum.js";
+import { NO_LOSS_WARNING_CODE } from "../../platform/platformQuorum.js";
 import { isQueueApproximated, QUEUE_ERROR } from "./hostsDown.js";
 import { getHostScenario, getPoolFailures } from "./poolAnalysis.js";
 

@@ -1,22 +1,22 @@
-import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { createVolumeMoveDelayAdder } from "../cluster/failover/volumeMoveDelay.js";
-import { createSingleRackNetwork } from "../cluster/membership/membershipConfig.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import { createVolumeMoveDelayAdder } from "../../cluster/failover/volumeMoveDelay.js";
+import { createSingleRackNetwork } from "../../cluster/membership/membershipConfig.js";
 import {
   NODE_DISCONNECTION_KINDS,
   type NodeDisconnectionKind,
   type PartitionFailoverTiming,
   type PlatformPartitionBehavior,
-} from "../cluster/membership/platformPartitions/partitionBehavior.js";
-import type { NetworkElementFailureSpec, NetworkSpec } from "../cluster/network/networkSpec.js";
-import type { PartitionKind } from "../cluster/network/partitionKindsAndSides.js";
-import { resolveFailoverTime, type StatedTimes } from "../cluster/node/statedTimes.js";
-import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
-import type { Distribution } from "../kernel/distributions/distribution.js";
-import { BoundedCache, getOrCompute, memoize } from "../kernel/memoize.js";
-import type { FaultKind } from "../platforms/platformFailoverModel.js";
-import { getPlatform } from "../platforms/registry.js";
-import { createFailoverModelWithClients } from "../platforms/shared/clients/failoverWithClients.js";
-import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
+} from "../../cluster/membership/platformPartitions/partitionBehavior.js";
+import type { NetworkElementFailureSpec, NetworkSpec } from "../../cluster/network/networkSpec.js";
+import type { PartitionKind } from "../../cluster/network/partitionKindsAndSides.js";
+import { resolveFailoverTime, type StatedTimes } from "../../cluster/node/statedTimes.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
+import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { createFailoverModelWithClients } from "../../platforms/shared/clients/failoverWithClients.js";
+import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {
   derivePartitionResponseTiming,
   derivePostPartitionResumeTime,
@@ -24,7 +24,7 @@ import {
   type PartitionIncidentModels,
   type PartitionResponseTiming,
   splitPartitionsByFailover,
-} from "../solvers/simulation/drill/platformPartitionResponse.js";
+} from "../../solvers/simulation/drill/platformPartitionResponse.js";
 import { findStatedRerouting } from "./statedRerouting.js";
 
 /** A network fault that can occur in a scenario. */

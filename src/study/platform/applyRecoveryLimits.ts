@@ -1,6 +1,6 @@
 // Decides which of a platform's limits on failovers and restarts a long run tracks. Tracking one multiplies the states
 // of a Markov chain, and most matter only in a series of injected faults.
-import type { ClusterSpec, FailureModeSpec } from "../cluster/clusterSpec.js";
+import type { ClusterSpec, FailureModeSpec } from "../../cluster/clusterSpec.js";
 import {
   computeRefusedShare,
   estimateRefusalWait,
@@ -8,12 +8,12 @@ import {
   listRestartDelays,
   type RecoveryLimits,
   type RestartLimit,
-} from "../cluster/failover/recoveryLimitSpec.js";
-import { formatPercent } from "../input/units/fraction.js";
-import { sumBy } from "../kernel/collections.js";
-import { describeRecoveryLimits, getFailoverLimits } from "../platforms/clusterRules/failoverLimits.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+} from "../../cluster/failover/recoveryLimitSpec.js";
+import { formatPercent } from "../../input/units/fraction.js";
+import { sumBy } from "../../kernel/collections.js";
+import { describeRecoveryLimits, getFailoverLimits } from "../../platforms/clusterRules/failoverLimits.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** A limit is left out if it would add less than this share to the downtime of the recoveries that it applies to. */
 const NEGLIGIBLE_SHARE = 0.02;

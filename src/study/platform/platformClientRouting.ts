@@ -1,7 +1,7 @@
-import { listRedirectingSites } from "../cluster/failureDomains/failureDomainSpec.js";
-import { immediate } from "../kernel/distributions/immediate.js";
-import { getPlatform } from "../platforms/registry.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { listRedirectingSites } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import { getPlatform } from "../../platforms/registry.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 const REDIRECT_DEFAULT = "site.redirect";
 

@@ -1,15 +1,15 @@
 // A scenario can describe a cluster across sites that its platform does not offer. The model runs it, which proves nothing.
 
-import { findArchitecture } from "../architectures/registry.js";
-import { servesFromAllSites } from "../cluster/architectureTraits.js";
-import { listSeparateSites } from "../cluster/failureDomains/separateSites.js";
-import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import { advice, forTerminal, type Message, say, toTypedText } from "../input/format/messages/message.js";
-import { formatDuration } from "../input/units/duration.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import { getPlatform, type PlatformName } from "../platforms/registry.js";
-import { getMaxRoundTrip } from "../platforms/siteAbilities.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { findArchitecture } from "../../architectures/registry.js";
+import { servesFromAllSites } from "../../cluster/architectureTraits.js";
+import { listSeparateSites } from "../../cluster/failureDomains/separateSites.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { advice, forTerminal, type Message, say, toTypedText } from "../../input/format/messages/message.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import { getPlatform, type PlatformName } from "../../platforms/registry.js";
+import { getMaxRoundTrip } from "../../platforms/siteAbilities.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 export const BEYOND_PLATFORM_WARNING_CODE = "beyond-platform";
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
-import type { PlatformName } from "../../src/platforms/registry.js";
-import type { RunResult } from "../../src/results/runResult.js";
-import { parseScenario } from "../../src/scenario/parseScenario.js";
-import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
-import { simulatePlatformClients } from "../platforms/shared/clients/clientIncidents.js";
-import { listScenarioProblems } from "../scenario/fixtures.js";
+import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
+import type { FaultKind } from "../../../src/platforms/platformFailoverModel.js";
+import type { PlatformName } from "../../../src/platforms/registry.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import { parseScenario } from "../../../src/scenario/parseScenario.js";
+import type { Scenario } from "../../../src/scenario/resolvedScenarioTypes.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import { simulatePlatformClients } from "../../platforms/shared/clients/clientIncidents.js";
+import { listScenarioProblems } from "../../scenario/fixtures.js";
 
 const ONE_MODE = "node: {failures: {application: {life: 30d, repair: 1h, crew: false, recovery: failover}}}";
 

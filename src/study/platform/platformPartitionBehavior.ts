@@ -1,19 +1,19 @@
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import type { PlatformPartitionBehavior } from "../cluster/membership/platformPartitions/partitionBehavior.js";
-import type { PartitionKind } from "../cluster/network/partitionKindsAndSides.js";
-import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
-import { unique } from "../kernel/collections.js";
-import { immediate } from "../kernel/distributions/immediate.js";
-import { getGrayFailureRules } from "../platforms/clusterRules/grayFailures.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import type { PlatformPartitionBehavior } from "../../cluster/membership/platformPartitions/partitionBehavior.js";
+import type { PartitionKind } from "../../cluster/network/partitionKindsAndSides.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { unique } from "../../kernel/collections.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import { getGrayFailureRules } from "../../platforms/clusterRules/grayFailures.js";
 import {
   getPartitionServingRules,
   type PartitionServingRules,
   platformAcceptsQuorum,
-} from "../platforms/partitionServingRules.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import type { ResolvedPlatform, Scenario } from "../scenario/resolvedScenarioTypes.js";
+} from "../../platforms/partitionServingRules.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import type { ResolvedPlatform, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { deriveIsolatedWriteLoss, findIsolatedWriteLimit } from "./isolatedWrites.js";
 import { buildQuorum } from "./platformQuorum.js";
 import { type NetworkFault, sampleNetworkFaultTiming } from "./sampleNetworkFaultHandling.js";

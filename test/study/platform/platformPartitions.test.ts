@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { NodeRole } from "../../src/cluster/nodeRolesAndEventKinds.js";
-import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
-import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
-import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
-import { buildDesign } from "../platforms/networkCutHelpers.js";
-import { evaluateLongRun } from "../scenario/evaluateScenario.js";
+import { NodeRole } from "../../../src/cluster/nodeRolesAndEventKinds.js";
+import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
+import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
+import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
+import { buildDesign } from "../../platforms/networkCutHelpers.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 const NEVER_FAILS = { failures: { hardware: { life: "10000y", repair: "8h" } } };
 const cut = (more = {}) => ({ at: "1min", kind: "partition", target: "primary", for: "10min", ...more });

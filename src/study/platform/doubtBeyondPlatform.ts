@@ -1,5 +1,5 @@
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { doubtTargets, type JudgedResult } from "./assessment/doubtTargets.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { doubtTargets, type JudgedResult } from "../assessment/doubtTargets.js";
 import { explainPlatformLimit } from "./platformAcrossSites.js";
 
 /** The targets that do not depend on a failover between sites. */

@@ -1,16 +1,16 @@
 // Puts the times that a scenario states in the place of a platform's own.
-import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../cluster/clusterSpec.js";
-import { addStartTime, resolveFailoverTime } from "../cluster/node/statedTimes.js";
-import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
-import { deterministic } from "../kernel/distributions/deterministic.js";
-import type { Distribution } from "../kernel/distributions/distribution.js";
-import type { FaultKind } from "../platforms/platformFailoverModel.js";
-import { getPlatform } from "../platforms/registry.js";
-import type { ResolvedPlatform, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { ClusterSpec, FailoverTimingVariant, FailureModeSpec, TakeoverSpec } from "../../cluster/clusterSpec.js";
+import { addStartTime, resolveFailoverTime } from "../../cluster/node/statedTimes.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+import { getPlatform } from "../../platforms/registry.js";
+import type { ResolvedPlatform, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type {
   FailoverTimeDistributions,
   FaultNeverDetected,
-} from "../solvers/simulation/drill/failoverTimeDistributions.js";
+} from "../../solvers/simulation/drill/failoverTimeDistributions.js";
 import { distillFault, launchesNodes, meanIncidentTime } from "./platformFaultTiming.js";
 import { findStatedRerouting } from "./statedRerouting.js";
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { findArchitecture } from "../../src/architectures/registry.js";
-import type { RunResult } from "../../src/results/runResult.js";
-import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/generateChain.js";
-import { getRewardVector } from "../../src/solvers/markov/stateSpace/markovChain.js";
-import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
-import { evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
-import { evaluateLongRun } from "../scenario/evaluateScenario.js";
-import { parseValidScenario } from "../scenario/fixtures.js";
+import { findArchitecture } from "../../../src/architectures/registry.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
+import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
+import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
 
 function simulated(text: string, replications = 40): RunResult {
   return evaluateLongRun(text, { method: "crude", replications });

@@ -1,18 +1,18 @@
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import type { FailureDomainSpec } from "../cluster/failureDomains/failureDomainSpec.js";
-import { mapNodesToInnermostDomain } from "../cluster/failureDomains/failureDomainSpec.js";
-import { majoritySize } from "../cluster/quorum/majority.js";
-import type { RequiredNodesSpec } from "../cluster/quorum/quorumSpec.js";
-import { type ReplicaSpreadSpec, spreadReplicas } from "../cluster/quorum/replicaSpread.js";
-import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
-import { groupBy, range, sumBy } from "../kernel/collections.js";
-import { type CoordinatorRules, getCoordinatorRules } from "../platforms/clusterRules/coordinators.js";
-import { getWriteCopies } from "../platforms/clusterRules/writeCopies.js";
-import { getZoneAwareness } from "../platforms/clusterRules/zoneAwareness.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import type { ResolvedPlatform, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { mapNodesToInnermostDomain } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { majoritySize } from "../../cluster/quorum/majority.js";
+import type { RequiredNodesSpec } from "../../cluster/quorum/quorumSpec.js";
+import { type ReplicaSpreadSpec, spreadReplicas } from "../../cluster/quorum/replicaSpread.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy, range, sumBy } from "../../kernel/collections.js";
+import { type CoordinatorRules, getCoordinatorRules } from "../../platforms/clusterRules/coordinators.js";
+import { getWriteCopies } from "../../platforms/clusterRules/writeCopies.js";
+import { getZoneAwareness } from "../../platforms/clusterRules/zoneAwareness.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import type { ResolvedPlatform, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** Returns the outermost failure domains that divide the nodes among them. Empty if all are in one place. */
 function listZones({ sites = [], nodes }: ClusterSpec): FailureDomainSpec[] {

@@ -4,24 +4,24 @@ import type {
   FailureModeSpec,
   PlatformFaultResponseTiming,
   PlatformTimingByNodeLossKind,
-} from "../cluster/clusterSpec.js";
-import { INFINITE_TIME_DISTRIBUTION } from "../cluster/faultInjection/injectedFault.js";
-import { addStartTime } from "../cluster/node/statedTimes.js";
-import { isReplicaCrash } from "../cluster/stack/pools/poolFailures.js";
-import { formatInteger } from "../input/format/numbers.js";
-import { flattenAndDropFalsy, joinWithAnd } from "../input/format/wordingHelpers.js";
-import { formatDuration } from "../input/units/duration.js";
-import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
-import { mixture } from "../kernel/distributions/composite/mixture.js";
-import type { Distribution } from "../kernel/distributions/distribution.js";
-import { immediate } from "../kernel/distributions/immediate.js";
-import { doWritesNeedQuorum } from "../platforms/clusterRules/writeQuorum.js";
-import type { FaultKind, PlatformFailoverModel } from "../platforms/platformFailoverModel.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import { getPlatform } from "../platforms/registry.js";
-import { isDiskFault } from "../platforms/shared/incident/diskFaults.js";
-import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
-import type { FailoverTimeDistributions } from "../solvers/simulation/drill/failoverTimeDistributions.js";
+} from "../../cluster/clusterSpec.js";
+import { INFINITE_TIME_DISTRIBUTION } from "../../cluster/faultInjection/injectedFault.js";
+import { addStartTime } from "../../cluster/node/statedTimes.js";
+import { isReplicaCrash } from "../../cluster/stack/pools/poolFailures.js";
+import { formatInteger } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import { mixture } from "../../kernel/distributions/composite/mixture.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import { doWritesNeedQuorum } from "../../platforms/clusterRules/writeQuorum.js";
+import type { FaultKind, PlatformFailoverModel } from "../../platforms/platformFailoverModel.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { isDiskFault } from "../../platforms/shared/incident/diskFaults.js";
+import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { FailoverTimeDistributions } from "../../solvers/simulation/drill/failoverTimeDistributions.js";
 import { applyRecoveryLimits } from "./applyRecoveryLimits.js";
 import { applyEvictionStall } from "./evictionStall.js";
 import { applyPlatformClientRouting } from "./platformClientRouting.js";

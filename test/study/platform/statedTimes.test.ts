@@ -1,21 +1,28 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { isClusterModel } from "../../src/cluster/clusterModel.js";
-import { describePoolFailures } from "../../src/cluster/stack/pools/poolFailures.js";
-import { YEAR } from "../../src/input/units/timeConstants.js";
-import { sumBy } from "../../src/kernel/collections.js";
-import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../src/platforms/registry.js";
-import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
-import { applyPlatformFailoverTiming, applyWorkloadPlatformTiming } from "../../src/study/applyPlatformTiming.js";
-import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
-import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
-import { warnOfFailoverWithoutOutage } from "../../src/study/failoverWithoutOutage.js";
-import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
-import { distillFault, meanIncidentTime, withRoughPlatformTiming } from "../../src/study/platformFaultTiming.js";
-import type { ScenarioWithDesign } from "../../src/study/scenarioWithDesign.js";
-import { evaluateLongRun } from "../scenario/evaluateScenario.js";
-import { parseValidScenario } from "../scenario/fixtures.js";
+import { isClusterModel } from "../../../src/cluster/clusterModel.js";
+import { describePoolFailures } from "../../../src/cluster/stack/pools/poolFailures.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { sumBy } from "../../../src/kernel/collections.js";
+import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../../src/platforms/registry.js";
+import type { Scenario } from "../../../src/scenario/resolvedScenarioTypes.js";
+import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
+import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatformDrill.js";
+import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { warnOfFailoverWithoutOutage } from "../../../src/study/failoverWithoutOutage.js";
+import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import {
+  applyPlatformFailoverTiming,
+  applyWorkloadPlatformTiming,
+} from "../../../src/study/platform/applyPlatformTiming.js";
+import {
+  distillFault,
+  meanIncidentTime,
+  withRoughPlatformTiming,
+} from "../../../src/study/platform/platformFaultTiming.js";
+import type { ScenarioWithDesign } from "../../../src/study/scenarioWithDesign.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
 
 const [FAILOVER, RESTART, START] = [1800, 900, 600];
 const TIMES = `failover: ${FAILOVER}s\nstartTime: ${START}s`;

@@ -1,18 +1,18 @@
-import type { FailureModeSpec } from "../cluster/clusterSpec.js";
-import type { TransientNodeStallSpec } from "../cluster/node/stallsSection.js";
-import { addStartTime, resolveFailoverTime } from "../cluster/node/statedTimes.js";
-import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
-import { exponential } from "../kernel/distributions/exponential.js";
-import { immediate } from "../kernel/distributions/immediate.js";
-import { BoundedCache, getOrCompute } from "../kernel/memoize.js";
-import { getPlatform } from "../platforms/registry.js";
-import { createSequentialFailoverModel } from "../platforms/shared/incident/sequentialFailoverModel.js";
-import { resumeNodeIfFaultUndetected, withTransientFault } from "../platforms/shared/incident/transientFault.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { FailureModeSpec } from "../../cluster/clusterSpec.js";
+import type { TransientNodeStallSpec } from "../../cluster/node/stallsSection.js";
+import { addStartTime, resolveFailoverTime } from "../../cluster/node/statedTimes.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { createSequentialFailoverModel } from "../../platforms/shared/incident/sequentialFailoverModel.js";
+import { resumeNodeIfFaultUndetected, withTransientFault } from "../../platforms/shared/incident/transientFault.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {
   simulateTransientFaultOutcomes,
   type TransientFaultOutcomes,
-} from "../solvers/simulation/drill/transientFaultOutcomes.js";
+} from "../../solvers/simulation/drill/transientFaultOutcomes.js";
 import { findStatedRestart } from "./platformStatedTimes.js";
 import { buildIncidentModels } from "./sampleNetworkFaultHandling.js";
 

@@ -1,15 +1,15 @@
 // The writes that a primary acknowledges while it is cut off from its standbys, and that a failover therefore loses.
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import type { PlatformPartitionBehavior } from "../cluster/membership/platformPartitions/partitionBehavior.js";
-import { mixture } from "../kernel/distributions/composite/mixture.js";
-import { shiftDistribution } from "../kernel/distributions/composite/shifted.js";
-import { deterministic } from "../kernel/distributions/deterministic.js";
-import type { Distribution } from "../kernel/distributions/distribution.js";
-import { immediate } from "../kernel/distributions/immediate.js";
-import { countCopiesToAcknowledge, getIsolatedWriteRule } from "../platforms/clusterRules/isolatedWrites.js";
-import { type DemotionRule, getDemotionRule } from "../platforms/clusterRules/returningPrimary.js";
-import { getPartitionServingRules } from "../platforms/partitionServingRules.js";
-import type { ResolvedPlatform, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { PlatformPartitionBehavior } from "../../cluster/membership/platformPartitions/partitionBehavior.js";
+import { mixture } from "../../kernel/distributions/composite/mixture.js";
+import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import { countCopiesToAcknowledge, getIsolatedWriteRule } from "../../platforms/clusterRules/isolatedWrites.js";
+import { type DemotionRule, getDemotionRule } from "../../platforms/clusterRules/returningPrimary.js";
+import { getPartitionServingRules } from "../../platforms/partitionServingRules.js";
+import type { ResolvedPlatform, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** The seconds after a cut between which the primary acknowledges writes, unless it is stopped first. */
 export interface IsolatedWriteWindow {

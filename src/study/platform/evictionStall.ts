@@ -1,10 +1,10 @@
 // Which clusters stall their writes until a lost member is evicted.
 
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import type { ClusterSpec, EvictionStallSpec } from "../cluster/clusterSpec.js";
-import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
-import { getGrayFailureRules } from "../platforms/clusterRules/grayFailures.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { ClusterSpec, EvictionStallSpec } from "../../cluster/clusterSpec.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { getGrayFailureRules } from "../../platforms/clusterRules/grayFailures.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { hasSeparateClusters } from "./platformQuorum.js";
 
 /** Adds the stall to a scenario whose writes wait for every member, or for a synchronous standby. */

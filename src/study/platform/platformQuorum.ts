@@ -1,25 +1,25 @@
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { NO_QUORUM_SPEC } from "../cluster/membership/membershipConfig.js";
-import type { QuorumSpec, RequiredNodesSpec } from "../cluster/quorum/quorumSpec.js";
-import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
-import { immediate } from "../kernel/distributions/immediate.js";
-import { countCopiesToAcknowledge } from "../platforms/clusterRules/isolatedWrites.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import { NO_QUORUM_SPEC } from "../../cluster/membership/membershipConfig.js";
+import type { QuorumSpec, RequiredNodesSpec } from "../../cluster/quorum/quorumSpec.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import { countCopiesToAcknowledge } from "../../platforms/clusterRules/isolatedWrites.js";
 import {
   countNodesForMajority,
   findNodeRequirement,
   getClusterVoting,
   type PlatformCluster,
   usesStatedQuorum,
-} from "../platforms/clusterRules/nodesNeeded.js";
-import { getWriteCopies } from "../platforms/clusterRules/writeCopies.js";
-import { doWritesNeedQuorum } from "../platforms/clusterRules/writeQuorum.js";
-import { getPartitionServingRules, type PartitionServingRules } from "../platforms/partitionServingRules.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import { getPlatform } from "../platforms/registry.js";
-import { NO_EFFECT_WARNING_CODE } from "../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
-import type { ResolvedPlatform, Scenario } from "../scenario/resolvedScenarioTypes.js";
+} from "../../platforms/clusterRules/nodesNeeded.js";
+import { getWriteCopies } from "../../platforms/clusterRules/writeCopies.js";
+import { doWritesNeedQuorum } from "../../platforms/clusterRules/writeQuorum.js";
+import { getPartitionServingRules, type PartitionServingRules } from "../../platforms/partitionServingRules.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
+import type { ResolvedPlatform, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { findReplicaSpread, placeCoordinators } from "./platformPlacement.js";
 
 type PlatformWithSettings = Pick<ResolvedPlatform, "name" | "settings" | "coordinatorsIn">;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../src/results/runResult.js";
-import { evaluateLongRun } from "../scenario/evaluateScenario.js";
+import type { RunResult } from "../../../src/results/runResult.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 /** Three nodes that never fail by themselves, with one pod running on one of them. */
 const NODES = `architecture: orchestrated

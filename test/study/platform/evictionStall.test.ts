@@ -1,8 +1,8 @@
 // @module-tag deep
 // @module-tag rotating
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../src/input/units/timeConstants.js";
-import { evaluateLongRun } from "../scenario/evaluateScenario.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 /** Each node fails once a year, and is back so soon that two are hardly ever down together. */
 const FAILURES = { hardware: { mtbf: "1y", mttr: { fixed: "1min" } } };

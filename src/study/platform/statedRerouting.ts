@@ -1,6 +1,6 @@
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import type { Distribution } from "../kernel/distributions/distribution.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /**
  * Returns the stated failover time of a platform whose nodes all share the load. No work moves there: the failover is the

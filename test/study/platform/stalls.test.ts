@@ -1,11 +1,11 @@
 // @module-tag deep
 // @module-tag rotating
 import { describe, expect, it } from "vitest";
-import { YEAR } from "../../src/input/units/timeConstants.js";
-import { applyPlatformFailoverTiming } from "../../src/study/applyPlatformTiming.js";
-import { runHasim } from "../cli/runCli.js";
-import { evaluateLongRun } from "../scenario/evaluateScenario.js";
-import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
+import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { applyPlatformFailoverTiming } from "../../../src/study/platform/applyPlatformTiming.js";
+import { runHasim } from "../../cli/runCli.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
 const WEEK = 7 * 86_400;
 const PAIR = "architecture: active-passive\nnode: {failures: {os: {life: 1000000y}}}\nhorizon: 10y";

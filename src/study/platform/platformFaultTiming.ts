@@ -1,17 +1,17 @@
 // The distributions of detection and failover times that a platform's protocol gives for one kind of fault.
-import type { FailoverTimingVariant } from "../cluster/clusterSpec.js";
-import { sumBy } from "../kernel/collections.js";
-import { sumDistributions } from "../kernel/distributions/composite/convolution.js";
-import { deterministic } from "../kernel/distributions/deterministic.js";
-import { BoundedCache, getOrCompute } from "../kernel/memoize.js";
-import type { FaultKind, PlatformFailoverModel } from "../platforms/platformFailoverModel.js";
-import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { FailoverTimingVariant } from "../../cluster/clusterSpec.js";
+import { sumBy } from "../../kernel/collections.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import { deterministic } from "../../kernel/distributions/deterministic.js";
+import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
+import type { FaultKind, PlatformFailoverModel } from "../../platforms/platformFailoverModel.js";
+import type { ResolvedPlatform, RtoMeasurementPoint, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {
   deriveFailoverTimeDistributions,
   deriveWithMeanDetection,
   type FailoverTimeDistributions,
   type FaultNeverDetected,
-} from "../solvers/simulation/drill/failoverTimeDistributions.js";
+} from "../../solvers/simulation/drill/failoverTimeDistributions.js";
 import { buildIncidentModels } from "./sampleNetworkFaultHandling.js";
 
 export interface DerivedPlatform extends ResolvedPlatform {

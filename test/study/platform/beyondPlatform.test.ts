@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { evaluateLongRun } from "../scenario/evaluateScenario.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 const evaluatePair = (platform: string, kind: string, replication: object, architecture = "active-passive") =>
   evaluateLongRun(
