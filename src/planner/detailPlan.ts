@@ -6,7 +6,7 @@ import { describeDefaultCounts, reportDefaults } from "../results/assumptionSche
 import { CURRENT_RELEASE } from "../results/formatVersions.js";
 import type { PlanResult } from "../results/planResultSchema.js";
 import type { CandidateSummary, PlanLookups, RecommendationSummary } from "../results/planSummary.js";
-import { listDefaultPricesOfDesign } from "../study/defaultPrices.js";
+import { listDefaultPricesOfDesign } from "../study/cost/defaultPrices.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { explainDowntimePricing } from "../study/modelingAssumptionNotes.js";
 import { comparePracticesWithHardware } from "./advice/environment/practicesVersusHardware.js";

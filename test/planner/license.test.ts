@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { buildClusterDesign } from "../../src/architectures/registry.js";
-import { sumCostOfClusters } from "../../src/study/annualCost.js";
+import { sumCostOfClusters } from "../../src/study/cost/annualCost.js";
 import { runHasim } from "../cli/runCli.js";
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 

@@ -12,7 +12,7 @@ import { exportCandidateScenario } from "../../src/planner/designs/exportScenari
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import type { CandidateResult } from "../../src/results/planResultSchema.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";
-import { SHARED_SITE_PURCHASES } from "../../src/study/siteCosts.js";
+import { SHARED_SITE_PURCHASES } from "../../src/study/cost/siteCosts.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 /** What a plan reports of its recommendation, and the scenario that `--out` writes. */

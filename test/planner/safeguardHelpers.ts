@@ -7,7 +7,7 @@ import type { PlanCandidate } from "../../src/planner/designs/planCandidate.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
 import type { RawScenarioFields } from "../../src/planner/request/rawScenarioFields.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
-import { listInfrastructureCosts } from "../../src/study/annualCost.js";
+import { listInfrastructureCosts } from "../../src/study/cost/annualCost.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 /** A candidate, with the scenario that `--out` would write for it. */

@@ -1,7 +1,7 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { BillOfMaterialsItem } from "../../results/planResultSchema.js";
-import { listInfrastructureItems } from "../../study/annualCost.js";
-import { countPayingClusters } from "../../study/siteCosts.js";
+import { listInfrastructureItems } from "../../study/cost/annualCost.js";
+import { countPayingClusters } from "../../study/cost/siteCosts.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import { getPracticeLabel } from "../request/environment/operatingPractices.js";
 

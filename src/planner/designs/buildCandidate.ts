@@ -6,7 +6,7 @@ import { countNodesForLoad, countWorkSlotsNeededAtPeak } from "../../cluster/wor
 import { parseMoneyPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { sumCostOfClusters } from "../../study/annualCost.js";
+import { sumCostOfClusters } from "../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
 import { findStandby } from "../../study/siteLoss/standby.js";
 import { getHostPatching } from "../../study/stack/pools/hostMaintenance.js";

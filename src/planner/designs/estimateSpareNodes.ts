@@ -10,8 +10,8 @@ import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import { getRequiredComplianceShare } from "../../objectives/verdict.js";
 import { hasGpuServerFailures } from "../../scenario/gpuJob/gpuFailures.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { computeAnnualCostPerNode } from "../../study/annualCost.js";
-import { getHourlyDowntimeCostProfile } from "../../study/outageCost.js";
+import { computeAnnualCostPerNode } from "../../study/cost/annualCost.js";
+import { getHourlyDowntimeCostProfile } from "../../study/cost/outageCost.js";
 import { MAX_PLAN_NODES } from "../request/planRequest.js";
 import { meanCapacityShortfall, repairQueueUnavailability } from "./kOutOfN.js";
 

@@ -7,7 +7,7 @@ import { demandPatternSection } from "../../cluster/workload/demandPatternSectio
 import { memoize } from "../../kernel/memoize.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { resolveSiteLoss, restateDailyChange } from "../../scenario/siteLoss/resolveSiteLoss.js";
-import { sumCostOfClusters } from "../../study/annualCost.js";
+import { sumCostOfClusters } from "../../study/cost/annualCost.js";
 import { addStandby, listFailingHomes } from "../../study/siteLoss/addStandby.js";
 import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
 import { findStandby } from "../../study/siteLoss/standby.js";

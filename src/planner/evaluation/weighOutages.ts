@@ -10,7 +10,11 @@ import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDownti
 import type { SlaCreditTerms } from "../../scenario/prices/slaCredit.js";
 import { sumRateLongerThan } from "../../solvers/episodes/durationTable.js";
 import type { EpisodeSolution } from "../../solvers/episodes/solveEpisodes.js";
-import { buildOutagePricingSpec, computeOutageCosts, estimateCostWeightedDowntime } from "../../study/outageCost.js";
+import {
+  buildOutagePricingSpec,
+  computeOutageCosts,
+  estimateCostWeightedDowntime,
+} from "../../study/cost/outageCost.js";
 import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import { computeSlaCredits } from "../request/environment/externalOutageCosts.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";

@@ -7,7 +7,7 @@ import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
 import { computeShareWithinRpo } from "../../objectives/dataLoss/dataThreatLosses.js";
 import { findRoughExchangeRate } from "../../scenario/prices/pricesSchema.js";
 import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
-import { annualize } from "../../study/annualCost.js";
+import { annualize } from "../../study/cost/annualCost.js";
 import { listBackupProtectionItems } from "../../study/dataThreats/backupProtectionCost.js";
 import { priceDataThreat } from "../../study/dataThreats/dataLossCost.js";
 import { type RecoveryTier, sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";

@@ -14,7 +14,7 @@ import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { OmittedCost, RecoveryPlanResult } from "../../results/recoveryPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
 import { formatExampleExchangeRate } from "../../scenario/prices/pricesSchema.js";
-import { listDefaultPrices } from "../../study/defaultPrices.js";
+import { listDefaultPrices } from "../../study/cost/defaultPrices.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";

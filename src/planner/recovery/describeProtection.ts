@@ -3,7 +3,7 @@ import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { DAY } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
-import { annualize } from "../../study/annualCost.js";
+import { annualize } from "../../study/cost/annualCost.js";
 import { findCheapestLink } from "../../study/siteLoss/recoveryLink.js";
 import { countSystems, sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { judgeTiers } from "./judgeTiers.js";

@@ -3,7 +3,7 @@ import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
-import { annualize } from "../../study/annualCost.js";
+import { annualize } from "../../study/cost/annualCost.js";
 import { findCheapestLink } from "../../study/siteLoss/recoveryLink.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { RecoverySchedule, TierSimulator } from "../../study/siteLoss/tiers/tierSimulator.js";

@@ -1,7 +1,7 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
-import { computeAnnualCostPerNode } from "../../study/annualCost.js";
+import { computeAnnualCostPerNode } from "../../study/cost/annualCost.js";
 import { listRepairContractChoices } from "../designs/choices/repairContracts.js";
 import { isTwoSitePair } from "../designs/designExclusionRules.js";
 import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";

@@ -5,7 +5,7 @@ import { omitUndefined, sumBy } from "../../kernel/collections.js";
 import { buildFromDocument, parseAndCompleteScenario, parseScenario } from "../../scenario/parseScenario.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
 import type { Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { annualize } from "../../study/annualCost.js";
+import { annualize } from "../../study/cost/annualCost.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listStackCosts } from "../../study/stack/stackCost.js";
 import { hasTargetForSiteLoss } from "../../study/stack/stackSiteLoss.js";

@@ -7,7 +7,7 @@ import type { EndToEndReview, ReviewedTarget } from "../../results/systemReviewS
 import { STATED_STAFF_HOURS } from "../../scenario/managed/resolveManagedService.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { ClusterService, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
-import { annualize } from "../../study/annualCost.js";
+import { annualize } from "../../study/cost/annualCost.js";
 import { withRoughPlatformTiming } from "../../study/platform/platformFaultTiming.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../../study/stack/estimateStack.js";

@@ -8,7 +8,7 @@ import type { ComparableResult } from "../../results/comparableResult.js";
 import type { ComparisonResult, DesignWithClusterCount } from "../../results/comparisonResultSchema.js";
 import type { Estimate } from "../../results/runResult.js";
 import { isWithinScope } from "../../scenario/environment/scope.js";
-import { annualize, listInfrastructureItems } from "../annualCost.js";
+import { annualize, listInfrastructureItems } from "../cost/annualCost.js";
 import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";
 import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { type ComparedScenario, isCluster } from "./comparedScenario.js";

@@ -2,7 +2,7 @@ import type { Architecture } from "../../architectures/architecture.js";
 import { findArchitecture } from "../../architectures/registry.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { CostOrder } from "../../results/comparisonResultSchema.js";
-import { listInfrastructureCosts } from "../annualCost.js";
+import { listInfrastructureCosts } from "../cost/annualCost.js";
 import { sumCostOfCopies, sumCostSharedByCopies } from "./clusterCountForWorkload.js";
 import { type DesignFromOverridesFn, type SizedDesigns, sizeForEqualWorkload } from "./sizeForEqualWorkload.js";
 

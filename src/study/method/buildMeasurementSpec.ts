@@ -2,7 +2,7 @@ import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js"
 import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
-import { buildOutagePricingSpec } from "../outageCost.js";
+import { buildOutagePricingSpec } from "../cost/outageCost.js";
 import {
   computeDefaultWarmup,
   findLongestMeanRepair,

@@ -3,7 +3,7 @@ import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.j
 import { isPlacePrepared, keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import type { PriceListItem, Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { countServerHours } from "../staffHours.js";
+import { countServerHours } from "../cost/staffHours.js";
 import type { SecondSite } from "./asRecoveryStrategy.js";
 import { countOwnedLinks, findSentRate, sizeRecoveryLink, sumDataSize } from "./recoveryLink.js";
 import { countRecoveryNodes } from "./recoveryNodes.js";

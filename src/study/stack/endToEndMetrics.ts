@@ -16,6 +16,7 @@ import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.j
 import type { Estimate } from "../../results/runResult.js";
 import { TooManyEventsError } from "../../solvers/simulation/eventLimit.js";
 import type { SimulationMeasurementSpec } from "../../solvers/simulation/observers/measurementSpec.js";
+import { buildOutagePricingSpec } from "../cost/outageCost.js";
 import { chooseSolverMethod } from "../method/chooseSolverMethod.js";
 import { ImportanceSamplingRun } from "../method/rareEventRun.js";
 import { explainShortenedRun } from "../method/replicationLengthLimits.js";
@@ -23,7 +24,6 @@ import { runMonteCarloReplications, type SequentialMonteCarloRun } from "../meth
 import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
 import { isExactlySolvable, measureModelForSolverChoice } from "../method/solverSelectionMetrics.js";
 import { estimateMttfFromSample, simulateMttf } from "../method/timeToFirstOutage.js";
-import { buildOutagePricingSpec } from "../outageCost.js";
 import {
   buildWholeStackModel,
   listCrossServiceFailureDomains,

@@ -8,7 +8,7 @@ import { resolveServiceHours } from "../../objectives/availability.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { CostWeightedDowntimeTracker } from "../../solvers/simulation/observers/timeOfDayDowntimeCost.js";
 import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
-import { getHourlyDowntimeCostProfile } from "../outageCost.js";
+import { getHourlyDowntimeCostProfile } from "../cost/outageCost.js";
 import { createBatchDeadlineTracker } from "./batchDeadlineTracker.js";
 import { createCheckpointedWorkTracker } from "./checkpoints/savedWorkTracker.js";
 import { buildDemandProfile } from "./demandProfile.js";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { listInfrastructureCosts } from "../../../src/study/annualCost.js";
+import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";

@@ -11,7 +11,7 @@ import { listSharedPurchases, listTierPurchases } from "../../../src/planner/rec
 import { recommendProtection } from "../../../src/planner/recovery/recommendProtection.js";
 import { createStrategyResolver, resolveRecoveryTerms } from "../../../src/planner/recovery/recoveryTerms.js";
 import { createLinkSizer, findDataLoss } from "../../../src/planner/recovery/siteLink.js";
-import { annualize } from "../../../src/study/annualCost.js";
+import { annualize } from "../../../src/study/cost/annualCost.js";
 import { findCheapestLink } from "../../../src/study/siteLoss/recoveryLink.js";
 import { TierSimulator } from "../../../src/study/siteLoss/tiers/tierSimulator.js";
 import { HOUR, sites } from "./recoveryHelpers.js";

@@ -8,7 +8,7 @@ import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import type { Estimate } from "../../../src/results/runResult.js";
 import { computeOutageEscalationCost } from "../../../src/scenario/prices/escalatingDowntimeCost.js";
-import { listInfrastructureCosts } from "../../../src/study/annualCost.js";
+import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { countShelfSpares } from "../../../src/cluster/repair/spareParts/shelfStock.js";
 import { sumBy } from "../../../src/kernel/collections.js";
 import { exp } from "../../../src/kernel/math/deterministicMath.js";
-import { listInfrastructureCosts } from "../../../src/study/annualCost.js";
+import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 

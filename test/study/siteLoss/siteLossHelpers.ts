@@ -1,5 +1,5 @@
 import { listOccupiedPlaces } from "../../../src/cluster/failureDomains/separateSites.js";
-import { sumCostOfClusters } from "../../../src/study/annualCost.js";
+import { sumCostOfClusters } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { summarizeDisasterRecovery } from "../../../src/study/siteLoss/summarizeRecovery.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";

@@ -3,7 +3,7 @@ import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
 import { formatServiceStackDetails } from "../../../src/report/serviceStackOutput.js";
 import { listManagedAlternatives, MANAGED_PRODUCTS } from "../../../src/scenario/managed/managedServices.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
-import { listInfrastructureCosts } from "../../../src/study/annualCost.js";
+import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { listEnvironmentOutages } from "../../../src/study/forecast/environmentOutages.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";

@@ -5,7 +5,7 @@ import { log } from "../../../kernel/math/deterministicMath.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../kernel/random/namedStreams.js";
 import { listRestoreSources } from "../../../objectives/dataLoss/lossModes.js";
 import type { Objectives } from "../../../objectives/objectivesSchema.js";
-import { anyFailureNeedsBackupRestore } from "../../../study/annualCost.js";
+import { anyFailureNeedsBackupRestore } from "../../../study/cost/annualCost.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 
 /** The recovery time and data loss of one kind of incident, in seconds, at the quantile that the objectives require. */

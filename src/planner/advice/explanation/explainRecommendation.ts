@@ -4,7 +4,7 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import { scaleEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import type { RecommendationDecidingFactor } from "../../../results/planResultSchema.js";
 import type { Estimate } from "../../../results/runResult.js";
-import { estimateTrainingTimeLostShare } from "../../../study/outageCost.js";
+import { estimateTrainingTimeLostShare } from "../../../study/cost/outageCost.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import { findJobCheckpointSchedule } from "../../designs/jobCheckpointSchedule.js";
 import { assessEachObjective, type CandidateAssessment, computeCandidateCost } from "../../judgment/assessCandidate.js";

@@ -12,7 +12,7 @@ import { listSiteLossTargets } from "../../../objectives/siteLoss/siteLossTarget
 import type { DecisionMap, WinningDesign } from "../../../results/planResultSchema.js";
 import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDowntimeCost.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { computeAnnualCostPerNode } from "../../../study/annualCost.js";
+import { computeAnnualCostPerNode } from "../../../study/cost/annualCost.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";

@@ -5,7 +5,7 @@ import { unique } from "../../../kernel/collections.js";
 import { bisectFirstTrueInteger } from "../../../kernel/math/bisection.js";
 import { memoize } from "../../../kernel/memoize.js";
 import type { DataSizeBreakEven } from "../../../results/planRecoverySchemas.js";
-import { sumCostOfClusters } from "../../../study/annualCost.js";
+import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import { buildCandidatesWithNodeCount } from "../../designs/generateCandidates.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";

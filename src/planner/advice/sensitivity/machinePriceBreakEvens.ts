@@ -1,6 +1,6 @@
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import type { BreakEvenPoint } from "../../../results/planResultSchema.js";
-import { getMachinePriceListKey, sumCostTiedToMachinePrice } from "../../../study/annualCost.js";
+import { getMachinePriceListKey, sumCostTiedToMachinePrice } from "../../../study/cost/annualCost.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import {

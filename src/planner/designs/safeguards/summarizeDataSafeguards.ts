@@ -10,8 +10,8 @@ import { getPlatform } from "../../../platforms/registry.js";
 import type { DataSafeguardSummary } from "../../../results/planSafeguardsSchema.js";
 import { DATA_SAFEGUARD_KINDS, type DataSafeguardKind } from "../../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { anyFailureNeedsBackupRestore } from "../../../study/annualCost.js";
-import { hasFenceDevices } from "../../../study/dataSafeguardCosts.js";
+import { anyFailureNeedsBackupRestore } from "../../../study/cost/annualCost.js";
+import { hasFenceDevices } from "../../../study/cost/dataSafeguardCosts.js";
 import { explainHowSplitBrainOccurs } from "./splitBrainRisk.js";
 
 const RISKS: Readonly<Record<DataSafeguardKind, string>> = {

@@ -7,7 +7,7 @@ import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTrack
 import { DAY, YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { listInfrastructureItems } from "../../../study/annualCost.js";
+import { listInfrastructureItems } from "../../../study/cost/annualCost.js";
 import { computeCostWeightedOutage, priceDataThreat } from "../../../study/dataThreats/dataLossCost.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { DesignChoice } from "../choices/designChoice.js";

@@ -20,9 +20,9 @@ import { changeScope } from "../../../scenario/environment/hostingEnvironment.js
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { isWithinScope } from "../../../scenario/environment/scope.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { sumCostOfClusters } from "../../../study/annualCost.js";
 import { assessSystem } from "../../../study/assessment/assessSystem.js";
 import { moveToScope } from "../../../study/assessment/judgeInScope.js";
+import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import type { UnavailabilityByCause } from "../../../study/forecast/environmentOutages.js";
 import { combineUnavailability, listEnvironmentOutages } from "../../../study/forecast/environmentOutages.js";
 import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";

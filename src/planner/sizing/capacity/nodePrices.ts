@@ -1,8 +1,8 @@
 import type { HostQuote } from "../../../importers/inventory/inventoryTypes.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
-import { annualize, listInfrastructureItems } from "../../../study/annualCost.js";
-import { countPayingClusters } from "../../../study/siteCosts.js";
+import { annualize, listInfrastructureItems } from "../../../study/cost/annualCost.js";
+import { countPayingClusters } from "../../../study/cost/siteCosts.js";
 import type { SizedModel } from "../purchase/buildPurchase.js";
 import { listCostItems } from "../purchase/hostCosts.js";
 import { resolveHostPricing } from "../purchase/purchaseDefaults.js";

@@ -8,7 +8,7 @@ import { maxBy } from "../../../kernel/collections.js";
 import { getObjectiveLabel } from "../../../objectives/registry.js";
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
 import type { CapacityPlanResult, NodeCountMilestone } from "../../../results/capacityResultSchema.js";
-import { listDefaultPricesOfDesign } from "../../../study/defaultPrices.js";
+import { listDefaultPricesOfDesign } from "../../../study/cost/defaultPrices.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";

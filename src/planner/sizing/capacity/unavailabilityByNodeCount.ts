@@ -9,7 +9,7 @@ import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
 import type { RunResult } from "../../../results/runResult.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { spreadOverFailureDomains } from "../../../scenario/spreadOverFailureDomains.js";
-import { sumCostOfClusters } from "../../../study/annualCost.js";
+import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import { buildDesignFromScenario, evaluateDesign, listDefaultsUsedByDesign } from "../../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";

@@ -8,7 +8,7 @@ import { formatPlatformName } from "../../../platforms/productNames.js";
 import type { PoolHeadroom, PoolResult } from "../../../results/poolResultSchema.js";
 import type { ServiceStackSpec, StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import { listPoolResidents } from "../../../scenario/stack/resolvePools.js";
-import { annualizeItems } from "../../annualCost.js";
+import { annualizeItems } from "../../cost/annualCost.js";
 import { getPoolCost } from "../stackCost.js";
 import { groupHostFailures } from "./hostsDown.js";
 import { analyzePool } from "./poolAnalysis.js";

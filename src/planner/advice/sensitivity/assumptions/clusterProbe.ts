@@ -2,7 +2,7 @@ import { memoize } from "../../../../kernel/memoize.js";
 import { computeMonteCarloMetrics } from "../../../../metrics/fromMonteCarlo.js";
 import type { RtoRpoTarget } from "../../../../objectives/rtoRpoTargets.js";
 import type { RtoRpoComplianceTarget } from "../../../../objectives/verdict.js";
-import { estimateCostWeightedDowntime } from "../../../../study/outageCost.js";
+import { estimateCostWeightedDowntime } from "../../../../study/cost/outageCost.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import { withoutDataThreats } from "../../../evaluation/addDataThreatOutages.js";
 import type { CandidateEvaluator } from "../../../evaluation/candidateEvaluator.js";

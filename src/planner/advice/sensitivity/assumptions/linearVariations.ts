@@ -7,8 +7,8 @@ import {
   getMachinePriceListKey,
   listInfrastructureItems,
   sumCostTiedToMachinePrice,
-} from "../../../../study/annualCost.js";
-import { countPayingClusters } from "../../../../study/siteCosts.js";
+} from "../../../../study/cost/annualCost.js";
+import { countPayingClusters } from "../../../../study/cost/siteCosts.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import type { ExternalOutagesUnderPractices } from "../../../request/environment/externalOutageProfile.js";
 import type { ParsedPlanRequest } from "../../../request/planRequest.js";

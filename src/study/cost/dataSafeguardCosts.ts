@@ -1,9 +1,9 @@
-import type { ClusterDesign } from "../architectures/architecture.js";
-import { createArchitectureTraitsLookup } from "../architectures/registry.js";
-import { getPartitionServingRules } from "../platforms/partitionServingRules.js";
-import { getPlatform } from "../platforms/registry.js";
-import { type DataSafeguardKind, requiresDataSafeguard } from "../scenario/prices/dataSafeguardsSchema.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import { getPartitionServingRules } from "../../platforms/partitionServingRules.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { type DataSafeguardKind, requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /**
  * Checks whether the nodes have fence devices: through `fencing:`, as part of their platform, or for a scheduler that

@@ -1,11 +1,11 @@
-import { isSeparateSiteKind, listSeparateSites } from "../cluster/failureDomains/separateSites.js";
-import type { Purchase, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { isSeparateSiteKind, listSeparateSites } from "../../cluster/failureDomains/separateSites.js";
+import type { Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import {
   countUnpaidCabinets,
   listStaffHoursForSites,
   nameForRecovery,
   SHARED_RECOVERY_PURCHASES,
-} from "./siteLoss/recoveryCosts.js";
+} from "../siteLoss/recoveryCosts.js";
 
 /** The server that stands ready for the restore of any that dies. */
 export const SPARE_SERVER = "spareServer";

@@ -1,23 +1,27 @@
-import { type ClusterDesign, getPurchases } from "../architectures/architecture.js";
-import { listDataThreats } from "../cluster/disruption/dataThreatSections.js";
+import { type ClusterDesign, getPurchases } from "../../architectures/architecture.js";
+import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
 import {
   domainHoldsAllData,
   type FailureDomainKind,
   listSitesWithNodes,
-} from "../cluster/failureDomains/failureDomainSpec.js";
-import { readSentShare } from "../cluster/linkLoad.js";
-import { countShelfSpares } from "../cluster/repair/spareParts/shelfStock.js";
-import { YEAR } from "../input/units/timeConstants.js";
-import { sumBy } from "../kernel/collections.js";
-import { shiftEstimate } from "../kernel/statistics/estimateArithmetic.js";
-import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
-import { getPlatform } from "../platforms/registry.js";
-import { sumAnnualCost } from "../results/assessmentSchema.js";
-import type { CostResult } from "../results/runResult.js";
-import type { PriceListItem, Purchase, RepairContract, Scenario } from "../scenario/resolvedScenarioTypes.js";
+} from "../../cluster/failureDomains/failureDomainSpec.js";
+import { readSentShare } from "../../cluster/linkLoad.js";
+import { countShelfSpares } from "../../cluster/repair/spareParts/shelfStock.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
+import { shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { sumAnnualCost } from "../../results/assessmentSchema.js";
+import type { CostResult } from "../../results/runResult.js";
+import type { PriceListItem, Purchase, RepairContract, Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { listBackupProtectionItems } from "../dataThreats/backupProtectionCost.js";
+import { estimateYearlyDataLossCost } from "../dataThreats/dataLossCost.js";
+import { needsUnstatedArbiter } from "../platform/platformQuorum.js";
+import { restateAsRecoveryStrategy, type SecondSite } from "../siteLoss/asRecoveryStrategy.js";
+import { listRecoveryPurchases, RECOVERY_ONLY_PRICES } from "../siteLoss/recoveryCosts.js";
+import { countOwnedLinks, findSentRate, sizeRecoveryLink } from "../siteLoss/recoveryLink.js";
 import { countDataSafeguardPurchases } from "./dataSafeguardCosts.js";
-import { listBackupProtectionItems } from "./dataThreats/backupProtectionCost.js";
-import { estimateYearlyDataLossCost } from "./dataThreats/dataLossCost.js";
 import {
   BAD_YEAR_QUANTILE,
   computeOutageCosts,
@@ -26,11 +30,7 @@ import {
   estimateTrainingTimeLostShare,
   expectedShortfall,
 } from "./outageCost.js";
-import { needsUnstatedArbiter } from "./platform/platformQuorum.js";
 import { countPayingClusters, countSitePurchases, listSiteStaffHours, SPARE_SERVER } from "./siteCosts.js";
-import { restateAsRecoveryStrategy, type SecondSite } from "./siteLoss/asRecoveryStrategy.js";
-import { listRecoveryPurchases, RECOVERY_ONLY_PRICES } from "./siteLoss/recoveryCosts.js";
-import { countOwnedLinks, findSentRate, sizeRecoveryLink } from "./siteLoss/recoveryLink.js";
 import { countStaffHours } from "./staffHours.js";
 
 const TERABYTE = 1e12;

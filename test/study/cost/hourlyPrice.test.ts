@@ -1,9 +1,9 @@
 // @module-tag deep
 // @module-tag rotating
 import { describe, expect, it } from "vitest";
-import { compare, simulate, solve } from "../../src/index.js";
-import type { Estimate } from "../../src/results/runResult.js";
-import { expectRunToMatchPlan, findRecommendation } from "../planner/recommendationHelpers.js";
+import { compare, simulate, solve } from "../../../src/index.js";
+import type { Estimate } from "../../../src/results/runResult.js";
+import { expectRunToMatchPlan, findRecommendation } from "../../planner/recommendationHelpers.js";
 
 const HOURS = 8766;
 const WEEK = 168;

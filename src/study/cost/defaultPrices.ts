@@ -1,9 +1,9 @@
-import type { ClusterDesign } from "../architectures/architecture.js";
-import { formatMoneyAmount } from "../input/format/numbers.js";
-import { type AssumedDefault, assumePreset } from "../input/presets/assumedDefault.js";
-import { formatDuration } from "../input/units/duration.js";
-import { HOUR, YEAR } from "../input/units/timeConstants.js";
-import type { PriceListItem, Purchase, Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { type AssumedDefault, assumePreset } from "../../input/presets/assumedDefault.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { HOUR, YEAR } from "../../input/units/timeConstants.js";
+import type { PriceListItem, Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listInfrastructureItems } from "./annualCost.js";
 
 /** Matches the presets that a key of `prices:` replaces, and captures that key. */

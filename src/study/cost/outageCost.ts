@@ -1,25 +1,25 @@
-import { COST_WEIGHTED_DOWNTIME_REWARD, peakDowntimeCostFactor } from "../cluster/workload/downtimeCostProfile.js";
-import { YEAR } from "../input/units/timeConstants.js";
-import { normalQuantile } from "../kernel/math/special/cdfsAndQuantiles.js";
-import type { DurationHistogram } from "../kernel/statistics/durations/durationHistogram.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD, peakDowntimeCostFactor } from "../../cluster/workload/downtimeCostProfile.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { normalQuantile } from "../../kernel/math/special/cdfsAndQuantiles.js";
+import type { DurationHistogram } from "../../kernel/statistics/durations/durationHistogram.js";
 import {
   complementEstimate,
   scaleEstimate,
   shiftEstimate,
   sumDependentEstimates,
   UNKNOWN_ESTIMATE,
-} from "../kernel/statistics/estimateArithmetic.js";
-import { defineReplayableFactory } from "../kernel/tasks/replayableFactories.js";
-import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
-import type { Estimate } from "../results/runResult.js";
-import { computeOutageEscalationCost } from "../scenario/prices/escalatingDowntimeCost.js";
-import { computeSlaCredit } from "../scenario/prices/slaCredit.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import type { OutageCostModel } from "../solvers/simulation/observers/measurementSpec.js";
+} from "../../kernel/statistics/estimateArithmetic.js";
+import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import type { Estimate } from "../../results/runResult.js";
+import { computeOutageEscalationCost } from "../../scenario/prices/escalatingDowntimeCost.js";
+import { computeSlaCredit } from "../../scenario/prices/slaCredit.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { OutageCostModel } from "../../solvers/simulation/observers/measurementSpec.js";
 import type {
   PeakDowntimePricing,
   TimeOfDayOutageCostModel,
-} from "../solvers/simulation/observers/timeOfDayDowntimeCost.js";
+} from "../../solvers/simulation/observers/timeOfDayDowntimeCost.js";
 
 /** The quantile that defines a bad year: one year in twenty is worse. */
 export const BAD_YEAR_QUANTILE = 0.95;
