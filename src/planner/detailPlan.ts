@@ -8,7 +8,7 @@ import type { PlanResult } from "../results/planResultSchema.js";
 import type { CandidateSummary, PlanLookups, RecommendationSummary } from "../results/planSummary.js";
 import { listDefaultPricesOfDesign } from "../study/cost/defaultPrices.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
-import { explainDowntimePricing } from "../study/modelingAssumptionNotes.js";
+import { explainDowntimePricing } from "../study/warnings/modelingAssumptionNotes.js";
 import { comparePracticesWithHardware } from "./advice/environment/practicesVersusHardware.js";
 import { listAddedHazards } from "./advice/explanation/addedHazards.js";
 import { estimateBadYear } from "./advice/explanation/candidateResult.js";

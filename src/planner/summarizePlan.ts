@@ -2,13 +2,13 @@ import { toTypedText } from "../input/format/messages/message.js";
 import { storeMessages } from "../input/format/messages/storedMessages.js";
 import type { PlanSummary, RecommendationSummary } from "../results/planSummary.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/ambiguousInputWarnings.js";
 import { warnOfSlowLinkInAll } from "../study/siteLoss/slowLinkWarning.js";
 import {
   keepDoubtsOfMetTargets,
   warnOfUnusedInputs,
   withUncheckedTargets,
 } from "../study/unusedInputs/findUnusedInputs.js";
+import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/warnings/ambiguousInputWarnings.js";
 import { listBillOfMaterials } from "./advice/billOfMaterials.js";
 import { listUncoveredDisruptions, type OpenGap } from "./advice/coverageGaps/uncoveredDisruptions.js";
 import { assessRecommendation } from "./advice/explanation/assessRecommendation.js";

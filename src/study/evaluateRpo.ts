@@ -5,7 +5,7 @@ import type { DataLossRates } from "../objectives/objectiveDefinition.js";
 import type { RpoResult } from "../objectives/objectiveResultSchemas.js";
 import { listModeledDisruptionClasses } from "../objectives/verdict.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { doubtRpoBelowLag } from "./unstatedLag.js";
+import { doubtRpoBelowLag } from "./warnings/unstatedLag.js";
 import { computeLostWorkDistribution } from "./workload/checkpoints/lostWork.js";
 
 /** Collects how often a design loses data and, for a job, how much. */

@@ -20,9 +20,9 @@ import {
   type ValidFile,
 } from "../../review/report/scenarioCheckText.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
-import { listPreEvaluationWarnings } from "../../study/resultWarnings.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
+import { listAmbiguousInputWarnings } from "../../study/warnings/ambiguousInputWarnings.js";
+import { listPreEvaluationWarnings } from "../../study/warnings/resultWarnings.js";
 import { isGateFailed, parseFailOnFlag, warnOfMissingTarget } from "../checkGate.js";
 import { BACKEND_LOAD_FLAGS } from "../flags/backendLoadFlags.js";
 import { booleanFlag, type Flags, parseSetFlagOverrides, setFlag, stringFlag } from "../flags/flagHelpers.js";

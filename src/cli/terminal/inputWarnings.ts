@@ -1,6 +1,9 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
-import { AMBIGUOUS_INPUT_WARNING_CODE, ASSUMED_INPUT_WARNING_CODE } from "../../study/ambiguousInputWarnings.js";
+import {
+  AMBIGUOUS_INPUT_WARNING_CODE,
+  ASSUMED_INPUT_WARNING_CODE,
+} from "../../study/warnings/ambiguousInputWarnings.js";
 import { withFlagAsTyped } from "../flags/flagAliases.js";
 import { getReproductionArgs } from "../parallel/reproductionArgs.js";
 import { printDiagnostic } from "./printDiagnostic.js";

@@ -11,7 +11,7 @@ import { sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { addDependentEstimates, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeCostWeightedOutage } from "../../study/dataThreats/dataLossCost.js";
-import { listResultWarnings } from "../../study/resultWarnings.js";
+import { listResultWarnings } from "../../study/warnings/resultWarnings.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import { addExternalOutagesToMetrics } from "./addExternalOutages.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";

@@ -11,7 +11,7 @@ import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import { withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
 import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
 import type { EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
-import { listResultWarnings } from "../../study/resultWarnings.js";
+import { listResultWarnings } from "../../study/warnings/resultWarnings.js";
 import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import { zeroUnseenSplitBrainIfFenced } from "../designs/safeguards/splitBrainRisk.js";

@@ -4,7 +4,6 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { YEAR } from "../../input/units/timeConstants.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
-import { listAmbiguousInputWarnings } from "../../study/ambiguousInputWarnings.js";
 import { combineOutageUnavailability, listEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import {
@@ -14,6 +13,7 @@ import {
 } from "../../study/stack/managedServiceNotes.js";
 import { listDefaultsUsedByStack, warnOfSeveralServices } from "../../study/stack/notesAndWarnings.js";
 import { type UnusedInput, warnOfUnusedInputs } from "../../study/unusedInputs/findUnusedInputs.js";
+import { listAmbiguousInputWarnings } from "../../study/warnings/ambiguousInputWarnings.js";
 import type { SingleChange } from "./changeDecisions.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 

@@ -7,7 +7,7 @@ import type { ConfigReview, ConfigReviewFinding } from "../../results/configImpo
 import type { Estimate } from "../../results/runResult.js";
 import type { EndToEndReview, RepositoryReview } from "../../results/systemReviewSchemas.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
-import { ROUND_NUMBER_TIMEOUTS } from "../../study/suggestShorterTimeout.js";
+import { ROUND_NUMBER_TIMEOUTS } from "../../study/warnings/suggestShorterTimeout.js";
 import { getStoreKind } from "../catalog/serviceTraits.js";
 import { listNeededUnmodeledServices } from "../inference/modeledSystem.js";
 import { restoreSecondaryServices } from "../inference/secondaryServices.js";

@@ -11,7 +11,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { findIsolatedWriteWindow } from "../platform/isolatedWrites.js";
 import { BEYOND_PLATFORM_WARNING_CODE, explainPlatformLimit } from "../platform/platformAcrossSites.js";
 import { PLATFORM_UNMODELED_WARNING_CODE } from "../platform/platformPartitionBehavior.js";
-import { explainUnstatedLag, SMALL_LAG } from "../unstatedLag.js";
+import { explainUnstatedLag, SMALL_LAG } from "../warnings/unstatedLag.js";
 import { PLATFORM_FAULT } from "./injectedFaults.js";
 import { PROXY_UNMODELED_WARNING_CODE } from "./requestNotes.js";
 import { holdsNeededVotes } from "./unmodeledReactions.js";

@@ -9,11 +9,11 @@ import type { Estimate, ReportedAssumption, RunResult } from "../../results/runR
 import type { StackResult } from "../../results/serviceStackResult.js";
 import { ENVIRONMENT_SERVICE_DESCRIPTION } from "../../results/serviceStackResult.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
-import { listAmbiguousInputWarnings } from "../ambiguousInputWarnings.js";
 import { listDefaultPrices } from "../cost/defaultPrices.js";
 import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
 import { isEnvironmentService, listTargetsWithoutEnvironment } from "../forecast/stackForecast.js";
-import { listScenarioSectionWarnings, OVERRIDDEN_SETTING_WARNING_CODE } from "../resultWarnings.js";
+import { listAmbiguousInputWarnings } from "../warnings/ambiguousInputWarnings.js";
+import { listScenarioSectionWarnings, OVERRIDDEN_SETTING_WARNING_CODE } from "../warnings/resultWarnings.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import {
   findPartitionedCluster,

@@ -2,7 +2,7 @@ import { NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSect
 import { groupBy } from "../../kernel/collections.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
-import { listScenarioSectionWarnings } from "../resultWarnings.js";
+import { listScenarioSectionWarnings } from "../warnings/resultWarnings.js";
 import type { ServiceMetricsInIsolation } from "./bddAvailabilityEvaluator.js";
 import {
   listCrossServiceFailureDomains,

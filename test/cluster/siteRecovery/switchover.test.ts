@@ -4,7 +4,7 @@ import { withInvariantChecks } from "../../../src/cluster/invariants.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
-import { listPreEvaluationWarnings } from "../../../src/study/resultWarnings.js";
+import { listPreEvaluationWarnings } from "../../../src/study/warnings/resultWarnings.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 function build(architecture: string, nodes: number, kind: string, more = "") {

@@ -9,7 +9,6 @@ import type { Scenario } from "../../../src/scenario/resolvedScenarioTypes.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatformDrill.js";
 import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
-import { warnOfFailoverWithoutOutage } from "../../../src/study/failoverWithoutOutage.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import {
   applyPlatformFailoverTiming,
@@ -21,6 +20,7 @@ import {
   withRoughPlatformTiming,
 } from "../../../src/study/platform/platformFaultTiming.js";
 import type { ScenarioWithDesign } from "../../../src/study/scenarioWithDesign.js";
+import { warnOfFailoverWithoutOutage } from "../../../src/study/warnings/failoverWithoutOutage.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

@@ -12,7 +12,6 @@ import { joinOverridePath } from "../../../scenario/commandLineOverrides.js";
 import { findPeakDemand } from "../../../scenario/prices/demandGrowth.js";
 import type { ServiceStackSpec, StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
-import { listAmbiguousInputWarnings } from "../../../study/ambiguousInputWarnings.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../../../study/stack/estimateStack.js";
 import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
@@ -21,6 +20,7 @@ import { describeHostSize, listPoolNotes, listPoolWarnings } from "../../../stud
 import { summarizeHostFailures } from "../../../study/stack/pools/poolResult.js";
 import { listStackCosts } from "../../../study/stack/stackCost.js";
 import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
+import { listAmbiguousInputWarnings } from "../../../study/warnings/ambiguousInputWarnings.js";
 import type { PlanRequest } from "../../request/planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { withPoolHosts } from "../../stack/evaluatePoolSize.js";

@@ -1,12 +1,12 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { exactEstimate } from "../../src/kernel/statistics/estimateArithmetic.js";
-import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
-import type { ModelMetrics } from "../../src/metrics/solverMetricsResult.js";
-import type { Estimate } from "../../src/results/runResult.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
-import { listPreEvaluationWarnings, listResultWarnings } from "../../src/study/resultWarnings.js";
-import { parseValidScenario } from "../scenario/fixtures.js";
+import { exactEstimate } from "../../../src/kernel/statistics/estimateArithmetic.js";
+import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
+import type { ModelMetrics } from "../../../src/metrics/solverMetricsResult.js";
+import type { Estimate } from "../../../src/results/runResult.js";
+import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { listPreEvaluationWarnings, listResultWarnings } from "../../../src/study/warnings/resultWarnings.js";
+import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Returns the warning codes for two or more nodes in two racks. */
 function listQuorumWarnings(nodes: number, quorum: string): string[] {

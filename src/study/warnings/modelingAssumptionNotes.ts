@@ -1,18 +1,18 @@
-import type { ClusterDesign } from "../architectures/architecture.js";
-import { createArchitectureTraitsLookup, listArchitectureNames } from "../architectures/registry.js";
-import { isMultiSiteArchitecture } from "../cluster/architectureTraits.js";
-import { isClusterModel } from "../cluster/clusterModel.js";
-import { hasVaryingWorkSlotDemand } from "../cluster/service/demandCycle.js";
-import { COST_WEIGHTED_DOWNTIME_REWARD } from "../cluster/workload/downtimeCostProfile.js";
-import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
-import { formatDuration } from "../input/units/duration.js";
-import type { Distribution } from "../kernel/distributions/distribution.js";
-import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
-import { resolveServiceHours } from "../objectives/availability.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { listAssumedPlaces } from "./platform/platformPlacement.js";
-import { repairsOnlyInWorkingHours } from "./workload/serviceHoursDowntime.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { createArchitectureTraitsLookup, listArchitectureNames } from "../../architectures/registry.js";
+import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import { hasVaryingWorkSlotDemand } from "../../cluster/service/demandCycle.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { resolveServiceHours } from "../../objectives/availability.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { listAssumedPlaces } from "../platform/platformPlacement.js";
+import { repairsOnlyInWorkingHours } from "../workload/serviceHoursDowntime.js";
 
 /** Notes on the data that a node failure loses, by where else the data is kept. */
 const NODE_LOSS_NOTES: Readonly<Partial<Record<ClusterDesign["recoveryPoint"], string>>> = {

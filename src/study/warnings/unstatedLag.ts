@@ -1,11 +1,11 @@
 // A platform can replicate asynchronously although its scenario states no lag. The model then loses no data, which proves nothing.
 
-import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import type { RpoResult } from "../objectives/objectiveResultSchemas.js";
-import { getIsolatedWriteRule } from "../platforms/clusterRules/isolatedWrites.js";
-import { formatPlatformName } from "../platforms/productNames.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { findIsolatedWriteWindow } from "./platform/isolatedWrites.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import type { RpoResult } from "../../objectives/objectiveResultSchemas.js";
+import { getIsolatedWriteRule } from "../../platforms/clusterRules/isolatedWrites.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findIsolatedWriteWindow } from "../platform/isolatedWrites.js";
 
 /** A healthy asynchronous replica can be this many seconds behind. */
 export const SMALL_LAG = 0.1;

@@ -1,14 +1,14 @@
-import { serializeDuration } from "../input/units/duration.js";
-import { deriveRngKeyFromSeed } from "../kernel/random/namedStreams.js";
-import type { FaultKind } from "../platforms/platformFailoverModel.js";
-import { getPlatform } from "../platforms/registry.js";
-import { createFailoverModelWithClients } from "../platforms/shared/clients/failoverWithClients.js";
-import { applySettingRules, getSettingAt, withSettingAt } from "../platforms/shared/settings/applySettingRules.js";
-import { listSettingPaths } from "../platforms/shared/settings/platformDefaults.js";
-import { PLATFORM_SETTING_SCHEMAS } from "../platforms/shared/settings/schemasByPlatform.js";
-import type { ResolvedPlatform, RtoMeasurementPoint } from "../scenario/resolvedScenarioTypes.js";
-import { simulateFailoverIncident } from "../solvers/simulation/drill/simulateFailoverIncident.js";
-import { StepwiseSimulation } from "../solvers/simulation/stepwiseSimulation.js";
+import { serializeDuration } from "../../input/units/duration.js";
+import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
+import type { FaultKind } from "../../platforms/platformFailoverModel.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { createFailoverModelWithClients } from "../../platforms/shared/clients/failoverWithClients.js";
+import { applySettingRules, getSettingAt, withSettingAt } from "../../platforms/shared/settings/applySettingRules.js";
+import { listSettingPaths } from "../../platforms/shared/settings/platformDefaults.js";
+import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
+import type { ResolvedPlatform, RtoMeasurementPoint } from "../../scenario/resolvedScenarioTypes.js";
+import { simulateFailoverIncident } from "../../solvers/simulation/drill/simulateFailoverIncident.js";
+import { StepwiseSimulation } from "../../solvers/simulation/stepwiseSimulation.js";
 
 /** Round durations that people would write, in seconds, longest first. */
 export const ROUND_NUMBER_TIMEOUTS = [

@@ -1,12 +1,12 @@
-import type { ClusterDesign } from "../architectures/architecture.js";
-import { isClusterModel } from "../cluster/clusterModel.js";
-import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import { serviceToleratesWorkSlotLoss } from "../cluster/service/workSlotStates.js";
-import { advice, flag, say, toTypedText } from "../input/format/messages/message.js";
-import { formatDuration } from "../input/units/duration.js";
-import { getRecoveryTargetForDisruption } from "../objectives/rtoRpoTargets.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { findStatedRerouting } from "./platform/statedRerouting.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { serviceToleratesWorkSlotLoss } from "../../cluster/service/workSlotStates.js";
+import { advice, flag, say, toTypedText } from "../../input/format/messages/message.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findStatedRerouting } from "../platform/statedRerouting.js";
 
 /** Explains why a stated failover time that exceeds the RTO does not by itself miss it. */
 export function warnOfFailoverWithoutOutage(scenario: Scenario, { model }: ClusterDesign): ScenarioWarning[] {

@@ -1,10 +1,10 @@
-import type { ScenarioWarning } from "../cluster/scenarioSection.js";
-import { say, toTypedText } from "../input/format/messages/message.js";
-import { getProblemMessage } from "../input/format/messages/problemText.js";
-import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
-import { formatPercent } from "../input/units/fraction.js";
-import type { RpoResult, RtoResult } from "../objectives/objectiveResultSchemas.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { say, toTypedText } from "../../input/format/messages/message.js";
+import { getProblemMessage } from "../../input/format/messages/problemText.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatPercent } from "../../input/units/fraction.js";
+import type { RpoResult, RtoResult } from "../../objectives/objectiveResultSchemas.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /** The warning code for values and names that have two meanings. */
 export const AMBIGUOUS_INPUT_WARNING_CODE = "ambiguous-input";
