@@ -19,7 +19,7 @@ import {
   describeQuotes,
   describeUnusedTargets,
   listInventoryWarnings,
-} from "../report/plan/inventoryText.js";
+} from "../report/capacity/inventoryText.js";
 import { meetsTargets } from "../results/assessmentSchema.js";
 import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";

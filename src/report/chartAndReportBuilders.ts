@@ -1,3 +1,6 @@
+import { buildCapacityReport } from "./capacity/capacityReport.js";
+import { buildInventoryCapacityReport } from "./capacity/inventoryCapacityReport.js";
+import { buildPoolCapacityReport } from "./capacity/poolCapacityReport.js";
 import {
   type ChartsByName,
   createCapacityCharts,
@@ -18,10 +21,7 @@ import type { ReportDocument, ReportHeading } from "./html/reportDocument.js";
 import { buildRunResultReport } from "./html/runResultReport.js";
 import { buildServiceStackReport } from "./html/stackReport.js";
 import { buildSweepReport } from "./html/sweepReport.js";
-import { buildCapacityReport } from "./plan/capacityReport.js";
-import { buildInventoryCapacityReport } from "./plan/inventoryCapacityReport.js";
 import { buildPlanReport } from "./plan/planReport.js";
-import { buildPoolCapacityReport } from "./plan/poolCapacityReport.js";
 import { buildRecoveryPlanReport } from "./recoveryPlan/recoveryReport.js";
 import { buildStackPlanReport } from "./stackPlan/stackPlanReport.js";
 

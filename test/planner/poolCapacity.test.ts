@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { planPoolCapacity } from "../../src/planner/sizing/capacity/planPoolCapacity.js";
-import { formatPoolDetails } from "../../src/report/plan/poolCapacityText.js";
+import { formatPoolDetails } from "../../src/report/capacity/poolCapacityText.js";
 import { poolCapacityResultSchema } from "../../src/results/poolCapacityResultSchema.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { shippedCatalog as catalog } from "../scenario/fixtures.js";

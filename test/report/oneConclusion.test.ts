@@ -8,13 +8,13 @@ import { formatRecoveryAnswer } from "../../src/report/answer/recoveryAnswer.js"
 import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { formatStackAnswer } from "../../src/report/answer/stackAnswer.js";
 import { formatStackPlanAnswer } from "../../src/report/answer/stackPlanAnswer.js";
+import { formatCapacityDetails } from "../../src/report/capacity/capacityText.js";
+import { formatInventoryDetails } from "../../src/report/capacity/inventoryCapacityText.js";
+import { formatPoolDetails } from "../../src/report/capacity/poolCapacityText.js";
 import { getChartAndReportBuilders } from "../../src/report/chartAndReportBuilders.js";
 import { createComparisonOverviewChart } from "../../src/report/charts/comparisonOverviewChart.js";
 import { formatComparisonDetails } from "../../src/report/comparison/detailsText.js";
 import { layOutReport } from "../../src/report/html/layOutReport.js";
-import { formatCapacityDetails } from "../../src/report/plan/capacityText.js";
-import { formatInventoryDetails } from "../../src/report/plan/inventoryCapacityText.js";
-import { formatPoolDetails } from "../../src/report/plan/poolCapacityText.js";
 import { formatRecoveryPlanDetails } from "../../src/report/recoveryPlan/recoveryPlanText.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
 import { formatServiceStackDetails } from "../../src/report/serviceStackOutput.js";

@@ -26,7 +26,7 @@ import { omitSiteWideFlags, parseLocalRequest, readRecoveryFlags } from "../../p
 import type { PlanRequest } from "../../planner/request/planRequest.js";
 import { warnOfDoubts } from "../../planner/sizing/purchase/unusedPurchaseInputs.js";
 import { createStackPlan } from "../../planner/stack/createStackPlan.js";
-import { describeInventory, listInventoryWarnings } from "../../report/plan/inventoryText.js";
+import { describeInventory, listInventoryWarnings } from "../../report/capacity/inventoryText.js";
 import { type PlanWithRecovery, toRecoveryPlan } from "../../results/convertPlanFormats.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";

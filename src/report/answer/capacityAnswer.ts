@@ -4,12 +4,12 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wor
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
+import { concludeCapacity, isQuotedPurchase, ROUNDING } from "../capacity/capacityConclusion.js";
+import { describeGrowth, describeZoneLossOptions, LOAD_SHARING_EXPLANATIONS } from "../capacity/capacityText.js";
+import { formatUtilization } from "../capacity/purchaseText.js";
 import type { Inline, Section } from "../format/document.js";
 import { table, verdictMark } from "../format/document.js";
 import { markVerdict } from "../format/verdictBlocks.js";
-import { concludeCapacity, isQuotedPurchase, ROUNDING } from "../plan/capacityConclusion.js";
-import { describeGrowth, describeZoneLossOptions, LOAD_SHARING_EXPLANATIONS } from "../plan/capacityText.js";
-import { formatUtilization } from "../plan/purchaseText.js";
 import { type Answer, createAnswerFormatter, essential, optional } from "./answer.js";
 import { buildCausesTable, describeWiderScope, findAvailabilityTarget } from "./downtimeByScope.js";
 import { buildBestQuotesTable, buildNearbySizesTable } from "./purchaseParts.js";

@@ -1,10 +1,10 @@
 import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
 import type { PoolCapacityResult } from "../../results/poolCapacityResultSchema.js";
+import { concludePools, getRecommendedSize } from "../capacity/poolCapacityConclusion.js";
+import { buildPoolSizesTable } from "../capacity/poolCapacityText.js";
+import { buildTable } from "../capacity/purchaseText.js";
 import type { Section } from "../format/document.js";
 import { verdictMark } from "../format/document.js";
-import { concludePools, getRecommendedSize } from "../plan/poolCapacityConclusion.js";
-import { buildPoolSizesTable } from "../plan/poolCapacityText.js";
-import { buildTable } from "../plan/purchaseText.js";
 import { type Answer, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
 import { buildBudgetTable, describeLaterOrders } from "./purchaseParts.js";

@@ -7,10 +7,10 @@ import { formatPercent } from "../../input/units/fraction.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import type { BudgetVerdict } from "../../results/budgetSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
+import type { Column } from "../capacity/purchaseText.js";
+import { buildPriceColumn, buildTable, formatOrderTime, formatQuoteName } from "../capacity/purchaseText.js";
 import type { Inline, Section } from "../format/document.js";
 import { table, verdictMark } from "../format/document.js";
-import type { Column } from "../plan/purchaseText.js";
-import { buildPriceColumn, buildTable, formatOrderTime, formatQuoteName } from "../plan/purchaseText.js";
 import { listTargetRows } from "./targetRows.js";
 
 /** The most later orders that an answer names. */

@@ -5,7 +5,7 @@ import { MONTH, YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { ClusterCapacity } from "../../results/inventoryCapacityResultSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
-import { formatResource, formatUtilization, getLimit } from "../plan/purchaseText.js";
+import { formatResource, formatUtilization, getLimit } from "../capacity/purchaseText.js";
 import { placeLabelsWithoutOverlap, samplePolyline } from "./style/labelPlacement.js";
 import { CHART_COLORS } from "./style/theme.js";
 import {

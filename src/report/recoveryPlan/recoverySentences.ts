@@ -5,8 +5,8 @@ import { formatDuration, formatRoughDuration } from "../../input/units/duration.
 import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy, maxBy, unique } from "../../kernel/collections.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
+import { formatGibibytes } from "../capacity/inventoryText.js";
 import { capitalize } from "../format/labels.js";
-import { formatGibibytes } from "../plan/inventoryText.js";
 import { describeFix, describeWhatToMeasure, listBottlenecks, listSavings } from "./adviceSentences.js";
 import {
   describeCleanCopy,

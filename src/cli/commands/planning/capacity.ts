@@ -10,8 +10,8 @@ import {
 import { sizeJob } from "../../../jobs/size.js";
 import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
 import { formatCapacityAnswer } from "../../../report/answer/capacityAnswer.js";
-import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
-import { formatCapacityDetails } from "../../../report/plan/capacityText.js";
+import { formatBillOfMaterialsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
+import { formatCapacityDetails } from "../../../report/capacity/capacityText.js";
 import { formatJson } from "../../../results/json.js";
 import { statesLoad } from "../../../scenario/gpuJob/gpuServers.js";
 import { omitSpreadOverrides } from "../../../scenario/spreadOverFailureDomains.js";

@@ -1,7 +1,7 @@
 import type { ColumnUse } from "../../../importers/tables/columns.js";
+import { buildColumnsSections } from "../../../report/capacity/inventoryText.js";
 import type { TerminalStyle } from "../../../report/format/renderDocument.js";
 import { renderDocument } from "../../../report/format/renderDocument.js";
-import { buildColumnsSections } from "../../../report/plan/inventoryText.js";
 import type { Flags } from "../../flags/flagHelpers.js";
 
 /** With `--details`, adds to a formatter how each column was read. */

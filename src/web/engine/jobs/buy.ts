@@ -11,7 +11,7 @@ import { getPreset } from "../../../input/presets/defaultsTracker.js";
 import type { Money } from "../../../input/units/money.js";
 import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
 import { sizeJob } from "../../../jobs/size.js";
-import { formatBillOfMaterialsCsv } from "../../../report/plan/billOfMaterialsCsv.js";
+import { formatBillOfMaterialsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
 import { withStatedDefaults } from "../../forms/defaultFields.js";
 import { type Field, type Form, isProblemOf, listEntered, toArguments, toFlag } from "../../forms/field.js";
 import { HOST_FIELDS, INVENTORY_FIELDS, LOAD_FIELDS, LOAD_UNIT, TABLE_FIELDS } from "../../forms/jobFields.js";

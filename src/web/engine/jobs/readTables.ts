@@ -21,7 +21,7 @@ import type { Message } from "../../../input/format/messages/message.js";
 import { restoreMessages } from "../../../input/format/messages/storedMessages.js";
 import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
 import { unique } from "../../../kernel/collections.js";
-import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/plan/inventoryText.js";
+import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/capacity/inventoryText.js";
 import type { TierRow } from "../../forms/tierRows.js";
 import { readTierRows, type TierDoubts } from "./tierTable.js";
 

@@ -10,8 +10,8 @@ import type { PurchaseOrder, PurchasePlan, PurchaseSize } from "../../results/pu
 import { describeResources } from "../../study/stack/pools/poolNotes.js";
 import { type Inline, muted, paragraph, type Section, table, verdictMark } from "../format/document.js";
 import { formatCauseLabel } from "../format/labels.js";
+import { formatPurchaseLabel } from "../plan/planCosts.js";
 import { formatGibibytes } from "./inventoryText.js";
-import { formatPurchaseLabel } from "./planCosts.js";
 
 const RESOURCE_NAMES: Readonly<Record<string, string>> = { cores: "CPU", gpus: "GPU", requests: "load" };
 export const formatResource = (resource: string | null): string =>
