@@ -13,12 +13,12 @@ import type { PlanRequest } from "../planner/request/planRequest.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import type { ScenarioDocument } from "../scenario/scenarioDocument.js";
+import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
 import {
   DEFAULT_RUN_OPTIONS,
   MAX_MONTE_CARLO_REPLICATIONS,
   type SolverRunOptions,
 } from "../study/method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../study/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
 import { expandPlanShorthand } from "./planShorthand.js";
 import { loadPresetCatalog } from "./presetCatalog.js";

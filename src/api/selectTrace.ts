@@ -1,6 +1,7 @@
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { createInputError } from "../input/diagnostics/inputError.js";
 import type { TraceSelection } from "../report/drill/traceText.js";
+import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
 import {
   findFirstFailover,
   listModelOutageCauses,
@@ -9,7 +10,6 @@ import {
   traceExperimentTrial,
   traceOutage,
 } from "../study/drill/traceTrialOrOutage.js";
-import type { ScenarioWithDesign } from "../study/scenarioWithDesign.js";
 
 /** The outage or trial that a user asks for. */
 interface TraceRequest extends Omit<OutageTraceSelector, "outage"> {

@@ -10,7 +10,7 @@ import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
-import type { ScenarioWithDesign } from "../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
 import { readInputText } from "./inputFiles.js";
 import { getReproductionArgs } from "./parallel/reproductionArgs.js";
 import { printInputWarnings } from "./terminal/inputWarnings.js";

@@ -15,8 +15,8 @@ import { addCostOrder } from "../study/compare/costOrder.js";
 import { withRecommendation } from "../study/compare/recommendDesign.js";
 import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../study/compare/sizeForEqualWorkload.js";
 import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
+import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
 import { isOutOfTime, type SolverRunOptions } from "../study/method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../study/scenarioWithDesign.js";
 import { reportDroppedValues } from "../study/unusedInputs/reportDroppedValues.js";
 import type { JobOutcome } from "./jobOutcome.js";
 

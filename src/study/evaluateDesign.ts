@@ -1,5 +1,5 @@
-import { type ClusterDesign, type DesignValidationError, rebuildsServer } from "../architectures/architecture.js";
-import { buildClusterDesign, findArchitecture } from "../architectures/registry.js";
+import { type ClusterDesign, rebuildsServer } from "../architectures/architecture.js";
+import { buildClusterDesign } from "../architectures/registry.js";
 import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
 import type { AssumedDefault } from "../input/presets/assumedDefault.js";
 import { getOrCompute, lazily } from "../kernel/memoize.js";
@@ -25,6 +25,7 @@ import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
 import { anyFailureNeedsBackupRestore, computeAnnualCost } from "./cost/annualCost.js";
 import { listDefaultPricesOfDesign } from "./cost/defaultPrices.js";
 import { summarizeDataThreats } from "./dataThreats/summarizeDataThreats.js";
+import { evaluateStorageGroups } from "./design/storageGroups.js";
 import { evaluateRpo } from "./evaluateRpo.js";
 import { splitClusterDowntime } from "./forecast/clusterForecast.js";
 import { forecastProductionDowntime } from "./forecast/productionForecast.js";
@@ -34,14 +35,10 @@ import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
 import type { SolverMethodChoice } from "./method/chooseSolverMethod.js";
 import { warnOfEpisodeFallback } from "./method/episodeMethod.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "./method/solverRunOptions.js";
-import { applyPlatformFailoverTiming } from "./platform/applyPlatformTiming.js";
 import { doubtTargetsBeyondPlatform } from "./platform/doubtBeyondPlatform.js";
 import { settleDegradedTime } from "./platform/evictionStall.js";
-import type { ScenarioWithDesign } from "./scenarioWithDesign.js";
 import { simulateSiteFailover, summarizeClusterLayout } from "./siteLayoutAndFailoverTimes.js";
-import { addStandby } from "./siteLoss/addStandby.js";
 import { evaluateSiteLoss, listSiteLossDefaults } from "./siteLoss/evaluateSiteLoss.js";
-import { evaluateStorageGroups, withStorageGroupOutages } from "./storageGroups.js";
 import { listUnusedClusterInputs } from "./unusedInputs/clusterInputs.js";
 import { withUnusedInputs } from "./unusedInputs/findUnusedInputs.js";
 import { warnIfRtoRpoMetOnlyPerYear } from "./warnings/ambiguousInputWarnings.js";
@@ -52,22 +49,6 @@ import { buildCheckpointEfficiencyCurve } from "./workload/checkpoints/lostWork.
 import { assessGpuJob, priceUsefulTime } from "./workload/gpuJob.js";
 import { listOverloadRows } from "./workload/loadHeadroom.js";
 import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
-
-/**
- * Builds the design that a scenario names and applies its platform's distributions to the scenario. Returns validation
- * errors if the scenario does not fit the design.
- * @throws RangeError if the architecture is not in the registry.
- */
-export function buildDesignFromScenario(
-  given: Scenario,
-): ScenarioWithDesign | { validationErrors: DesignValidationError[] } {
-  const architecture = findArchitecture(given.architecture);
-  if (!architecture) throw new RangeError(`unknown architecture "${given.architecture}"`);
-  const validationErrors = architecture.complaints(given.spec);
-  if (validationErrors.length > 0) return { validationErrors };
-  const scenario = withStorageGroupOutages(applyPlatformFailoverTiming(given));
-  return addStandby({ scenario, design: buildClusterDesign(architecture.name, scenario.spec) });
-}
 
 /** Evaluates a design, returning everything that `run` and `solve` report. */
 export function evaluateDesign(scenario: Scenario, design: ClusterDesign, options: SolverRunOptions): RunResult {

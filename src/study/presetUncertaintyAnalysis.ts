@@ -1,9 +1,9 @@
 import { YEAR } from "../input/units/timeConstants.js";
 import { maxBy, unique } from "../kernel/collections.js";
 import type { RunResult } from "../results/runResult.js";
+import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
 import { isOutOfTime, type SolverRunOptions } from "./method/solverRunOptions.js";
 import { hasLargeStateVector } from "./method/stateSpaceSize.js";
-import type { ScenarioWithDesign } from "./scenarioWithDesign.js";
 import {
   createDowntimeProbe,
   type DowntimeComparison,

@@ -6,12 +6,12 @@ import { computeRareEventMetrics } from "../metrics/fromRareEventSample.js";
 import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
 import { nullIfTooManyStates } from "../solvers/markov/stateSpace/generateChain.js";
 import type { RareEventTuning } from "../solvers/rareEvent/rareEventSimulator.js";
+import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
 import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun } from "./method/rareEventRun.js";
 import type { MonteCarloStoppingRule } from "./method/runMonteCarlo.js";
 import { estimateMinChainStates } from "./method/stateSpaceSize.js";
 import { hasSynchronizedAging } from "./method/warmup.js";
-import type { ScenarioWithDesign } from "./scenarioWithDesign.js";
 
 /** Larger chains are simulated, because solving them would take longer. */
 const MAX_STATES = 3_000;

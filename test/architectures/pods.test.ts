@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 import { solveRewards } from "../solvers/solvedRewards.js";

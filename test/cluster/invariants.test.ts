@@ -11,9 +11,9 @@ import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
 import type { Model } from "../../src/kernel/stochasticModel.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../src/study/design/scenarioWithDesign.js";
 import { prepareChaosExperiment } from "../../src/study/drill/prepareExperiment.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
-import type { ScenarioWithDesign } from "../../src/study/scenarioWithDesign.js";
 import { buildWholeStackModel as buildStackModel } from "../../src/study/stack/clusterDesignsAndDomains.js";
 import {
   anyDraft,

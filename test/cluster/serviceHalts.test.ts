@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
 describe("a stall of a service that hundreds of nodes share", () => {

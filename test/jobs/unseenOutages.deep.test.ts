@@ -8,8 +8,8 @@ import { YEAR } from "../../src/input/units/timeConstants.js";
 import { ClusterEvaluation } from "../../src/planner/evaluation/clusterEvaluation.js";
 import { buildPlanAnswer } from "../../src/report/answer/planAnswer.js";
 import type { Assessment } from "../../src/results/assessmentSchema.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
-import type { ScenarioWithDesign } from "../../src/study/scenarioWithDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../src/study/design/scenarioWithDesign.js";
 import { selectCount } from "../releaseRun.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import {

@@ -3,8 +3,8 @@ import { computeRefusedShare } from "../../src/cluster/failover/recoveryLimitSpe
 import { describePoolFailures } from "../../src/cluster/stack/pools/poolFailures.js";
 import { describeFailoverLimits, getFailoverLimits } from "../../src/platforms/clusterRules/failoverLimits.js";
 import { PLATFORM_REGISTRY, type PlatformName } from "../../src/platforms/registry.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { prepareChaosExperiment, runAndRecordExperimentTrial } from "../../src/study/drill/prepareExperiment.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
 import { applyPlatformFailoverTiming } from "../../src/study/platform/applyPlatformTiming.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";

@@ -5,8 +5,8 @@ import {
   withScheduledActivities,
 } from "../../src/solvers/simulation/drill/scheduledActivities.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { prepareChaosExperiment } from "../../src/study/drill/prepareExperiment.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
 /** Parses a scenario given as an object, and builds its design. */

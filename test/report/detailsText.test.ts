@@ -3,7 +3,8 @@ import { describe, expect, it, test } from "vitest";
 import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import {

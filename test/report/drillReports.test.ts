@@ -13,9 +13,9 @@ import { formatDrillTrend } from "../../src/report/drill/trendText.js";
 import type { ChaosExperimentResult } from "../../src/results/drillResult.js";
 import { drillResultSchema } from "../../src/results/drillResult.js";
 import { buildResultJsonSchema, toPublicJson } from "../../src/results/json.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
 import { compileJsonSchema } from "../results/compileJsonSchema.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 

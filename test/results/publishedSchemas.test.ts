@@ -11,7 +11,7 @@ import { verifyCommandResultSchema } from "../../src/results/verifyResultSchema.
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { compareDesigns } from "../../src/study/compare/compareDesigns.js";
 import { runParameterSweep } from "../../src/study/compare/parameterSweep.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { verifyScenarioExpectations } from "../../src/study/verify/verifyScenario.js";
 import { createPlan } from "../planner/planHelpers.js";

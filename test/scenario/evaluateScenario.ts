@@ -1,7 +1,8 @@
 import type { RunResult } from "../../src/results/runResult.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../src/study/design/scenarioWithDesign.js";
+import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../../src/study/scenarioWithDesign.js";
 import { parseValidScenario } from "./fixtures.js";
 
 /** Evaluates a scenario that must be valid. */

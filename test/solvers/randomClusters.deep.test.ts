@@ -8,7 +8,8 @@ import { computeRareEventMetrics } from "../../src/metrics/fromRareEventSample.j
 import type { ModelMetrics } from "../../src/metrics/solverMetricsResult.js";
 import type { Estimate } from "../../src/results/runResult.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { buildMeasurementSpec } from "../../src/study/method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun } from "../../src/study/method/rareEventRun.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";

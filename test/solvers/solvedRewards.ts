@@ -1,7 +1,7 @@
 import { generateMarkovChain } from "../../src/solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector } from "../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
 /** Solves a scenario and returns the steady-state mean of every reward and cause. */

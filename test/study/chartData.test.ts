@@ -1,6 +1,7 @@
 import { describe, expect, it, test } from "vitest";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../src/study/evaluateDesign.js";
+import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { identifyBehavior } from "../../src/study/identifyBehavior.js";
+import { identifyBehavior } from "../../src/study/design/identifyBehavior.js";
 import { parseScenarioOrThrow } from "../../src/web/engine/parseScenarioText.js";
 
 const identify = (line = "") => identifyBehavior(parseScenarioOrThrow(`architecture: n+1\n${line}\n`).scenario);

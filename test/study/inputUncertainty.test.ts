@@ -2,7 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { rackClusterScenario } from "../../bench/sizes.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { buildDesignFromScenario, listDefaultsUsedByDesign } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
+import { listDefaultsUsedByDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { analyzeInputUncertainty } from "../../src/study/presetUncertaintyAnalysis.js";
 import { runHasim } from "../cli/runCli.js";

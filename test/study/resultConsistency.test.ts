@@ -6,7 +6,7 @@ import { NO_DATA_TO_LOSE } from "../../src/objectives/rpo.js";
 import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { buildDesignFromScenario } from "../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { selectCount } from "../releaseRun.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";

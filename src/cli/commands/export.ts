@@ -6,7 +6,7 @@ import { escapeControlChars, escapeJsonControlChars } from "../../input/diagnost
 import { createInputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
 import { formatScenarioJson } from "../../report/resolvedScenarioJson.js";
 import { generateMarkovChain } from "../../solvers/markov/stateSpace/generateChain.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { parseEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { choiceFlag, type Flags, stringFlag } from "../flags/flagHelpers.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";

@@ -6,8 +6,8 @@ import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
-import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
+import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 
 /** Hints for scenarios that have no design because they are meant for another command. */

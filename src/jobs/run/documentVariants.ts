@@ -13,9 +13,9 @@ import { scaleDurations } from "../../input/units/scaleDurations.js";
 import { listEntries } from "../../kernel/collections.js";
 import { withField } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
-import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { withRoughPlatformTiming } from "../../study/platform/platformFaultTiming.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import type { RangeEnd, VariedDefault, VariedStatedValue } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import type { ParsedValidScenario } from "../requests/resolveScenarioDesigns.js";
 

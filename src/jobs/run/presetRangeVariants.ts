@@ -5,9 +5,9 @@ import { buildBestAndWorstCasePresets, formatPresetEnds, isSuccessRate } from ".
 import { overridePreset, type PresetCatalog } from "../../input/presets/catalog.js";
 import { summarizePresetValue } from "../../input/presets/summarizePresetValue.js";
 import { listArgumentsForDefault } from "../../scenario/argumentsForDefault.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { listDefaultsUsedByDesign } from "../../study/evaluateDesign.js";
 import type { PresetRange, PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import type { RangeEnd, VariedDefault } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import { type ParsedValidScenario, resolveDesignOrThrow } from "../requests/resolveScenarioDesigns.js";
 import { buildDesignIfValid, listStatedValueVariants, listTimeoutVariants } from "./documentVariants.js";

@@ -7,7 +7,7 @@ import { parseMoneyPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { sumCostOfClusters } from "../../study/cost/annualCost.js";
-import { buildDesignFromScenario } from "../../study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
 import { findStandby } from "../../study/siteLoss/standby.js";
 import { getHostPatching } from "../../study/stack/pools/hostMaintenance.js";
 import { findSpreadDomainKind, findWideDomainKind } from "../request/environment/assumedHostingEnvironment.js";

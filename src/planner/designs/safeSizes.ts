@@ -4,7 +4,7 @@ import { countNodesForLoad } from "../../cluster/workload/loadPeriods.js";
 import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { LoadSharingMode } from "../../results/capacityResultSchema.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import {
   computeLoadAfterFailure,
   computeLoadOnSurvivors,

@@ -4,8 +4,8 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/namedStreams.js";
 import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Estimate } from "../../results/runResult.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { combineUnavailability } from "../../study/forecast/environmentOutages.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import {
   computeAddedSlaCredits,

@@ -6,6 +6,7 @@ import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import { refineRecoveries, sketchRecoveries, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import type { WorkloadTracker } from "../../solvers/simulation/observers/workProgressTracker.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { buildMeasurementSpec } from "../../study/method/buildMeasurementSpec.js";
 import type { MonteCarloRunSpec } from "../../study/method/monteCarloSampleSource.js";
 import { ImportanceSamplingRun } from "../../study/method/rareEventRun.js";
@@ -15,7 +16,6 @@ import {
   RARE_EVENT_EFFORT,
   solveSmallChain,
 } from "../../study/quickEvaluation.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
 import { buildWorkloadTrackers } from "../../study/workload/workloadTrackers.js";
 import { PLAN_CONFIDENCE, THOROUGH_FACTOR, withoutRto } from "./simulatedYears.js";
 

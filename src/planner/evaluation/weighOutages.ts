@@ -15,7 +15,7 @@ import {
   computeOutageCosts,
   estimateCostWeightedDowntime,
 } from "../../study/cost/outageCost.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { computeSlaCredits } from "../request/environment/externalOutageCosts.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 import type { ClusterEvaluation } from "./clusterEvaluation.js";

@@ -9,8 +9,8 @@ import type { ComparisonResult, DesignWithClusterCount } from "../../results/com
 import type { Estimate } from "../../results/runResult.js";
 import { isWithinScope } from "../../scenario/environment/scope.js";
 import { annualize, listInfrastructureItems } from "../cost/annualCost.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { type ComparedScenario, isCluster } from "./comparedScenario.js";
 
 /** The number of copies of one design: enough to carry the common workload, or as many as the requested nodes allow. */

@@ -17,10 +17,10 @@ import type {
 import { listServiceImpactDifferences, subtractResults } from "../../results/resultDifferences.js";
 import type { ServerFailure } from "../../results/serverFailureSchema.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { listModeledEnvironmentOutages } from "../forecast/environmentOutages.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { suggestFinerMethod } from "../method/suggestFinerMethod.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
 import {
   countCopiesForEqualWorkload,

@@ -11,9 +11,9 @@ import type { DesignLimits, DesignRecovery } from "../../results/comparisonResul
 import type { RunResult } from "../../results/runResult.js";
 import type { ServerFailure } from "../../results/serverFailureSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { identifyBehavior } from "../design/identifyBehavior.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { prepareSingleFault, type SingleFault } from "../drill/prepareSingleFault.js";
-import { identifyBehavior } from "../identifyBehavior.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { findServerDataLoss } from "../serverDataLoss.js";
 import { getRecoveryShare } from "../siteLoss/assessSiteLoss.js";
 import { summarizeDisasterRecovery } from "../siteLoss/summarizeRecovery.js";

@@ -3,7 +3,7 @@ import { isClusterModel } from "../../cluster/clusterModel.js";
 import { countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
 import { groupBy, maxBy } from "../../kernel/collections.js";
 import type { SweepPoint } from "../../results/sweepResultSchema.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 
 /**
  * Counts the nodes that are left when the largest failure domain is lost, and those that the cluster needs. Of several

@@ -2,6 +2,7 @@ import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import type { MonteCarloSample } from "../../metrics/monteCarloSample.js";
 import type { ClusterOrStackResult } from "../../results/comparableResult.js";
 import type { RunResult } from "../../results/runResult.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { buildRunResult, evaluateDesignWithSolver } from "../evaluateDesign.js";
 import { buildMeasurementSpecWithWorkload, measureFromMonteCarlo, resolveSolverMethod } from "../measureDesign.js";
 import { FALLBACK_SOLVER_ON_TIMEOUT, type SolverMethodChoice } from "../method/chooseSolverMethod.js";
@@ -13,7 +14,6 @@ import {
   type SolverRunOptions,
   withShareOfRemainingTime,
 } from "../method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { addSimulatedFigures, solveCluster } from "./solveCluster.js";
 
 /** A design's result, and its sample if that can be paired with others. */

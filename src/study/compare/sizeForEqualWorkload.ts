@@ -4,7 +4,7 @@ import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
 import { countNodesForLoad } from "../../cluster/workload/loadPeriods.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { countSafeNodes } from "../workload/loadHeadroom.js";
 import {
   type ClusterCountForWorkload,

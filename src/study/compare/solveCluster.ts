@@ -5,6 +5,7 @@ import { mergeExactAndSimulated } from "../../metrics/solverMetricsResult.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import { NODE_RTO_ROWS } from "../../objectives/rtoAfterDiskLoss.js";
 import type { RunResult } from "../../results/runResult.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { buildRunResult } from "../evaluateDesign.js";
 import { type Measurement, solveChain } from "../measureDesign.js";
 import { canEpisodesJudgeRto, readEpisodeMetrics } from "../method/episodeMethod.js";
@@ -12,7 +13,6 @@ import { JOB_CLOSED_FORM, prefersJobClosedForm } from "../method/jobMethod.js";
 import { DEFAULT_RUN_OPTIONS, isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
 import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
 import { recallOrSolveEpisodes } from "../recentEpisodes.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
 
 /** The options that ask for a method, or say how to simulate, if they differ from their defaults. */

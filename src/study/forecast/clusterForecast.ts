@@ -8,7 +8,7 @@ import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
-import { identifyBehavior } from "../identifyBehavior.js";
+import { identifyBehavior } from "../design/identifyBehavior.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { startEqualLengthMonteCarloRuns } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";

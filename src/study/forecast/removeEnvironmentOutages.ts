@@ -2,8 +2,8 @@ import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { coversEnvironment } from "../../scenario/environment/scope.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { withStorageGroupOutages } from "../design/storageGroups.js";
 import { applyPlatformFailoverTiming } from "../platform/applyPlatformTiming.js";
-import { withStorageGroupOutages } from "../storageGroups.js";
 
 /** Replaces a scenario's cluster specification with another as parsed, and applies the platform to it again. */
 export const replaceSpecAndReapplyPlatform = (scenario: Scenario, spec: ClusterSpec): Scenario =>

@@ -11,7 +11,7 @@ import type {
   StackServiceSpec,
 } from "../../scenario/resolvedScenarioTypes.js";
 import type { EvaluatedSystem } from "../assessment/evaluatedSystem.js";
-import { buildDesignFromScenario } from "../evaluateDesign.js";
+import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import { simulateWithoutNodeFailures } from "./clusterForecast.js";
 import type { UnavailabilityByCause } from "./environmentOutages.js";
 import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";

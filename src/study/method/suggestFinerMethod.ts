@@ -3,8 +3,8 @@ import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { judgeDowntimeWithFewMeasurements } from "../../objectives/smallSampleVerdicts.js";
 import type { RunResult } from "../../results/runResult.js";
 import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { removeEnvironmentOutages } from "../forecast/removeEnvironmentOutages.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { chooseMarkovStateLimit } from "./stateSpaceSize.js";
 
 /** The exact solver takes seconds for a chain of up to this many states. */

@@ -1,7 +1,7 @@
 import { lazily } from "../../kernel/memoize.js";
 import type { RunResult } from "../../results/runResult.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import type { WallClockLimit } from "../method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import {
   type BoundedValue,
   type DowntimeReadings,

@@ -5,12 +5,12 @@ import { type Model, SERVICE_DOWN_SHARE_REWARD_INDEX, SYSTEM_DOWN_REWARD_INDEX }
 import { getRewardSecondsPerReplication, type MonteCarloSampleTable } from "../../metrics/monteCarloSample.js";
 import type { RareEventPilotResult } from "../../solvers/rareEvent/pilotRun.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun } from "../method/rareEventRun.js";
 import { SequentialMonteCarloRun } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS, type WallClockLimit } from "../method/solverRunOptions.js";
 import { computeDefaultWarmup } from "../method/warmup.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { type DowntimeReadings, MIN_REPLICATIONS } from "./downtimeReadings.js";
 
 /** Reads the downtime of a variant of one scenario. Null if its method does not apply. */

@@ -8,6 +8,7 @@ import type { SloResult } from "../../results/sloResultSchema.js";
 import { changeScope } from "../../scenario/environment/hostingEnvironment.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { SloSpec } from "../../scenario/sloSection.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import {
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
@@ -17,7 +18,6 @@ import { replaceSpecAndReapplyPlatform } from "../forecast/removeEnvironmentOuta
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { buildWholeStackModel, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { buildStackMeasurementSpec } from "../stack/endToEndMetrics.js";
 import { computeErrorBudget, estimateSloMetrics, type PrecomputedServiceDowntime } from "./estimateSlo.js";

@@ -15,9 +15,9 @@ import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
 import type { Scenario, ServiceStackSpec, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../scenario/stack/resolvePools.js";
-import { buildDesignFromScenario } from "../evaluateDesign.js";
+import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { getPoolFailures, listWorkloadFailures } from "./pools/poolAnalysis.js";
 
 /** A stack's scenario, with the scenario and design of each cluster in it. */

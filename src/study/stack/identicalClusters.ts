@@ -1,5 +1,5 @@
 import { groupBy } from "../../kernel/collections.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
 /** The services of a stack that are the same cluster under different names. It is evaluated once for all of them. */

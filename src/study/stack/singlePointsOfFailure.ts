@@ -9,8 +9,8 @@ import type { SinglePointOfFailure } from "../../results/serviceStackResult.js";
 import type { ExternalService, PooledService, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../scenario/stack/resolvePools.js";
 import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { isOutOfTime, type WallClockLimit } from "../method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import {
   getExternalHosting,

@@ -4,7 +4,7 @@ import { STATED_STAFF_HOURS } from "../../scenario/managed/resolveManagedService
 import type { Purchase, Scenario, StackPoolSpec, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize, listInfrastructureItems } from "../cost/annualCost.js";
 import { identifySharedPurchase, SHARED_SITE_PURCHASES } from "../cost/siteCosts.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
 /** The annual cost of one entry of `stack.services`, for all of its copies, or of a pool. */

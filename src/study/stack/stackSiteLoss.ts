@@ -15,7 +15,7 @@ import { unique } from "../../kernel/collections.js";
 import type { BooleanAlgebra } from "../../kernel/decisionDiagram/booleanAlgebra.js";
 import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
 import { listRtoRpoTargets, type RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
 /** The verdict on an RTO or RPO if a place is gone for good. */

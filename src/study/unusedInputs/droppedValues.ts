@@ -7,7 +7,7 @@ import { getValueAtPath, withField } from "../../scenario/commandLineOverrides.j
 import type { ScenarioParseResult, ScenarioSource } from "../../scenario/parseScenario.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import type { ComparedScenario } from "../compare/comparedScenario.js";
-import { buildDesignFromScenario } from "../evaluateDesign.js";
+import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import { withRoughPlatformTiming } from "../platform/platformFaultTiming.js";
 import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { SIMULATED_NEEDS } from "./clusterInputs.js";

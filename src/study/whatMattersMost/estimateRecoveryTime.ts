@@ -10,10 +10,10 @@ import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import { findShortestRto } from "../../objectives/shortestRto.js";
 import { sketchRecoveries } from "../../solvers/episodes/solveEpisodes.js";
 import { measureFailoverTime, measureSiteFailoverTime } from "../compare/designRecovery.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "../forecast/removeEnvironmentOutages.js";
 import { hasLargeStateVector } from "../method/stateSpaceSize.js";
 import { recallOrSolveEpisodes } from "../recentEpisodes.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 
 /**
  * Creates a function that estimates the shortest RTO that a variant of a scenario meets, or returns null. It follows

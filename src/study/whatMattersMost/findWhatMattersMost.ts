@@ -2,8 +2,8 @@ import { maxBy, minBy } from "../../kernel/collections.js";
 import { meetsTargets } from "../../results/assessmentSchema.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { WhatMattersMost } from "../../results/whatMattersMostSchema.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../scenarioWithDesign.js";
 import { listMeasurableTargets, type MeasurableTarget } from "./measurableTargets.js";
 
 /** Builds a scenario with one input changed; undefined if that makes it invalid. */

@@ -4,7 +4,7 @@ import { stopsAtOnce } from "../../cluster/quorum/quorumSpec.js";
 import { formatNodeName } from "../../cluster/trace/traceEvent.js";
 import type { ChaosExperimentResult, ComponentStateTimeline } from "../../results/drillResult.js";
 import { resolveFaultTargetNodes } from "../../scenario/drill/experimentSpec.js";
-import type { ScenarioWithDesign } from "../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import type { UnvalidatedScenarioObject } from "./parseScenarioText.js";
 
 /** A node in the cluster diagram. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { evaluate, expectTightCover } from "./helpers.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { compareDesigns } from "../../../src/study/compare/compareDesigns.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";

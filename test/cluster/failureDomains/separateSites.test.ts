@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

@@ -1,7 +1,7 @@
 import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Builds the model of a scenario's text. */

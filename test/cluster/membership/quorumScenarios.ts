@@ -4,7 +4,7 @@ import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/gene
 import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
 import { ReplicationResultColumn } from "../../../src/solvers/simulation/observers/measurementSpec.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { createReplicationRunner } from "../../solvers/simulation/createRunner.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { traceExperimentTrial } from "../../../src/study/drill/traceTrialOrOutage.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { buildQuorumScenario, expectSameSteadyState, solveScenario } from "./quorumScenarios.js";
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { markQuorateNodes } from "../../../src/cluster/membership/quorumPolicies/voteCounting.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { withRoughPlatformTiming } from "../../../src/study/platform/platformFaultTiming.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { buildModel, buildQuorumScenario } from "../membership/quorumScenarios.js";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";

@@ -2,7 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import type { ModelMetrics } from "../../../src/metrics/solverMetricsResult.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 

@@ -6,7 +6,7 @@ import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { withImpliedSurvival } from "../../../src/planner/request/survivedPlace.js";
 import type { CandidateIdentity } from "../../../src/results/planResultSchema.js";
 import { solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { runHasim } from "../../cli/runCli.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 import { cachedPlan, createPlan } from "../planHelpers.js";

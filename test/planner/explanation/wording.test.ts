@@ -3,7 +3,7 @@ import { formatRoughMoney } from "../../../src/input/format/numbers.js";
 import { summarizeDataSafeguards } from "../../../src/planner/designs/safeguards/summarizeDataSafeguards.js";
 import { findRecommendedResult } from "../../../src/report/plan/decision.js";
 import { roundTotalAnnualCost } from "../../../src/report/plan/planCosts.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { cachedPlan } from "../planHelpers.js";
 

@@ -16,7 +16,7 @@ import {
   survivesZoneLoss,
 } from "../../../src/planner/sizing/purchase/storageRules.js";
 import { countClustersForWorkload } from "../../../src/study/compare/clusterCountForWorkload.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { computeLoadOnSurvivors } from "../../../src/study/workload/loadHeadroom.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 import { planSite } from "../recovery/recoveryHelpers.js";

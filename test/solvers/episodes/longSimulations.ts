@@ -8,12 +8,12 @@ import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js
 import { estimateSampleRtoCompliance } from "../../../src/metrics/monteCarloSample.js";
 import type { ModelMetrics } from "../../../src/metrics/solverMetricsResult.js";
 import type { EpisodeSolution } from "../../../src/solvers/episodes/solveEpisodes.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../../src/study/design/scenarioWithDesign.js";
 import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
 import { ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
 import { estimateFromRareEventRun } from "../../../src/study/quickEvaluation.js";
-import type { ScenarioWithDesign } from "../../../src/study/scenarioWithDesign.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 export const SIMULATIONS_FILE = "test/solvers/episodes/longSimulations.jsonl";

@@ -6,7 +6,7 @@ import { meanConfidenceInterval } from "../../../src/kernel/statistics/means/mea
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { RareEventSimulator } from "../../../src/solvers/rareEvent/rareEventSimulator.js";
 import { ReplicationResultColumn } from "../../../src/solvers/simulation/observers/measurementSpec.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
 import { sumAnnualCost } from "../../../src/results/assessmentSchema.js";
 import { listInfrastructureItems } from "../../../src/study/cost/annualCost.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { estimateYearlySiteLossCost } from "../../../src/study/siteLoss/expectedLoss.js";
 import { findCheapestLink } from "../../../src/study/siteLoss/recoveryLink.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";

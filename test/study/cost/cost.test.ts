@@ -9,7 +9,8 @@ import { extractPlanRequirements } from "../../../src/planner/request/planRequir
 import type { Estimate } from "../../../src/results/runResult.js";
 import { computeOutageEscalationCost } from "../../../src/scenario/prices/escalatingDowntimeCost.js";
 import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 

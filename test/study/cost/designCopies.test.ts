@@ -7,9 +7,10 @@ import {
   evaluateIdenticalClusters,
 } from "../../../src/study/compare/clusterCountForWorkload.js";
 import { sizeForEqualWorkload, type WorkloadRequest } from "../../../src/study/compare/sizeForEqualWorkload.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../../src/study/design/scenarioWithDesign.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../../../src/study/scenarioWithDesign.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
 
 const EXACT = { ...DEFAULT_RUN_OPTIONS, method: "exact" as const };

@@ -3,7 +3,7 @@ import { countShelfSpares } from "../../../src/cluster/repair/spareParts/shelfSt
 import { sumBy } from "../../../src/kernel/collections.js";
 import { exp } from "../../../src/kernel/math/deterministicMath.js";
 import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
 const HOUR = 3600;

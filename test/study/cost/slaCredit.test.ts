@@ -5,7 +5,8 @@ import { computeCandidateCost } from "../../../src/planner/judgment/assessCandid
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import type { Estimate } from "../../../src/results/runResult.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 import { listScenarioProblems, parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ChaosExperimentResult } from "../../../src/results/drillResult.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { criticalDistance, twoSampleDistance } from "../../cluster/detectors/kolmogorovSmirnov.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

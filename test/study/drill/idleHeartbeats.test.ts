@@ -1,8 +1,8 @@
 // @module-tag deep
 import { describe, expect, it, vi } from "vitest";
 import { DAY } from "../../../src/input/units/timeConstants.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { prepareChaosExperiment, runAndRecordExperimentTrial } from "../../../src/study/drill/prepareExperiment.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 function prepare(cluster: string, experiment: string, every = "1s") {

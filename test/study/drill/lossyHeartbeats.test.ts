@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /**

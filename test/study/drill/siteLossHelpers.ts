@@ -2,9 +2,9 @@ import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import { withInvariantChecks } from "../../../src/cluster/invariants.js";
 import { DAY } from "../../../src/input/units/timeConstants.js";
 import type { ChaosExperimentResult } from "../../../src/results/drillResult.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { prepareChaosExperiment } from "../../../src/study/drill/prepareExperiment.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

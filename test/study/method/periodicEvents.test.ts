@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/runResult.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

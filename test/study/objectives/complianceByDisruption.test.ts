@@ -3,7 +3,8 @@ import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionCl
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js";
 import { onTimeRecoveryInterval } from "../../../src/metrics/monteCarloSample.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";

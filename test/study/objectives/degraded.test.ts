@@ -2,7 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { compareDesigns } from "../../../src/study/compare/compareDesigns.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { cachedPlan } from "../../planner/planHelpers.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";

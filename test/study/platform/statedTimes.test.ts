@@ -6,9 +6,11 @@ import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { sumBy } from "../../../src/kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../../src/platforms/registry.js";
 import type { Scenario } from "../../../src/scenario/resolvedScenarioTypes.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import type { ScenarioWithDesign } from "../../../src/study/design/scenarioWithDesign.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatformDrill.js";
-import { buildDesignFromScenario, evaluateDesign } from "../../../src/study/evaluateDesign.js";
+import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import {
   applyPlatformFailoverTiming,
@@ -19,7 +21,6 @@ import {
   meanIncidentTime,
   withRoughPlatformTiming,
 } from "../../../src/study/platform/platformFaultTiming.js";
-import type { ScenarioWithDesign } from "../../../src/study/scenarioWithDesign.js";
 import { warnOfFailoverWithoutOutage } from "../../../src/study/warnings/failoverWithoutOutage.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";

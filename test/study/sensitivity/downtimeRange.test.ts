@@ -12,8 +12,8 @@ import { buildRunAnswer } from "../../../src/report/answer/runAnswer.js";
 import { buildRunResultReport } from "../../../src/report/html/runResultReport.js";
 import { describeDowntimeRange, describeInfluentialDefault } from "../../../src/report/run/influentialDefaults.js";
 import { estimateUnavailabilityFromEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
+import type { ScenarioWithDesign } from "../../../src/study/design/scenarioWithDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
-import type { ScenarioWithDesign } from "../../../src/study/scenarioWithDesign.js";
 import { drawDefaults } from "./drawDefaults.js";
 
 const catalog = loadPresetCatalog();

@@ -1,6 +1,6 @@
 import { listOccupiedPlaces } from "../../../src/cluster/failureDomains/separateSites.js";
 import { sumCostOfClusters } from "../../../src/study/cost/annualCost.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { summarizeDisasterRecovery } from "../../../src/study/siteLoss/summarizeRecovery.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { runDrill } from "../drill/siteLossHelpers.js";

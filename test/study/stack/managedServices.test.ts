@@ -4,7 +4,7 @@ import { formatServiceStackDetails } from "../../../src/report/serviceStackOutpu
 import { listManagedAlternatives, MANAGED_PRODUCTS } from "../../../src/scenario/managed/managedServices.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { listEnvironmentOutages } from "../../../src/study/forecast/environmentOutages.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createStackEstimator } from "../../../src/study/stack/estimateStack.js";

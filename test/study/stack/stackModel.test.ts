@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { buildWholeStackModel } from "../../../src/study/stack/clusterDesignsAndDomains.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";

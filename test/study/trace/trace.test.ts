@@ -1,6 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { formatSimulationTrace } from "../../../src/report/drill/traceText.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import {
   findFirstFailover,
   listModelOutageCauses,
@@ -8,7 +9,6 @@ import {
   traceExperimentTrial,
   traceOutage,
 } from "../../../src/study/drill/traceTrialOrOutage.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Traces a scenario's experiment, or one of its outages. */

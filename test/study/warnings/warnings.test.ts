@@ -4,7 +4,7 @@ import { exactEstimate } from "../../../src/kernel/statistics/estimateArithmetic
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import type { ModelMetrics } from "../../../src/metrics/solverMetricsResult.js";
 import type { Estimate } from "../../../src/results/runResult.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { listPreEvaluationWarnings, listResultWarnings } from "../../../src/study/warnings/resultWarnings.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
+import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { traceOutage } from "../../../src/study/drill/traceTrialOrOutage.js";
-import { buildDesignFromScenario } from "../../../src/study/evaluateDesign.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";

@@ -9,10 +9,10 @@ import { getRecoveryTargetForDisruption } from "../../../objectives/rtoRpoTarget
 import { type ComplianceEstimator, findShortestRto } from "../../../objectives/shortestRto.js";
 import { listModeledDisruptionClasses } from "../../../objectives/verdict.js";
 import type { ServerFailure } from "../../../results/serverFailureSchema.js";
+import { identifyBehavior } from "../../../study/design/identifyBehavior.js";
+import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { withoutHostingEnvironment } from "../../../study/forecast/removeEnvironmentOutages.js";
-import { identifyBehavior } from "../../../study/identifyBehavior.js";
 import { recallOrSolveEpisodes } from "../../../study/recentEpisodes.js";
-import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";
 import { getRecoveryShare } from "../../../study/siteLoss/assessSiteLoss.js";
 import { ClusterEvaluation } from "../../evaluation/clusterEvaluation.js";
 

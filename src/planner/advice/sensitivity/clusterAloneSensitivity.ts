@@ -5,8 +5,8 @@ import { solveAndAnalyzeSensitivity } from "../../../metrics/markovSensitivityAn
 import type { MarkovSensitivityAnalysis } from "../../../results/runResult.js";
 import { TooManyStatesError } from "../../../solvers/markov/stateSpace/generateChain.js";
 import { probeExceedsStateLimit } from "../../../solvers/markov/stateSpace/stateLimitProbe.js";
+import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { chooseMarkovStateLimit } from "../../../study/method/stateSpaceSize.js";
-import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 
 /** The sections that multiply the states of a cluster's Markov chain. */

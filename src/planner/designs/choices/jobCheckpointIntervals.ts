@@ -1,5 +1,5 @@
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
-import { buildDesignFromScenario } from "../../../study/evaluateDesign.js";
+import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
 import { resolveJobCheckpointsForModel } from "../../../study/workload/checkpoints/lostWork.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
 import type { RawScenarioFields } from "../../request/rawScenarioFields.js";

@@ -3,7 +3,7 @@ import { isMultiSiteArchitecture, runsSingleJob } from "../../../cluster/archite
 import { listOccupiedPlaces } from "../../../cluster/failureDomains/separateSites.js";
 import type { LostPlace, RecoveryPlace } from "../../../cluster/siteRecovery/recoveryStrategy.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
-import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { countRecoveryNodes } from "../../../study/siteLoss/recoveryNodes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";

@@ -1,5 +1,5 @@
 import { advice, flag, forTerminal, say } from "../../../input/format/messages/message.js";
-import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
 import { explainUnusedFailoverFields, explainUnusedQualifiers } from "../../../study/unusedInputs/clusterInputs.js";
 import {

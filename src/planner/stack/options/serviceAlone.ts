@@ -6,7 +6,7 @@ import type { Scenario, StackServiceSpec } from "../../../scenario/resolvedScena
 import type { RawScenario } from "../../../scenario/schema.js";
 import type { RawStackService } from "../../../scenario/stack/stackSchema.js";
 import { extractServiceScenario } from "../../../scenario/stack/stackSpec.js";
-import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { buildCandidate } from "../../designs/buildCandidate.js";
 import { NO_CHANGE_DESIGN_CHOICE } from "../../designs/choices/designChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";

@@ -1,6 +1,6 @@
 import { getOrCompute } from "../../../kernel/memoize.js";
 import { exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
-import type { ScenarioWithDesign } from "../../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../design/scenarioWithDesign.js";
 import { type ServiceMetricsInIsolation, StackReliabilityDiagram } from "../bddAvailabilityEvaluator.js";
 import type { ServiceStackWithDesigns } from "../clusterDesignsAndDomains.js";
 import { getWorkloadFailures, listPoolCauses } from "../pools/poolCauses.js";

@@ -7,10 +7,10 @@ import type { DurationBin } from "../../../kernel/statistics/durations/durationH
 import type { Model } from "../../../kernel/stochasticModel.js";
 import { countIncidentsOfKinds, type MonteCarloSample } from "../../../metrics/monteCarloSample.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioWithDesign } from "../../design/scenarioWithDesign.js";
 import { buildMeasurementSpec } from "../../method/buildMeasurementSpec.js";
 import { runMonteCarloReplications } from "../../method/runMonteCarlo.js";
 import { findLongestMeanRepair } from "../../method/warmup.js";
-import type { ScenarioWithDesign } from "../../scenarioWithDesign.js";
 import type { ServiceMetricsInIsolation } from "../bddAvailabilityEvaluator.js";
 import { buildWholeStackModel } from "../clusterDesignsAndDomains.js";
 import { createExponentialLengths, createObservedLengths } from "./outageLengths.js";

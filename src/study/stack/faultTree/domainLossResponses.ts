@@ -8,7 +8,7 @@ import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../../kernel/random/namedStreams.js";
 import { type Model, SYSTEM_DOWN_REWARD_INDEX } from "../../../kernel/stochasticModel.js";
 import { StepwiseSimulation } from "../../../solvers/simulation/stepwiseSimulation.js";
-import type { ScenarioWithDesign } from "../../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../design/scenarioWithDesign.js";
 import type { CauseResponse } from "./outageSources.js";
 
 /** How a cluster responds to the loss of its failure domains, which are identified by their index in the cluster. */

@@ -6,7 +6,7 @@ import {
 import { getOrCompute } from "../../../kernel/memoize.js";
 import type { ExternalService } from "../../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
-import type { ScenarioWithDesign } from "../../scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../design/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "../clusterDesignsAndDomains.js";
 import { listPoolSiteLosses } from "../pools/poolCauses.js";
 import { getDomainLossResponses } from "./domainLossResponses.js";

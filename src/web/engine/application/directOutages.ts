@@ -12,7 +12,7 @@ import { deterministic } from "../../../kernel/distributions/deterministic.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
 import type { ExternalService } from "../../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
-import type { ScenarioWithDesign } from "../../../study/scenarioWithDesign.js";
+import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
 import { getDomainLossResponses } from "../../../study/stack/faultTree/domainLossResponses.js";
 import { probabilityOfWaiting } from "../../../study/stack/faultTree/singleFailureOutages.js";

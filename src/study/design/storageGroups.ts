@@ -1,16 +1,16 @@
-import { buildClusterDesign, DEFAULT_ARCHITECTURE } from "../architectures/registry.js";
-import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import { restoreDistributionWithRetry } from "../cluster/repair/restoreRetry.js";
-import type { SharedStorageSpec } from "../cluster/storage/storageSection.js";
-import { YEAR } from "../input/units/timeConstants.js";
-import { exponential } from "../kernel/distributions/exponential.js";
-import { immediate } from "../kernel/distributions/immediate.js";
-import { expm1, log1p } from "../kernel/math/deterministicMath.js";
-import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
-import { computeExactMetrics } from "../metrics/fromMarkovChain.js";
-import type { RunResult } from "../results/runResult.js";
-import { NO_HOSTING_ENVIRONMENT } from "../scenario/environment/hostingEnvironment.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { buildClusterDesign, DEFAULT_ARCHITECTURE } from "../../architectures/registry.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import { restoreDistributionWithRetry } from "../../cluster/repair/restoreRetry.js";
+import type { SharedStorageSpec } from "../../cluster/storage/storageSection.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
+import { expm1, log1p } from "../../kernel/math/deterministicMath.js";
+import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
+import type { RunResult } from "../../results/runResult.js";
+import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /**
  * Returns a cluster in which nothing can fail but the units of one storage group. Only the mean of the restore time

@@ -1,4 +1,4 @@
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /**
  * Returns a key that is equal for scenarios whose clusters behave alike. It leaves out their main targets, their prices and
