@@ -26,10 +26,10 @@ import { anyFailureNeedsBackupRestore, computeAnnualCost } from "./cost/annualCo
 import { listDefaultPricesOfDesign } from "./cost/defaultPrices.js";
 import { summarizeDataThreats } from "./dataThreats/summarizeDataThreats.js";
 import { evaluateStorageGroups } from "./design/storageGroups.js";
+import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "./environment/removeEnvironmentOutages.js";
 import { evaluateRpo } from "./evaluateRpo.js";
 import { splitClusterDowntime } from "./forecast/clusterForecast.js";
 import { forecastProductionDowntime } from "./forecast/productionForecast.js";
-import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "./forecast/removeEnvironmentOutages.js";
 import type { Measurement } from "./measureDesign.js";
 import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
 import type { SolverMethodChoice } from "./method/chooseSolverMethod.js";

@@ -11,8 +11,8 @@ import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../metrics/worklo
 import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
-import { listModeledEnvironmentOutages } from "./forecast/environmentOutages.js";
-import { removeEnvironmentOutages } from "./forecast/removeEnvironmentOutages.js";
+import { listModeledEnvironmentOutages } from "./environment/environmentOutages.js";
+import { removeEnvironmentOutages } from "./environment/removeEnvironmentOutages.js";
 import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
 import { chooseSolverMethod, type SolverMethodChoice } from "./method/chooseSolverMethod.js";
 import {

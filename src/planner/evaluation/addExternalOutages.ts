@@ -5,7 +5,7 @@ import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/na
 import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../../kernel/statistics/estimateArithmetic.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
-import { combineUnavailability } from "../../study/forecast/environmentOutages.js";
+import { combineUnavailability } from "../../study/environment/environmentOutages.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import {
   computeAddedSlaCredits,

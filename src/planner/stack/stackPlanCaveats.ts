@@ -4,7 +4,7 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { YEAR } from "../../input/units/timeConstants.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
-import { combineOutageUnavailability, listEnvironmentOutages } from "../../study/forecast/environmentOutages.js";
+import { combineOutageUnavailability, listEnvironmentOutages } from "../../study/environment/environmentOutages.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import {
   describeRecordsBasis,

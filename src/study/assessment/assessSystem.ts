@@ -4,7 +4,7 @@ import type { AssessedTarget, Assessment } from "../../results/assessmentSchema.
 import { sumAnnualCost, toTargetVerdict } from "../../results/assessmentSchema.js";
 import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
 import { coversEnvironment, mapScopes, SCOPES } from "../../scenario/environment/scope.js";
-import { listEnvironmentOutages } from "../forecast/environmentOutages.js";
+import { listEnvironmentOutages } from "../environment/environmentOutages.js";
 import type { EvaluatedService, EvaluatedSystem } from "./evaluatedSystem.js";
 import { isRecoveryTarget, judgeInScope, moveToScope } from "./judgeInScope.js";
 

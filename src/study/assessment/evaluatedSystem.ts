@@ -4,7 +4,7 @@ import type { ObjectiveRow, RtoResult } from "../../objectives/objectiveResultSc
 import type { Objectives } from "../../objectives/objectivesSchema.js";
 import type { AnnualCosts } from "../../results/assessmentSchema.js";
 import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
-import type { UnavailabilityByCause } from "../forecast/environmentOutages.js";
+import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
 
 /** What a solver, a fault tree or a plan found out about a system, in the scope of its environment. */
 export interface EvaluatedSystem {

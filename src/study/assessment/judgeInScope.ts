@@ -15,12 +15,12 @@ import type { HostingEnvironment } from "../../scenario/environment/hostingEnvir
 import { changeScope } from "../../scenario/environment/hostingEnvironment.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { coversEnvironment, isWithinScope } from "../../scenario/environment/scope.js";
-import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";
+import type { HostingEnvironmentOutage } from "../environment/environmentOutages.js";
 import {
   combineOutageUnavailability,
   combineUnavailability,
   listModeledEnvironmentOutages,
-} from "../forecast/environmentOutages.js";
+} from "../environment/environmentOutages.js";
 import type { EvaluatedService } from "./evaluatedSystem.js";
 
 /** The verdict on a target in another scope than the evaluated one, with what to expect there if it is missed. */

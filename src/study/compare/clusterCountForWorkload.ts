@@ -10,7 +10,7 @@ import type { Estimate } from "../../results/runResult.js";
 import { isWithinScope } from "../../scenario/environment/scope.js";
 import { annualize, listInfrastructureItems } from "../cost/annualCost.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import type { HostingEnvironmentOutage } from "../forecast/environmentOutages.js";
+import type { HostingEnvironmentOutage } from "../environment/environmentOutages.js";
 import { type ComparedScenario, isCluster } from "./comparedScenario.js";
 
 /** The number of copies of one design: enough to carry the common workload, or as many as the requested nodes allow. */

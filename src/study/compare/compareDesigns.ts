@@ -18,7 +18,7 @@ import { listServiceImpactDifferences, subtractResults } from "../../results/res
 import type { ServerFailure } from "../../results/serverFailureSchema.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { listModeledEnvironmentOutages } from "../forecast/environmentOutages.js";
+import { listModeledEnvironmentOutages } from "../environment/environmentOutages.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { suggestFinerMethod } from "../method/suggestFinerMethod.js";
 import { addSloAssessment } from "../slo/addSloMetricsToResult.js";

@@ -9,12 +9,12 @@ import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
 import { identifyBehavior } from "../design/identifyBehavior.js";
+import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
+import { combineOutageUnavailability } from "../environment/environmentOutages.js";
+import { replaceSpecAndReapplyPlatform } from "../environment/removeEnvironmentOutages.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { startEqualLengthMonteCarloRuns } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
-import type { UnavailabilityByCause } from "./environmentOutages.js";
-import { combineOutageUnavailability } from "./environmentOutages.js";
-import { replaceSpecAndReapplyPlatform } from "./removeEnvironmentOutages.js";
 
 /** A cluster's downtime, divided between its own failures and those causes of the environment that are simulated. */
 interface ClusterDowntimeSplit extends Pick<EvaluatedService, "ownUnavailability" | "simulatedCauses"> {

@@ -11,7 +11,7 @@ import {
   listEnvironmentOutages,
   listModeledEnvironmentOutages,
   type UnavailabilityByCause,
-} from "./environmentOutages.js";
+} from "../environment/environmentOutages.js";
 
 /**
  * Forecasts the downtime in production: the model's, in series with the environment's outages that the model omits. For

@@ -12,9 +12,9 @@ import type {
 } from "../../scenario/resolvedScenarioTypes.js";
 import type { EvaluatedSystem } from "../assessment/evaluatedSystem.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
+import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
+import { combineOutageUnavailability, listModeledEnvironmentOutages } from "../environment/environmentOutages.js";
 import { simulateWithoutNodeFailures } from "./clusterForecast.js";
-import type { UnavailabilityByCause } from "./environmentOutages.js";
-import { combineOutageUnavailability, listModeledEnvironmentOutages } from "./environmentOutages.js";
 import { forecastProductionDowntime } from "./productionForecast.js";
 
 /**

@@ -7,7 +7,7 @@ import {
   combineOutageUnavailability,
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
-} from "../forecast/environmentOutages.js";
+} from "../environment/environmentOutages.js";
 import { sumTimeSpanDurations } from "./outageTimelines.js";
 import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
 import { serviceHoursShare } from "./serviceHoursClock.js";

@@ -4,7 +4,7 @@ import { judgeDowntimeWithFewMeasurements } from "../../objectives/smallSampleVe
 import type { RunResult } from "../../results/runResult.js";
 import { generateMarkovChain, nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { removeEnvironmentOutages } from "../forecast/removeEnvironmentOutages.js";
+import { removeEnvironmentOutages } from "../environment/removeEnvironmentOutages.js";
 import { chooseMarkovStateLimit } from "./stateSpaceSize.js";
 
 /** The exact solver takes seconds for a chain of up to this many states. */

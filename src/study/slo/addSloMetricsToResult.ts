@@ -13,8 +13,8 @@ import {
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
   listModeledEnvironmentOutages,
-} from "../forecast/environmentOutages.js";
-import { replaceSpecAndReapplyPlatform } from "../forecast/removeEnvironmentOutages.js";
+} from "../environment/environmentOutages.js";
+import { replaceSpecAndReapplyPlatform } from "../environment/removeEnvironmentOutages.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";

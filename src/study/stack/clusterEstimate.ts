@@ -12,7 +12,7 @@ import { boundOverlapDowntime, boundUnseenDowntime } from "../../metrics/unseenO
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { combineOutageUnavailability, listEnvironmentOutages } from "../forecast/environmentOutages.js";
+import { combineOutageUnavailability, listEnvironmentOutages } from "../environment/environmentOutages.js";
 import { estimateByRareEventSimulation, mayHaveSmallChain, solveSmallChain } from "../quickEvaluation.js";
 import { listClusterOutageKinds, simulateClusterBriefly } from "./faultTree/clusterOutageKinds.js";
 import { getOutageLengths } from "./faultTree/outageLengths.js";

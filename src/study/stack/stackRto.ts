@@ -8,7 +8,7 @@ import { computeRtoResult } from "../../objectives/rtoResult.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import type { MeasuredDurationSamples } from "../../objectives/smallSampleVerdicts.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
-import { rtoAndRpoExcludeEnvironment } from "../forecast/removeEnvironmentOutages.js";
+import { rtoAndRpoExcludeEnvironment } from "../environment/removeEnvironmentOutages.js";
 import { isEnvironmentService } from "../forecast/stackForecast.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";

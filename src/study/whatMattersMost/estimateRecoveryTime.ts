@@ -11,7 +11,7 @@ import { findShortestRto } from "../../objectives/shortestRto.js";
 import { sketchRecoveries } from "../../solvers/episodes/solveEpisodes.js";
 import { measureFailoverTime, measureSiteFailoverTime } from "../compare/designRecovery.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "../forecast/removeEnvironmentOutages.js";
+import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "../environment/removeEnvironmentOutages.js";
 import { hasLargeStateVector } from "../method/stateSpaceSize.js";
 import { recallOrSolveEpisodes } from "../recentEpisodes.js";
 

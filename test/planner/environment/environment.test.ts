@@ -7,7 +7,10 @@ import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { formatRecommendedScenario } from "../../../src/report/plan/recommendedScenario.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
-import { combineOutageUnavailability, listEnvironmentOutages } from "../../../src/study/forecast/environmentOutages.js";
+import {
+  combineOutageUnavailability,
+  listEnvironmentOutages,
+} from "../../../src/study/environment/environmentOutages.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { expectRunToMatchPlan, findRecommendation } from "../recommendationHelpers.js";
 

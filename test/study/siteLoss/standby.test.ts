@@ -9,7 +9,7 @@ import { formatDesignName } from "../../../src/results/namedRunResults.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { listInfrastructureItems } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
-import { listEnvironmentOutages } from "../../../src/study/forecast/environmentOutages.js";
+import { listEnvironmentOutages } from "../../../src/study/environment/environmentOutages.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { runDrill } from "../drill/siteLossHelpers.js";

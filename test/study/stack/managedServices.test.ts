@@ -5,7 +5,7 @@ import { listManagedAlternatives, MANAGED_PRODUCTS } from "../../../src/scenario
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { listInfrastructureCosts } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
-import { listEnvironmentOutages } from "../../../src/study/forecast/environmentOutages.js";
+import { listEnvironmentOutages } from "../../../src/study/environment/environmentOutages.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createStackEstimator } from "../../../src/study/stack/estimateStack.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";

@@ -11,7 +11,7 @@ import { listModeledDisruptionClasses } from "../../../objectives/verdict.js";
 import type { ServerFailure } from "../../../results/serverFailureSchema.js";
 import { identifyBehavior } from "../../../study/design/identifyBehavior.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
-import { withoutHostingEnvironment } from "../../../study/forecast/removeEnvironmentOutages.js";
+import { withoutHostingEnvironment } from "../../../study/environment/removeEnvironmentOutages.js";
 import { recallOrSolveEpisodes } from "../../../study/recentEpisodes.js";
 import { getRecoveryShare } from "../../../study/siteLoss/assessSiteLoss.js";
 import { ClusterEvaluation } from "../../evaluation/clusterEvaluation.js";

@@ -15,7 +15,7 @@ import type { TeamOperationalPractices } from "../../../scenario/environment/typ
 import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../../scenario/environment/typicalOutages.js";
 import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDowntimeCost.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { listEnvironmentOutages } from "../../../study/forecast/environmentOutages.js";
+import { listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
 import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import {
   computeLongOutageSurcharge,

@@ -4,7 +4,7 @@ import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import {
   combineOutageUnavailability,
   listModeledEnvironmentOutages,
-} from "../../../study/forecast/environmentOutages.js";
+} from "../../../study/environment/environmentOutages.js";
 import type { OperatingPracticeName } from "../../request/environment/operatingPractices.js";
 import {
   buildPracticeScenarioFields,
