@@ -24,12 +24,12 @@ import {
 } from "./method/episodeMethod.js";
 import { JOB_CLOSED_FORM, mergeJobAndSampled, prefersJobClosedForm } from "./method/jobMethod.js";
 import { ImportanceSamplingRun } from "./method/rareEventRun.js";
+import { recallOrSolveEpisodes } from "./method/recentEpisodes.js";
 import { explainShortenedRun, getShortenedObservationLength } from "./method/replicationLengthLimits.js";
 import { runMonteCarloReplications, type SequentialMonteCarloRun } from "./method/runMonteCarlo.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "./method/solverRunOptions.js";
 import { measureModelForSolverChoice } from "./method/solverSelectionMetrics.js";
 import { estimateMttfFromSample, simulateMttf } from "./method/timeToFirstOutage.js";
-import { recallOrSolveEpisodes } from "./recentEpisodes.js";
 import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";
 
 /** What a solver found for a design, before it is judged against targets and priced. */

@@ -17,8 +17,8 @@ import { listModeledDisruptionClasses, UNKNOWN_FRACTION_INTERVAL } from "../../o
 import type { EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { prefersJobClosedForm } from "../../study/method/jobMethod.js";
+import { observedTooFewOutages } from "../../study/method/quickEvaluation.js";
 import { hasLargeStateVector } from "../../study/method/stateSpaceSize.js";
-import { observedTooFewOutages } from "../../study/quickEvaluation.js";
 import { buildWorkloadTrackers } from "../../study/workload/workloadTrackers.js";
 import type { SimulationFallback } from "./candidateMetrics.js";
 import { solveEnclosingDomainOutages } from "./enclosingDomainOutages.js";

@@ -9,13 +9,13 @@ import type { WorkloadTracker } from "../../solvers/simulation/observers/workPro
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { buildMeasurementSpec } from "../../study/method/buildMeasurementSpec.js";
 import type { MonteCarloRunSpec } from "../../study/method/monteCarloSampleSource.js";
-import { ImportanceSamplingRun } from "../../study/method/rareEventRun.js";
 import {
   estimateFromRareEventRun,
   mayHaveSmallChain,
   RARE_EVENT_EFFORT,
   solveSmallChain,
-} from "../../study/quickEvaluation.js";
+} from "../../study/method/quickEvaluation.js";
+import { ImportanceSamplingRun } from "../../study/method/rareEventRun.js";
 import { buildWorkloadTrackers } from "../../study/workload/workloadTrackers.js";
 import { PLAN_CONFIDENCE, THOROUGH_FACTOR, withoutRto } from "./simulatedYears.js";
 

@@ -10,9 +10,9 @@ import { buildRunResult } from "../evaluateDesign.js";
 import { type Measurement, solveChain } from "../measureDesign.js";
 import { canEpisodesJudgeRto, readEpisodeMetrics } from "../method/episodeMethod.js";
 import { JOB_CLOSED_FORM, prefersJobClosedForm } from "../method/jobMethod.js";
+import { recallOrSolveEpisodes } from "../method/recentEpisodes.js";
 import { DEFAULT_RUN_OPTIONS, isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
 import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
-import { recallOrSolveEpisodes } from "../recentEpisodes.js";
 import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
 
 /** The options that ask for a method, or say how to simulate, if they differ from their defaults. */

@@ -9,9 +9,9 @@ import { type ModelMetrics, mergeExactAndSimulated } from "../../metrics/solverM
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { EPISODE_REFUSALS } from "../../solvers/episodes/episodeRefusal.js";
 import type { EpisodeSolution } from "../../solvers/episodes/solveEpisodes.js";
-import { recallOrSolveEpisodes } from "../recentEpisodes.js";
 import { buildMeasurementSpec } from "./buildMeasurementSpec.js";
 import type { SolverMethodChoice, SolverSelectionMetrics } from "./chooseSolverMethod.js";
+import { recallOrSolveEpisodes } from "./recentEpisodes.js";
 import type { SolverRunOptions } from "./solverRunOptions.js";
 import { EPISODE_FALLBACK_WARNING_CODE } from "./solverRunOptions.js";
 import { hasLargeStateVector } from "./stateSpaceSize.js";

@@ -13,7 +13,7 @@ import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnviro
 import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { combineOutageUnavailability, listEnvironmentOutages } from "../environment/environmentOutages.js";
-import { estimateByRareEventSimulation, mayHaveSmallChain, solveSmallChain } from "../quickEvaluation.js";
+import { estimateByRareEventSimulation, mayHaveSmallChain, solveSmallChain } from "../method/quickEvaluation.js";
 import { listClusterOutageKinds, simulateClusterBriefly } from "./faultTree/clusterOutageKinds.js";
 import { getOutageLengths } from "./faultTree/outageLengths.js";
 import type { OutageKind, OwnFailures } from "./faultTree/outageSources.js";

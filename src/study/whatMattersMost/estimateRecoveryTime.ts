@@ -12,8 +12,8 @@ import { sketchRecoveries } from "../../solvers/episodes/solveEpisodes.js";
 import { measureFailoverTime, measureSiteFailoverTime } from "../compare/designRecovery.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "../environment/removeEnvironmentOutages.js";
+import { recallOrSolveEpisodes } from "../method/recentEpisodes.js";
 import { hasLargeStateVector } from "../method/stateSpaceSize.js";
-import { recallOrSolveEpisodes } from "../recentEpisodes.js";
 
 /**
  * Creates a function that estimates the shortest RTO that a variant of a scenario meets, or returns null. It follows

@@ -11,9 +11,9 @@ import type { EpisodeSolution } from "../../../src/solvers/episodes/solveEpisode
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../../../src/study/design/scenarioWithDesign.js";
 import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
+import { estimateFromRareEventRun } from "../../../src/study/method/quickEvaluation.js";
 import { ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
-import { estimateFromRareEventRun } from "../../../src/study/quickEvaluation.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 export const SIMULATIONS_FILE = "test/solvers/episodes/longSimulations.jsonl";

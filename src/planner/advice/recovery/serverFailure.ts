@@ -12,7 +12,7 @@ import type { ServerFailure } from "../../../results/serverFailureSchema.js";
 import { identifyBehavior } from "../../../study/design/identifyBehavior.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { withoutHostingEnvironment } from "../../../study/environment/removeEnvironmentOutages.js";
-import { recallOrSolveEpisodes } from "../../../study/recentEpisodes.js";
+import { recallOrSolveEpisodes } from "../../../study/method/recentEpisodes.js";
 import { getRecoveryShare } from "../../../study/siteLoss/assessSiteLoss.js";
 import { ClusterEvaluation } from "../../evaluation/clusterEvaluation.js";
 

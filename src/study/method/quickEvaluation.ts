@@ -1,17 +1,17 @@
-import { isClusterModel } from "../cluster/clusterModel.js";
-import { usesCrewCalendar } from "../cluster/repair/calendar/crewCalendar.js";
-import type { Model } from "../kernel/stochasticModel.js";
-import { computeExactMetrics } from "../metrics/fromMarkovChain.js";
-import { computeRareEventMetrics } from "../metrics/fromRareEventSample.js";
-import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
-import { nullIfTooManyStates } from "../solvers/markov/stateSpace/generateChain.js";
-import type { RareEventTuning } from "../solvers/rareEvent/rareEventSimulator.js";
-import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
-import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
-import { ImportanceSamplingRun } from "./method/rareEventRun.js";
-import type { MonteCarloStoppingRule } from "./method/runMonteCarlo.js";
-import { estimateMinChainStates } from "./method/stateSpaceSize.js";
-import { hasSynchronizedAging } from "./method/warmup.js";
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import { usesCrewCalendar } from "../../cluster/repair/calendar/crewCalendar.js";
+import type { Model } from "../../kernel/stochasticModel.js";
+import { computeExactMetrics } from "../../metrics/fromMarkovChain.js";
+import { computeRareEventMetrics } from "../../metrics/fromRareEventSample.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { nullIfTooManyStates } from "../../solvers/markov/stateSpace/generateChain.js";
+import type { RareEventTuning } from "../../solvers/rareEvent/rareEventSimulator.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { buildMeasurementSpec } from "./buildMeasurementSpec.js";
+import { ImportanceSamplingRun } from "./rareEventRun.js";
+import type { MonteCarloStoppingRule } from "./runMonteCarlo.js";
+import { estimateMinChainStates } from "./stateSpaceSize.js";
+import { hasSynchronizedAging } from "./warmup.js";
 
 /** Larger chains are simulated, because solving them would take longer. */
 const MAX_STATES = 3_000;

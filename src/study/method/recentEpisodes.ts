@@ -1,7 +1,7 @@
-import { isClusterModel } from "../cluster/clusterModel.js";
-import { BoundedCache, getOrCompute } from "../kernel/memoize.js";
-import type { Model } from "../kernel/stochasticModel.js";
-import { solveEpisodes } from "../solvers/episodes/solveEpisodes.js";
+import { isClusterModel } from "../../cluster/clusterModel.js";
+import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
+import type { Model } from "../../kernel/stochasticModel.js";
+import { solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 
 const solutions = new BoundedCache<ReturnType<typeof solveEpisodes>>(16);
 
