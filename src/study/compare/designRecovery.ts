@@ -11,10 +11,10 @@ import type { DesignLimits, DesignRecovery } from "../../results/comparisonResul
 import type { RunResult } from "../../results/runResult.js";
 import type { ServerFailure } from "../../results/serverFailureSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findServerDataLoss } from "../dataLoss/serverDataLoss.js";
 import { identifyBehavior } from "../design/identifyBehavior.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { prepareSingleFault, type SingleFault } from "../drill/prepareSingleFault.js";
-import { findServerDataLoss } from "../serverDataLoss.js";
 import { getRecoveryShare } from "../siteLoss/assessSiteLoss.js";
 import { summarizeDisasterRecovery } from "../siteLoss/summarizeRecovery.js";
 import type { ComparisonExtent } from "./comparisonExtent.js";

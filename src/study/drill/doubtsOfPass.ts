@@ -8,10 +8,10 @@ import type { PlatformSettings } from "../../platforms/shared/settings/platformD
 import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/experimentSpec.js";
 import { type DrillThreshold, meetsThreshold } from "../../scenario/drill/passThresholds.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { explainUnstatedLag, SMALL_LAG } from "../dataLoss/unstatedLag.js";
 import { findIsolatedWriteWindow } from "../platform/isolatedWrites.js";
 import { BEYOND_PLATFORM_WARNING_CODE, explainPlatformLimit } from "../platform/platformAcrossSites.js";
 import { PLATFORM_UNMODELED_WARNING_CODE } from "../platform/platformPartitionBehavior.js";
-import { explainUnstatedLag, SMALL_LAG } from "../warnings/unstatedLag.js";
 import { PLATFORM_FAULT } from "./injectedFaults.js";
 import { PROXY_UNMODELED_WARNING_CODE } from "./requestNotes.js";
 import { holdsNeededVotes } from "./unmodeledReactions.js";

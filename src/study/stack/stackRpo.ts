@@ -11,8 +11,8 @@ import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
 import { coversEnvironment } from "../../scenario/environment/scope.js";
 import type { StoredData } from "../../scenario/resolvedScenarioTypes.js";
 import { isRecoveryTarget } from "../assessment/judgeInScope.js";
+import { evaluateRpo } from "../dataLoss/evaluateRpo.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { evaluateRpo } from "../evaluateRpo.js";
 import { findPartitionedCluster, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { estimateClusterMetrics } from "./clusterEstimate.js";
 import {

@@ -21,7 +21,7 @@ import { formatPlatformName } from "../../platforms/productNames.js";
 import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import { formatAdjustedSetting } from "../../platforms/shared/settings/validation.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { evaluateRpo } from "../evaluateRpo.js";
+import { evaluateRpo } from "../dataLoss/evaluateRpo.js";
 import { warnOfPlatformLimit } from "../platform/platformAcrossSites.js";
 import { warnOfPlatformQuorum } from "../platform/platformQuorum.js";
 import { findStatedRerouting } from "../platform/statedRerouting.js";

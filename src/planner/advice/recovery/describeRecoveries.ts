@@ -7,7 +7,7 @@ import { explainSiteLossVerdict } from "../../../objectives/siteLoss/judgeSiteLo
 import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import { combineVerdicts, listModeledDisruptionClasses } from "../../../objectives/verdict.js";
 import type { OptionRecoveries, RecoveryTargets } from "../../../results/planRecoverySchemas.js";
-import { findServerDataLoss } from "../../../study/serverDataLoss.js";
+import { findServerDataLoss } from "../../../study/dataLoss/serverDataLoss.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { estimateYearlySiteLossCost, findMeanOutage } from "../../../study/siteLoss/expectedLoss.js";
 import { findWidestLostPlace } from "../../../study/siteLoss/planRecovery.js";

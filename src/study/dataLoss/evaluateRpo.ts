@@ -1,12 +1,12 @@
-import type { ClusterDesign } from "../architectures/architecture.js";
-import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
-import { computeRpoResult } from "../objectives/dataLoss/rpoResult.js";
-import type { DataLossRates } from "../objectives/objectiveDefinition.js";
-import type { RpoResult } from "../objectives/objectiveResultSchemas.js";
-import { listModeledDisruptionClasses } from "../objectives/verdict.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { doubtRpoBelowLag } from "./warnings/unstatedLag.js";
-import { computeLostWorkDistribution } from "./workload/checkpoints/lostWork.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { computeRpoResult } from "../../objectives/dataLoss/rpoResult.js";
+import type { DataLossRates } from "../../objectives/objectiveDefinition.js";
+import type { RpoResult } from "../../objectives/objectiveResultSchemas.js";
+import { listModeledDisruptionClasses } from "../../objectives/verdict.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { computeLostWorkDistribution } from "../workload/checkpoints/lostWork.js";
+import { doubtRpoBelowLag } from "./unstatedLag.js";
 
 /** Collects how often a design loses data and, for a job, how much. */
 const collectLossRates = (

@@ -1,9 +1,9 @@
-import { findRestoreSourceAfterLoss, maxBackupAge } from "../cluster/backupSchedule.js";
-import { listSitesWithNodes } from "../cluster/failureDomains/failureDomainSpec.js";
-import { log1p } from "../kernel/math/deterministicMath.js";
-import { findSurvivingDataCopyKind } from "../objectives/dataLoss/lossModes.js";
-import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
-import { getRecoveryShare } from "./siteLoss/assessSiteLoss.js";
+import { findRestoreSourceAfterLoss, maxBackupAge } from "../../cluster/backupSchedule.js";
+import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { log1p } from "../../kernel/math/deterministicMath.js";
+import { findSurvivingDataCopyKind } from "../../objectives/dataLoss/lossModes.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { getRecoveryShare } from "../siteLoss/assessSiteLoss.js";
 
 /** Returns the seconds of writes that are lost with a server and its disks; null if all are. */
 export function findServerDataLoss({ scenario, design }: ScenarioWithDesign): number | null {
