@@ -16,8 +16,8 @@ import { withRecommendation } from "../study/compare/recommendDesign.js";
 import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../study/compare/sizeForEqualWorkload.js";
 import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
+import { reportDroppedValues } from "../study/droppedValues/reportDroppedValues.js";
 import { isOutOfTime, type SolverRunOptions } from "../study/method/solverRunOptions.js";
-import { reportDroppedValues } from "../study/unusedInputs/reportDroppedValues.js";
 import type { JobOutcome } from "./jobOutcome.js";
 
 /** The designs to compare, and the number of copies of each that their common work takes. */

@@ -10,14 +10,14 @@ import { joinOverridePath } from "../../scenario/commandLineOverrides.js";
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
-import { isWarnedOf, tryAlternatives } from "../../study/unusedInputs/droppedValues.js";
-import { explainDroppedValues, isServerOutageTime } from "../../study/unusedInputs/explainDroppedValues.js";
+import { isWarnedOf, tryAlternatives } from "../../study/droppedValues/droppedValues.js";
+import { explainDroppedValues, isServerOutageTime } from "../../study/droppedValues/explainDroppedValues.js";
+import { haveSameFigures } from "../../study/droppedValues/haveSameFigures.js";
 import {
   keepDoubtsOfMetTargets,
   warnOfUnusedInputs,
   withUncheckedTargets,
 } from "../../study/unusedInputs/findUnusedInputs.js";
-import { haveSameFigures } from "../../study/unusedInputs/haveSameFigures.js";
 
 interface AdviceOutcome {
   readonly result: {

@@ -11,8 +11,8 @@ import {
   isWarnedOf,
   selectExaminedValues,
   type ValueProbe,
-} from "../../study/unusedInputs/droppedValues.js";
-import { explainDroppedValues, listObjectivesMissedBy } from "../../study/unusedInputs/explainDroppedValues.js";
+} from "../../study/droppedValues/droppedValues.js";
+import { explainDroppedValues, listObjectivesMissedBy } from "../../study/droppedValues/explainDroppedValues.js";
 import type { UnusedInput } from "../../study/unusedInputs/findUnusedInputs.js";
 import type { RawScenarioFields } from "./rawScenarioFields.js";
 import type { RequestWithOverrides } from "./resolveRequestKeys.js";

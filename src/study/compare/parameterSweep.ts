@@ -4,11 +4,11 @@ import { countDefaultsOfAll } from "../../results/assumptionSchemas.js";
 import type { ClusterOrStackResult } from "../../results/comparableResult.js";
 import type { SweepAxis, SweepCoordinates, SweepPoint, SweepResult } from "../../results/sweepResultSchema.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { reportDroppedValues } from "../droppedValues/reportDroppedValues.js";
 import { evaluateDesignWithSolver } from "../evaluateDesign.js";
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
-import { reportDroppedValues } from "../unusedInputs/reportDroppedValues.js";
 import {
   type ComparedScenario,
   evaluateComparedStack,

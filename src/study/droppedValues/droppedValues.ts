@@ -10,7 +10,7 @@ import type { ComparedScenario } from "../compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import { withRoughPlatformTiming } from "../platform/platformFaultTiming.js";
 import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
-import { SIMULATED_NEEDS } from "./clusterInputs.js";
+import { SIMULATED_NEEDS } from "../unusedInputs/clusterInputs.js";
 import { isServerOutageTime } from "./explainDroppedValues.js";
 import { leadToSameResult } from "./leadToSameResult.js";
 

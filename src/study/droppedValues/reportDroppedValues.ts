@@ -4,9 +4,14 @@ import { findScenarioSource } from "../../scenario/parseScenario.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import { doubtTargets } from "../assessment/doubtTargets.js";
 import type { ComparedScenario } from "../compare/comparedScenario.js";
+import {
+  isInDoubt,
+  isObjectiveMet,
+  keepDoubtsOfMetTargets,
+  warnOfUnusedInputs,
+} from "../unusedInputs/findUnusedInputs.js";
 import { createValueProbe, isDroppedByAll, isWarnedOf, selectExaminedValues } from "./droppedValues.js";
 import { explainDroppedValues, isServerOutageTime, listObjectivesMissedBy } from "./explainDroppedValues.js";
-import { isInDoubt, isObjectiveMet, keepDoubtsOfMetTargets, warnOfUnusedInputs } from "./findUnusedInputs.js";
 
 /** Each value of a stack takes rebuilding all its services. Beyond the values of flags, this many are rebuilt. */
 const MAX_REBUILT_SERVICES = 200;

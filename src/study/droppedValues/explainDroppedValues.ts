@@ -12,7 +12,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { nameInput } from "../../scenario/statedInputs.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import { asksAboutSiteLoss } from "../siteLoss/planRecovery.js";
-import type { UnusedInput } from "./findUnusedInputs.js";
+import type { UnusedInput } from "../unusedInputs/findUnusedInputs.js";
 
 /** Returns the key of a value within its cluster, or the id of a default. */
 const getKey = ({ path }: StatedValue): string =>
