@@ -3,12 +3,12 @@ import { listEnclosingDomains, listSitesWithNodes } from "../../cluster/failureD
 import { advice, flag, forTerminal, say } from "../../input/format/messages/message.js";
 import { unique } from "../../kernel/collections.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
-import { findUnusedInputs, type UnusedInput } from "../../study/unusedInputs/findUnusedInputs.js";
 import {
   explainOverriddenDefaults,
   explainUnusedSimulationFields,
   explainUnusedStackQualifiers,
-} from "../../study/unusedInputs/stackInputs.js";
+} from "../../study/stack/stackInputs.js";
+import { findUnusedInputs, type UnusedInput } from "../../study/unusedInputs/findUnusedInputs.js";
 import { listRequestInputs } from "../request/requestInputs.js";
 import { describesSeveralSites, isSite, type ParsedStackPlanRequest } from "./stackPlanRequest.js";
 

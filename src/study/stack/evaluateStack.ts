@@ -9,14 +9,12 @@ import type { Estimate } from "../../results/runResult.js";
 import type { StackResult, StackServiceResult } from "../../results/serviceStackResult.js";
 import { assessSystem } from "../assessment/assessSystem.js";
 import { annualizeItems } from "../cost/annualCost.js";
-import { collectStackDataLoss } from "../dataThreats/stackDataLoss.js";
 import { forecastStackDowntime } from "../forecast/stackForecast.js";
 import { warnOfEpisodeFallback, withoutEpisodeMethod } from "../method/episodeMethod.js";
 import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
 import { doubtTargetsBeyondPlatform } from "../platform/doubtBeyondPlatform.js";
 import { settleDegradedTime } from "../platform/evictionStall.js";
 import { withUnusedInputs } from "../unusedInputs/findUnusedInputs.js";
-import { listUnusedStackInputs } from "../unusedInputs/stackInputs.js";
 import { warnIfRtoRpoMetOnlyPerYear } from "../warnings/ambiguousInputWarnings.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { analyzeStackByDecomposition, computeEndToEndMetrics, hasSitesInDiagram } from "./endToEndMetrics.js";
@@ -37,6 +35,8 @@ import { listServiceEntries } from "./serviceResult.js";
 import { assessServices, judgeSimulatedStack, priceStackOutages } from "./serviceTargets.js";
 import { findSinglePointsOfFailure } from "./singlePointsOfFailure.js";
 import { listStackCosts } from "./stackCost.js";
+import { collectStackDataLoss } from "./stackDataLoss.js";
+import { listUnusedStackInputs } from "./stackInputs.js";
 import { describeFailureDomains, listUserFacingServices } from "./stackStructure.js";
 
 /**

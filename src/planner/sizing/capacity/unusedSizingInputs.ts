@@ -1,13 +1,13 @@
 import { advice, flag, forTerminal, say } from "../../../input/format/messages/message.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
+import { explainUnusedSimulationFields, explainUnusedStackFields } from "../../../study/stack/stackInputs.js";
 import { explainUnusedFailoverFields, explainUnusedQualifiers } from "../../../study/unusedInputs/clusterInputs.js";
 import {
   findUnusedInputs,
   type ReasonsForNoEffect,
   type UnusedInput,
 } from "../../../study/unusedInputs/findUnusedInputs.js";
-import { explainUnusedSimulationFields, explainUnusedStackFields } from "../../../study/unusedInputs/stackInputs.js";
 import type { ParsedPlanRequest, PlanRequest } from "../../request/planRequest.js";
 import { listRequestInputs } from "../../request/requestInputs.js";
 import type { PurchaseRequest } from "../purchase/purchaseRequest.js";

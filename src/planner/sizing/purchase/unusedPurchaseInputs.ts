@@ -4,12 +4,12 @@ import { forTerminal, type Message, say, seeFlag, toTypedText } from "../../../i
 import { DOUBTFUL_INPUT_CODE } from "../../../results/unusedInputWarnings.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
 import { listStatedInputs, type StatedInputs } from "../../../scenario/statedInputs.js";
+import { explainUnusedSimulationFields } from "../../../study/stack/stackInputs.js";
 import {
   findUnusedInputs,
   type ReasonsForNoEffect,
   type UnusedInput,
 } from "../../../study/unusedInputs/findUnusedInputs.js";
-import { explainUnusedSimulationFields } from "../../../study/unusedInputs/stackInputs.js";
 import type { PurchaseRequest } from "./purchaseRequest.js";
 
 /** The options of a purchase that may be without effect, with their flags. */

@@ -1,8 +1,12 @@
 import { advice, flag, forTerminal, say } from "../../input/format/messages/message.js";
-import type { ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
-import { findPlaceToSurvive, hasTargetForSiteLoss } from "../stack/stackSiteLoss.js";
-import { explainUnusedFailoverFields, explainUnusedQualifiers, listUnusedNeeds } from "./clusterInputs.js";
-import { findUnusedInputs, type ReasonsForNoEffect, type UnusedInput } from "./findUnusedInputs.js";
+import {
+  explainUnusedFailoverFields,
+  explainUnusedQualifiers,
+  listUnusedNeeds,
+} from "../unusedInputs/clusterInputs.js";
+import { findUnusedInputs, type ReasonsForNoEffect, type UnusedInput } from "../unusedInputs/findUnusedInputs.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import { findPlaceToSurvive, hasTargetForSiteLoss } from "./stackSiteLoss.js";
 
 /** Explains the top-level defaults that no cluster or pool of a stack inherits. */
 export function explainOverriddenDefaults({ stack, clusters }: ServiceStackWithDesigns): ReasonsForNoEffect {

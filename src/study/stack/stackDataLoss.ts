@@ -1,8 +1,8 @@
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import type { DataThreatsResult } from "../../results/dataThreatSchemas.js";
-import type { ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
-import type { IsolatedServiceResult } from "../stack/isolatedServiceResult.js";
-import { summarizeDataThreats } from "./summarizeDataThreats.js";
+import { summarizeDataThreats } from "../dataThreats/summarizeDataThreats.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import type { IsolatedServiceResult } from "./isolatedServiceResult.js";
 
 /** What the services of a stack stand to lose. */
 interface StackDataLoss {
