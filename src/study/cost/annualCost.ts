@@ -19,7 +19,6 @@ import { listBackupProtectionItems } from "../dataThreats/backupProtectionCost.j
 import { estimateYearlyDataLossCost } from "../dataThreats/dataLossCost.js";
 import { needsUnstatedArbiter } from "../platform/platformQuorum.js";
 import { restateAsRecoveryStrategy, type SecondSite } from "../siteLoss/asRecoveryStrategy.js";
-import { listRecoveryPurchases, RECOVERY_ONLY_PRICES } from "../siteLoss/recoveryCosts.js";
 import { countOwnedLinks, findSentRate, sizeRecoveryLink } from "../siteLoss/recoveryLink.js";
 import { countDataSafeguardPurchases } from "./dataSafeguardCosts.js";
 import {
@@ -30,6 +29,7 @@ import {
   estimateTrainingTimeLostShare,
   expectedShortfall,
 } from "./outageCost.js";
+import { listRecoveryPurchases, RECOVERY_ONLY_PRICES } from "./recoveryCosts.js";
 import { countPayingClusters, countSitePurchases, listSiteStaffHours, SPARE_SERVER } from "./siteCosts.js";
 import { countStaffHours } from "./staffHours.js";
 

@@ -5,7 +5,7 @@ import {
   listStaffHoursForSites,
   nameForRecovery,
   SHARED_RECOVERY_PURCHASES,
-} from "../siteLoss/recoveryCosts.js";
+} from "./recoveryCosts.js";
 
 /** The server that stands ready for the restore of any that dies. */
 export const SPARE_SERVER = "spareServer";

@@ -5,8 +5,8 @@ import { type FailureDomainKind, listSitesWithNodes } from "../../cluster/failur
 import type { SiteRecoverySpec } from "../../cluster/siteRecovery/recoverySpec.js";
 import { isPlacePrepared } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { backupRecoveryPointAge } from "../../objectives/dataLoss/recoveryPointAge.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { findWidestLostPlace, planRecovery, type RecoveryPhases, type SiteLossSubject } from "./planRecovery.js";
-import { staysInRegion } from "./recoveryCosts.js";
 
 /** A place of recovery that a design pays for, whether its architecture or its recovery strategy provides it. */
 export interface Standby extends Pick<SiteRecoverySpec, "automatic" | "failback"> {
@@ -41,3 +41,7 @@ export function findStandby(subject: SiteLossSubject): Standby | undefined {
     meanDataLoss: typeof loses === "number" ? loses && findMeanAge() : loses.mean,
   };
 }
+
+/** Whether the place of recovery is another zone of the same cloud region, which shares its network. */
+export const staysInRegion = ({ prices, objectives }: Pick<Scenario, "prices" | "objectives">): boolean =>
+  prices.name === "cloud" && objectives.lostPlaces?.[0] === "zone";

@@ -3,10 +3,11 @@ import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.j
 import { isPlacePrepared, keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import type { PriceListItem, Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { countServerHours } from "../cost/staffHours.js";
-import type { SecondSite } from "./asRecoveryStrategy.js";
-import { countOwnedLinks, findSentRate, sizeRecoveryLink, sumDataSize } from "./recoveryLink.js";
-import { countRecoveryNodes } from "./recoveryNodes.js";
+import type { SecondSite } from "../siteLoss/asRecoveryStrategy.js";
+import { countOwnedLinks, findSentRate, sizeRecoveryLink, sumDataSize } from "../siteLoss/recoveryLink.js";
+import { countRecoveryNodes } from "../siteLoss/recoveryNodes.js";
+import { staysInRegion } from "../siteLoss/standby.js";
+import { countServerHours } from "./staffHours.js";
 
 const TERABYTE = 1e12;
 
@@ -97,10 +98,6 @@ function describePlace(scenario: Scenario, design: StoredDesign): SecondSite {
   const servers = isFullSize ? scenario.spec.nodes : countRecoveryNodes({ scenario, design });
   return { servers, isInRegion: staysInRegion(scenario), isSynchronous: false };
 }
-
-/** Whether the place of recovery is another zone of the same cloud region, which shares its network. */
-export const staysInRegion = ({ prices, objectives }: Pick<Scenario, "prices" | "objectives">): boolean =>
-  prices.name === "cloud" && objectives.lostPlaces?.[0] === "zone";
 
 function countTransfer(
   scenario: Scenario,
