@@ -8,9 +8,9 @@ import {
   type HostingEnvironmentOutage,
   listEnvironmentOutages,
 } from "../environment/environmentOutages.js";
+import { serviceHoursShare } from "../workload/serviceHoursShare.js";
 import { sumTimeSpanDurations } from "./outageTimelines.js";
 import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
-import { serviceHoursShare } from "./serviceHoursClock.js";
 
 /** The presets count as much as a record of this many outages, both for the rate and for the mean duration. */
 const PRIOR_OUTAGES = 2;

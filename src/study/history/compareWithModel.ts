@@ -8,6 +8,7 @@ import type { ModelVsHistoryComparison } from "../../results/outageHistoryFitRes
 import type { RunResult } from "../../results/runResult.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { serviceHoursShare } from "../workload/serviceHoursShare.js";
 import { calibrateEnvironmentToHistory } from "./bayesianCalibration.js";
 import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
 import { sampleModelErrorMultipliers } from "./forecastDriftSampling.js";
@@ -20,7 +21,6 @@ import {
 } from "./outageTimelines.js";
 import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
 import { samplePeriodDowntimes, sampleServiceHourDowntimes } from "./samplePeriodDowntimes.js";
-import { serviceHoursShare } from "./serviceHoursClock.js";
 
 /**
  * The probability in each tail of the model's predictive distribution beyond which chance does not explain a history.

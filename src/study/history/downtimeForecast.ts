@@ -6,6 +6,7 @@ import { exp, expm1, log, log1p } from "../../kernel/math/deterministicMath.js";
 import { inverseLnNormalSurvival, lnNormalSurvival } from "../../kernel/math/special/cdfsAndQuantiles.js";
 import type { RandomStream } from "../../kernel/random/randomStream.js";
 import type { DowntimeForecastFromHistory } from "../../results/outageHistoryFitResult.js";
+import { serviceHoursShare } from "../workload/serviceHoursShare.js";
 import {
   createFixedSeedRandomStream,
   medianAndPredictionInterval,
@@ -15,7 +16,6 @@ import {
 } from "./forecastDriftSampling.js";
 import { type ObservedOutage, type OutageTimeline, sumTimeSpanDurations, timeSpanDuration } from "./outageTimelines.js";
 import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
-import { serviceHoursShare } from "./serviceHoursClock.js";
 
 const DRAWS = 10_000;
 /** Beyond this many expected outages in a period, outages are drawn in batches. */

@@ -12,6 +12,7 @@ import { compoundPoissonInterval } from "../../kernel/statistics/means/compoundP
 import { poissonRateInterval } from "../../kernel/statistics/means/poissonRate.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
+import { serviceHoursShare } from "../workload/serviceHoursShare.js";
 import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
 import {
   type OutageTimeline,
@@ -21,7 +22,6 @@ import {
   timeSpanDuration,
 } from "./outageTimelines.js";
 import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
-import { serviceHoursShare } from "./serviceHoursClock.js";
 
 /**
  * Analyzes an outage history: availability overall, by month and by service, and fitted distributions of time to

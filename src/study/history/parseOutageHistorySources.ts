@@ -29,6 +29,7 @@ import { formatPercent } from "../../input/units/fraction.js";
 import { DAY, YEAR } from "../../input/units/timeConstants.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
+import { serviceHoursShare } from "../workload/serviceHoursShare.js";
 import { groupIncidentsByService } from "./groupByService.js";
 import { clipPeriodToHistoryCoverage, warnOfHistoryGaps } from "./historyCoverage.js";
 import {
@@ -50,7 +51,6 @@ import {
   overlapsServiceHours,
   parseServiceHourOptions,
   type ServiceHoursClock,
-  serviceHoursShare,
 } from "./serviceHoursClock.js";
 
 /**

@@ -8,8 +8,8 @@ import type { DurationQuantiles } from "../../kernel/statistics/estimateArithmet
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { DurationSampler } from "../../solvers/rareEvent/lengthBiasedSampler.js";
 import { cumulativeServiceHourSeconds } from "../workload/serviceHoursDowntime.js";
+import { serviceHoursShare } from "../workload/serviceHoursShare.js";
 import { createFixedSeedRandomStream, type OutageDriftMultipliers } from "./forecastDriftSampling.js";
-import { serviceHoursShare } from "./serviceHoursClock.js";
 
 const PERIOD_COUNT = 4000;
 /**

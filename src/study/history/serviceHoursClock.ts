@@ -16,10 +16,6 @@ export type ServiceHoursClock = (moment: number) => number;
 /** 1 January 1970 was a Thursday, three days after a Monday. */
 const EPOCH_WEEKDAY = 3;
 
-/** Returns the share of all time that lies within service hours; 1 if none are given. */
-export const serviceHoursShare = (service: ServiceHours | undefined): number =>
-  service ? (dailyTimeRangeSeconds(service.hours) * service.days) / (7 * DAY) : 1;
-
 /** Parses `hours` and `days` as a scenario's objectives do, appending any errors to `problems`. */
 export function parseServiceHourOptions(options: OutageHistoryOptions, problems: Problem[]): ServiceHours | undefined {
   const read = <Value>(

@@ -10,7 +10,7 @@ import type { ServiceHours } from "../../objectives/availability.js";
 import type { Estimate } from "../../results/runResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { WorkloadTracker, WorkloadTrackerSums } from "../../solvers/simulation/observers/workProgressTracker.js";
-import { serviceHoursShare } from "../history/serviceHoursClock.js";
+import { serviceHoursShare } from "./serviceHoursShare.js";
 
 /** The offset at which a simulation's week starts: Monday, when the repair crews start work. */
 const WEEK_START = WORKDAY_START_HOUR * 3600;
