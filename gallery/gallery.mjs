@@ -22,8 +22,8 @@ import { planCapacity } from "../dist/planner/sizing/capacity/planCapacity.js";
 import * as charts from "../dist/report/charts/chartsByCommand.js";
 import { renderChartFigures } from "../dist/report/charts/style/htmlPage.js";
 import { renderHtmlPage } from "../dist/report/format/renderHtmlPage.js";
-import { listSweepPoints, runParameterSweep } from "../dist/study/compare/parameterSweep.js";
 import { simulateChaosExperiment } from "../dist/study/drill/simulateExperiment.js";
+import { listSweepPoints, runParameterSweep } from "../dist/study/sweep/parameterSweep.js";
 
 /** Enough replications for a chart. The commands use more. */
 const OPTIONS = { method: "crude", replications: 200, mttfEvents: 2_000 };

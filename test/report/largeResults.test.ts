@@ -16,7 +16,7 @@ import { buildServiceStackReport } from "../../src/report/html/stackReport.js";
 import { buildSweepReport } from "../../src/report/html/sweepReport.js";
 import type { StackResult } from "../../src/results/serviceStackResult.js";
 import type { SweepResult } from "../../src/results/sweepResultSchema.js";
-import { listSweepPoints } from "../../src/study/compare/parameterSweep.js";
+import { listSweepPoints } from "../../src/study/sweep/parameterSweep.js";
 import { readAppendices } from "./html/reportHelpers.js";
 import { estimateAround, missedObjectivesResult, simulatedResult } from "./sampleResults.js";
 

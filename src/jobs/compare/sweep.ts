@@ -5,12 +5,9 @@ import { toNamedRunResults } from "../../results/namedRunResults.js";
 import type { SweepAxis, SweepCoordinates, SweepResult } from "../../results/sweepResultSchema.js";
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
-import {
-  listSweepPoints,
-  runParameterSweep,
-  type SweepPointDesignOrProblems,
-} from "../../study/compare/parameterSweep.js";
+import type { SweepPointDesignOrProblems } from "../../study/compare/designOrProblems.js";
 import type { SolverRunOptions } from "../../study/method/solverRunOptions.js";
+import { listSweepPoints, runParameterSweep } from "../../study/sweep/parameterSweep.js";
 import type { JobOutcome } from "../jobOutcome.js";
 
 /** The maximum number of sweep points. With more, the JSON would exceed the maximum string length. */

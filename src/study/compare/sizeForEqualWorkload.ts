@@ -12,7 +12,7 @@ import {
   countNeededNodes,
   type EqualWorkloadSizing,
 } from "./clusterCountForWorkload.js";
-import type { SweepPointDesignOrProblems } from "./parameterSweep.js";
+import type { SweepPointDesignOrProblems } from "./designOrProblems.js";
 
 /** Resolves a design from the given scenario and flags, with these overrides on top. */
 export type DesignFromOverridesFn = (overrides: ScenarioOverrides) => SweepPointDesignOrProblems;

@@ -6,7 +6,7 @@ import { formatSweepDetails, formatSweepText } from "../../../report/comparison/
 import { createJsonFormatter } from "../../../results/json.js";
 import { getSweepResultSchema, type SweepAxis } from "../../../results/sweepResultSchema.js";
 import type { ComparedScenario } from "../../../study/compare/comparedScenario.js";
-import type { SweepPointDesignOrProblems } from "../../../study/compare/parameterSweep.js";
+import type { SweepPointDesignOrProblems } from "../../../study/compare/designOrProblems.js";
 import { SWEEP_EVENT_BUDGETS } from "../../../study/method/solverRunOptions.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../../flags/evaluationMethodFlags.js";

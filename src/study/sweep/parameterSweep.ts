@@ -1,23 +1,23 @@
-import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import { countDefaultsOfAll } from "../../results/assumptionSchemas.js";
 import type { ClusterOrStackResult } from "../../results/comparableResult.js";
 import type { SweepAxis, SweepCoordinates, SweepPoint, SweepResult } from "../../results/sweepResultSchema.js";
-import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { reportDroppedValues } from "../droppedValues/reportDroppedValues.js";
-import { evaluateDesignWithSolver } from "../evaluateDesign.js";
-import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
-import type { SolverRunOptions } from "../method/solverRunOptions.js";
-import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
 import {
   type ComparedScenario,
   evaluateComparedStack,
   isCluster,
   type ResultOf,
   warnOfUnmodeledSiteLoss,
-} from "./comparedScenario.js";
-import { describeDomainLoss } from "./domainLoss.js";
-import { chooseSolverUnlessTimedOut } from "./evaluateClusters.js";
+} from "../compare/comparedScenario.js";
+import type { SweepPointDesignOrProblems } from "../compare/designOrProblems.js";
+import { describeDomainLoss } from "../compare/domainLoss.js";
+import { chooseSolverUnlessTimedOut } from "../compare/evaluateClusters.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { reportDroppedValues } from "../droppedValues/reportDroppedValues.js";
+import { evaluateDesignWithSolver } from "../evaluateDesign.js";
+import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
+import type { SolverRunOptions } from "../method/solverRunOptions.js";
+import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
 
 /** Lists every combination of the varied values, with the last name changing fastest. */
 export const listSweepPoints = (vary: readonly SweepAxis[]): SweepCoordinates[] =>
@@ -25,11 +25,6 @@ export const listSweepPoints = (vary: readonly SweepAxis[]): SweepCoordinates[] 
     (points, { name, values }) => points.flatMap((point) => values.map((value) => ({ ...point, [name]: value }))),
     [{}],
   );
-
-/** The query at one point of a sweep, or the problems that prevent it. */
-export type SweepPointDesignOrProblems<Query extends ComparedScenario = ScenarioWithDesign> =
-  | Query
-  | { readonly problems: readonly Problem[] };
 
 const evaluateCellTask = registerTaskFunction(
   "cell",

@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { parseSweepAxisFlags } from "../../src/cli/flags/sweepAxisFlags.js";
-import { InputError } from "../../src/input/diagnostics/inputError.js";
-import { listSweepPoints } from "../../src/study/compare/parameterSweep.js";
-import { runHasim } from "../cli/runCli.js";
+import { parseSweepAxisFlags } from "../../../src/cli/flags/sweepAxisFlags.js";
+import { InputError } from "../../../src/input/diagnostics/inputError.js";
+import { listSweepPoints } from "../../../src/study/sweep/parameterSweep.js";
+import { runHasim } from "../../cli/runCli.js";
 
 const files = {
   "x.yaml": [
