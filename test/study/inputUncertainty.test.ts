@@ -5,7 +5,7 @@ import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import { listDefaultsUsedByDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
-import { analyzeInputUncertainty } from "../../src/study/presetUncertaintyAnalysis.js";
+import { analyzeInputUncertainty } from "../../src/study/whatMattersMost/presetUncertaintyAnalysis.js";
 import { runHasim } from "../cli/runCli.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 

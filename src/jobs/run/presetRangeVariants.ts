@@ -7,8 +7,8 @@ import { summarizePresetValue } from "../../input/presets/summarizePresetValue.j
 import { listArgumentsForDefault } from "../../scenario/argumentsForDefault.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { listDefaultsUsedByDesign } from "../../study/evaluateDesign.js";
-import type { PresetRange, PresetRangeVariants } from "../../study/presetUncertaintyAnalysis.js";
 import type { RangeEnd, VariedDefault } from "../../study/whatMattersMost/findWhatMattersMost.js";
+import type { PresetRange, PresetRangeVariants } from "../../study/whatMattersMost/presetUncertaintyAnalysis.js";
 import { type ParsedValidScenario, resolveDesignOrThrow } from "../requests/resolveScenarioDesigns.js";
 import { buildDesignIfValid, listStatedValueVariants, listTimeoutVariants } from "./documentVariants.js";
 import { readSeverities } from "./presetSeverities.js";

@@ -1,19 +1,19 @@
-import { YEAR } from "../input/units/timeConstants.js";
-import { maxBy, unique } from "../kernel/collections.js";
-import type { RunResult } from "../results/runResult.js";
-import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
-import { isOutOfTime, type SolverRunOptions } from "./method/solverRunOptions.js";
-import { hasLargeStateVector } from "./method/stateSpaceSize.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { maxBy, unique } from "../../kernel/collections.js";
+import type { RunResult } from "../../results/runResult.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
+import { hasLargeStateVector } from "../method/stateSpaceSize.js";
 import {
   createDowntimeProbe,
   type DowntimeComparison,
   type DowntimeProbe,
   isWorthRefining,
-} from "./sensitivity/downtimeProbe.js";
-import { estimateFactorRange, predictExtremeFactor, RANGE_LEVEL } from "./sensitivity/downtimeRange.js";
-import { isReportable, isSimulated } from "./sensitivity/downtimeReadings.js";
-import type { PresetEffects, Severities } from "./sensitivity/presetResponse.js";
-import { findWhatMattersMost, type VariantFactory, type VariedInputs } from "./whatMattersMost/findWhatMattersMost.js";
+} from "../sensitivity/downtimeProbe.js";
+import { estimateFactorRange, predictExtremeFactor, RANGE_LEVEL } from "../sensitivity/downtimeRange.js";
+import { isReportable, isSimulated } from "../sensitivity/downtimeReadings.js";
+import type { PresetEffects, Severities } from "../sensitivity/presetResponse.js";
+import { findWhatMattersMost, type VariantFactory, type VariedInputs } from "./findWhatMattersMost.js";
 
 /** A default, and the query with that default at the unfavorable end of its range. */
 interface WorstCasePreset {
