@@ -1,7 +1,5 @@
-import { type ClusterDesign, rebuildsServer } from "../architectures/architecture.js";
+import type { ClusterDesign } from "../architectures/architecture.js";
 import { buildClusterDesign } from "../architectures/registry.js";
-import { autoFailoverSuccessProbability } from "../cluster/replication/replicationSection.js";
-import type { AssumedDefault } from "../input/presets/assumedDefault.js";
 import { getOrCompute, lazily } from "../kernel/memoize.js";
 import { complementEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { withDerivedMetrics } from "../metrics/metricRegistry.js";
@@ -22,12 +20,14 @@ import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { assessSystem } from "./assessment/assessSystem.js";
 import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
-import { anyFailureNeedsBackupRestore, computeAnnualCost } from "./cost/annualCost.js";
+import { computeAnnualCost } from "./cost/annualCost.js";
 import { listDefaultPricesOfDesign } from "./cost/defaultPrices.js";
 import { evaluateRpo } from "./dataLoss/evaluateRpo.js";
 import { warnOfUnstatedLag } from "./dataLoss/unstatedLag.js";
 import { summarizeDataThreats } from "./dataThreats/summarizeDataThreats.js";
+import { simulateSiteFailover, summarizeClusterLayout } from "./design/siteLayoutAndFailoverTimes.js";
 import { evaluateStorageGroups } from "./design/storageGroups.js";
+import { listDefaultsUsedByDesign } from "./design/usedDefaults.js";
 import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "./environment/removeEnvironmentOutages.js";
 import { splitClusterDowntime } from "./forecast/clusterForecast.js";
 import { forecastProductionDowntime } from "./forecast/productionForecast.js";
@@ -38,8 +38,7 @@ import { warnOfEpisodeFallback } from "./method/episodeMethod.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "./method/solverRunOptions.js";
 import { doubtTargetsBeyondPlatform } from "./platform/doubtBeyondPlatform.js";
 import { settleDegradedTime } from "./platform/evictionStall.js";
-import { simulateSiteFailover, summarizeClusterLayout } from "./siteLayoutAndFailoverTimes.js";
-import { evaluateSiteLoss, listSiteLossDefaults } from "./siteLoss/evaluateSiteLoss.js";
+import { evaluateSiteLoss } from "./siteLoss/evaluateSiteLoss.js";
 import { listUnusedClusterInputs } from "./unusedInputs/clusterInputs.js";
 import { withUnusedInputs } from "./unusedInputs/findUnusedInputs.js";
 import { warnIfRtoRpoMetOnlyPerYear } from "./warnings/ambiguousInputWarnings.js";
@@ -238,28 +237,4 @@ function warnOfSlowRerouting({ objectives }: Scenario, { model }: ClusterDesign)
     code: "rerouting-exceeds-rto",
     text,
   }));
-}
-
-/** The backup defaults that are used only when a server is rebuilt from its backup. */
-const REBUILD_DEFAULTS = ["backup.declare", "backup.provision", "backup.restore"];
-
-/** Lists the defaults that this design actually uses. */
-export function listDefaultsUsedByDesign(scenario: Scenario, design: ClusterDesign): Scenario["assumptions"] {
-  const { assumptions, spec } = scenario;
-  const { recoveryPoint, model } = design;
-  const hasSpares = model.services.marked && spec.nodes > model.services.count;
-  const isRebuilt = rebuildsServer(design);
-  const unused = isRebuilt ? ["takeover", "coverage", "manualRecovery"] : [];
-  if (!isRebuilt)
-    unused.push(...(anyFailureNeedsBackupRestore(scenario, { recoveryPoint }) ? REBUILD_DEFAULTS : ["backup"]));
-  if (!hasSpares) unused.push("standby");
-  // Voting members monitor one another continuously, so they have no latent failures.
-  if (recoveryPoint === "replicas") unused.push("standby.latent");
-  if (autoFailoverSuccessProbability(spec) === 1) unused.push("manualRecovery");
-  if (unused.includes("manualRecovery") || spec.nodes === 1) unused.push("takeoverFailed");
-  if (spec.nodes === 1) unused.push("survivorsFailWhileDown");
-  if (scenario.state === "stateless") unused.push("site.destroys");
-  const own = assumptions.filter(({ what }) => !unused.some((name) => what === name || what.startsWith(`${name}.`)));
-  const isNew = ({ what }: AssumedDefault): boolean => own.every((other) => other.what !== what);
-  return [...own, ...listSiteLossDefaults({ scenario, design }).filter(isNew)];
 }

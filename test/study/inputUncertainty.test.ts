@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { rackClusterScenario } from "../../bench/sizes.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
-import { listDefaultsUsedByDesign } from "../../src/study/evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../../src/study/design/usedDefaults.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { analyzeInputUncertainty } from "../../src/study/whatMattersMost/presetUncertaintyAnalysis.js";
 import { runHasim } from "../cli/runCli.js";

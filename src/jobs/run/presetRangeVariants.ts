@@ -6,7 +6,7 @@ import { overridePreset, type PresetCatalog } from "../../input/presets/catalog.
 import { summarizePresetValue } from "../../input/presets/summarizePresetValue.js";
 import { listArgumentsForDefault } from "../../scenario/argumentsForDefault.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
-import { listDefaultsUsedByDesign } from "../../study/evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../../study/design/usedDefaults.js";
 import type { RangeEnd, VariedDefault } from "../../study/whatMattersMost/findWhatMattersMost.js";
 import type { PresetRange, PresetRangeVariants } from "../../study/whatMattersMost/presetUncertaintyAnalysis.js";
 import { type ParsedValidScenario, resolveDesignOrThrow } from "../requests/resolveScenarioDesigns.js";

@@ -25,7 +25,7 @@ import type {
   FaultInjectionTrialResult,
   InjectedFaultResult,
 } from "../../solvers/simulation/drill/faultInjectionSimulator.js";
-import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../design/usedDefaults.js";
 import type { ProgressCallback } from "../method/solverRunOptions.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 import { PLATFORM_UNMODELED_WARNING_CODE } from "../platform/platformPartitionBehavior.js";

@@ -10,7 +10,7 @@ import type { StackResult } from "../../results/serviceStackResult.js";
 import { ENVIRONMENT_SERVICE_DESCRIPTION } from "../../results/serviceStackResult.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { listDefaultPrices } from "../cost/defaultPrices.js";
-import { listDefaultsUsedByDesign } from "../evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../design/usedDefaults.js";
 import { isEnvironmentService, listTargetsWithoutEnvironment } from "../forecast/stackForecast.js";
 import { listAmbiguousInputWarnings } from "../warnings/ambiguousInputWarnings.js";
 import { listScenarioSectionWarnings, OVERRIDDEN_SETTING_WARNING_CODE } from "../warnings/resultWarnings.js";

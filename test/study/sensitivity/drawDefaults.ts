@@ -5,7 +5,7 @@ import { scaleDurations } from "../../../src/input/units/scaleDurations.js";
 import { buildDesignIfValid } from "../../../src/jobs/run/documentVariants.js";
 import type { RunRequest } from "../../../src/jobs/run.js";
 import type { ScenarioWithDesign } from "../../../src/study/design/scenarioWithDesign.js";
-import { listDefaultsUsedByDesign } from "../../../src/study/evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../../../src/study/design/usedDefaults.js";
 
 /** Draws log-uniformly. A range from zero has half of its draws below the assumed value, uniformly. */
 function drawNumber([low, value, high]: number[], u: number): number {

@@ -12,7 +12,8 @@ import { spreadOverFailureDomains } from "../../../scenario/spreadOverFailureDom
 import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
-import { evaluateDesign, listDefaultsUsedByDesign } from "../../../study/evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../../../study/design/usedDefaults.js";
+import { evaluateDesign } from "../../../study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { kOutOfNUnavailability, meanFractionOfServicesDown } from "../../designs/kOutOfN.js";
 import { getArchitectureDefaultServices } from "../../designs/servicesPerArchitecture.js";

@@ -1,7 +1,7 @@
 import { findArchitecture } from "../../../../architectures/registry.js";
 import type { AssumedDefault } from "../../../../input/presets/assumedDefault.js";
 import { overridePreset } from "../../../../input/presets/catalog.js";
-import { listDefaultsUsedByDesign } from "../../../../study/evaluateDesign.js";
+import { listDefaultsUsedByDesign } from "../../../../study/design/usedDefaults.js";
 import { buildCandidate } from "../../../designs/buildCandidate.js";
 import { estimateSiteDistance } from "../../../designs/choices/siteDistance.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";

@@ -1,9 +1,9 @@
-import type { ClusterSpec } from "../cluster/clusterSpec.js";
-import type { Distribution } from "../kernel/distributions/distribution.js";
-import { deriveRngKeyFromSeed, NamedRandomStreams } from "../kernel/random/namedStreams.js";
-import { summarizeDurations } from "../metrics/durationStatistics.js";
-import type { ClusterLayout, LayoutFailureDomain, SiteFailoverStep } from "../results/runResult.js";
-import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { ClusterSpec } from "../../cluster/clusterSpec.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../kernel/random/namedStreams.js";
+import { summarizeDurations } from "../../metrics/durationStatistics.js";
+import type { ClusterLayout, LayoutFailureDomain, SiteFailoverStep } from "../../results/runResult.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /**
  * Describes the failure domains that a cluster's nodes are in and the links between racks; null if the scenario
