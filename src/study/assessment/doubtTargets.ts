@@ -2,7 +2,7 @@ import type { Assessment } from "../../results/assessmentSchema.js";
 import type { RunResult } from "../../results/runResult.js";
 import { mapScopes } from "../../scenario/environment/scope.js";
 
-export type JudgedResult = Pick<RunResult, "rto" | "objectives" | "assessment"> & Partial<Pick<RunResult, "rpo">>;
+export type JudgedResult = Pick<RunResult, "rto" | "objectives"> & Partial<Pick<RunResult, "rpo" | "assessment">>;
 
 const doubt = <Judged extends { readonly verdict: string | null }>(judged: Judged): Judged =>
   judged.verdict === "met" ? { ...judged, verdict: "undecided" } : judged;
@@ -36,6 +36,6 @@ export function doubtTargets<Result extends JudgedResult>(
     ...(rto && isAffected("rto") && { rto: doubtWithClasses(rto) }),
     ...(rpo && isAffected("rpo") && { rpo: doubtWithClasses(rpo) }),
     objectives: objectives.map((row) => (isAffected(row.name) ? doubt(row) : row)),
-    assessment: doubtAssessment(assessment, isAffected),
+    ...(assessment && { assessment: doubtAssessment(assessment, isAffected) }),
   };
 }

@@ -84,7 +84,7 @@ type DataLossFigures = Readonly<Record<"missionDataLoss" | "timeToDataLoss", Est
  */
 export function evaluateStorageGroups(
   scenario: Scenario,
-  evaluate: (scenario: Scenario) => RunResult,
+  evaluate: (scenario: Scenario) => Pick<RunResult, "figures">,
 ): { readonly summary: NonNullable<RunResult["storageGroups"]>; readonly figures: RunResult["figures"] } | undefined {
   const { spec, horizon, objectives } = scenario;
   const { storage } = spec;

@@ -9,7 +9,7 @@ import { asksAboutSiteLoss, findWidestLostPlace, type SiteLossSubject } from "./
 import { summarizeDisasterRecovery } from "./summarizeRecovery.js";
 
 /** What the loss of a site adds to the result of a design. */
-interface EvaluatedSiteLoss {
+export interface EvaluatedSiteLoss {
   readonly disasterRecovery: DisasterRecovery | undefined;
   readonly rows: readonly ObjectiveRow[];
   /** Null unless the targets cover the loss and downtime has a price. */

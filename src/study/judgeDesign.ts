@@ -1,0 +1,128 @@
+import type { ClusterDesign } from "../architectures/architecture.js";
+import { buildClusterDesign } from "../architectures/registry.js";
+import { getOrCompute } from "../kernel/memoize.js";
+import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
+import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
+import { resolveServiceHours } from "../objectives/availability.js";
+import { collectMeasuredRecoveryTimes } from "../objectives/empiricalRecoveryTimes.js";
+import { listObjectiveRows } from "../objectives/registry.js";
+import { computeClientReroutingCompliance } from "../objectives/reroutingRtoCompliance.js";
+import { judgeRtoAfterDiskLoss } from "../objectives/rtoAfterDiskLoss.js";
+import { computeRtoResult } from "../objectives/rtoResult.js";
+import { withoutSiteLoss } from "../objectives/siteLoss/siteLossTargets.js";
+import { listModeledDisruptionClasses } from "../objectives/verdict.js";
+import type { RunResult } from "../results/runResult.js";
+import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { evaluateRpo } from "./dataLoss/evaluateRpo.js";
+import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
+import { evaluateStorageGroups } from "./design/storageGroups.js";
+import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "./environment/removeEnvironmentOutages.js";
+import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
+import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "./method/solverRunOptions.js";
+import { doubtTargetsBeyondPlatform } from "./platform/doubtBeyondPlatform.js";
+import type { EvaluatedSiteLoss } from "./siteLoss/evaluateSiteLoss.js";
+import { evaluateSiteLoss } from "./siteLoss/evaluateSiteLoss.js";
+import { listOverloadRows } from "./workload/loadHeadroom.js";
+import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
+
+/** The verdicts on a measured design, and the further figures that they needed. */
+export interface DesignJudgment extends Pick<RunResult, "rto" | "rpo" | "objectives" | "figures" | "storageGroups"> {
+  readonly siteLoss: EvaluatedSiteLoss;
+}
+
+/** The verdicts on a cluster without its environment, and its unavailability per service. */
+export interface ClusterAlone extends DesignJudgment {
+  readonly unavailability: Estimate;
+}
+
+/** Leaves out the targets for a lost site, which is no event of the long-run model. */
+export const withLongRunTargets = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  objectives: withoutSiteLoss(scenario.objectives),
+});
+
+/**
+ * Judges every target of a measured design, in the scope that decides.
+ * @param alone gives the verdicts on the RTO and the RPO, if these targets do not cover the environment.
+ */
+export function judgeDesign(
+  subject: ScenarioWithDesign,
+  metrics: ModelMetrics,
+  options: SolverRunOptions,
+  alone?: ClusterAlone,
+): DesignJudgment {
+  const { design } = subject;
+  const scenario = withLongRunTargets(subject.scenario);
+  const siteLoss = evaluateSiteLoss(subject);
+  const hours = resolveServiceHours(scenario.objectives);
+  const inHours =
+    hours && !repairsOnlyInWorkingHours(scenario)
+      ? scaleDowntimeToServiceHours(hours, metrics.perService.unavailability)
+      : {};
+  const groups = evaluateStorageGroups(scenario, (one) =>
+    measureQuietly(one, buildClusterDesign(one.architecture, one.spec), { ...options, mttfEvents: 1 }),
+  );
+  const figures = { ...metrics.figures, ...groups?.figures, ...metrics.work, ...inHours };
+  const { rto, rpo } = alone ?? judgeRecovery(scenario, design, metrics);
+  const objectives = [
+    ...listObjectiveRows({ ...metrics, figures, rto, rpo }, scenario),
+    ...siteLoss.rows,
+    ...listOverloadRows(scenario, design),
+  ];
+  return { rto, rpo, objectives, figures, siteLoss, ...(groups && { storageGroups: groups.summary }) };
+}
+
+/** Judges the RTO and the RPO on these metrics. */
+function judgeRecovery(
+  scenario: Scenario,
+  design: ClusterDesign,
+  metrics: ModelMetrics,
+): Pick<RunResult, "rto" | "rpo"> {
+  const rto = computeRtoResult(
+    scenario,
+    {
+      ...metrics,
+      isApproximate: metrics.approximation !== undefined,
+      collectEvidence: (time) => collectMeasuredRecoveryTimes(design.model, time),
+      computeRerouting: (time) => computeClientReroutingCompliance(design.model, time, scenario.objectives),
+    },
+    listModeledDisruptionClasses(design.model),
+  );
+  return {
+    rto: rto && judgeRtoAfterDiskLoss(rto, { scenario, design }, scenario.objectives.compliance),
+    rpo: evaluateRpo(scenario, design, metrics),
+  };
+}
+
+/** Limits the effort of a further evaluation to that of a default run, however many runs the main one has. */
+const withDefaultEffort = (options: SolverRunOptions): SolverRunOptions => ({
+  ...options,
+  replications: "auto",
+  maxEvents: Math.min(options.maxEvents, DEFAULT_RUN_OPTIONS.maxEvents),
+  mttfEvents: 1,
+});
+
+/** For the metrics of a design, those of the same cluster without its environment. Metrics may be judged more than once. */
+const measurementsAlone = new WeakMap<ModelMetrics, ModelMetrics>();
+
+/**
+ * Measures and judges the same cluster without its environment.
+ * @param whole the metrics with the environment.
+ */
+export function evaluateClusterAlone(scenario: Scenario, whole: ModelMetrics, given: SolverRunOptions): ClusterAlone {
+  // Without a workload to simulate, the cluster alone needs nothing that episodes lack.
+  const isSolved = whole.solver === "episodes" && Object.keys(whole.work ?? {}).length === 0;
+  const effort = rtoAndRpoExcludeEnvironment(scenario) ? given : withDefaultEffort(given);
+  const options: SolverRunOptions = isSolved ? { ...effort, method: "episodes" } : effort;
+  const cluster = withoutHostingEnvironment(scenario);
+  const design = buildClusterDesign(cluster.architecture, cluster.spec);
+  const metrics = getOrCompute(measurementsAlone, whole, () => measureQuietly(cluster, design, options));
+  const judgment = judgeDesign({ scenario: cluster, design }, metrics, options);
+  return { ...doubtTargetsBeyondPlatform([cluster], judgment), unavailability: metrics.perService.unavailability };
+}
+
+/** Measures a further design, without reporting progress. */
+function measureQuietly(scenario: Scenario, design: ClusterDesign, given: SolverRunOptions): ModelMetrics {
+  const options = { ...given, progress: undefined };
+  return measureDesign(resolveSolverMethod(scenario, design, options), scenario, design, options).metrics;
+}
