@@ -2,6 +2,7 @@ import { isClusterModel } from "../cluster/clusterModel.js";
 import type { ClusterSpec, FailureModeSpec } from "../cluster/clusterSpec.js";
 import type { DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { computeTimeToFirstInterruption, createJobSolver } from "../cluster/training/jobClosedForm.js";
+import { measureRepairLoad } from "../cluster/training/spareServers.js";
 import { DAY, YEAR } from "../input/units/timeConstants.js";
 import { sumBy } from "../kernel/collections.js";
 import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
@@ -28,18 +29,31 @@ const SOLVED_MECHANISMS: ReadonlySet<string> = new Set([
 /** The closed form takes recoveries to be brief: together they last at most this share of a server's time. */
 const MAX_RECOVERY_SHARE = 0.001;
 
-/** Whether a model is a job on identical servers that fail at random and wait for no technician, and nothing else. */
-export function hasJobClosedForm(model: Model): boolean {
+/**
+ * Returns the failure mode whose repairs wait for a single technician, if it is the only one that needs a technician or a
+ * spare, and has no bad weeks. That queue has an exact solution for any repair time.
+ */
+export function findQueuedMode({ classes, crews }: ClusterSpec): FailureModeSpec | undefined {
+  const [mode, other] = classes[0]!.modes.filter(({ needsCrew, recovery }) => needsCrew || recovery === "failover");
+  const isQueued = mode?.needsCrew && mode.recovery === "failover" && (mode.crews ?? crews) === 1;
+  return isQueued && !other && !mode.badWeeks ? mode : undefined;
+}
+
+/**
+ * Whether a model is a job on identical servers that fail at random and wait for no technician, and nothing else.
+ * @param queued a failure mode that may wait all the same, from `findQueuedMode`.
+ */
+export function hasJobClosedForm(model: Model, queued?: FailureModeSpec): boolean {
   if (!isClusterModel(model) || !model.mechanisms.every((name) => SOLVED_MECHANISMS.has(name))) return false;
   const { config, faults } = model.cluster;
   const { restart, classes, standby, crews, takeover } = config;
   if (!restart || classes.length > 1 || standby.factor !== 1 || standby.latent > 0 || config.replay) return false;
   const { modes } = classes[0]!;
-  const isPlain = ({ life, repair, parts, needsCrew, crews: own }: FailureModeSpec): boolean =>
+  const isPlain = ({ name, life, repair, parts, needsCrew, crews: own }: FailureModeSpec): boolean =>
     life.kind === "exponential" &&
     Number.isFinite(life.mean + repair.mean) &&
     parts.count === 1 &&
-    (!needsCrew || (own ?? crews) === Number.POSITIVE_INFINITY);
+    (!needsCrew || name === queued?.name || (own ?? crews) === Number.POSITIVE_INFINITY);
   const recovering = sumBy(
     modes,
     ({ life, detection, recovery, repair }) =>
@@ -56,7 +70,9 @@ const ERRORS = { down: 0.02, waiting: 0.05, manual: 0.25 } as const;
 
 /** Computes the long-run metrics of a job for which `hasJobClosedForm` holds. */
 export function computeJobMetrics(spec: ClusterSpec): ModelMetrics {
-  const { running, useful, checkpointing, waiting, phases, modes } = createJobSolver(spec)(spec.spares ?? 0);
+  const queued = findQueuedMode(spec);
+  const load = { ...measureRepairLoad(spec), ...(queued && { queuedRepair: queued.repair }) };
+  const { running, useful, checkpointing, waiting, phases, modes } = createJobSolver(spec, load)(spec.spares ?? 0);
   const down = Math.max(0, 1 - running);
   // The downtime is off by `error` × `running`, so every figure in proportion to the running time is off by this share.
   const error = ERRORS.down * down + ERRORS.waiting * waiting + ERRORS.manual * phases.manualRecovery!;

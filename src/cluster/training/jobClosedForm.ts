@@ -29,10 +29,9 @@ const RECOVERY_PHASES = ["detection", "failover", "manualRecovery", "capacityLos
  * job up for a mean time D. As in an M/G/∞ queue, none does with probability e^(−ΛD). The job then runs if its restart R
  * has ended since, which has probability E[e^(−ΛR)]. The renewal-reward formula gives the work that it keeps.
  */
-export function createJobSolver(spec: ClusterSpec): (spares: number) => JobSolution {
+export function createJobSolver(spec: ClusterSpec, load = measureRepairLoad(spec)): (spares: number) => JobSolution {
   const { modes } = spec.classes[0]!;
   const workers = spec.nodes - (spec.spares ?? 0);
-  const load = measureRepairLoad(spec);
   const schedule = resolveCheckpointSchedule(spec.checkpoints!, 1 / sumBy(modes, ({ life }) => workers / life.mean));
   const periods = [0, 1].map((weeks) => describeWeeks(spec, workers, weeks));
   const repairLoads = modes.map(({ recovery, repair, life }) =>

@@ -1,4 +1,6 @@
 import { sum, sumBy } from "../../kernel/collections.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { solveMachineRepair } from "../../kernel/math/machineRepair.js";
 import type { ClusterSpec } from "../clusterSpec.js";
 import type { BacklogLevel } from "./repairBacklog.js";
 import { listBacklogLevels } from "./repairBacklog.js";
@@ -11,6 +13,8 @@ export interface RepairLoad {
   readonly crews: number;
   /** How bad weeks make `perServer` vary. Default: it does not. */
   readonly levels?: readonly BacklogLevel[];
+  /** The time of a repair, if repairs queue and all are alike. Without it, a queue is solved for exponential times. */
+  readonly queuedRepair?: Distribution;
 }
 
 /** Sums up a cluster's failure modes. Technicians limit the repairs if most of the repair time needs one. */
@@ -62,15 +66,29 @@ interface SpareShares {
 export function computeSpareShares(
   workers: number,
   spares: number,
-  { perServer, crews, levels = CONSTANT_LOAD }: RepairLoad,
+  { perServer, crews, levels = CONSTANT_LOAD, queuedRepair }: RepairLoad,
 ): SpareShares[] {
-  const solved = levels.map(({ factor }) => solveBirthDeath(workers + spares, spares, factor * perServer, crews));
+  const solved = levels.map(({ factor }) =>
+    queuedRepair
+      ? splitAtSpares(
+          solveMachineRepair(workers + spares, (factor * perServer) / queuedRepair.mean, queuedRepair, crews),
+          spares,
+        )
+      : solveBirthDeath(workers + spares, spares, factor * perServer, crews),
+  );
   return [0, 1].map((weeks) => {
     const average = (key: keyof SpareShares): number =>
       sum(solved.map((one, i) => levels[i]!.shares[weeks]! * one[key]));
     return { withSpare: average("withSpare"), exhausted: average("exhausted"), waiting: average("waiting") };
   });
 }
+
+/** @param broken the probabilities that 0, 1, 2… servers are broken. */
+const splitAtSpares = (broken: readonly number[], spares: number): SpareShares => ({
+  withSpare: sum(broken.slice(0, spares)),
+  exhausted: broken[spares] ?? 0,
+  waiting: sum(broken.slice(spares + 1)),
+});
 
 function solveBirthDeath(servers: number, spares: number, perServer: number, crews: number): SpareShares {
   let [weight, total, withSpare, exhausted, waiting] = [1, 0, 0, 0, 0];

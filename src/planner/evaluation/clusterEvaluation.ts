@@ -6,7 +6,7 @@ import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { takeLowestEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import { computeEpisodeMetrics } from "../../metrics/fromEpisodes.js";
-import { computeJobMetrics, hasJobClosedForm } from "../../metrics/fromJobClosedForm.js";
+import { computeJobMetrics, findQueuedMode, hasJobClosedForm } from "../../metrics/fromJobClosedForm.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
@@ -40,9 +40,20 @@ const lacksCostMetrics = ({ work = {} }: ModelMetrics): boolean =>
 const hasExponentialRepairs = ({ scenario }: ScenarioWithDesign): boolean =>
   scenario.spec.classes.every(({ modes }) => modes.every(({ repair }) => repair.kind === "exponential"));
 
-/** Whether a plan solves a job in closed form: if `run` does, or if it is too large to simulate at every size. */
-export const isSolvedAsJob = ({ scenario, design: { model } }: ScenarioWithDesign): boolean =>
-  prefersJobClosedForm(scenario, model) || (hasLargeStateVector(model) && hasJobClosedForm(model));
+/** If a technician is busy for this share of the time, failures overlap so often that episodes are slow, or refuse the model. */
+const BUSY_SHARE = 0.1;
+
+function hasBusyRepairQueue({ scenario: { spec, downtimeCost }, design }: ScenarioWithDesign): boolean {
+  const mode = spec.checkpoints && findQueuedMode(spec);
+  if (!mode || downtimeCost?.later) return false;
+  return spec.nodes * mode.repair.mean >= BUSY_SHARE * mode.life.mean && hasJobClosedForm(design.model, mode);
+}
+
+/** Whether a plan solves a job in closed form: if `run` does, or if it is too large or too busy to evaluate otherwise at every size. */
+export const isSolvedAsJob = ({ scenario, design }: ScenarioWithDesign): boolean =>
+  prefersJobClosedForm(scenario, design.model) ||
+  (hasLargeStateVector(design.model) && hasJobClosedForm(design.model)) ||
+  hasBusyRepairQueue({ scenario, design });
 
 /**
  * The figures of one cluster. They come from its episodes, or from its Markov chain where that is exact, and otherwise
