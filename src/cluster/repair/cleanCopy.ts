@@ -11,7 +11,7 @@ import { mixture } from "../../kernel/distributions/composite/mixture.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import { listQuadraturePoints } from "../../kernel/math/piecewiseQuadrature.js";
-import { memoize } from "../../kernel/memoize.js";
+import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import { findCleanRestoreSource } from "../backupSchedule.js";
 import type { DataThreatSpec } from "../disruption/dataThreatSections.js";
 import type { DisruptionSpec } from "../disruption/serviceWideDisruptionSpec.js";
@@ -45,6 +45,9 @@ interface Restore {
   readonly to: number;
 }
 
+/** All that an outcome depends on. */
+type KeptCopies = Pick<BackupSpec, "every" | "takes" | "logs" | "snapshots" | "retention" | "immutable" | "success">;
+
 const clampShare = (share: number): number => Math.min(1, Math.max(0, share));
 
 /** A probability below this is a rounding error. */
@@ -57,7 +60,7 @@ const dropRoundingError = (share: number): number => (share < ROUNDING ? 0 : sha
  */
 function listRestores(
   { dwell, destroysBackups }: DataThreatSpec,
-  backup: BackupSpec,
+  backup: KeptCopies,
   kinks: readonly number[] = [],
 ): Restore[] {
   const { every, takes, retention = 0, immutable } = backup;
@@ -91,7 +94,7 @@ const cachedRestores = memoize(
   new WeakMap(),
 );
 
-function computeOutcome(threat: DataThreatSpec, backup: BackupSpec): DataThreatOutcome {
+function computeOutcome(threat: DataThreatSpec, backup: KeptCopies): DataThreatOutcome {
   const restores = listRestores(threat, backup);
   const noCleanCopy = computeNoCleanCopy(restores);
   const restore = cachedRestores(threat)(backup.success ?? 1);
@@ -115,7 +118,7 @@ function computeOutcome(threat: DataThreatSpec, backup: BackupSpec): DataThreatO
     maxRecoveryPoint: restores.reduce((max, { to }) => Math.max(max, to), 0),
     restore,
     downtime,
-    restoresFromOlderThan: (seconds) =>
+    restoresFromOlderThan: memoize((seconds: number) =>
       sumBy(
         listRestores(
           threat,
@@ -124,13 +127,25 @@ function computeOutcome(threat: DataThreatSpec, backup: BackupSpec): DataThreatO
         ),
         ({ weight, from, to }) => weight * (seconds >= to ? 0 : seconds <= from ? 1 : (to - seconds) / (to - from)),
       ),
+    ),
   };
 }
 
-const cachedOutcomes = memoize(
-  (threat: DataThreatSpec) => memoize((backup: BackupSpec) => computeOutcome(threat, backup), new WeakMap()),
-  new WeakMap(),
-);
+/** By the parameters of a threat, because each design of a plan has its own copy of the same one. */
+const outcomesByThreat = new BoundedCache<BoundedCache<DataThreatOutcome>>(32);
+
+const cachedOutcomes = memoize((threat: DataThreatSpec) => {
+  const outcomes = getOrCompute(
+    outcomesByThreat,
+    JSON.stringify(threat),
+    () => new BoundedCache<DataThreatOutcome>(1024),
+  );
+  return memoize((backup: BackupSpec) => {
+    const { every, takes, logs, snapshots, retention, immutable, success = 1 } = backup;
+    const copies: KeptCopies = { every, takes, logs, snapshots, retention, immutable, success };
+    return getOrCompute(outcomes, JSON.stringify(copies), () => computeOutcome(threat, copies));
+  }, new WeakMap());
+}, new WeakMap());
 
 /** Computes what the incidents of a data threat lead to with these backups. */
 export const computeDataThreatOutcome = (threat: DataThreatSpec, backup: BackupSpec): DataThreatOutcome =>

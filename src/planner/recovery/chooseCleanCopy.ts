@@ -3,7 +3,6 @@ import { computeDataThreatOutcome, type DataThreatOutcome } from "../../cluster/
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { DAY } from "../../input/units/timeConstants.js";
 import { maxBy, minBy, sumBy, unique } from "../../kernel/collections.js";
-import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
 import { computeShareWithinRpo } from "../../objectives/dataLoss/dataThreatLosses.js";
 import { findRoughExchangeRate } from "../../scenario/prices/pricesSchema.js";
 import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
@@ -30,9 +29,6 @@ export const leavesCleanCopy = ({ outcome }: CleanCopy, tier: RecoveryTier, age?
   sumTierBytes(tier) === 0 ||
   (age === undefined ? 1 - outcome.noCleanCopy : computeShareWithinRpo(outcome, age)) >= tier.share;
 
-/** Most variations of a plan have the same threat and the same backups. */
-const outcomes = new BoundedCache<DataThreatOutcome>();
-
 /** If no option leaves a clean copy often enough, those whose chance is this close to the best count as equal. */
 const NEAR_BEST = 0.02;
 
@@ -56,13 +52,11 @@ export function chooseCleanCopy(
   const listItems = (backup: BackupSpec) =>
     listBackupProtectionItems(backup, sumBy(stores, sumTierBytes) / 1e12, prices);
   const owned = new Map(listItems(present).map(({ name, quantity }) => [name, quantity]));
-  const threat = JSON.stringify([spec.ransomware, present]);
   const assess = (backup: BackupSpec): CleanCopy => {
     const purchases = listItems(backup)
       .map((item) => ({ ...item, quantity: item.quantity - (owned.get(item.name) ?? 0) }))
       .filter(({ quantity }) => quantity > 0);
-    const key = `${threat} ${backup.retention} ${JSON.stringify(backup.immutable)}`;
-    const outcome = getOrCompute(outcomes, key, () => computeDataThreatOutcome(spec.ransomware!, backup));
+    const outcome = computeDataThreatOutcome(spec.ransomware!, backup);
     return { backup, outcome, purchases, cost: sumBy(purchases, annualize) };
   };
   const today = assess(present);

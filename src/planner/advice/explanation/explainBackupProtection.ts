@@ -223,7 +223,9 @@ function listBreakEvens(choice: Choice): BreakEven[] {
   };
   const [less, more] = buys(best) ? (["below", "above"] as const) : (["above", "below"] as const);
   const rates = best.outcomes.flatMap(({ threat }): BreakEven[] => {
-    const found = search((one, factor) => (one.threat === threat ? factor : 1) * computeExpectedLoss(one, prices));
+    const found = search(
+      (one, factor) => (one.threat.name === threat.name ? factor : 1) * computeExpectedLoss(one, prices),
+    );
     if (!found) return [];
     const value = threat.every.mean / found.factor;
     const text = `If ${DATA_THREAT_LABELS[threat.name]} occurs ${buys(best) ? "less" : "more"} often than once in ${formatRoughDuration(value)}, ${found.advice}.`;

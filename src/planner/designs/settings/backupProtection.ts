@@ -3,7 +3,7 @@ import { computeDataThreatOutcome } from "../../../cluster/repair/cleanCopy.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
 import { exp } from "../../../kernel/math/deterministicMath.js";
-import { memoize } from "../../../kernel/memoize.js";
+import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { costBudgetObjective } from "../../../objectives/costBudget.js";
 import { computeShareWithinRpo } from "../../../objectives/dataLoss/dataThreatLosses.js";
 import { getRecoveryTargetForDisruption } from "../../../objectives/rtoRpoTargets.js";
@@ -24,15 +24,18 @@ import { withBackup } from "./backups.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import type { TunableSetting } from "./tunableSetting.js";
 
-const cachedOptions = memoize(
-  (context: ParsedPlanRequest) =>
-    memoize(
-      (candidate: PlanCandidate) =>
-        listBackupProtectionOptions(candidate, resolveOffer(context.needs, createPlanPresetReader(context))),
-      new WeakMap(),
-    ),
-  new WeakMap(),
-);
+/** Candidates with the same threats, backups and price list share their options. */
+const cachedOptions = memoize((context: ParsedPlanRequest) => {
+  const shared = new Map<string, BackupProtectionOption[]>();
+  return memoize((candidate: PlanCandidate) => {
+    const { spec, prices } = candidate.scenario;
+    const threats = listDataThreats(spec);
+    if (threats.length === 0) return [];
+    return getOrCompute(shared, JSON.stringify([threats, spec.backup, prices.name, candidate.changes.prices]), () =>
+      listBackupProtectionOptions(candidate, resolveOffer(context.needs, createPlanPresetReader(context))),
+    );
+  }, new WeakMap());
+}, new WeakMap());
 
 /** Lists the ways to protect a candidate's data, its current backups first. */
 export const listProtectionOptionsOfCandidate = (
@@ -63,6 +66,9 @@ export function boundDataThreatLoss(candidate: PlanCandidate, requirements: Plan
 
 const sumUnavailability = ({ outcomes }: BackupProtectionOption): number =>
   sumBy(outcomes, ({ incidentsPerYear, downtime }) => (incidentsPerYear * downtime.mean) / YEAR);
+
+const findLeastExternalUnavailability = ({ outageProfile }: PlanCandidate): number =>
+  Math.min(...(outageProfile?.all.map((set) => set.unavailability) ?? [0]));
 
 /** The share of the downtime that the environment leaves which data threats may use. The cluster needs the rest. */
 const DOWNTIME_SHARE = 0.9;
@@ -105,17 +111,39 @@ export function listEligibleProtectionOptions(
   };
   const recovering = narrow(narrow(options, isAffordable), (option) => meetsRecoveryTargets(option, requirements));
   if (availability === undefined) return recovering;
-  const environment = Math.min(...(candidate.outageProfile?.all.map((set) => set.unavailability) ?? [0]));
-  const allowed = 1 - availability - environment;
+  const allowed = 1 - availability - findLeastExternalUnavailability(candidate);
   const least = sumUnavailability(minBy(recovering, sumUnavailability));
   if (least > allowed) return recovering;
   return recovering.filter((option) => sumUnavailability(option) <= Math.max(least, DOWNTIME_SHARE * allowed));
 }
 
 const cachedChoices = memoize(
-  (_: PlanRequirements) => new WeakMap<PlanCandidate, BackupProtectionOption>(),
+  (_: PlanRequirements) =>
+    memoize((_: readonly BackupProtectionOption[]) => new Map<string, BackupProtectionOption>(), new WeakMap()),
   new WeakMap(),
 );
+
+/** Chooses the protection of a candidate's backups. Only a budget or an availability target makes that depend on its design. */
+function chooseProtection(
+  options: readonly BackupProtectionOption[],
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): BackupProtectionOption {
+  const { budget, availability } = requirements.objectives;
+  const { copies, infrastructure } = candidate;
+  const key = [
+    copies,
+    budget !== undefined && infrastructure,
+    availability !== undefined && findLeastExternalUnavailability(candidate),
+  ];
+  return getOrCompute(cachedChoices(requirements)(options), key.join(), () =>
+    findCheapestBackupProtection(
+      listEligibleProtectionOptions(options, candidate, requirements),
+      getBackupLossPrices(candidate, requirements),
+      copies,
+    ),
+  );
+}
 
 /** Keeps backups longer and adds an immutable copy, where a target requires that or it avoids more loss than it costs. */
 export const backupProtectionSetting: TunableSetting = {
@@ -126,15 +154,7 @@ export const backupProtectionSetting: TunableSetting = {
     const { context, requirements, candidate, document } = target;
     const options = listProtectionOptionsOfCandidate(context, candidate);
     if (options.length === 0) return undefined;
-    const choices = cachedChoices(requirements);
-    const best =
-      choices.get(candidate) ??
-      findCheapestBackupProtection(
-        listEligibleProtectionOptions(options, candidate, requirements),
-        getBackupLossPrices(candidate, requirements),
-        candidate.copies,
-      );
-    choices.set(candidate, best);
+    const best = chooseProtection(options, candidate, requirements);
     const rawCopy = asMappingOrEmpty(document.backup).immutable ?? asMappingOrEmpty(document.needs).immutableCopy;
     const change = describeBackupProtectionChange(options[0]!.backup, best.backup, rawCopy);
     return change && { features: change.features, changes: withBackup(target, change.changes) };

@@ -1,4 +1,3 @@
-import type { ClusterDesign } from "../../../architectures/architecture.js";
 import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
 import type { ImmutableCopySpec } from "../../../cluster/repair/backupRetention.js";
 import type { BackupSpec } from "../../../cluster/repair/backupSection.js";
@@ -7,7 +6,7 @@ import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTrack
 import { DAY, YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { listInfrastructureItems } from "../../../study/cost/annualCost.js";
+import { listBackupProtectionItems } from "../../../study/dataThreats/backupProtectionCost.js";
 import { computeCostWeightedOutage, priceDataThreat } from "../../../study/dataThreats/dataLossCost.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { DesignChoice } from "../choices/designChoice.js";
@@ -24,14 +23,13 @@ export interface BackupProtectionOption {
   readonly outcomes: readonly DataThreatOutcome[];
 }
 
-type PricedCluster = { readonly scenario: Scenario; readonly design: Pick<ClusterDesign, "buys" | "recoveryPoint"> };
+type PricedCluster = { readonly scenario: Scenario };
+
+const TERABYTE = 1e12;
 
 /** Prices a cluster's data threats and their protection if it had these backups. */
-export function buildBackupProtectionOption(
-  { scenario, design }: PricedCluster,
-  backup: BackupSpec,
-): BackupProtectionOption {
-  const items = listInfrastructureItems({ ...scenario, spec: { ...scenario.spec, backup } }, design);
+export function buildBackupProtectionOption({ scenario }: PricedCluster, backup: BackupSpec): BackupProtectionOption {
+  const items = listBackupProtectionItems(backup, backup.data.size / TERABYTE, scenario.prices);
   const sumCosts = (...names: string[]): number =>
     sumBy(items, ({ name, quantity, price }) => (names.includes(name) ? quantity * price.amount : 0));
   const immutableCost = sumCosts("immutableVault", "immutableStorage");
