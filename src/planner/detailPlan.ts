@@ -11,7 +11,7 @@ import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { explainDowntimePricing } from "../study/warnings/modelingAssumptionNotes.js";
 import { comparePracticesWithHardware } from "./advice/environment/practicesVersusHardware.js";
 import { listAddedHazards } from "./advice/explanation/addedHazards.js";
-import { estimateBadYear } from "./advice/explanation/candidateResult.js";
+import { estimateBadYear, summarizeCandidate } from "./advice/explanation/candidateResult.js";
 import { explainRecommendation } from "./advice/explanation/explainRecommendation.js";
 import { explainDataSafeguardAssumptions } from "./advice/explanation/explainSafeguards.js";
 import { addMeasure, suggestMeasurement } from "./advice/explanation/nearMiss.js";
@@ -49,9 +49,12 @@ import { type PlanBasis, toSizedPlan } from "./summarizePlan.js";
 
 /** The searches for what would change a recommendation. None has started yet. */
 function prepareSearches(basis: PlanBasis, chosen: CandidateAssessment, progress: ProgressCallback) {
-  const { context, requirements, candidateSet, assessments, nearMiss, summary } = basis;
-  const others = [...(nearMiss ? [nearMiss] : []), ...assessments.filter((assessment) => assessment !== chosen)];
-  const robustness = createRobustnessAnalysis(context, candidateSet.evaluator, requirements, chosen, others);
+  const { context, requirements, candidateSet, ranking, nearMiss, summary } = basis;
+  const listOthers = () => [
+    ...(nearMiss ? [nearMiss] : []),
+    ...ranking.list().filter((assessment) => assessment !== chosen),
+  ];
+  const robustness = createRobustnessAnalysis(context, candidateSet.evaluator, requirements, chosen, listOthers);
   const onProgress = (done: number, total: number) =>
     progress(
       done,
@@ -90,8 +93,8 @@ export function createPlanLookups(basis: PlanBasis, progress: ProgressCallback):
 
 /** Adds all details to a plan's summary: why the choice won, what would change it, and what it assumes. */
 export function detailPlan(basis: PlanBasis, progress: ProgressCallback): PlanResult {
-  const { context, requirements, considered, rejected, chosen, candidateSet, assessments, offered, gaps, exported } =
-    basis;
+  const { context, requirements, considered, rejected, chosen, candidateSet, ranking, offered, gaps, exported } = basis;
+  const assessments = ranking.list();
   const { recommendation: brief, notCovered: _, ...summary } = basis.summary;
   const recommendation = chosen && detailRecommendation(basis, chosen, brief!, progress);
   const displayed = new Set(summary.comparison!.rows.map(({ id }) => id));
@@ -128,7 +131,9 @@ export function detailPlan(basis: PlanBasis, progress: ProgressCallback): PlanRe
       ...addBadYear(option, offered[i]!),
       ...buildOfferedOptionDetails(candidateSet.evaluator, offered[i]!, requirements),
     })),
-    candidates: summary.candidates.map((one, i) => addBadYear(one, assessments[i]!.candidate)),
+    candidates: assessments.map((one) =>
+      addBadYear(summarizeCandidate(candidateSet, one, chosen, requirements), one.candidate),
+    ),
     search: summarizeSearch(considered.length, skipped, assessments),
     pareto: findParetoFront({
       ...candidateSet,
@@ -156,13 +161,13 @@ function detailRecommendation(
   { nearMiss, disasterRecovery, ...summary }: RecommendationSummary,
   progress: ProgressCallback,
 ): NonNullable<PlanResult["recommendation"]> {
-  const { requirements, candidateSet, assessments } = basis;
+  const { requirements, candidateSet, ranking } = basis;
   const { candidate } = chosen;
   const sensitivity = currentTaskPool.submit(downtimeSensitivityTask(candidate.design));
   const searches = prepareSearches(basis, chosen, progress);
   const wouldChangeIf = [...searches.yieldBreakEvens()];
   const insight = sensitivity.result();
-  const others = assessments.filter((assessment) => assessment !== chosen);
+  const others = ranking.list().filter((assessment) => assessment !== chosen);
   const dataSizeBreakEvens = searches.findDataSizeBreakEvens();
   const breakEven = findRecoveryBreakEven(toSizedPlan(basis, candidate));
   const row = basis.summary.comparison!.rows.find(({ id }) => id === candidate.id)!;

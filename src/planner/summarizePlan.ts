@@ -33,6 +33,7 @@ import {
 } from "./advice/explanation/unusedPlanInputs.js";
 import { describeWriteLatency } from "./advice/explanation/writeLatency.js";
 import { compareOptions } from "./advice/options/compareOptions.js";
+import { hasVariant, type OptionRanking, rankOptions } from "./advice/options/rankOptions.js";
 import { listChangesFromCurrent, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
 import { selectShortlist } from "./advice/options/selectShortlist.js";
 import type { SizedPlan } from "./advice/recovery/dataSizeBreakEvens.js";
@@ -43,10 +44,11 @@ import { exportCandidateScenario, parseExportedScenario } from "./designs/export
 import { findClosestExcludedDesign } from "./designs/generateCandidates.js";
 import { findJobCheckpointSchedule } from "./designs/jobCheckpointSchedule.js";
 import type { PlanCandidate } from "./designs/planCandidate.js";
-import { assessCandidate, type CandidateAssessment } from "./judgment/assessCandidate.js";
+import { type CandidateAssessment, computeCandidateCost } from "./judgment/assessCandidate.js";
 import { describeCloseCall } from "./judgment/closeCall.js";
+import { surelyMisses } from "./judgment/sureMisses.js";
 import { listDroppedPlanInputs } from "./request/droppedRequestValues.js";
-import { type CandidatesWithEvaluator, rankByTotalCost } from "./search/candidateSet.js";
+import type { CandidatesWithEvaluator } from "./search/candidateSet.js";
 import type { Choice } from "./search/choose.js";
 import { countOwnedServers } from "./search/currentDeployment.js";
 import type { PlanProblem } from "./search/planProblem.js";
@@ -59,8 +61,7 @@ export interface PlanBasis extends SearchOutcome {
   readonly summary: PlanSummary;
   /** The clusters that the plan lists. */
   readonly candidateSet: CandidatesWithEvaluator;
-  /** Their assessments, in the order of `summary.candidates`. */
-  readonly assessments: readonly CandidateAssessment[];
+  readonly ranking: OptionRanking;
   /** The candidates of `summary.options`. */
   readonly offered: readonly PlanCandidate[];
   readonly nearMiss: CandidateAssessment | null;
@@ -78,12 +79,9 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
   const { evaluator } = space;
   const nearMiss = chosen && findNearMiss(space, chosen, requirements);
   const candidateSet = selectShortlist(outcome, nearMiss);
-  const assess = (candidate: PlanCandidate) =>
-    candidate.id === chosen?.candidate.id ? chosen : assessCandidate(evaluator, candidate, requirements);
-  const assessments = [...rankByTotalCost(candidateSet, requirements)].map(assess);
-  // It has won any tie, so it comes before the other feasible candidates.
-  const firstFeasible = assessments.findIndex(({ feasible }) => feasible);
-  if (chosen) assessments.splice(firstFeasible, 0, ...assessments.splice(assessments.indexOf(chosen), 1));
+  const ranking = rankOptions(candidateSet, requirements, chosen);
+  const mayQualify = (cluster: PlanCandidate): boolean => !surelyMisses(cluster, requirements);
+  const assessments = ranking.list(mayQualify);
   const infeasibility = chosen
     ? null
     : explainInfeasibility(
@@ -107,7 +105,10 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
   const factors = chosen ? findDecidingFactors(candidateSet, chosen, requirements) : [];
   const others = assessments.filter((assessment) => assessment !== chosen);
   const recommendation = chosen && summarizeRecommendation(outcome, candidateSet, chosen, others, factors, nearMiss);
-  const closest = assessments.find(({ candidate }) => candidate.id === obstacle?.relaxations[0]?.to) ?? nearMiss;
+  const relaxedTo = obstacle?.relaxations[0]?.to;
+  const closest =
+    ranking.list((cluster) => hasVariant(cluster, relaxedTo)).find(({ candidate }) => candidate.id === relaxedTo) ??
+    nearMiss;
   const mentioned = [
     ...factors.flatMap(({ rival }) => rival ?? []),
     ...options.keys(),
@@ -118,6 +119,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     candidateSet,
     requirements,
     considered,
+    ranking,
     assessments,
     chosen,
     mentioned,
@@ -125,20 +127,29 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
   });
   const summarize = (assessment: CandidateAssessment) =>
     summarizeCandidate(candidateSet, assessment, chosen, requirements);
-  const results = new Map(assessments.map((assessment) => [assessment.candidate, summarize(assessment)]));
-  const losesData = [...results.values()].some(({ dataLossCost }) => dataLossCost);
+  const shown = ranking.list(
+    (cluster) => mayQualify(cluster) || comparison.rows.some(({ id }) => hasVariant(cluster, id)),
+  );
+  const hasLossCost = ({ candidate, metrics }: CandidateAssessment) =>
+    computeCandidateCost(candidate, metrics, requirements).dataLoss;
+  const isLossPriced = (requirements.dataLossCost ?? context.base.dataValue) !== undefined;
+  const losesData = isLossPriced && (shown.some(hasLossCost) || ranking.list().some(hasLossCost));
   const explained = listUnusedPlanInputs(context, considered, losesData);
   const subject = chosen?.candidate ?? considered[0];
   const exported = recommendation && parseExportedScenario(context, recommendation.scenario);
   const assessment = chosen && assessRecommendation(evaluator, chosen, requirements, exported!);
-  const dropped = listDroppedPlanInputs(
-    context.request,
-    selectDistinctDesigns([...results.keys(), ...options.keys(), ...considered], subject).map(
-      (candidate) => () => exportCandidateScenario(context, candidate),
-    ),
-    subject?.scenario ?? context.base,
-    [...warnOfUnusedInputs(explained), ...(recommendation?.warnings ?? [])],
-  );
+  // The first design uses most values, and then the others need no ranking.
+  function* yieldDesigns() {
+    if (!subject) return;
+    yield () => exportCandidateScenario(context, subject);
+    const ranked = ranking.list().map(({ candidate }) => candidate);
+    for (const other of selectDistinctDesigns([...ranked, ...options.keys(), ...considered], subject).slice(1))
+      yield () => exportCandidateScenario(context, other);
+  }
+  const dropped = listDroppedPlanInputs(context.request, yieldDesigns(), subject?.scenario ?? context.base, [
+    ...warnOfUnusedInputs(explained),
+    ...(recommendation?.warnings ?? []),
+  ]);
   const unused = [...explained, ...keepDoubtsOfMetTargets(dropped, assessment)];
   const gaps = chosen ? listUncoveredDisruptions({ context, requirements, evaluator, chosen: chosen.candidate }) : [];
   const backupProtection = subject && explainBackupProtection(context, subject, requirements, chosen !== null);
@@ -156,21 +167,21 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     ...(backupProtection && { backupProtection }),
     notCovered: gaps.map((gap) => ({ class: gap.class, label: gap.label })),
     options: [...options].map(([candidate, kinds]) => ({
-      ...(results.get(candidate) ?? summarize(assess(candidate))),
+      ...summarize(ranking.assess(candidate)),
       changes: listChangesFromCurrent(current, candidate),
       is: kinds,
     })),
     comparison: doubtComparedOptions(comparison, unused),
     todayUnfit: current?.reason ?? null,
     obstacle,
-    candidates: [...results.values()],
+    candidates: shown.map(summarize),
     warnings: [
       ...warnOfUnusedInputs(unused),
       ...warnOfUnpricedLicense(context, candidateSet.candidates),
       ...warnOfSlowLinkInAll(context.base, candidateSet.candidates),
     ],
   };
-  return { ...outcome, summary, candidateSet, assessments, offered: [...options.keys()], nearMiss, gaps, exported };
+  return { ...outcome, summary, candidateSet, ranking, offered: [...options.keys()], nearMiss, gaps, exported };
 }
 
 /** Returns a recommendation with all the clusters that its search considered. */

@@ -59,6 +59,7 @@ export interface PlanSummary
   readonly recommendation: RecommendationSummary | null;
   readonly notCovered?: readonly CoverageGap[];
   readonly options: readonly OfferedOptionSummary[];
+  /** At least those that may meet the requirements, and those of the comparison. A result lists the others too. */
   readonly candidates: readonly CandidateSummary[];
 }
 

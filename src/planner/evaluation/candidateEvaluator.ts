@@ -39,7 +39,7 @@ export interface CandidateEvaluator {
    * Returns a candidate's metrics.
    * @param next lists the candidates that may be measured after it, so that workers can solve them meanwhile.
    */
-  measure(candidate: PlanCandidate, next?: () => readonly PlanCandidate[]): CandidateMetrics;
+  measure(candidate: PlanCandidate, next?: () => Iterable<PlanCandidate>): CandidateMetrics;
   /**
    * Estimates how often one service meets a recovery time, as a fraction of disruptions or of years, depending on
    * `compliance`. Without a class, it is that of the worst class.
@@ -89,6 +89,16 @@ export function createCandidateEvaluator(): CandidateEvaluator {
       return lazily(() => task.result());
     });
 
+  function solveAhead(first: PlanCandidate, next: () => Iterable<PlanCandidate>): void {
+    let room = currentTaskPool.lookahead() - 1;
+    if (room < 1) return;
+    startSolving(toPlainCluster(first));
+    for (const other of next()) {
+      startSolving(toPlainCluster(other));
+      if (--room < 1) return;
+    }
+  }
+
   const recoveries = memoize((_: RecoveryResolution) => new Map<unknown, EpisodeSolution | null>());
   const runs = new BoundedCache<ObservedYears>(16);
   const evaluations = new WeakMap<ClusterDesign, ClusterEvaluation>();
@@ -114,9 +124,7 @@ export function createCandidateEvaluator(): CandidateEvaluator {
   return {
     evaluate: (candidate) => evaluate(toPlainCluster(candidate)),
     measure(candidate, next) {
-      if (next && !clusterMetrics.has(candidate.design))
-        for (const other of [candidate, ...next()].slice(0, currentTaskPool.lookahead()))
-          startSolving(toPlainCluster(other));
+      if (next && !clusterMetrics.has(candidate.design)) solveAhead(candidate, next);
       return measure(candidate);
     },
     rtoCompliance(candidate, time, compliance, bySimulation) {

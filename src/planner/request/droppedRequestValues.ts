@@ -1,6 +1,7 @@
 // The stated values that the designs of a plan or a purchase do not depend on.
 
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { lazily } from "../../kernel/memoize.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -39,21 +40,27 @@ const READ_BY_PLANNER =
 
 /**
  * Lists the values that none of a plan's designs uses, and the times that the first one drops although they would miss a target.
- * @param designs the recommended one first.
+ * @param designs the recommended one first. The others are read only if it leaves a value unused.
  * @param recommended its scenario, with the targets of the request.
  * @param warnings those that the plan has already.
  */
 export function listDroppedPlanInputs(
   request: RequestWithOverrides,
-  designs: readonly (() => RawScenarioFields)[],
+  designs: IterableIterator<() => RawScenarioFields>,
   recommended: Scenario,
   warnings: readonly ScenarioWarning[],
 ): UnusedInput[] {
-  const probes = designs.map((write) => createDesignProbe(request, write));
+  const first = designs.next();
+  const own = first.done ? [] : [createDesignProbe(request, first.value)];
+  const listOthers = lazily(() => Array.from(designs, (write) => createDesignProbe(request, write)));
+  function* yieldProbes(): Generator<ValueProbe> {
+    yield* own;
+    yield* listOthers();
+  }
   const dropped = listRequestValues(request).filter((value) => {
     if (READ_BY_PLANNER.test(value.path.join("."))) return false;
-    if (listObjectivesMissedBy(value, recommended).length > 0) return isDroppedByAll(value, probes.slice(0, 1));
-    return !isWarnedOf(value, warnings) && isDroppedByAll(value, probes);
+    if (listObjectivesMissedBy(value, recommended).length > 0) return isDroppedByAll(value, own);
+    return !isWarnedOf(value, warnings) && isDroppedByAll(value, yieldProbes());
   });
   return explainDroppedValues(dropped, recommended, "the recommendation does not depend on it");
 }

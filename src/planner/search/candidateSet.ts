@@ -82,10 +82,12 @@ interface Ranked {
  * Yields the candidates, each with its best practices, by total cost; ties go to less downtime, then to the simpler
  * design. Evaluation is lazy: a candidate is measured only after those whose total is below its lower cost bound have
  * been yielded.
+ * @param isWanted is asked just before a cluster is measured. It may come to reject more as the caller learns more.
  */
 export function* rankByTotalCost(
   { candidates, evaluator }: CandidatesWithEvaluator,
   requirements: PlanRequirements,
+  isWanted: (cluster: PlanCandidate) => boolean = () => true,
 ): Generator<PlanCandidate> {
   const pending = candidates.map((candidate, index) => ({
     candidate,
@@ -96,7 +98,10 @@ export function* rankByTotalCost(
   const ranked: Ranked[] = [];
   for (const [i, { candidate: cluster, index, lowerBound }] of pending.entries()) {
     while (ranked[0] && ranked[0].total < lowerBound) yield ranked.shift()!.candidate;
-    evaluator.measure(cluster, () => pending.slice(i + 1).map((entry) => entry.candidate));
+    if (!isWanted(cluster)) continue;
+    evaluator.measure(cluster, function* () {
+      for (const { candidate } of pending.slice(i + 1)) if (isWanted(candidate)) yield candidate;
+    });
     const candidate = chooseCheapestPractices(evaluator, cluster, requirements);
     const metrics = evaluator.measure(candidate);
     const total = meanOrUpperBound(computeCandidateCost(candidate, metrics, requirements).total);

@@ -10,6 +10,7 @@ import type { CandidateAssessment } from "../judgment/assessCandidate.js";
 import { assessCandidate, conservativeTotalCost, listObjectivesMissedUpFront } from "../judgment/assessCandidate.js";
 import { DESIGN_RISKS, type DesignRisk, listAcceptedRisks, listDesignRisks } from "../judgment/designRisks.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
+import { missesByDataThreats } from "../judgment/sureMisses.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import { type PlanRequirements, withoutObjective } from "../request/planRequirements.js";
 import { breakTie, computeTieMargin } from "./breakTie.js";
@@ -98,13 +99,19 @@ export function chooseWithRisks(
   function assessWhileCheaper(clusters: readonly PlanCandidate[]): void {
     const bound = memoize((cluster: PlanCandidate) => boundTotalCost(cluster, requirements));
     const pending = clusters.toSorted((a, b) => bound(a) - bound(b));
+    const mayQualify = (cluster: PlanCandidate): boolean =>
+      !missesByDataThreats(cluster, requirements) &&
+      !clearlyMissesSiteRto(cluster, requirements) &&
+      listObjectivesMissedUpFront(cluster, requirements).length === 0 &&
+      isPlausible(cluster);
     for (const [i, cluster] of pending.entries()) {
       if (bound(cluster) > getLimit()) return;
-      if (clearlyMissesSiteRto(cluster, requirements)) continue;
-      if (listObjectivesMissedUpFront(cluster, requirements).length > 0 || !isPlausible(cluster)) continue;
+      if (!mayQualify(cluster)) continue;
       if (clearlyMissesRto(evaluator, cluster, requirements)) continue;
       progress?.(i, pending.length, () => (best ? formatBestCandidateProgress(best.candidate) : null));
-      evaluator.measure(cluster, () => pending.slice(i + 1));
+      evaluator.measure(cluster, function* () {
+        for (const next of pending.slice(i + 1)) if (bound(next) <= getLimit() && mayQualify(next)) yield next;
+      });
       add(assessCandidate(evaluator, chooseCheapestPractices(evaluator, cluster, requirements), requirements));
     }
   }

@@ -16,6 +16,7 @@ import {
   listObjectivesMissedUpFront,
 } from "../judgment/assessCandidate.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
+import { isNoticedTooLate, missesByDataThreats } from "../judgment/sureMisses.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 import { withOnlyObjective } from "../request/planRequirements.js";
@@ -53,6 +54,12 @@ export function tuneCandidate(
   requirements: PlanRequirements,
   max: number,
 ): CandidateAssessment | null {
+  if (isNoticedTooLate(cluster, requirements)) return null;
+  if (
+    missesByDataThreats(cluster, requirements) &&
+    missesByDataThreats(applyAllTunableSettings(context, cluster, requirements) ?? cluster, requirements)
+  )
+    return null;
   if (
     clearlyMissesSiteRto(cluster, requirements) &&
     clearlyMissesSiteRto(applySettings(context, cluster, requirements, SETTINGS_FOR_DOWNTIME) ?? cluster, requirements)

@@ -139,7 +139,7 @@ export function planStackChanges(
   const designs = request.hasRecovery ? [] : [() => document, () => request.document];
   const unused = [
     ...explained,
-    ...listDroppedPlanInputs(request.request, designs, scenario, warnOfUnusedInputs(explained)),
+    ...listDroppedPlanInputs(request.request, designs.values(), scenario, warnOfUnusedInputs(explained)),
   ];
   const isFullyChecked = unused.every(({ target, wouldMiss }) => !target && !wouldMiss?.length);
   const results = new ChangeSetResults(evaluator, isPriced, isFullyChecked);

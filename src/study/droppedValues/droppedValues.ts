@@ -108,7 +108,7 @@ export function createValueProbe(findSource: () => ScenarioSource | undefined): 
 }
 
 /** Checks whether some of these scenarios drop a value, and none uses it. It stops at the first that does. */
-export function isDroppedByAll(value: StatedValue, probes: readonly ValueProbe[]): boolean {
+export function isDroppedByAll(value: StatedValue, probes: Iterable<ValueProbe>): boolean {
   let isDropped = false;
   for (const probe of probes) {
     const use = probe(value);

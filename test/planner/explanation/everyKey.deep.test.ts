@@ -177,7 +177,7 @@ function evaluateAll(document: unknown) {
     return [tested.id, feasible, computeCandidateCost(tested, metrics, requirements).total.high];
   });
   const designs = candidates.map((candidate) => () => exportCandidateScenario(context, candidate));
-  const dropped = () => listDroppedPlanInputs(context.request, designs, context.base, []);
+  const dropped = () => listDroppedPlanInputs(context.request, designs.values(), context.base, []);
   return {
     dropped,
     figures: JSON.stringify(figures),

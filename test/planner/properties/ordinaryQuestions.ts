@@ -268,7 +268,8 @@ function checkSiteLoss({ recommendation }: PlanSummary) {
  */
 export function checkQuestion(question: Question) {
   const outcome = search(question);
-  const plan = summarizePlan(outcome).summary;
+  const { summary: plan, ranking } = summarizePlan(outcome);
+  const options = ranking.list();
   const chosen = plan.candidates.find(({ id }) => id === plan.recommendation?.candidate.id);
   const violations = [
     ...checkAnswer(question, plan),
@@ -282,7 +283,7 @@ export function checkQuestion(question: Question) {
   ];
   return {
     violations,
-    options: plan.candidates.length,
-    fallbacks: plan.candidates.filter(({ fallback }) => fallback).length,
+    options: options.length,
+    fallbacks: options.filter(({ metrics }) => metrics.fallback).length,
   };
 }

@@ -19,19 +19,27 @@ import {
   listObjectivesMissedUpFront,
 } from "../../judgment/assessCandidate.js";
 import { withOperatingPractices } from "../../judgment/practiceVariants.js";
+import { surelyMisses } from "../../judgment/sureMisses.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import { listStatedObjectives, withOnlyObjective } from "../../request/planRequirements.js";
-import { type CandidatesWithEvaluator, estimateTotalAnnualCost } from "../../search/candidateSet.js";
+import {
+  boundTotalCost,
+  type CandidatesWithEvaluator,
+  estimateTotalAnnualCost,
+  rankByTotalCost,
+} from "../../search/candidateSet.js";
 import { applyAllTunableSettings } from "../../search/tuneSettings.js";
 import { extractCandidateIdentity } from "../explanation/candidateResult.js";
 import { describeRecoveries, describeRecoveryTargets } from "../recovery/describeRecoveries.js";
+import type { OptionRanking } from "./rankOptions.js";
 
 interface ComparisonQuery {
   readonly candidateSet: CandidatesWithEvaluator;
   readonly requirements: PlanRequirements;
   /** All clusters of the search, including those that it eliminated. */
   readonly considered: readonly PlanCandidate[];
-  /** The candidates that were evaluated in full, lowest total cost first. */
+  readonly ranking: OptionRanking;
+  /** The candidates that may meet the requirements, lowest total cost first. */
   readonly assessments: readonly CandidateAssessment[];
   readonly chosen: CandidateAssessment | null;
   /** Other candidates that the plan's text refers to. */
@@ -57,10 +65,14 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
   const runnerUp = assessments.find(
     ({ candidate, feasible }) => feasible && chosen && !hasSameShape(candidate, chosen.candidate),
   );
-  const all = [...representatives, ...mentioned.map((other) => assess(query, other)), ...(runnerUp ? [runnerUp] : [])];
+  const all = [
+    ...representatives,
+    ...mentioned.map((other) => query.ranking.assess(other)),
+    ...(runnerUp ? [runnerUp] : []),
+  ];
   // What a requirement costs shows only beside a design as small as the one that would do without it.
   for (const other of query.cheapest)
-    if (all.every(({ candidate }) => candidate.nodes > other.nodes)) all.push(assess(query, other));
+    if (all.every(({ candidate }) => candidate.nodes > other.nodes)) all.push(query.ranking.assess(other));
   const baseline = findDoNothingBaseline(query, representatives);
   const listed = baseline ? [...all, baseline] : all;
   const distinct = listed.filter(
@@ -92,19 +104,11 @@ function findDoNothingBaseline(
   if (!best?.practices?.length) return undefined;
   const alike = query.considered.filter((candidate) => hasSameShape(candidate, best));
   const cheapest = minBy([getCandidateBeforePractices(best), ...alike], ({ infrastructure }) => infrastructure);
-  return assess(query, withOperatingPractices(cheapest));
+  return query.ranking.assess(withOperatingPractices(cheapest));
 }
 
 const hasSameShape = (candidate: PlanCandidate, other: PlanCandidate): boolean =>
   candidate.architecture === other.architecture && candidate.nodes === other.nodes;
-
-/** Returns the plan's own assessment of a candidate, or else a new one. */
-const assess = (
-  { candidateSet, assessments, requirements }: ComparisonQuery,
-  candidate: PlanCandidate,
-): CandidateAssessment =>
-  assessments.find((assessment) => assessment.candidate.id === candidate.id) ??
-  assessCandidate(candidateSet.evaluator, candidate, requirements);
 
 const countMissedObjectives = ({ misses, unclear }: CandidateAssessment): number =>
   unclear ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
@@ -119,27 +123,37 @@ function findBestOfStrategy(
 ): CandidateAssessment | undefined {
   const { candidateSet, requirements, assessments, chosen } = query;
   // A second facility that nobody asked for, and that cannot win, is priced among the risks that are not covered.
-  const evaluated = assessments.filter(
-    ({ candidate }) =>
-      candidate.strategy === strategy &&
-      !(candidate.isWide && chosen && candidate.infrastructure > conservativeTotalCost(chosen, requirements)),
-  );
-  const feasible = evaluated.find((assessment) => assessment.feasible);
+  const isOption = (candidate: PlanCandidate): boolean =>
+    candidate.strategy === strategy &&
+    !(candidate.isWide && chosen && candidate.infrastructure > conservativeTotalCost(chosen, requirements));
+  const feasible = assessments.find((assessment) => assessment.feasible && isOption(assessment.candidate));
   if (feasible) return feasible;
-  // The search has evaluated only the cheap ways to add HA to DR, whose weaker recovery would make an unfair rival.
-  const addsHa = strategy === "ha+dr" && chosen?.candidate.strategy === "dr";
-  const candidates = [
-    ...evaluated.map(({ candidate }) => candidate),
-    ...(evaluated.length === 0 || addsHa ? listEliminated(query, strategy) : []),
-  ];
   const withPractices = (candidate: PlanCandidate, own = candidate.practices) =>
-    assess(query, withOperatingPractices(candidate, chosen ? chosen.candidate.practices : own));
+    query.ranking.assess(withOperatingPractices(candidate, chosen ? chosen.candidate.practices : own));
   const total = ({ candidate }: CandidateAssessment) => estimateTotalAnnualCost(candidateSet, candidate, requirements);
   // Without a recommendation, a tie goes to the option that a relaxation leads to.
   const rank = ({ candidate }: CandidateAssessment) => (!chosen && query.mentioned.includes(candidate) ? 0 : 1);
-  const [best] = candidates
-    .map((candidate) => withPractices(candidate))
-    .sort((a, b) => countMissedObjectives(a) - countMissedObjectives(b) || rank(a) - rank(b) || total(a) - total(b));
+  const compare = (a: CandidateAssessment, b: CandidateAssessment): number =>
+    countMissedObjectives(a) - countMissedObjectives(b) || rank(a) - rank(b) || total(a) - total(b);
+  let best: CandidateAssessment | undefined;
+  const consider = (candidate: PlanCandidate): void => {
+    const other = withPractices(candidate);
+    if (!best || compare(other, best) < 0) best = other;
+  };
+  const mayBeBetter = (cluster: PlanCandidate): boolean => {
+    if (!best) return true;
+    const mayWinTie = chosen
+      ? boundTotalCost(withOperatingPractices(cluster, chosen.candidate.practices), requirements) <= total(best)
+      : query.mentioned.some((other) => getCandidateBeforePractices(other) === cluster);
+    const missed = Math.max(1, countMissedObjectives(best));
+    return !surelyMisses(cluster, requirements, mayWinTie ? missed + 1 : missed);
+  };
+  const ofStrategy = { ...candidateSet, candidates: candidateSet.candidates.filter(isOption) };
+  for (const candidate of rankByTotalCost(ofStrategy, requirements, mayBeBetter))
+    if (isOption(candidate)) consider(candidate);
+  // The search has evaluated only the cheap ways to add HA to DR, whose weaker recovery would make an unfair rival.
+  const addsHa = strategy === "ha+dr" && chosen?.candidate.strategy === "dr";
+  if (!best || addsHa) for (const candidate of listEliminated(query, strategy)) consider(candidate);
   if (!best || strategy !== "dr" || !candidateSet.tuningContext || best.candidate.untuned) return best;
   // Fresher backups are cheap, and DR without them would be an unfair rival.
   const cluster = getCandidateBeforePractices(best.candidate);
@@ -161,7 +175,9 @@ function listEliminated(
     )
     .sort((a, b) => a.infrastructure - b.infrastructure);
   if (small.length === 0) return [];
-  const best = minBy(small, (candidate) => listObjectivesMissedUpFront(candidate, requirements).length);
+  const countMisses = (candidate: PlanCandidate): number => listObjectivesMissedUpFront(candidate, requirements).length;
+  // Counting may take a drill, so the first without a miss ends the search.
+  const best = small.find((candidate) => countMisses(candidate) === 0) ?? minBy(small, countMisses);
   // Without a standby the repair contract decides the downtime, so each one is tried.
   const alike = small.filter((other) => hasSameShape(other, best) && other.settings === best.settings);
   return best.nodes === 1

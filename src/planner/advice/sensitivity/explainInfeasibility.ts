@@ -27,6 +27,7 @@ import { assessCandidate } from "../../judgment/assessCandidate.js";
 import { createCandidateWithMetrics } from "../../judgment/metricsForObjectiveChecks.js";
 import { chooseCheapestPractices, withOperatingPractices } from "../../judgment/practiceVariants.js";
 import { toSentence } from "../../judgment/sentences.js";
+import { missesByDataThreats, surelyMisses } from "../../judgment/sureMisses.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import {
   listStatedObjectives,
@@ -181,12 +182,13 @@ function countExcluded(
 ): InfeasibilityReport["excludes"][number] {
   const alone = withOnlyObjective(requirements, objective);
 
-  const excluded = candidates
+  const open = candidates.filter((candidate) => !surelyMisses(candidate, alone));
+  const excluded = open
     .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
     .map((candidate) => assessCandidate(evaluator, candidate, alone))
     .filter(({ feasible }) => !feasible);
   const unclear = excluded.filter((assessment) => assessment.unclear).length;
-  return { objective, candidates: excluded.length - unclear, unclear };
+  return { objective, candidates: candidates.length - open.length + excluded.length - unclear, unclear };
 }
 
 /** Finds the smallest relaxation of one objective that makes a candidate feasible; null if none does. */
@@ -274,8 +276,10 @@ function relaxTime(
   let best: { value: number; candidate: PlanCandidate } | null = null;
   // Ransomware defeats any target unless the backups are protected.
   const protectedSet = addBackupProtectionVariants(candidateSet, at(requirements, MAX_SEARCHED_RTO));
-  for (const candidate of rankByTotalCost(protectedSet, requirements)) {
-    const max: number = best ? best.value / MIN_SPEEDUP.design : MAX_SEARCHED_RTO;
+  const getMax = (): number => (best ? best.value / MIN_SPEEDUP.design : MAX_SEARCHED_RTO);
+  const mayBeFaster = (cluster: PlanCandidate): boolean => !missesByDataThreats(cluster, at(requirements, getMax()));
+  for (const candidate of rankByTotalCost(protectedSet, requirements, mayBeFaster)) {
+    const max = getMax();
     if (max < target) break;
 
     const found: ReturnType<typeof from> = from(candidate, max);

@@ -40,14 +40,14 @@ export interface RobustnessAnalysis {
 /**
  * Varies the assumed defaults and list prices over their plausible ranges, one at a time, to find those that make the
  * recommendation miss a target or lose to one of its nearest rivals.
- * @param others the other assessed candidates, lowest total cost first.
+ * @param listOthers lists the other assessed candidates, lowest total cost first.
  */
 export function createRobustnessAnalysis(
   context: ParsedPlanRequest,
   evaluator: CandidateEvaluator,
   requirements: PlanRequirements,
   { candidate: chosen }: CandidateAssessment,
-  others: readonly CandidateAssessment[],
+  listOthers: () => readonly CandidateAssessment[],
 ): RobustnessAnalysis {
   const probe = new ClusterProbe(evaluator);
   const listLinearVariations = (decision: PlanDecision, rivals: readonly CandidateAssessment[]) => {
@@ -64,7 +64,7 @@ export function createRobustnessAnalysis(
   });
   const listForRivals = lazily(() => {
     const decision = { chosen, evaluator, requirements, judge: findOverturn };
-    const rivals = selectRivals(decision, others);
+    const rivals = selectRivals(decision, listOthers());
     const model = createModelVariations(context, decision, rivals, probe);
     return [...listLinearVariations(decision, rivals), ...model.listForDowntime(), ...model.listForRivalRecovery()];
   });
