@@ -37,7 +37,7 @@ export type DataThreats = { readonly [Name in DataThreatName]?: DataThreatSpec |
 
 /** Lists the data threats that a cluster faces. */
 export const listDataThreats = (spec: DataThreats): DataThreatSpec[] =>
-  DATA_THREAT_NAMES.flatMap((name) => spec[name] ?? []);
+  DATA_THREAT_NAMES.map((name) => spec[name]).filter((threat) => threat !== undefined);
 
 const buildFields = (name: DataThreatName, incidents: string, start: string) => ({
   every: timeToFailureSchema

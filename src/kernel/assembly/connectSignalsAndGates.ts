@@ -43,8 +43,8 @@ function orderHandlers<S, G>(
   pick: (handlers: MechanismHandlers<S, G>) => unknown,
 ): Call[] {
   const rank = ({ name }: NamedMechanismHandlers<S, G>) => (order.includes(name) ? order.indexOf(name) : order.length);
-  const sorted = [...bound].sort((a, b) => rank(a) - rank(b));
-  return sorted.map(({ does: handlers }) => pick(handlers) as Call | undefined).filter((call) => call !== undefined);
+  const listening = bound.filter(({ does: handlers }) => pick(handlers) !== undefined);
+  return listening.sort((a, b) => rank(a) - rank(b)).map(({ does: handlers }) => pick(handlers) as Call);
 }
 
 const noop = () => {};

@@ -16,6 +16,7 @@ import {
   listObjectivesMissedUpFront,
 } from "../judgment/assessCandidate.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
+import { listSiteLossMisses } from "../judgment/siteLossJudgment.js";
 import { isNoticedTooLate, missesByDataThreats } from "../judgment/sureMisses.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
@@ -72,6 +73,7 @@ export function tuneCandidate(
   );
   if (applicable.length === 0 || !coversAllMisses(applicable, missedUpFront)) return null;
   const tune = (settings: readonly TunableSetting[]) => applySettings(context, cluster, requirements, settings);
+  if (missedUpFront.length > 0 && missesSiteLossIfTuned(context, cluster, requirements, applicable)) return null;
   if (
     missedUpFront.length > 0 &&
     listObjectivesMissedUpFront(tune(applicable) ?? cluster, requirements).some(
@@ -101,6 +103,36 @@ export function tuneCandidate(
   });
   return affordable.length > 0 ? minimizeSettings(affordable, assess, requirements) : null;
 }
+
+/** The first tuned candidate of each design, whatever its repair contract. */
+const tunedDesigns = memoize((_: ParsedPlanRequest) => new Map<string, PlanCandidate>(), new WeakMap());
+
+/**
+ * Whether a cluster misses a target for a lost site even with these settings. No repair contract helps with that, so the
+ * design is built with only one of them.
+ */
+function missesSiteLossIfTuned(
+  context: ParsedPlanRequest,
+  cluster: PlanCandidate,
+  requirements: PlanRequirements,
+  settings: readonly TunableSetting[],
+): boolean {
+  if (!requirements.objectives.lostPlaces?.length) return false;
+  const { changes } = mergeSettings(context, cluster, requirements, settings);
+  const key = describeWithoutContract(cluster) + JSON.stringify(changes);
+  const tuned = getOrCompute(
+    tunedDesigns(context),
+    key,
+    () => applySettings(context, cluster, requirements, settings) ?? cluster,
+  );
+  return listSiteLossMisses(tuned, requirements).length > 0;
+}
+
+const describeWithoutContract = memoize(
+  ({ changes, scenario }: PlanCandidate) =>
+    JSON.stringify([scenario.prices.name, { ...changes, repairContract: undefined }]),
+  new WeakMap(),
+);
 
 /** Whether settings could meet the targets for less than `max`. It is true unless their effect has a known limit. */
 function isWithinReach(
