@@ -7,6 +7,7 @@ import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { assembleRunResult } from "./assembleRunResult.js";
 import { assessSystem } from "./assessment/assessSystem.js";
+import { doubtTargetsBeyondPlatform } from "./assessment/doubtBeyondPlatform.js";
 import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
 import { computeAnnualCost } from "./cost/annualCost.js";
 import { rtoAndRpoExcludeEnvironment } from "./environment/removeEnvironmentOutages.js";
@@ -23,7 +24,6 @@ import type { Measurement } from "./measureDesign.js";
 import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
 import type { SolverMethodChoice } from "./method/chooseSolverMethod.js";
 import type { SolverRunOptions } from "./method/solverRunOptions.js";
-import { doubtTargetsBeyondPlatform } from "./platform/doubtBeyondPlatform.js";
 import { listUnusedClusterInputs } from "./unusedInputs/clusterInputs.js";
 import { withUnusedInputs } from "./unusedInputs/findUnusedInputs.js";
 

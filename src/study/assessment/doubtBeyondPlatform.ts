@@ -1,6 +1,6 @@
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { doubtTargets, type JudgedResult } from "../assessment/doubtTargets.js";
-import { explainPlatformLimit } from "./platformAcrossSites.js";
+import { explainPlatformLimit } from "../platform/platformAcrossSites.js";
+import { doubtTargets, type JudgedResult } from "./doubtTargets.js";
 
 /** The targets that do not depend on a failover between sites. */
 const UNAFFECTED_TARGETS: readonly string[] = ["p99", "overload", "budget"];
