@@ -15,6 +15,8 @@ const pages = [
   ),
 ].filter((file) => file.endsWith(".md"));
 
+const layers = readdirSync(join(root, "src")).filter((name) => !name.includes("."));
+
 /** Reads a Markdown file without its code blocks, whose comments look like headings. */
 const readProse = (file: string): string => readFileSync(file, "utf8").replace(/^ *```.*?^ *```/gms, "");
 
@@ -46,6 +48,23 @@ describe("the docs", () => {
     const rows = readFileSync(join(root, "ARCHITECTURE.md"), "utf8").matchAll(/^\| \d+ \| `(.+?)`/gm);
     expect([...rows].filter(([, file]) => existsSync(join(root, "src", file!)))).toHaveLength(12);
   });
+
+  it("give each layer a section of the architecture", () => {
+    const sections = readFileSync(join(root, "ARCHITECTURE.md"), "utf8").matchAll(/^### `(\w+)\/`/gm);
+    expect([...sections].map(([, name]) => name).sort()).toEqual(layers.toSorted());
+  });
+
+  it.each(pages.filter((page) => /^(ARCH|src|docs.extending)/.test(page)))(
+    "%s names only sources that exist",
+    (page) => {
+      const paths = readProse(join(root, page)).matchAll(/`((\w+)\/(?:[\w/.]+(?:\.tsx?|\/))?)`/g);
+      const named = [...paths].filter(
+        ([, path, first]) => [...layers, "test"].includes(first) && !path.includes("NAME"),
+      );
+      const exists = (path) => [".", "src", dirname(page)].some((folder) => existsSync(join(root, folder, path)));
+      expect(named.map(([, path]) => path).filter((path) => !exists(path))).toEqual([]);
+    },
+  );
 
   it.each(pages)("%s has no broken relative links", (page) => {
     const links = [...readFileSync(join(root, page), "utf8").matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(
