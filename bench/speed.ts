@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { stringify } from "yaml";
+import { maxBy } from "../src/kernel/collections.js";
 import { RECOVERY_QUESTIONS, sampleQuestions, toScenario } from "../test/planner/properties/ordinaryQuestions.js";
 import { measureNodeProcess, median } from "./measure.js";
 
@@ -10,7 +11,7 @@ import { measureNodeProcess, median } from "./measure.js";
  * `npm run bench -- speed` measures the CPU time of default screens as multiples of the main job. Every command runs in a fresh
  * process, between two runs of the main job.
  *
- *   --baseline FILE   the bin/hasim.js of another build, whose main job is the unit. Default: this one
+ *   --baseline FILE   the bin/hasim.js of another build, whose main job is the unit. Each command then runs in both builds
  *   --count N         the number of ordinary questions, and of recovery questions. Default: 12
  *   --rounds N        the runs of each named command. Default: 3
  */
@@ -33,6 +34,8 @@ const COMMANDS = [
   `${FLEET} --rto 4h`,
   `${FLEET} --availability 99.99%`,
   `${FLEET} --rto 5m --max-sites 2`,
+  "plan --survive site,ransomware --rto 1h --rpo 15m --data-size 4TB",
+  "plan --gpus 1024 --mtbf 1y",
   "drill --arch backup-and-restore --data-size 51TB",
   "run --arch active-active --nodes 300 --state stateful",
 ];
@@ -48,13 +51,15 @@ function run(program: string, command: string) {
   return { ...usage, total: usage.cpu + usage.systemCpu };
 }
 
-const units = [run(baseline, MAIN_JOB).total];
+const units: number[] = [];
 
 function measure(command: string) {
+  units.push(run(baseline, MAIN_JOB).total);
   const { total, cpuToFirstOutput, peakMegabytes } = run(hasim, command);
   units.push(run(baseline, MAIN_JOB).total);
   const unit = (units.at(-2)! + units.at(-1)!) / 2;
-  return { table: cpuToFirstOutput / unit, screen: total / unit, peakMegabytes };
+  const ratio = flags.baseline ? total / run(baseline, command).total : 1;
+  return { table: cpuToFirstOutput / unit, screen: total / unit, ratio, peakMegabytes };
 }
 
 type Measurement = ReturnType<typeof measure>;
@@ -62,11 +67,11 @@ type Measurement = ReturnType<typeof measure>;
 function printRow(name: string, measurements: readonly Measurement[], summarize: (values: number[]) => number): void {
   const read = (key: keyof Measurement) => summarize(measurements.map((one) => one[key]));
   console.log(
-    `| ${name} | ${read("table").toFixed(1)} | ${read("screen").toFixed(1)} | ${read("peakMegabytes").toFixed(0)} MB |`,
+    `| ${name} | ${read("table").toFixed(1)} | ${read("screen").toFixed(1)} | ${read("ratio").toFixed(2)} | ${read("peakMegabytes").toFixed(0)} MB |`,
   );
 }
 
-console.log("| `hasim` | To the table | To the end | Peak memory |\n|---|--:|--:|--:|");
+console.log("| `hasim` | To the table | To the end | Ratio to the baseline | Peak memory |\n|---|--:|--:|--:|--:|");
 for (const command of COMMANDS)
   printRow(
     `\`${command}\``,
@@ -83,7 +88,8 @@ const plans = questions.map((question) => {
   return measurement;
 });
 printRow(`The median of ${plans.length} ordinary and recovery questions`, plans, median);
-printRow("The most that one of them takes", plans, (values) => Math.max(...values));
+printRow("The slowest", [maxBy(plans, ({ screen }) => screen)], median);
+console.log(`\nNo question takes more than ${Math.max(...plans.map((one) => one.peakMegabytes)).toFixed(0)} MB.`);
 console.log(
   `\nThe unit is ${median(units).toFixed(2)}s (${Math.min(...units).toFixed(2)}s to ${Math.max(...units).toFixed(2)}s).`,
 );
