@@ -45,7 +45,8 @@ const BUSY_SHARE = 0.1;
 
 function hasBusyRepairQueue({ scenario: { spec, downtimeCost }, design }: ScenarioWithDesign): boolean {
   const mode = spec.checkpoints && findQueuedMode(spec);
-  if (!mode || downtimeCost?.later) return false;
+  // The time to solve a long queue grows with the square of the servers.
+  if (!mode || downtimeCost?.later || hasLargeStateVector(design.model)) return false;
   return spec.nodes * mode.repair.mean >= BUSY_SHARE * mode.life.mean && hasJobClosedForm(design.model, mode);
 }
 

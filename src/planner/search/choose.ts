@@ -26,8 +26,8 @@ export interface Choice {
   readonly chosen: CandidateAssessment | null;
   /** The clusters that it started with, and the sizes that it has added. */
   readonly considered: readonly PlanCandidate[];
-  /** Those whose price did not rule them out, so that their figures were needed. */
-  readonly evaluated: readonly PlanCandidate[];
+  /** Lists those that neither their price nor their design ruled out. */
+  listEvaluated(): PlanCandidate[];
 }
 
 /** Generates the candidates of a request, to be searched with all their sizes and settings. */
@@ -96,16 +96,20 @@ export function chooseWithRisks(
     if (assessment.feasible && (!best || total(assessment) < total(best))) best = assessment;
   };
 
+  const reached: PlanCandidate[] = [];
+  const passesUpFront = (cluster: PlanCandidate): boolean =>
+    !clearlyMissesSiteRto(cluster, requirements) &&
+    listObjectivesMissedUpFront(cluster, requirements).length === 0 &&
+    isPlausible(cluster);
+  const mayQualify = (cluster: PlanCandidate): boolean =>
+    !missesByDataThreats(cluster, requirements) && passesUpFront(cluster);
+
   function assessWhileCheaper(clusters: readonly PlanCandidate[]): void {
     const bound = memoize((cluster: PlanCandidate) => boundTotalCost(cluster, requirements));
     const pending = clusters.toSorted((a, b) => bound(a) - bound(b));
-    const mayQualify = (cluster: PlanCandidate): boolean =>
-      !missesByDataThreats(cluster, requirements) &&
-      !clearlyMissesSiteRto(cluster, requirements) &&
-      listObjectivesMissedUpFront(cluster, requirements).length === 0 &&
-      isPlausible(cluster);
     for (const [i, cluster] of pending.entries()) {
       if (bound(cluster) > getLimit()) return;
+      reached.push(cluster);
       if (!mayQualify(cluster)) continue;
       if (clearlyMissesRto(evaluator, cluster, requirements)) continue;
       progress?.(i, pending.length, () => (best ? formatBestCandidateProgress(best.candidate) : null));
@@ -131,7 +135,10 @@ export function chooseWithRisks(
         )
       : [];
   }
-  const evaluated = assessed.map(({ candidate }) => getCandidateBeforePractices(candidate));
+  const listEvaluated = () =>
+    reached
+      .filter((cluster) => passesUpFront(cluster) && !clearlyMissesRto(evaluator, cluster, requirements))
+      .map(getCandidateBeforePractices);
 
   if (tuningContext) {
     const bound = memoize((cluster: PlanCandidate) => totalCostLowerBound(cluster, requirements));
@@ -142,7 +149,7 @@ export function chooseWithRisks(
     }
   }
   const tied = assessed.filter((assessment) => assessment.feasible && total(assessment) <= getLimit());
-  return { chosen: tied.length > 0 ? breakTie(tied) : null, considered, evaluated };
+  return { chosen: tied.length > 0 ? breakTie(tied) : null, considered, listEvaluated };
 }
 
 /** Returns what `choose` chooses. */

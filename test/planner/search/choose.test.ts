@@ -60,7 +60,7 @@ describe("the search", () => {
     const { space, requirements } = createPlanProblem(toRequest(SMALL.replace("1h", "20s")));
     const screened = space.candidates.filter((cluster) => clearlyMissesRto(space.evaluator, cluster, requirements));
     expect(screened.length).toBeGreaterThan(0);
-    const { evaluated } = choose(space, requirements);
+    const evaluated = choose(space, requirements).listEvaluated();
     for (const cluster of screened) {
       expect(evaluated).not.toContain(cluster);
       expect(assessCandidate(space.evaluator, cluster, requirements).byObjective.rto.verdict).toBe("missed");

@@ -30,7 +30,7 @@ const NEAREST_TO_CURRENT = 10;
  * evaluated, those that its alternatives need, and a few more. The recommendation does not depend on it.
  */
 export function selectShortlist(
-  { context, requirements, current, space, chosen, considered, evaluated }: PlanProblem & Choice,
+  { context, requirements, current, space, chosen, considered, listEvaluated }: PlanProblem & Choice,
   nearMiss: CandidateAssessment | null,
 ): CandidatesWithEvaluator {
   const { evaluator, tuningContext } = space;
@@ -49,9 +49,9 @@ export function selectShortlist(
     ...groupBy(missing, ({ architecture, nodes, strategy }) => `${architecture} ${nodes} ${strategy}`).values(),
   ].flatMap((alike) => alike.slice(1));
   const notable = context.needs.thorough ? byPrice : byPrice.filter((one) => !repeats.includes(one));
+  const forRelaxations = chosen ? [] : listClustersForRelaxations(space, requirements);
   const listed = new Set([
-    ...evaluated,
-    ...(chosen ? [] : (listClustersForRelaxations(space, requirements) ?? all)),
+    ...(forRelaxations ? [...listEvaluated(), ...forRelaxations] : all),
     ...[chosen, nearMiss].flatMap((one) => (one ? getCandidateBeforePractices(one.candidate) : [])),
     ...notable.filter(
       (cluster) => context.needs.thorough || bound(cluster) <= total || cluster.infrastructure <= budget,
@@ -96,7 +96,7 @@ function listClustersForRelaxations(
     ...atShortestRtos,
   ].map((relaxed) => choose(space, relaxed));
   if (choices.every(({ chosen }) => !chosen)) return null;
-  return choices.flatMap(({ chosen, evaluated }) =>
-    chosen ? [...evaluated, getCandidateBeforePractices(chosen.candidate)] : evaluated,
+  return choices.flatMap(({ chosen, listEvaluated }) =>
+    chosen ? [...listEvaluated(), getCandidateBeforePractices(chosen.candidate)] : listEvaluated(),
   );
 }
