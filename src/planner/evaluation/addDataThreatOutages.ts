@@ -4,10 +4,17 @@
  */
 
 import { buildClusterDesign } from "../../architectures/registry.js";
+import { isClusterModel } from "../../cluster/clusterModel.js";
 import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
-import { computeDataThreatOutcome, toDataThreatDisruption } from "../../cluster/repair/cleanCopy.js";
+import { disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
+import {
+  computeDataThreatOutcome,
+  type DataThreatOutcome,
+  toDataThreatDisruption,
+} from "../../cluster/repair/cleanCopy.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
+import { expm1 } from "../../kernel/math/deterministicMath.js";
 import { memoize } from "../../kernel/memoize.js";
 import { addDependentEstimates, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeCostWeightedOutage } from "../../study/dataThreats/dataLossCost.js";
@@ -61,3 +68,18 @@ export function addDataThreatOutages(without: CandidateMetrics, candidate: PlanC
     warnings: listResultWarnings(scenario, design, metrics.modelMetrics),
   };
 }
+
+/** Lists the outcomes of a cluster's data threats, if they are its only incidents of the class corruption. Otherwise it lists none. */
+export const listSoleThreatOutcomes: (cluster: PlanCandidate) => DataThreatOutcome[] = memoize(
+  ({ scenario: { spec, state }, design: { model } }: PlanCandidate) => {
+    const threats = listDataThreats(spec);
+    if (state !== "stateful" || !isClusterModel(model)) return [];
+    const causes = sumBy(model.cluster.originClass, (of) => Number(of === disruptionClassIndex("corruption")));
+    return causes > threats.length ? [] : threats.map((threat) => computeDataThreatOutcome(threat, spec.backup));
+  },
+  new WeakMap(),
+);
+
+/** Returns the share of a data threat's incidents that end within a time. */
+export const computeShareWithinRto = ({ downtime }: DataThreatOutcome, seconds: number): number =>
+  -expm1(-downtime.cumulativeHazard(seconds));

@@ -3,7 +3,7 @@ import { isClusterModel } from "../../cluster/clusterModel.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { BoundedCache, getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { complementEstimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
 import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
@@ -15,7 +15,12 @@ import { listResultWarnings } from "../../study/warnings/resultWarnings.js";
 import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import { zeroUnseenSplitBrainIfFenced } from "../designs/safeguards/splitBrainRisk.js";
-import { addDataThreatOutages, withoutDataThreats } from "./addDataThreatOutages.js";
+import {
+  addDataThreatOutages,
+  computeShareWithinRto,
+  listSoleThreatOutcomes,
+  withoutDataThreats,
+} from "./addDataThreatOutages.js";
 import {
   addExternalOutagesToMetrics,
   buildModelWithExternalOutages,
@@ -134,7 +139,16 @@ export function createCandidateEvaluator(): CandidateEvaluator {
         : evaluation.estimateCompliance(time, compliance);
     },
     solveRtoCompliance(candidate, time, compliance, resolution) {
-      const { scenario, design } = toClusterFor(candidate, time);
+      const cluster = toClusterFor(candidate, time);
+      const [threat, other] = resolution === "fine" ? listSoleThreatOutcomes(cluster) : [];
+      if (threat && !other && typeof compliance === "number") {
+        // The closed form of a single threat is finer than any resolution.
+        const exact = exactEstimate(computeShareWithinRto(threat, time.seconds));
+        if (time.of) return exact;
+        const rest = evaluate(toPlainCluster(candidate)).estimateCompliance(time, compliance);
+        if (rest.low >= exact.high) return exact;
+      }
+      const { scenario, design } = cluster;
       const solution = getOrCompute(recoveries(resolution), describeModel(design), () =>
         currentTaskPool.submit(RECOVERY_TASKS[resolution](design.model)).result(),
       );

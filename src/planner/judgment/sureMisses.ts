@@ -1,12 +1,8 @@
-import { isClusterModel } from "../../cluster/clusterModel.js";
-import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
-import { disruptionClassIndex } from "../../cluster/disruption/disruptionClass.js";
-import { computeDataThreatOutcome, type DataThreatOutcome } from "../../cluster/repair/cleanCopy.js";
-import { sumBy } from "../../kernel/collections.js";
 import { expm1 } from "../../kernel/math/deterministicMath.js";
 import { computeShareWithinRpo } from "../../objectives/dataLoss/dataThreatLosses.js";
 import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
+import { computeShareWithinRto, listSoleThreatOutcomes } from "../evaluation/addDataThreatOutages.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 import { listObjectivesMissedUpFront } from "./assessCandidate.js";
 
@@ -28,30 +24,18 @@ export const isNoticedTooLate = (candidate: PlanCandidate, requirements: PlanReq
     ({ threat }, seconds) => -expm1(-threat.dwell.cumulativeHazard(seconds)),
   );
 
-/** The share of a threat's incidents that meet each target. */
-const SHARES_WITHIN = {
-  rpo: computeShareWithinRpo,
-  rto: ({ downtime }: DataThreatOutcome, seconds: number): number => -expm1(-downtime.cumulativeHazard(seconds)),
-};
-
 function missesTarget(
-  { scenario: { spec, state }, design: { model } }: PlanCandidate,
+  candidate: PlanCandidate,
   name: "rto" | "rpo",
   { objectives }: PlanRequirements,
   margin: number,
-  findShare = SHARES_WITHIN[name],
+  findShare = name === "rto" ? computeShareWithinRto : computeShareWithinRpo,
 ): boolean {
-  const threats = listDataThreats(spec);
+  const outcomes = listSoleThreatOutcomes(candidate);
   const { compliance } = objectives;
-  if (threats.length === 0 || state !== "stateful" || typeof compliance !== "number" || !isClusterModel(model))
-    return false;
+  if (outcomes.length === 0 || typeof compliance !== "number") return false;
   const seconds = getRecoveryTargetForDisruption(objectives[name], "corruption");
-  // Other incidents of the same class could raise its share.
-  const causes = sumBy([...model.cluster.originClass], (of) => Number(of === disruptionClassIndex("corruption")));
-  if (seconds === undefined || causes > threats.length) return false;
-  return threats.every(
-    (threat) => findShare(computeDataThreatOutcome(threat, spec.backup), seconds) + margin < compliance,
-  );
+  return seconds !== undefined && outcomes.every((outcome) => findShare(outcome, seconds) + margin < compliance);
 }
 
 /** A solver's range is narrower than this share of the incidents, so a larger miss is never inconclusive. */

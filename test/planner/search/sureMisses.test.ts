@@ -86,3 +86,22 @@ test.each(["", "downtimeCost: $200/h"])(
     expect(summary.comparison.rows.filter((row) => row.isBestOfStrategy).map(({ id }) => id)).toEqual(best);
   },
 );
+
+test("the closed form of ransomware lies within the range of the episodes", () => {
+  const { context, space, requirements } = createPlanProblem(
+    toRequest(
+      "objectives: {rto: 12d}, survive: [site, ransomware], constraints: {maxNodes: 2, repairContracts: [next-business-day]}",
+    ),
+  );
+  for (const cluster of space.candidates) {
+    const candidate = applyAllTunableSettings(context, cluster, requirements);
+    for (const days of [3, 9.5, 20]) {
+      const time = { of: "corruption", seconds: days * DAY };
+      const { low, high } = space.evaluator.rtoCompliance(candidate, time, 0.9);
+      const exact = space.evaluator.solveRtoCompliance(candidate, time, 0.9, "fine");
+      expect(exact.high).toBe(exact.low);
+      expect(exact.mean, candidate.id).toBeGreaterThanOrEqual(low);
+      expect(exact.mean, candidate.id).toBeLessThanOrEqual(high);
+    }
+  }
+});

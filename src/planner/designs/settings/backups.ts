@@ -54,6 +54,7 @@ function chooseBackupInterval(allowed: number, takes: number): number | undefine
 
 /** Whether every backup that a candidate may restore from is within the allowed age. */
 function areBackupsFresh({ candidate, requirements }: CandidateBeingTuned, allowed: number): boolean {
+  if (allowed === Number.POSITIVE_INFINITY) return true;
   const afterLoss = requirements.objectives.lostPlaces?.some((place) => restoresAfterLoss(candidate, place))
     ? [findRestoreSourceAfterLoss(candidate.scenario.spec.backup)]
     : [];
