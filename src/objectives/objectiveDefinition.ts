@@ -19,7 +19,7 @@ import type { RtoRpoComplianceTarget } from "./verdict.js";
 
 /**
  * The definition of one objective: how it is specified, judged, relaxed and reported. `registry.ts` lists all of them,
- * and nothing outside this folder refers to one by name. Schema, flags, verdicts, reasons and relaxations all derive
+ * and a new one needs no change outside this folder. Schema, flags, verdicts, reasons and relaxations all derive
  * from it.
  */
 interface ObjectiveBase<Value> {
@@ -69,7 +69,7 @@ interface StatedElsewhere<Value> extends Partial<Pick<StatedInObjectives<Value>,
 }
 
 /**
- * What a plan needs to judge it: only the priced design (`candidate`), its metrics (`figures`), or single recoveries
+ * What a plan needs to judge it: only the priced design (`purchase`), its metrics (`figures`), or single recoveries
  * and years (`years`), which may take a simulation.
  */
 interface JudgedStatically<Value> {
