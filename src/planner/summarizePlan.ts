@@ -48,6 +48,7 @@ import { type CandidateAssessment, computeCandidateCost } from "./judgment/asses
 import { describeCloseCall } from "./judgment/closeCall.js";
 import { surelyMisses } from "./judgment/sureMisses.js";
 import { listDroppedPlanInputs } from "./request/droppedRequestValues.js";
+import type { RawScenarioFields } from "./request/rawScenarioFields.js";
 import type { CandidatesWithEvaluator } from "./search/candidateSet.js";
 import type { Choice } from "./search/choose.js";
 import { countOwnedServers } from "./search/currentDeployment.js";
@@ -139,7 +140,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
   const exported = recommendation && parseExportedScenario(context, recommendation.scenario);
   const assessment = chosen && assessRecommendation(evaluator, chosen, requirements, exported!);
   // The first design uses most values, and then the others need no ranking.
-  function* yieldDesigns() {
+  function* yieldDesigns(): Generator<() => RawScenarioFields> {
     if (!subject) return;
     yield () => exportCandidateScenario(context, subject);
     const ranked = ranking.list().map(({ candidate }) => candidate);

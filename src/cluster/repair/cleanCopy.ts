@@ -118,7 +118,7 @@ function computeOutcome(threat: DataThreatSpec, backup: KeptCopies): DataThreatO
     maxRecoveryPoint: restores.reduce((max, { to }) => Math.max(max, to), 0),
     restore,
     downtime,
-    restoresFromOlderThan: memoize((seconds: number) =>
+    restoresFromOlderThan: (seconds) =>
       sumBy(
         listRestores(
           threat,
@@ -127,7 +127,6 @@ function computeOutcome(threat: DataThreatSpec, backup: KeptCopies): DataThreatO
         ),
         ({ weight, from, to }) => weight * (seconds >= to ? 0 : seconds <= from ? 1 : (to - seconds) / (to - from)),
       ),
-    ),
   };
 }
 
