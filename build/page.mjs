@@ -32,6 +32,13 @@ const sharedChartLibraries = {
   },
 };
 
+/** Leaves out those transforms of Vega that no Vega-Lite chart compiles to. */
+const withoutUnusedTransforms = {
+  name: "without unused transforms",
+  resolveId: { filter: { id: /^vega-(crossfilter|force|hierarchy|wordcloud)$/ }, handler: () => "\0noTransforms" },
+  load: { filter: { id: /noTransforms$/ }, handler: () => "export {};" },
+};
+
 /** Bundles a classic browser script. Adds the folders of the bundled packages to `packages`. */
 async function bundleScript(input, define, packages, plugins = []) {
   const { rolldown } = await import("rolldown");
@@ -99,7 +106,7 @@ export async function buildPage() {
   const [view, engine, chartLibraries] = await Promise.all([
     bundleScript("dist/web/main.js", define, packages),
     bundleScript("dist/web/engine/worker.js", define, packages, [sharedChartLibraries]),
-    bundleScript("dist/web/engine/charts/chartLibraries.js", define, packages),
+    bundleScript("dist/web/engine/charts/chartLibraries.js", define, packages, [withoutUnusedTransforms]),
   ]);
   const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
