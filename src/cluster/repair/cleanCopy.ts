@@ -10,6 +10,7 @@ import { sumBy } from "../../kernel/collections.js";
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
+import { expm1 } from "../../kernel/math/deterministicMath.js";
 import { listQuadraturePoints } from "../../kernel/math/piecewiseQuadrature.js";
 import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import { findCleanRestoreSource } from "../backupSchedule.js";
@@ -161,3 +162,7 @@ export const toDataThreatDisruption = (threat: DataThreatSpec, backup: BackupSpe
   // The loss has a closed form, so the model need not count it.
   losesData: false,
 });
+
+/** Returns the share of a data threat's incidents that end within a time. */
+export const computeShareWithinRto = ({ downtime }: DataThreatOutcome, seconds: number): number =>
+  -expm1(-downtime.cumulativeHazard(seconds));

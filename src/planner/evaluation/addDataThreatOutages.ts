@@ -14,7 +14,6 @@ import {
 } from "../../cluster/repair/cleanCopy.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
-import { expm1 } from "../../kernel/math/deterministicMath.js";
 import { memoize } from "../../kernel/memoize.js";
 import { addDependentEstimates, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeCostWeightedOutage } from "../../study/dataThreats/dataLossCost.js";
@@ -79,7 +78,3 @@ export const listSoleThreatOutcomes: (cluster: PlanCandidate) => DataThreatOutco
   },
   new WeakMap(),
 );
-
-/** Returns the share of a data threat's incidents that end within a time. */
-export const computeShareWithinRto = ({ downtime }: DataThreatOutcome, seconds: number): number =>
-  -expm1(-downtime.cumulativeHazard(seconds));

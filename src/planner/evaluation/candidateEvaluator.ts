@@ -1,5 +1,6 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
+import { computeShareWithinRto } from "../../cluster/repair/cleanCopy.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { BoundedCache, getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
@@ -15,12 +16,7 @@ import { listResultWarnings } from "../../study/warnings/resultWarnings.js";
 import { getCandidateBeforePractices } from "../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import { zeroUnseenSplitBrainIfFenced } from "../designs/safeguards/splitBrainRisk.js";
-import {
-  addDataThreatOutages,
-  computeShareWithinRto,
-  listSoleThreatOutcomes,
-  withoutDataThreats,
-} from "./addDataThreatOutages.js";
+import { addDataThreatOutages, listSoleThreatOutcomes, withoutDataThreats } from "./addDataThreatOutages.js";
 import {
   addExternalOutagesToMetrics,
   buildModelWithExternalOutages,

@@ -1,8 +1,9 @@
+import { computeShareWithinRto } from "../../cluster/repair/cleanCopy.js";
 import { expm1 } from "../../kernel/math/deterministicMath.js";
 import { computeShareWithinRpo } from "../../objectives/dataLoss/dataThreatLosses.js";
 import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
-import { computeShareWithinRto, listSoleThreatOutcomes } from "../evaluation/addDataThreatOutages.js";
+import { listSoleThreatOutcomes } from "../evaluation/addDataThreatOutages.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 import { listObjectivesMissedUpFront } from "./assessCandidate.js";
 

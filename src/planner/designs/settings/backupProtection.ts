@@ -1,5 +1,5 @@
 import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
-import { computeDataThreatOutcome } from "../../../cluster/repair/cleanCopy.js";
+import { computeDataThreatOutcome, computeShareWithinRto } from "../../../cluster/repair/cleanCopy.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
 import { exp } from "../../../kernel/math/deterministicMath.js";
@@ -84,7 +84,7 @@ function meetsRecoveryTargets({ outcomes }: BackupProtectionOption, { objectives
       : exp(-sumBy([...outcomes.keys()], (i) => outcomes[i]!.incidentsPerYear * (1 - shares[i]!))) >= compliance.years;
   return (
     (rpo === undefined || isMet(outcomes.map((outcome) => computeShareWithinRpo(outcome, rpo)))) &&
-    (rto === undefined || isMet(outcomes.map(({ downtime }) => 1 - exp(-downtime.cumulativeHazard(rto)))))
+    (rto === undefined || isMet(outcomes.map((outcome) => computeShareWithinRto(outcome, rto))))
   );
 }
 
