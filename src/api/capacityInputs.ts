@@ -91,8 +91,12 @@ export class CapacityFileReader {
   /** Lists the sheets that there were to choose from. */
   listSheets = (): string[] => [...this.sheets.seen];
 
-  /** Checks that each sheet and column that the user named was read, and returns how all columns were read. */
-  finish(): readonly ColumnUse[] {
+  /**
+   * Checks that each sheet and column that the user named was read, and returns how all columns were read.
+   * @param hasOtherTables true if they may have been named for a table that this reader was not given.
+   */
+  finish(hasOtherTables = false): readonly ColumnUse[] {
+    if (hasOtherTables) return this.choices.uses;
     const error = catchUnparsable(() => {
       this.sheets.checkAllUsed();
       this.choices.checkAllUsed();

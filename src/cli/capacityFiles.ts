@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { CapacityFileReader } from "../api/capacityInputs.js";
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import type { InputFile } from "../importers/tables/sheets.js";
+import { InputError } from "../input/diagnostics/inputError.js";
 import type { RecoveryPlanOptions } from "../jobs/plan/siteRecovery.js";
 import type { TableAccount } from "../jobs/requests/tableAccount.js";
 import { textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
@@ -55,8 +56,23 @@ export async function readMachineFiles(paths: readonly string[], flags: Flags): 
   // With a history of outages, the flag names its columns.
   const reader = await createReader(flags.history === undefined ? flags : { sheet: flags.sheet });
   const read = await reader.read(files, { onlyMachines: true });
-  reader.finish();
+  reader.finish(flags.hasOtherTables === true);
   return read?.kind === "inventory" ? read : undefined;
+}
+
+/** Finds out whether files hold an inventory or a history of load. A table that cannot be read is taken for `fallback`. */
+export async function findSubjectKind(
+  paths: readonly string[],
+  { fallback = "inventory" as "inventory" | "load", onlyMachines = false } = {},
+): Promise<"inventory" | "load" | undefined> {
+  const files = openFiles(paths);
+  if (!files) return undefined;
+  try {
+    return (await (await createReader({})).read(files, { onlyMachines }))?.kind;
+  } catch (error) {
+    if (error instanceof InputError) return fallback;
+    throw error;
+  }
 }
 
 /**
@@ -80,7 +96,7 @@ export async function readCapacityTables(flags: Flags): Promise<CommandTables> {
   return {
     ...(read?.kind === "load" ? { history: read } : { inventory: read }),
     quotes: quoted?.quotes,
-    account: { columns: reader.finish(), skippedQuoteRows: quoted?.reading.skipped },
+    account: { columns: reader.finish(flags.hasOtherTables === true), skippedQuoteRows: quoted?.reading.skipped },
     replacesScenario: read !== undefined,
   };
 }
@@ -105,5 +121,5 @@ export async function readRecoveryTables(flags: Flags): Promise<CommandTables> {
   const quotes = quoteFile && (await reader.readQuotes(quoteFile)).quotes;
   const read = files && (await reader.read(files, { onlyMachines: true }));
   const inventory = read?.kind === "inventory" ? read : undefined;
-  return { inventory, tiers, restores, quotes, account: { columns: reader.finish() } };
+  return { inventory, tiers, restores, quotes, account: { columns: reader.finish(flags.hasOtherTables === true) } };
 }

@@ -1,8 +1,10 @@
 import type { Argv } from "yargs";
+import type { Job } from "../scenario/question/keyUses.js";
 import type { CommandTables } from "./capacityFiles.js";
 import type { ImportedScenarioKind } from "./configImport.js";
-import { type Flags, listKnownFlags } from "./flags/flagHelpers.js";
+import { type Flags, listKnownFlags, stringFlag } from "./flags/flagHelpers.js";
 import { withFormatFlag } from "./flags/formatFlag.js";
+import { SAVE_QUESTION_HELP } from "./flags/outputFlags.js";
 import { withWorkerPoolFlags } from "./flags/workerPoolFlags.js";
 
 /** What a file in `commands/` exports. Its summary and examples are in `help/commandHelp.ts`. */
@@ -13,6 +15,10 @@ export interface Command {
    * What the command makes of imported config files. Default: one cluster. Null if it reads no scenario.
    */
   readonly scope?: ImportedScenarioKind | null;
+  /** The job whose keys it takes from a scenario. It then has `--save`. Default: those of `run`. */
+  readonly job?: Job;
+  /** True if it reads all keys of a scenario itself. */
+  readonly readsWholeQuestion?: boolean;
   /** True if the notes on imported files never precede its answer on stdout. */
   readonly printsNotesToStderr?: boolean;
   /**
@@ -69,9 +75,14 @@ export const isCommandName = (word = ""): word is CommandName => Object.hasOwn(C
 /** Loads a command's code. Only the command that runs is loaded, which keeps the start fast. */
 export const loadCommand = (name: CommandName): Promise<Command> => COMMAND_LOADERS[name]();
 
+/** Whether a command takes exactly one scenario, which other files may accompany. */
+export const takesOneScenario = ({ scope, command }: Command): boolean =>
+  scope !== null && /[[<]scenario[\]>]$/.test(command);
+
 /** Adds a command's own flags to a parser, and those that follow from them. */
-export function withCommandFlags(parser: Argv, { builder, isLong }: Command): Argv {
+export function withCommandFlags(parser: Argv, { builder, isLong, job }: Command): Argv {
   builder(parser);
+  if (job && !listKnownFlags(parser).includes("save")) parser.option("save", stringFlag("Output:", SAVE_QUESTION_HELP));
   if (listKnownFlags(parser).includes("json")) withFormatFlag(parser);
   return isLong ? withWorkerPoolFlags(parser) : parser;
 }

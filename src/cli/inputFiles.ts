@@ -13,6 +13,8 @@ import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { parsePresetCatalog } from "../input/presets/catalog.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
 import type { ImportedSystem } from "../review/repository/importSystem.js";
+import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import type { AppliedQuestion } from "../scenario/question/applyQuestion.js";
 import { writeFileAtomically } from "./outputs/atomicWrite.js";
 import { followRenamedExample } from "./renamedExamples.js";
 
@@ -44,6 +46,16 @@ const importedScenarios = new Map<string, { readonly text: string; readonly syst
 export const substituteScenarioForFile = (file: string, scenario: string, system?: ImportedSystem): void =>
   void importedScenarios.set(file, { text: scenario, system });
 
+/** Scenarios without the keys that the command takes as flags or does not use, by the name of the file. */
+const selectedScenarios = new Map<string, AppliedQuestion>();
+
+/** Makes `file` read as the part of it that the command parses, for the rest of this invocation. */
+export const selectPartOfScenario = (file: string, part: AppliedQuestion): void =>
+  void selectedScenarios.set(file, part);
+
+/** Returns the keys of a scenario that apply to it as overrides. */
+export const getStatedOverrides = (file: string): ScenarioOverrides => selectedScenarios.get(file)?.overrides ?? {};
+
 /** Returns the system that was imported from `file`, before any flags changed it. */
 export const getImportedSystem = (file: string): ImportedSystem | undefined => importedScenarios.get(file)?.system;
 
@@ -57,7 +69,10 @@ export const stripLineNumberIfImported = (problem: Problem): Problem =>
     : problem;
 
 /** Forgets the imported scenarios, so that the next invocation reads its files again. */
-export const forgetImportedScenarios = (): void => importedScenarios.clear();
+export function forgetImportedScenarios(): void {
+  importedScenarios.clear();
+  selectedScenarios.clear();
+}
 
 /**
  * The path that stands for standard input, even on systems without that device. `hasim mcp` sets it to the name of the
@@ -70,7 +85,7 @@ export const STDIN_PATH = process.env.HASIM_STDIN_NAME ?? "/dev/stdin";
  * @throws InputError if it cannot be read.
  */
 export const readInputText = (file: string): string =>
-  importedScenarios.get(file)?.text ?? decodeTextFile(readInputBytes(file), file);
+  (importedScenarios.get(file) ?? selectedScenarios.get(file))?.text ?? decodeTextFile(readInputBytes(file), file);
 
 /**
  * Reads another program's file. It decodes leniently, because comments may be in any code page and the parts that

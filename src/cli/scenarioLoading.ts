@@ -11,7 +11,7 @@ import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.j
 import { parseScenario } from "../scenario/parseScenario.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
-import { readInputText } from "./inputFiles.js";
+import { getStatedOverrides, readInputText } from "./inputFiles.js";
 import { getReproductionArgs } from "./parallel/reproductionArgs.js";
 import { printInputWarnings } from "./terminal/inputWarnings.js";
 
@@ -44,7 +44,8 @@ export function readDesignScenario(file: string | undefined, overrides: Scenario
  */
 export function readScenarioWithFlags(file: string | undefined, name: string, overrides: ScenarioOverrides = {}) {
   const text = file === undefined ? "{}" : readInputText(file);
-  const parsed = unwrapOrThrowInputError(parseScenario(text, file ?? name, loadPresetCatalog(), overrides));
+  const all = file === undefined ? overrides : { ...getStatedOverrides(file), ...overrides };
+  const parsed = unwrapOrThrowInputError(parseScenario(text, file ?? name, loadPresetCatalog(), all));
   if (!COMMANDS_LISTING_WARNINGS.has(getReproductionArgs()[0] ?? "")) printInputWarnings(parsed.scenario.inputWarnings);
   return parsed;
 }

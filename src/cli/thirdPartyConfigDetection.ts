@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { escapeControlChars } from "../input/diagnostics/escapeControlChars.js";
-import { createInputError } from "../input/diagnostics/inputError.js";
+import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import {
   holdsOnlyComments,
   recognizeUnsupportedFile,
@@ -32,6 +32,24 @@ export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
     return true;
   const { detectImporter } = await import("../review/repository/importSystem.js");
   return detectImporter(source) !== undefined || !resemblesScenario(source.text, file, loadPresetCatalog());
+}
+
+/** Without a key that marks it, a longer text is taken for another program's. */
+const MAX_UNMARKED_LENGTH = 100_000;
+
+/** Checks whether a path is a scenario that can be read. */
+export async function isScenarioFile(file: string): Promise<boolean> {
+  if (isFolder(file) || /\.(csv|tsv|xls[xm]?)$/i.test(file)) return false;
+  try {
+    const { text } = readThirdPartyFile(file);
+    readInputText(file);
+    return (
+      (text.length < MAX_UNMARKED_LENGTH || textHasScenarioMarkerKey(text)) && !(await isThirdPartyConfigFile(file))
+    );
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
 }
 
 /**

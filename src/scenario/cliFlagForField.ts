@@ -29,6 +29,8 @@ const FLAG_NAMES: Readonly<Record<string, string>> = {
   "recovery.space": "--recovery-space",
   "needs.sites.max": "--max-sites",
   "needs.sites.third": "--third-site",
+  "backup.every": "--backup-every",
+  "backup.takes": "--backup-takes",
   "needs.backup.every": "--backup-every",
   "needs.backup.takes": "--backup-takes",
 };

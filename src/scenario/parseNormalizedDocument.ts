@@ -24,6 +24,7 @@ import {
   toOverrideSpelling,
 } from "./commandLineOverrides.js";
 import { completeQuorum, declinesWitness } from "./completeQuorum.js";
+import { expandFlagNotations } from "./expandFlagNotations.js";
 import {
   listFailureModesSpelledAlike,
   listReservedFailureModes,
@@ -56,6 +57,8 @@ export interface NormalizedScenarioData {
   readonly overrides: ScenarioOverrides;
   readonly spellings: ReadonlyMap<string, string>;
   readonly problems: readonly Problem[];
+  /** The document without and with the overrides, before anything is added that they imply. */
+  readonly stated?: { readonly before: unknown; readonly after: unknown };
   /** True if it said `witness: none`, of which `data` keeps no trace. */
   readonly declinesWitness?: boolean;
   /** Values and names that are accepted but may not mean what their author meant. */
@@ -78,7 +81,8 @@ export function parseAndNormalizeScenario(
   const names = keepModeNames(presetNames, listFailureModesSpelledAlike(yaml.data));
   const textInFile = (path: readonly FieldPathSegment[], value: unknown, isQuantity: boolean) =>
     isQuantity && JSON_START.test(text) ? "1.0" : (yaml.textAt(sourcePath(path)) ?? String(value));
-  const file = normalizeInputSpelling(scenarioSchema, expandDottedKeys(withoutTemplates(yaml.data)), names, textInFile);
+  const written = expandFlagNotations(expandDottedKeys(withoutTemplates(yaml.data)));
+  const file = normalizeInputSpelling(scenarioSchema, written, names, textInFile);
   const expanded = expandNodeShorthand(file.data);
   const keys = resolveOverrideKeys(expanded.data, given, catalog);
   const { overrides, ...inStack } = resolveStackOverrides(expanded.data, keys.overrides, catalog);
@@ -87,14 +91,16 @@ export function parseAndNormalizeScenario(
   const hasFlags = Object.keys(overrides).length > 0;
   const textInFlag = (path: readonly FieldPathSegment[], value: unknown) =>
     findFlagText(path, overrides) ?? String(value);
-  const merged = hasFlags ? normalizeInputSpelling(scenarioSchema, flags.data, names, textInFlag) : undefined;
+  const merged = hasFlags
+    ? normalizeInputSpelling(scenarioSchema, expandFlagNotations(flags.data), names, textInFlag)
+    : undefined;
   // An override can be a whole block that has shorthand keys of its own.
   const expandedAgain = merged && expandNodeShorthand(merged.data);
   const withSpares = expandSparesShorthand(expandedAgain ? expandedAgain.data : flags.data);
   const withSurvive = expandSurviveShorthand(withSpares.data);
   const { data, findings } = spreadOverFailureDomains(
     sharePricesWithAlternatives(
-      completePriceList(completeQuorum(withSurvive.data, expanded.data), overrides, catalog),
+      completePriceList(completeQuorum(withSurvive.data, expanded.data), catalog),
       overrides,
       catalog,
     ),
@@ -143,6 +149,7 @@ export function parseAndNormalizeScenario(
     data,
     overrides,
     spellings,
+    stated: { before: expanded.data, after: flags.data },
     problems,
     warnings: [...inStack.warnings, ...reported],
     toProblem,

@@ -20,6 +20,7 @@ import { findCloudHosting, withCloudDefaults } from "./managed/cloudHosting.js";
 import { withDefaultZones } from "./managed/defaultZones.js";
 import { type NormalizedScenarioData, parseAndNormalizeScenario } from "./parseNormalizedDocument.js";
 import { warnOfUnusedHostKeys } from "./prices/machinePrices.js";
+import { isSimulatedNeed } from "./prices/planRequirementsSchema.js";
 import { redactSecretsInProblems } from "./redactSecretsInErrors.js";
 import type { Scenario } from "./resolvedScenarioTypes.js";
 import { type RawScenario, scenarioSchema } from "./schema.js";
@@ -93,8 +94,8 @@ export function parseAndCompleteScenario(
   const normalize = (all: ScenarioOverrides) => parseAndNormalizeScenario(text, fileName, catalog, all);
   const stated = normalize(overrides);
   // A flag such as --survive sets a key of `needs:`, but does not ask for a plan.
-  const ofDesign = filterOverrides(overrides, (path) => !/^needs\.(survive|data\.)/.test(path));
-  const hasNeedFlags = "platform.name" in overrides && Object.keys(ofDesign).length < Object.keys(overrides).length;
+  const ofDesign = filterOverrides(stated.overrides, (path) => !isSimulatedNeed(path));
+  const hasNeedFlags = Object.keys(ofDesign).length < Object.keys(stated.overrides).length;
   if (!leavesDesignOpen((hasNeedFlags ? normalize(ofDesign) : stated).data)) return stated;
   const implied = inferDesign(normalize(omitSpreadOverrides(overrides)).data, (trial) => {
     const parsed = buildFromDocument(normalize({ ...trial, ...overrides }), { text, fileName, catalog });

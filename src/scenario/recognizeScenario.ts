@@ -2,6 +2,7 @@ import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
 import { parseAndNormalizeScenario } from "./parseNormalizedDocument.js";
+import { QUESTION_FIELDS } from "./question/questionSchema.js";
 import { scenarioSchema } from "./schema.js";
 import { findSchemaPathsForKey } from "./schemaKeyPaths.js";
 
@@ -29,7 +30,7 @@ export function resemblesScenario(text: string, fileName: string, catalog: Prese
   // For a short text without keys, a syntax error is more helpful, and it quotes none of the text.
   if (keys.length === 0) return data === undefined ? isShort : data instanceof Object;
   // Every package manifest has a license, and many config files have a host.
-  const topLevel = Object.keys(scenarioSchema.shape)
+  const topLevel = Object.keys({ ...scenarioSchema.shape, ...QUESTION_FIELDS })
     .filter((key) => key !== "license" && key !== "host")
     .map(foldCaseAndSeparators);
   const isMisspelled = (key: string) => findClosestMatch(key, topLevel) !== undefined;

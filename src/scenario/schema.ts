@@ -13,6 +13,7 @@ import { metricExpectationSchema } from "./prices/expectedMetricSchema.js";
 import { planRequirementsSchema } from "./prices/planRequirementsSchema.js";
 import { pricesSchema } from "./prices/pricesSchema.js";
 import { slaCreditSchema } from "./prices/slaCredit.js";
+import { drillQuestionSchema, QUESTION_FIELDS } from "./question/questionSchema.js";
 import { SURVIVE_JSON_FORMS } from "./siteLoss/surviveShorthand.js";
 import { sloSchema } from "./sloSection.js";
 import { stackSectionSchema } from "./stack/stackSchema.js";
@@ -71,13 +72,27 @@ export const scenarioSchema = strictObjectSchema({
 /** A scenario as the schema returns it: units are resolved, but defaults are not yet filled in. */
 export type RawScenario = z.output<typeof scenarioSchema>;
 
+const toJsonSchema = (schema: z.ZodType): object => z.toJSONSchema(schema, { io: "input", target: "draft-2020-12" });
+
 /** Builds the JSON Schema (2020-12) of a scenario whose keys are normalized. */
-export const buildNormalizedScenarioJsonSchema = (): object =>
-  z.toJSONSchema(scenarioSchema, { io: "input", target: "draft-2020-12" });
+export const buildNormalizedScenarioJsonSchema = (): object => toJsonSchema(scenarioSchema);
 
 /** Builds the published JSON Schema of a scenario file, for editors and other tools. */
 export function buildScenarioJsonSchema(): object {
-  const schema = buildNormalizedScenarioJsonSchema() as { properties: { needs: { properties: { survive: object } } } };
+  const { sites, drill } = scenarioSchema.shape;
+  const withQuestion = scenarioSchema.extend({
+    sites: z
+      .union([sites.unwrap(), positiveIntegerSchema])
+      .optional()
+      .describe(
+        `${sites.description ?? sites.unwrap().description} A number spreads the nodes evenly over that many data centers, as --sites does.`,
+      ),
+    drill: z.union([drill.unwrap(), drillQuestionSchema]).optional().describe(drill.unwrap().description!),
+    ...QUESTION_FIELDS,
+  });
+  const schema = toJsonSchema(withQuestion.describe(scenarioSchema.description!)) as {
+    properties: { needs: { properties: { survive: object } } };
+  };
   const { description } = planRequirementsSchema.shape.survive;
   schema.properties.needs.properties.survive = { description, anyOf: SURVIVE_JSON_FORMS };
   return { title: "hasim scenario", ...addPreferredKeysToJsonSchema(schema) };

@@ -6,7 +6,7 @@ import { COMMAND_GROUPS, COMMAND_HELP } from "../../src/cli/help/commandHelp.js"
 import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { getFlagPlaceholder } from "../../src/cli/help/flagPlaceholders.js";
 import { RELATED_COMMANDS, RELATED_FLAGS } from "../../src/cli/help/relatedTerms.js";
-import { parseArguments } from "../../src/cli/runCommand.js";
+import { parseArguments } from "../../src/cli/parseArguments.js";
 import { commitAll, writeRepository } from "../review/repository/repositoryHelpers.js";
 import { runShards } from "./parallel/shardHelpers.js";
 import { runHasim } from "./runCli.js";

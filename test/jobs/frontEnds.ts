@@ -1,12 +1,13 @@
 // Generated questions for each job, and how each front end asks them.
 import fc from "fast-check";
+import type { TableKind } from "../../src/api/recognizeTables.js";
 import * as library from "../../src/index.js";
 import { computeDisplayedMetrics } from "../../src/web/engine/availabilityMetrics.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { answerService, planService } from "../../src/web/engine/jobs/decide.js";
 import type { JobAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
-import { readTables, type TableKind } from "../../src/web/engine/jobs/readTables.js";
+import { readTables } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { toOverrides } from "../../src/web/forms/field.js";
 import * as forms from "../../src/web/forms/jobFields.js";

@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { recognizeTables } from "../../src/api/recognizeTables.js";
 import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { judgeService } from "../../src/web/engine/jobs/decide.js";
 import { failClusters } from "../../src/web/engine/jobs/failClusters.js";
-import { readTables, recognizeTables } from "../../src/web/engine/jobs/readTables.js";
+import { readTables } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { parseTierRows } from "../../src/web/engine/jobs/tierTable.js";
 import { parseAnswers, serializeAnswers } from "../../src/web/exampleAnswers.js";

@@ -1,11 +1,12 @@
 // Neither the page nor the printed part of a report has a terminal, so neither shows a flag or a command.
 import { expect, it } from "vitest";
+import { recognizeTables } from "../../src/api/recognizeTables.js";
 import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { getChartAndReportBuilders } from "../../src/report/chartAndReportBuilders.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { type DisplayedAnswer, displayAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
-import { readTables, recognizeTables } from "../../src/web/engine/jobs/readTables.js";
+import { readTables } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { describeProblem, type Form } from "../../src/web/forms/field.js";
 import * as forms from "../../src/web/forms/jobFields.js";

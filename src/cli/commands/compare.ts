@@ -44,6 +44,7 @@ import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
 
 export const command = "compare [scenario] [others..]";
+export const job = "compare";
 export const isLong = true;
 export const listFlags = ["arch", "platform", "nodes", "spares"];
 

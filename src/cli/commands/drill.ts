@@ -64,6 +64,7 @@ import { clearProgressLine, createProgressLine } from "../terminal/progressLine.
 
 export const command = "drill [scenario]";
 export const scope = "platform";
+export const job = "drill";
 export const isLong = true;
 
 const platforms = Object.keys(PLATFORM_REGISTRY).join(", ");

@@ -40,6 +40,7 @@ import { clearProgressLine } from "../terminal/progressLine.js";
 
 export const command = "run [scenario]";
 export const scope = "stack";
+export const job = "run";
 export const isLong = true;
 
 /** The names of the charts of `run`. A stack has "services" and some of the others. */

@@ -85,6 +85,19 @@ export function parseQuantityFlag<T>(flag: string, parse: (text: string) => Quan
 export const listKnownFlags = (cli: unknown): string[] =>
   Object.keys((cli as { getOptions(): { key: object } }).getOptions().key);
 
+export interface FlagKinds {
+  /** The flags that take no value. */
+  readonly switches: readonly string[];
+  /** The flags that have a value even if they are not given. */
+  readonly defaulted: readonly string[];
+}
+
+/** Sorts the flags of the command being parsed. */
+export function listFlagKinds(cli: unknown): FlagKinds {
+  const options = (cli as { getOptions(): { boolean: string[]; default: object } }).getOptions();
+  return { switches: options.boolean, defaulted: Object.keys(options.default) };
+}
+
 /** Converts `host-loss` to `hostLoss`. */
 export const camelCase = (word: string): string =>
   word.replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase());

@@ -39,3 +39,5 @@ export const withDetailsFlag = <T>(yargs: Argv<T>): Argv<T> =>
   yargs.option("details", booleanFlag("Output:", "Print the full results instead of the summary.")) as Argv<T>;
 
 export const EXPLAIN_FLAG = booleanFlag("Output:", "Show the arithmetic behind the answer.");
+
+export const SAVE_QUESTION_HELP = "Save what you have stated to this .yaml file, which every job can read.";

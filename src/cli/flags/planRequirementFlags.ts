@@ -3,9 +3,9 @@ import { costBudgetObjective } from "../../objectives/costBudget.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { writeLatencyObjective } from "../../objectives/writeLatency.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import { candidateIdToYaml } from "../../scenario/overrides/flagNotation.js";
+import { candidateIdToYaml, listToYaml } from "../../scenario/overrides/flagNotation.js";
 import { type Flags, stringFlag } from "./flagHelpers.js";
-import { DISASTER_RECOVERY_GROUP } from "./scenarioFlags.js";
+import { DISASTER_RECOVERY_GROUP, getScenarioFlagHelp } from "./scenarioFlags.js";
 
 interface NeedFlag {
   readonly field: string;
@@ -64,8 +64,8 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
     field: "needs.immutableCopy",
     describe: "A quote for an immutable backup copy, such as '{price: $12k/y, retention: 90d}'.",
   },
-  "backup-every": { field: "needs.backup.every", describe: "Interval between the starts of backups, such as 24h." },
-  "backup-takes": { field: "needs.backup.takes", describe: "Duration of a backup, such as 2h." },
+  "backup-every": { field: "needs.backup.every", describe: getScenarioFlagHelp("backup-every") },
+  "backup-takes": { field: "needs.backup.takes", describe: getScenarioFlagHelp("backup-takes") },
   "max-sites": {
     field: "needs.sites.max",
     describe: "Maximum number of sites, zones or regions that a design may use.",
@@ -116,7 +116,7 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
   "keep-services": {
     field: "needs.constraints.keep",
     describe: "For a stack, services for which the plan proposes no changes of its own, such as db,cache, or all.",
-    toYaml: (text) => (text === "all" || text.startsWith("[") ? text : `[${text}]`),
+    toYaml: (text) => (text === "all" ? text : listToYaml(text)),
   },
   downgrades: {
     field: "needs.constraints.downgrades",
@@ -141,6 +141,10 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
 /** The names of the needs flags that describe how demand varies. */
 export const DEMAND_VARIATION_FLAG_NAMES = ["growth", "season", "peak"];
 
+/** Removes the flags that a plan reads as its needs. */
+export const omitPlanRequirementFlags = (flags: Flags): Flags =>
+  Object.fromEntries(Object.entries(flags).filter(([name]) => !Object.hasOwn(NEEDS_FLAGS, name)));
+
 /** Adds the flags for a plan's needs to a command: all of them, or only those in `names`. */
 export const withPlanRequirementFlags = <T>(yargs: Argv<T>, names = Object.keys(NEEDS_FLAGS)): Argv<T> =>
   yargs.options(
@@ -157,7 +161,7 @@ export function readPlanRequirementFlags(flags: Flags, names = Object.keys(NEEDS
     const raw = flags[flag];
     if (raw === undefined) continue;
     const text = String(Array.isArray(raw) ? raw.at(-1) : raw);
-    overrides[field] = toYaml?.(text) ?? (isList && !text.startsWith("[") ? `[${text}]` : text);
+    overrides[field] = toYaml?.(text) ?? (isList ? listToYaml(text) : text);
   }
   return overrides;
 }

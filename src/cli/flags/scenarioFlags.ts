@@ -10,13 +10,20 @@ import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schema
 import { REBOOT_TIME_FIELD } from "../../scenario/cliFlagForField.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
-import { chooseServerPriceField, flagValueToYaml, toYamlBlock } from "../../scenario/overrides/flagNotation.js";
+import {
+  chooseServerPriceField,
+  exchangeRateToYaml,
+  flagValueToYaml,
+  heartbeatToYaml,
+  partitionsToYaml,
+  stallsToYaml,
+  toYamlBlock,
+} from "../../scenario/overrides/flagNotation.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { listFlagNames } from "./flagAliases.js";
 import { booleanFlag, type Flags, parseSetFlagOverrides, setFlag, stringFlag } from "./flagHelpers.js";
-import { heartbeatToYaml, partitionsToYaml, stallsToYaml, yearsToYaml } from "./flagNotations.js";
-import { exchangeRateToYaml } from "./priceFlags.js";
 import { readSloFlags } from "./sloFlags.js";
+import { yearsToYaml } from "./yearsFlag.js";
 
 /** The flags that objectives define for themselves: the field `rtoFrom` becomes `--rto-from`. */
 const objectiveFlags = Object.fromEntries(
@@ -207,6 +214,8 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     coverage: { field: "coverage", describe: "Share of failovers that succeed without an operator, such as 97.5%." },
     "data-size": { field: "needs.data.size", describe: "Amount of data to restore from a backup, such as 2TB." },
     "restore-rate": { field: "needs.data.restoreRate", describe: "Speed of a restore, such as 100MB/s or 500Mbit/s." },
+    "backup-every": { field: "backup.every", describe: "Interval between the starts of backups, such as 24h." },
+    "backup-takes": { field: "backup.takes", describe: "Duration of a backup, such as 2h." },
     partitions: {
       field: "network.partitions",
       describe: "How often the network cuts off one node, such as 4/y. Write 4/y,10m if each time lasts 10 minutes.",

@@ -23,6 +23,7 @@ const INPUT_FLAGS = [
   "measured",
   "tiers",
   "restores",
+  "questionFiles",
 ];
 const OUTPUT_FLAGS = ["out", "save", "csv", "chart", "report", "junit", "sarif", "evidence", "history"];
 

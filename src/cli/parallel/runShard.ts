@@ -46,6 +46,7 @@ const NON_QUERY_FLAGS = [
   "scenario",
   "files",
   "sloFiles",
+  "questionFiles",
   "_",
   "$0",
 ];

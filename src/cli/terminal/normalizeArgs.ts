@@ -33,7 +33,7 @@ export function normalizeFlagSpellings(
 }
 
 /** The arguments that may be given several times. */
-const REPEATABLE = new Set([
+export const REPEATABLE = new Set([
   "_",
   "scenarios",
   "others",

@@ -1,4 +1,4 @@
-import { type Document, LineCounter, parseDocument, visit } from "yaml";
+import { Document, LineCounter, parseDocument, visit } from "yaml";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import {
   type FieldPathSegment,
@@ -12,6 +12,7 @@ import { diagnoseYamlError } from "./diagnoseSyntaxError.js";
 import { fixMisparsedYaml } from "./fixMisparsed.js";
 import { repairYamlWhitespace } from "./invalidWhitespace.js";
 import { findYamlFieldOffset, getYamlNodeOffset, getYamlScalarSourceText } from "./nodeLocations.js";
+import { omitYamlKeys } from "./omitKeys.js";
 import { checkYamlSizeLimits, SCENARIO_YAML_SIZE_LIMITS, type YamlSizeLimits } from "./sizeLimits.js";
 import { findYamlStructureErrors } from "./structureChecks.js";
 
@@ -25,6 +26,10 @@ export interface ParsedYaml {
   locate(finding: ValidationFinding): Problem;
   /** Returns the source text of a scalar, for a value that was parsed as a number or another non-string. */
   textAt(path: readonly FieldPathSegment[]): string | undefined;
+  /** Returns the text without some keys, and with more at its top level. All others keep their lines and columns. */
+  omit(paths: readonly (readonly FieldPathSegment[])[], added: readonly string[]): string;
+  /** Returns a copy of the syntax tree, with its comments. */
+  copyDocument(): Document;
 }
 
 /** Parses one YAML document. An empty document is an empty block. Never throws because of the text's content. */
@@ -39,6 +44,8 @@ export function parseYaml(raw: string, file: string, limits: YamlSizeLimits = SC
     problems: [],
     locate: (finding) => getFull().locate(finding),
     textAt: (path) => getFull().textAt(path),
+    omit: (paths, added) => getFull().omit(paths, added),
+    copyDocument: () => getFull().copyDocument(),
   };
 }
 
@@ -123,12 +130,26 @@ function parseText(text: string, file: string, limits: YamlSizeLimits): ParsedYa
     ...at(findYamlFieldOffset(document, finding), finding.message, finding.path, finding.suggestion),
     ...(finding.parts && { parts: finding.parts }),
   });
-  return { data, problems, locate, textAt: (path) => getYamlScalarSourceText(document, path) };
+  return {
+    data,
+    problems,
+    locate,
+    textAt: (path) => getYamlScalarSourceText(document, path),
+    omit: (paths, added) => omitYamlKeys(document, text, paths, added),
+    copyDocument: () => document.clone(),
+  };
 }
 
 /** Creates the result for a text that cannot be parsed. */
 export function createFailedYamlParse(problems: readonly Problem[]): ParsedYaml {
-  return { data: undefined, problems, locate: () => problems[0], textAt: () => undefined };
+  return {
+    data: undefined,
+    problems,
+    locate: () => problems[0],
+    textAt: () => undefined,
+    omit: () => "",
+    copyDocument: () => new Document(),
+  };
 }
 
 /** Records line starts for text that never reaches the parser, which normally does this. */

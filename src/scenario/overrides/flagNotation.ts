@@ -1,6 +1,12 @@
-// The flags whose notation differs from that of their field in a scenario.
-import { parseMoneyRate } from "../../input/units/money.js";
+// Converts the notations of flags to those of the schema.
+import { createInputError } from "../../input/diagnostics/inputError.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { timeToFailureSchema } from "../../input/distributions/notationSchema.js";
+import { toText } from "../../input/format/messages/message.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { type Money, parseMoney, parseMoneyRate } from "../../input/units/money.js";
 import { parseAllowingLegacyAmbiguity } from "../../input/units/quantityParser.js";
+import { formatExchangeRateFlag } from "../prices/exchangeRate.js";
 
 /** Converts `node=30s,region=2h` to the YAML block `{node: 30s, region: 2h}`. */
 export const toYamlBlock = (text: string): string =>
@@ -24,3 +30,75 @@ export function candidateIdToYaml(text: string): string {
 /** Returns the field that `--server-price` sets. A price per unit of time is a rent. */
 export const chooseServerPriceField = (text: string): string =>
   "value" in parseAllowingLegacyAmbiguity(parseMoneyRate, text) ? "prices.instance" : "prices.server";
+
+/**
+ * Converts `--heartbeat` to YAML: `1s,5` is a heartbeat every second, with a node declared dead after five misses.
+ * @throws InputError
+ */
+export function heartbeatToYaml(text: string): string {
+  const [every = "", misses = "3", ...more] = text.split(",").map((part) => part.trim());
+  if ("value" in parseDuration(every) && /[1-9]/.test(every) && /^[1-9]\d*$/.test(misses) && more.length === 0)
+    return `{heartbeat: {every: ${every}, misses: ${misses}}}`;
+  throw createInputError(
+    "--heartbeat",
+    `${quoteValueForMessage(text)} is not an interval with an optional number of missed heartbeats (such as 1s or 1s,5)`,
+  );
+}
+
+/**
+ * Converts `--stalls` to YAML: `5s/week`, `5s,7d` and `5s every 7d` all mean a five-second stall once a week.
+ * @throws InputError
+ */
+export function stallsToYaml(text: string): string {
+  if (/[={]/.test(text)) return toYamlBlock(text);
+  const [, lasts, separator, frequency = ""] = /^\s*([\d.]+ ?[a-z]+)\s*([/, ])\s*(\S.*)$/i.exec(text) ?? [];
+  if (lasts === undefined)
+    throw createInputError(
+      "--stalls",
+      `${quoteValueForMessage(text)} is not a duration and a frequency (such as 5s/week)`,
+    );
+  return `{lasts: ${lasts}, every: ${JSON.stringify(separator === "/" && /^\D/.test(frequency) ? `1/${frequency}` : frequency)}}`;
+}
+
+/**
+ * Converts `--partitions` to YAML: `4/y,10m` and `4/y for 10m` cut off a random node for ten minutes, four times a year.
+ * @throws InputError
+ */
+export function partitionsToYaml(text: string): string {
+  if (/^(none|0(\/[a-z]+)?)$/i.test(text.trim())) return "[]";
+  const [frequency = "", lasts, ...more] = text.trim().split(/\s*[,:+]\s*|\s+for\s+|(?<=\/[a-z]+)\s+/i);
+  // A lone duration could be their length as well as the time between them.
+  const isFrequency = !("value" in parseDuration(frequency)) && timeToFailureSchema.safeParse(frequency).success;
+  if (!isFrequency || more.length > 0 || (lasts !== undefined && !("value" in parseDuration(lasts))))
+    throw createInputError(
+      "--partitions",
+      `${quoteValueForMessage(text)} is not a frequency with an optional duration (such as 4/y or 4/y,10m)`,
+    );
+  return JSON.stringify([{ kind: "one", life: frequency, repair: lasts }]);
+}
+
+function readPositiveAmount(text: string): Money | undefined {
+  const parsed = parseAllowingLegacyAmbiguity(parseMoney, text.trim());
+  return "value" in parsed && parsed.value.amount > 0 ? parsed.value : undefined;
+}
+
+/**
+ * Converts `--exchange-rate` to the value of one dollar: `0.8EUR` and `1EUR=1.25USD` are the same.
+ * @throws InputError
+ */
+export function exchangeRateToYaml(text: string): string {
+  const sides = (text.includes("=") ? text.split("=") : ["$1", text]).map(readPositiveAmount);
+  const dollars = sides.find((side) => side?.currency === "USD");
+  const other = sides.find((side) => side && side.currency !== "USD");
+  // Three decimals could be read as thousands.
+  if (dollars && other && sides.length === 2)
+    return `${Number((other.amount / dollars.amount).toPrecision(12))} ${other.currency}`.replace(/(\.\d{3}) /, "$10 ");
+  throw createInputError(
+    "--exchange-rate",
+    `${quoteValueForMessage(text)} is not the value of one dollar in another currency (such as 0.9EUR, or 1EUR=1.1USD)`,
+    toText(formatExchangeRateFlag(other?.currency ?? "EUR")),
+  );
+}
+
+/** Converts `a,b` to the list `[a,b]`. */
+export const listToYaml = (text: string): string => (text.startsWith("[") ? text : `[${text}]`);

@@ -13,6 +13,7 @@ const FLAGGED_KEYS: Readonly<Record<string, string>> = {
   "service.": "need spares demand capacityPerNode minimum maxUtilization",
   "objectives.": `${Object.keys(OBJECTIVE_FLAG_HELP).join(" ")} covers compliance`,
   "checkpoints.": "every takes",
+  "backup.": "every takes",
   "quorum.": "policy witness",
   "storage.": "kind",
   "network.": "partitions",
@@ -32,7 +33,8 @@ const FLAGGED_KEYS: Readonly<Record<string, string>> = {
     automaticSiteFailover`,
 };
 
-const FLAGGED_FIELDS: readonly string[] = Object.entries(FLAGGED_KEYS).flatMap(([block, keys]) =>
+/** The paths of all fields that have a flag. */
+export const FLAGGED_FIELDS: readonly string[] = Object.entries(FLAGGED_KEYS).flatMap(([block, keys]) =>
   keys.split(/\s+/).map((key) => block + key),
 );
 

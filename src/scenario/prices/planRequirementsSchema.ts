@@ -239,4 +239,18 @@ export const planRequirementsSchema = strictObjectSchema({
   upgrades: upgradesSchema.optional(),
 }).describe("The requirements for hasim plan, such as {objectives: {availability: 99.95%, rto: 15min}}. Optional.");
 
+/** The keys of `needs:` that a simulation reads too, for the data, its safeguards and the loss of a site. */
+export const SIMULATED_NEEDS: readonly string[] = [
+  "data",
+  "dataLossCost",
+  "dataValue",
+  "safeguards",
+  "survive",
+  "surviveRansomware",
+];
+
+/** Checks whether a dotted path is that of such a key, or lies inside one. */
+export const isSimulatedNeed = (path: string): boolean =>
+  path.startsWith("needs.") && SIMULATED_NEEDS.includes(path.split(".")[1]!);
+
 export type PlanRequirementsSection = z.output<typeof planRequirementsSchema>;

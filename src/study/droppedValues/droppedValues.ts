@@ -5,12 +5,12 @@ import { getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { getValueAtPath, withField } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult, ScenarioSource } from "../../scenario/parseScenario.js";
+import { SIMULATED_NEEDS } from "../../scenario/prices/planRequirementsSchema.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import type { ComparedScenario } from "../compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import { withRoughPlatformTiming } from "../platform/platformFaultTiming.js";
 import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
-import { SIMULATED_NEEDS } from "../unusedInputs/clusterInputs.js";
 import { isServerOutageTime } from "./explainDroppedValues.js";
 import { leadToSameResult } from "./leadToSameResult.js";
 

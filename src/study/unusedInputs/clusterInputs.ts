@@ -7,6 +7,7 @@ import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSp
 import { advice, flag, forTerminal, say, seeFlag } from "../../input/format/messages/message.js";
 import { parseFraction } from "../../input/units/fraction.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
+import { SIMULATED_NEEDS } from "../../scenario/prices/planRequirementsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { StatedInputs } from "../../scenario/statedInputs.js";
 import { assessSiteLoss } from "../siteLoss/assessSiteLoss.js";
@@ -14,16 +15,6 @@ import { asksAboutSiteLoss, findWidestLostPlace } from "../siteLoss/planRecovery
 import { findUnusedInputs, type ReasonsForNoEffect, type UnusedInput } from "./findUnusedInputs.js";
 
 export const NO_LOAD = say`no load is defined${advice` (it needs both ${flag("--demand")} and ${flag("--capacity-per-node")})`}`;
-
-/** The keys of `needs:` that a simulation reads too, for the data, its safeguards and the loss of a site. */
-export const SIMULATED_NEEDS: readonly string[] = [
-  "data",
-  "dataLossCost",
-  "dataValue",
-  "safeguards",
-  "survive",
-  "surviveRansomware",
-];
 
 /** Lists the rest of `needs:` as one unused input, if the scenario of a simulation has any of it. */
 export function listUnusedNeeds(stated: StatedInputs = {}): UnusedInput[] {

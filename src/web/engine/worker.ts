@@ -2,6 +2,7 @@ import { failClusters, setUpFailure } from "./jobs/failClusters.js";
 import { tabulateClusters } from "./jobs/survivalTable.js";
 import "../../input/disableZodJit.js";
 import { applyFixes } from "../../api/fixableScenario.js";
+import { recognizeTables } from "../../api/recognizeTables.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import { TooLargeWithAdviceError } from "../../input/diagnostics/tooLargeWithAdviceError.js";
@@ -15,7 +16,7 @@ import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "./jobs/buy.js";
 import { answerComparison } from "./jobs/compare.js";
 import { answerService, extendMap, findServiceCaveats, judgeService, planServiceWithMap } from "./jobs/decide.js";
-import { readTables, recognizeTables } from "./jobs/readTables.js";
+import { readTables } from "./jobs/readTables.js";
 import { answerSiteRecovery } from "./jobs/recoverSite.js";
 import { labelDefault, writeStatedDefaults } from "./statedDefaults.js";
 

@@ -1,5 +1,6 @@
 import { batch, computed, effect, signal, untracked } from "@preact/signals";
-import type { ReadTables, readTables, TableFile, TableKind } from "../engine/jobs/readTables.js";
+import type { TableKind } from "../../api/recognizeTables.js";
+import type { ReadTables, readTables, TableFile } from "../engine/jobs/readTables.js";
 import type { TableNames } from "../engine/jobs/tableArguments.js";
 import { EngineWorker } from "../engineWorker.js";
 import { toKey } from "../exampleAnswers.js";

@@ -1,7 +1,8 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
+import { recognizeTables } from "../../../src/api/recognizeTables.js";
 import { parseQuotesFile, parseRestoresFile, parseTiersFile } from "../../../src/index.js";
-import { readTables, recognizeTables } from "../../../src/web/engine/jobs/readTables.js";
+import { readTables } from "../../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../../src/web/engine/jobs/recoverSite.js";
 import { runHasim } from "../../cli/runCli.js";
 import { explain, GIB, read, sumUp, toFile } from "../inventory/readerHelpers.js";

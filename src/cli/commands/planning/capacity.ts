@@ -40,6 +40,7 @@ import { clearProgressLine, createProgressLine } from "../../terminal/progressLi
 import { withColumns } from "./columnDetails.js";
 
 export const command = "capacity [scenario]";
+export const job = "capacity";
 export const isLong = true;
 export const printsNotesToStderr = true;
 export const readTables = readCapacityTables;

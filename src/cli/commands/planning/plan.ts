@@ -33,7 +33,7 @@ import {
 } from "../../chartAndReportFiles.js";
 import { booleanFlag, type Flags, stringFlag } from "../../flags/flagHelpers.js";
 import { JSON_FLAG } from "../../flags/formatFlag.js";
-import { EXPLAIN_FLAG, withChartFlags, withDetailsFlag } from "../../flags/outputFlags.js";
+import { EXPLAIN_FLAG, SAVE_QUESTION_HELP, withChartFlags, withDetailsFlag } from "../../flags/outputFlags.js";
 import { withPlanRequirementFlags } from "../../flags/planRequirementFlags.js";
 import {
   asksForSiteRecovery,
@@ -63,6 +63,7 @@ import { writeRecommendedScenario } from "./recommendedScenario.js";
 
 export const command = "plan [scenario]";
 export const scope = "needs";
+export const job = "plan";
 export const isLong = true;
 
 export const builder = (yargs: Argv): Argv =>
@@ -90,7 +91,10 @@ export const builder = (yargs: Argv): Argv =>
       stringFlag("Output:", "Write the recommended design to this .yaml file, as a scenario for hasim run."),
     )
     .option("buy", booleanFlag("Output:", "Print what to buy, and when."))
-    .option("save", stringFlag("Output:", "Save the plan to this .json file, for a later --diff."))
+    .option(
+      "save",
+      stringFlag("Output:", `${SAVE_QUESTION_HELP} To a .json file, it saves the plan for a later --diff.`),
+    )
     .option("diff", stringFlag("Output:", "Print what has changed since the plan that --save wrote to this file."));
 
 /** How a plan is presented, for a single cluster or for a stack. */

@@ -4,7 +4,7 @@ import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import { type AnyPlanResult, parseSavedPlan } from "../../../planner/request/savedPlan.js";
 import type { Flags } from "../../flags/flagHelpers.js";
 import { readOverridesWithHost } from "../../flags/hostFlag.js";
-import { readPlanRequirementFlags } from "../../flags/planRequirementFlags.js";
+import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../../flags/planRequirementFlags.js";
 import { withClusterStorage } from "../../flags/purchaseFlags.js";
 import { readScenarioOverrides } from "../../flags/scenarioFlags.js";
 import { readInputText } from "../../inputFiles.js";
@@ -12,8 +12,9 @@ import { readInputText } from "../../inputFiles.js";
 /** Reads the request from a file and the flags, or from the flags alone. An inventory has its own models of host. */
 export function readPlanRequest(flags: Flags, isInventory: boolean): PlanRequest {
   const file = isInventory ? undefined : (flags.scenario as string | undefined);
+  const ofScenario = { ...omitPlanRequirementFlags(flags), storage: undefined };
   const overrides = {
-    ...(isInventory ? readScenarioOverrides : readOverridesWithHost)({ ...flags, storage: undefined }),
+    ...(isInventory ? readScenarioOverrides : readOverridesWithHost)(ofScenario),
     ...readPlanRequirementFlags(flags),
     ...(flags.thorough === true && { "needs.thorough": "true" }),
   };

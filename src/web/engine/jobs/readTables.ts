@@ -1,19 +1,15 @@
 // Reads the files that are dropped on Decide and Buy. Each is used, or refused with a reason.
 
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
+import { readSheetsOrNone, type TableKind } from "../../../api/recognizeTables.js";
 import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inventory/inventoryTypes.js";
 import { LOAD_COLUMNS } from "../../../importers/inventory/loadTable.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../../../importers/inventory/machineColumns.js";
 import { QUOTE_COLUMNS } from "../../../importers/inventory/quoteColumns.js";
-import { findPriceColumn } from "../../../importers/inventory/quotePrices.js";
 import { type MeasuredRestores, RESTORE_COLUMNS, readRestoreTable } from "../../../importers/recovery/restoreTable.js";
-import { statesTiers, TIER_COLUMNS } from "../../../importers/recovery/tierEntries.js";
-import type { RoleRules } from "../../../importers/tables/assignRoles.js";
-import { ColumnChoices } from "../../../importers/tables/columnChoices.js";
+import { TIER_COLUMNS } from "../../../importers/recovery/tierEntries.js";
 import type { ColumnUse } from "../../../importers/tables/columns.js";
-import { findTable } from "../../../importers/tables/findTable.js";
-import { readSheets } from "../../../importers/tables/readSheets.js";
-import type { InputFile, Sheet } from "../../../importers/tables/sheets.js";
+import type { InputFile } from "../../../importers/tables/sheets.js";
 import { createInputError, extractInputProblems } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { joinMessages } from "../../../input/format/messages/combineMessages.js";
@@ -24,9 +20,6 @@ import { unique } from "../../../kernel/collections.js";
 import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/capacity/inventoryText.js";
 import type { TierRow } from "../../forms/tierRows.js";
 import { readTierRows, type TierDoubts } from "./tierTable.js";
-
-/** What a file holds. The subject is what is planned for: an inventory, or a history of load. */
-export type TableKind = "subject" | "quotes" | "tiers" | "restores";
 
 export interface TableFile extends InputFile {
   readonly kind: TableKind;
@@ -72,21 +65,6 @@ const ROLES: Readonly<Record<TableKind, readonly object[]>> = {
   tiers: [TIER_COLUMNS],
   restores: [RESTORE_COLUMNS],
 };
-
-const readSheetsOrNone = (file: InputFile): Promise<Sheet[]> => readSheets(file).catch(() => []);
-
-/** Tells by its headers what each file holds. */
-export async function recognizeTables(files: readonly InputFile[]): Promise<TableKind[]> {
-  const recognize = (sheets: readonly Sheet[]): TableKind => {
-    const find = <Role extends string>(rules: RoleRules<Role>) =>
-      sheets.flatMap((sheet) => findTable(sheet, rules, new ColumnChoices()) ?? []);
-    if (find(QUOTE_COLUMNS).some((table) => table.columns.memory && findPriceColumn(table))) return "quotes";
-    if (find(VM_COLUMNS).some(({ columns }) => columns.memory ?? columns.totalMemory)) return "subject";
-    if (find(TIER_COLUMNS).some(statesTiers)) return "tiers";
-    return find(RESTORE_COLUMNS).some(({ columns }) => columns.size && columns.duration) ? "restores" : "subject";
-  };
-  return Promise.all(files.map((file) => readSheetsOrNone(file).then(recognize)));
-}
 
 /** Writes a role as in `--columns`. One with a unit, "memory (MB)", adds that to the header. */
 const formatRole = ([header, role]: [string, string]): string =>

@@ -1,6 +1,7 @@
+import type { TableKind } from "../../../api/recognizeTables.js";
 import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
 import { type Field, type Form, listEntered } from "../../forms/field.js";
-import type { ReadTables, TableKind } from "./readTables.js";
+import type { ReadTables } from "./readTables.js";
 
 /** The names of the files in use, by what they hold. */
 export type TableNames = Readonly<Partial<Record<TableKind, readonly string[] | undefined>>>;

@@ -1,6 +1,7 @@
 import { useRef } from "preact/hooks";
+import type { TableKind } from "../../../api/recognizeTables.js";
 import { download } from "../../downloadFile.js";
-import type { FileAccount, TableFile, TableKind } from "../../engine/jobs/readTables.js";
+import type { FileAccount, TableFile } from "../../engine/jobs/readTables.js";
 import { describeProblem, type Field } from "../../forms/field.js";
 import { LOAD_UNIT, TABLE_FIELDS } from "../../forms/jobFields.js";
 import { wordForPage } from "../../forms/wordForPage.js";

@@ -1,0 +1,163 @@
+// `--save FILE.yaml`: writes the scenario and the flags of a command as one scenario.
+
+import { existsSync, statSync } from "node:fs";
+import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
+import { createInputError } from "../../input/diagnostics/inputError.js";
+import { omitUndefined } from "../../kernel/collections.js";
+import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { findKeyOfFlag } from "../../scenario/question/flagsOfKeys.js";
+import type { Job } from "../../scenario/question/keyUses.js";
+import { writeQuestion } from "../../scenario/question/writeQuestion.js";
+import { type CommandTables, findSubjectKind } from "../capacityFiles.js";
+import { listFlagNames } from "../flags/flagAliases.js";
+import { type Flags, getPreferredChoiceName, listRepeatedFlagValues } from "../flags/flagHelpers.js";
+import { readOverridesWithHost } from "../flags/hostFlag.js";
+import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../flags/planRequirementFlags.js";
+import { yearsToYaml } from "../flags/yearsFlag.js";
+import { isSubstituted, readInputText, STDIN_PATH } from "../inputFiles.js";
+import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
+import { peekDocument } from "../scenarioLoading.js";
+import type { OpenQuestion } from "./openQuestion.js";
+import { namesTables, resolveTablePath } from "./tablePaths.js";
+
+/**
+ * Composes the file, and returns the function that writes it.
+ * @param flags all flags of the command, once its files have been read.
+ * @throws InputError if the file cannot be written, or cannot hold the question.
+ */
+export async function prepareSaving(
+  job: Job,
+  flags: Flags,
+  { scenario, typed }: OpenQuestion,
+  tables: CommandTables,
+): Promise<() => void> {
+  // Only `drill` writes its history.
+  const named = job === "drill" ? flags : { ...flags, history: undefined, others: flags.history };
+  const target = validateOutputPathFlag(named, "save", [".yaml", ".yml"])!;
+  if (listRepeatedFlagValues(flags.others).length > 0)
+    throw createInputError("--save", "writes one scenario, but several are compared; keep their files, and remove it");
+  const files = [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
+  const [file] = files;
+  const table = tables.history ? "load" : tables.inventory ? "inventory" : await findImportedTable(files);
+  const isImported = file !== undefined && !table && isSubstituted(file);
+  const base = file === undefined || table ? {} : Object(peekDocument(file));
+  const subject: Subject = table ?? ("stack" in base ? "stack" : "cluster");
+  const stated = listStatedFlags(typed, flags);
+  const toPath = (path: string): string => toRelativePath(path, target);
+  const keys = scenario ? moveKeys(scenario, toPath, isImported) : {};
+  if (table && !scenario?.split.flagged.some(({ path }) => path === `tables.${table}`))
+    keys[`tables.${table}`] = unwrap(files.map(toPath));
+  const others: Record<string, unknown> = {};
+  for (const [flag, value] of Object.entries(stated)) {
+    const path = findKey(flag, stated, job, subject);
+    if (path === undefined) others[flag] = value;
+    else keys[path] = toValue(path, value, toPath);
+  }
+  const text = writeQuestion(
+    {
+      text: isImported ? readInputText(file) : scenario?.text,
+      overrides: readOverrides(others, job),
+      keys,
+      isForPlanning: job === "plan" || job === "capacity",
+    },
+    loadPresetCatalog(),
+  );
+  return () => writeFileAtomically(target, text);
+}
+
+/** Returns the flags that the user gave, with those that files of SLOs stand for. */
+function listStatedFlags({ years, ...typed }: Flags, { sloFiles, slo, window, availability }: Flags): Flags {
+  return omitUndefined({
+    ...typed,
+    ...(sloFiles !== undefined && { slo, window, availability }),
+    ...(years !== undefined && { horizon: yearsToYaml(String(years)) }),
+  });
+}
+
+/**
+ * Returns the keys of a scenario that change in its copy: the paths of its tables, and the keys that flags replace.
+ * @param isRewritten true if the copy is not made from its text, and so needs all keys of the question.
+ */
+function moveKeys(
+  { file, split }: NonNullable<OpenQuestion["scenario"]>,
+  toPath: (file: string) => string,
+  isRewritten: boolean,
+): Record<string, unknown> {
+  const move = (path: string): string => (isAbsolute(path) ? path : toPath(resolveTablePath(file, path)));
+  return Object.fromEntries(
+    split.keys.flatMap((key): [string, unknown][] => {
+      if (split.replaced.includes(key)) return [[key.path, undefined]];
+      if (namesTables(key)) return [[key.path, unwrap(key.values.map(move))]];
+      return isRewritten && key.isOfQuestion ? [[key.path, unwrap(key.values)]] : [];
+    }),
+  );
+}
+
+type Subject = "inventory" | "load" | "stack" | "cluster";
+
+const findImportedTable = async (files: readonly string[]): Promise<"inventory" | undefined> =>
+  files[0] !== undefined &&
+  isSubstituted(files[0]) &&
+  (await findSubjectKind(files, { onlyMachines: true })) === "inventory"
+    ? "inventory"
+    : undefined;
+
+/** For the nodes of a load, these flags set keys that the other jobs read too. */
+const FLAGS_OF_SERVICE = ["growth", "horizon", "spares", "max-utilization", "zones", "platform", "storage", "witness"];
+
+/** Finds the key of a question that a flag is saved as. Returns undefined for a flag that is an override, or that has no key. */
+function findKey(flag: string, flags: Flags, job: Job, subject: Subject): string | undefined {
+  const find = (section: string): string | undefined =>
+    listFlagNames(flag)
+      .map((name) => findKeyOfFlag(section, name))
+      .find(Boolean);
+  if (flag === "columns" && job === "run" && flags.history !== undefined) return find("history");
+  if (flag === "service" || (flag === "history" && job !== "run")) return undefined;
+  const ofPurchase =
+    flag === "from" || (subject === "inventory" ? flag !== "budget" || job === "capacity" : job === "capacity");
+  const staysOutside =
+    subject === "stack"
+      ? ["platform", "witness"].includes(flag)
+      : subject !== "inventory" && FLAGS_OF_SERVICE.includes(flag);
+  const isList = String(flags[flag]).includes(",") || ["services", "nodes", "spares"].includes(flag);
+  const own = {
+    run: find("simulation") ?? (flag === "columns" ? undefined : find("history")),
+    compare: find("simulation") ?? (isList ? find("compare") : undefined),
+    drill: flag === "columns" && flags.measured === undefined ? undefined : find("drill"),
+    plan: ofPurchase && !staysOutside ? find("purchase") : undefined,
+    capacity: ofPurchase && !staysOutside ? find("purchase") : undefined,
+  };
+  return own[job] ?? find("tables");
+}
+
+function readOverrides(flags: Flags, job: Job): ScenarioOverrides {
+  if (job !== "plan" && job !== "capacity") return readOverridesWithHost(flags);
+  const ofNeeds = job === "plan" ? flags : { ...flags, "backup-every": undefined, "backup-takes": undefined };
+  return {
+    ...readOverridesWithHost(job === "plan" ? omitPlanRequirementFlags(flags) : flags),
+    ...readPlanRequirementFlags(ofNeeds),
+    ...(flags.thorough === true && { "needs.thorough": "true" }),
+  };
+}
+
+const unwrap = <Item>(items: readonly Item[]): Item | readonly Item[] => (items.length === 1 ? items[0]! : items);
+
+/** Converts the value of a flag to that of its key. */
+function toValue(path: string, value: unknown, toPath: (file: string) => string): unknown {
+  if (typeof value === "boolean") return value;
+  const texts = listRepeatedFlagValues(value);
+  if (namesTables({ path })) return unwrap(texts.map(toPath));
+  const items = path.startsWith("compare.") ? texts.flatMap((text) => text.split(/,\s*(?!\d{3})/)) : texts;
+  const named = path === "simulation.method" ? items.map(getPreferredChoiceName) : items;
+  return unwrap(named.map((text) => (text !== "" && String(Number(text)) === text ? Number(text) : text)));
+}
+
+/** @throws InputError for a pipe, which no file can name. */
+function toRelativePath(file: string, target: string): string {
+  const stats = existsSync(file) ? statSync(file) : undefined;
+  if (file === STDIN_PATH || (stats && !stats.isFile() && !stats.isDirectory()))
+    throw createInputError("--save", "cannot name a table that comes from a pipe; write the table to a file first");
+  return relative(dirname(resolve(target)), resolve(file)).replaceAll(sep, "/") || ".";
+}

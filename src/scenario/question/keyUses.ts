@@ -1,0 +1,208 @@
+// Which keys of a scenario each job takes.
+
+import { isSimulatedNeed } from "../prices/planRequirementsSchema.js";
+import { findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
+import type { StatedKey } from "./statedKeys.js";
+
+export type Job = "run" | "compare" | "drill" | "plan" | "capacity";
+
+/** What a job answers for. A service is one that has no stated architecture. */
+export type Subject = "inventory" | "load" | "stack" | "design" | "service";
+
+/** What is asked of a scenario. */
+export interface Request {
+  readonly job: Job;
+  /** The flags that are given beside the scenario, by their names. */
+  readonly flags: Readonly<Record<string, string>>;
+  /** The kind of table that is given beside it. */
+  readonly table?: "inventory" | "load" | undefined;
+}
+
+/**
+ * What a job does with a key:
+ * - "read": it parses the key as a part of the scenario.
+ * - "flag": it takes the key as if it were given on the command line.
+ * - "unused": the key is for another job, or for another subject.
+ * - "replaced": a flag asks another question in its place.
+ */
+export type KeyUse = "read" | "flag" | "unused" | "replaced";
+
+/** A request, and what the scenario states. */
+interface Context extends Request {
+  readonly subject: Subject;
+  /** Whether the scenario has one of these keys or blocks. */
+  has(...paths: string[]): boolean;
+}
+
+const createHas =
+  (stated: readonly StatedKey[]): Context["has"] =>
+  (...paths) =>
+    stated.some(({ path }) => paths.some((block) => isWithin(path, block)));
+
+const DESIGN_KEYS = ["architecture", "stack", "gpus", "needs.today"];
+const DEMAND_KEYS = ["service.demand", "needs.services.0.demand"];
+const isPlanning = (job: Job): boolean => job === "plan" || job === "capacity";
+
+/** Chooses the subject. A plan and a purchase prefer a table, and a simulation prefers a design. */
+export function chooseSubject(stated: readonly StatedKey[], { job, flags, table }: Request): Subject {
+  const has = createHas(stated);
+  if (table) return table;
+  const asksForService = ["demand", "today", "gpus"].some((flag) => flag in flags);
+  if (job === "capacity" && has("tables.load") && !asksForService) return "load";
+  const prefersTable = isPlanning(job)
+    ? !asksForService
+    : !has(...DESIGN_KEYS, "platform", "compare", "drill") && !("arch" in flags || "platform" in flags);
+  if (has("tables.inventory") && prefersTable) return "inventory";
+  return has("stack") ? "stack" : has("architecture", "drill.platform") ? "design" : "service";
+}
+
+/** Returns the function that says what a job does with each key of a scenario. */
+export function findKeyUses(stated: readonly StatedKey[], request: Request): (key: StatedKey) => KeyUse {
+  const context: Context = { ...request, subject: chooseSubject(stated, request), has: createHas(stated) };
+  const { subject, job } = context;
+  return (key) => {
+    if (key.isOfQuestion) return useQuestionKey(key, context);
+    if (subject === "inventory") return appliesToInventory(key, context) ? "flag" : "unused";
+    if (subject === "load") return appliesToLoad(key, context) ? "flag" : "unused";
+    if (subject !== "service") return "read";
+    return isPlanning(job) ? useInPlanning(key, context) : useInSimulation(key, context);
+  };
+}
+
+const flagIf = (isUsed: boolean): KeyUse => (isUsed ? "flag" : "unused");
+
+function useQuestionKey(key: StatedKey, context: Context): KeyUse {
+  const { job, subject, flags, has } = context;
+  const [section, name = ""] = key.path.split(".");
+  const isOfInventory = section === "purchase" || /^tables\.(inventory|quotes|tiers|restores|cluster)$/.test(key.path);
+  if (isOfInventory && has("tables.inventory") && subject !== "inventory" && subject !== "load")
+    return isPlanning(job) ? "replaced" : "unused";
+  switch (section) {
+    case "tables":
+      return useTable(name, context);
+    case "purchase":
+      return flagIf(appliesToPurchase(name, key, context));
+    case "compare":
+      if (job !== "compare") return "unused";
+      return /^(architectures|platforms)$/.test(name) && /,/.test(`${flags.arch}${flags.platform}`)
+        ? "replaced"
+        : "flag";
+    case "simulation":
+      return flagIf(job === "run" || job === "compare");
+    case "history":
+      return flagIf(job === "run" && (has("tables.outages") || "history" in flags));
+    case "drill":
+      if (job !== "drill") return "unused";
+      return "fault" in flags && (name === "for" || flags.fault === "all") ? "replaced" : "flag";
+    default:
+      if (subject === "inventory") return flagIf(section === "zones" && isPlanning(job) && !describesService(context));
+      if (job === "capacity") return flagIf(section === "zones" && key.yaml !== "1");
+      return flagIf(job !== "plan" || section !== "sites" || !has("needs.sites.max"));
+  }
+}
+
+function useTable(name: string, context: Context): KeyUse {
+  const { job, subject, table } = context;
+  const hasHosts = subject === "inventory" || subject === "stack";
+  switch (name) {
+    case "inventory":
+    case "load":
+      if (subject === name) return table ? "replaced" : "flag";
+      return job === "capacity" && name === "load" ? "replaced" : "unused";
+    case "quotes":
+      return flagIf(job === "capacity" ? hasHosts : job === "plan" && subject === "inventory");
+    case "tiers":
+    case "restores":
+      return flagIf(job === "plan" && hasHosts);
+    case "outages":
+      return flagIf(job === "run");
+    case "measured":
+      return flagIf(job === "drill" && context.flags.fault !== "all");
+    case "cluster":
+      return flagIf(subject === "inventory");
+    case "loadUnit":
+      return flagIf(subject === "load");
+    default:
+      return flagIf(
+        subject === "inventory" ||
+          subject === "load" ||
+          ["quotes", "tiers", "restores"].some(
+            (other) =>
+              (context.has(`tables.${other}`) || other in context.flags) && useTable(other, context) === "flag",
+          ),
+      );
+  }
+}
+
+/** The terms of a purchase that apply only to the hosts of an inventory, and those that apply to the nodes of one cluster too. */
+const OF_INVENTORY = /^(storage|arrayPrice|measuredUse|witness|platform)$/;
+const OF_CLUSTER = /^(host|license|powerPrice|budget|growth|horizon|spares|maxUtilization|zones)$/;
+/** Those that only `capacity` has. */
+const OF_ORDERS = /^(delivery|orderEvery|from)$/;
+
+function appliesToPurchase(name: string, { values, yaml }: StatedKey, { job, subject, flags, has }: Context): boolean {
+  if (job === "plan" && name === "budget" && !yaml.includes("/")) return false;
+  if (job === "plan" && name === "from") return "buy" in flags;
+  if (subject === "inventory") return job === "capacity" || (job === "plan" && !OF_ORDERS.test(name));
+  if (subject === "stack") return job === "capacity" && !OF_INVENTORY.test(name);
+  if (name === "host" && (values.length > 1 || (job !== "capacity" && has("host")))) return false;
+  if (job === "capacity") return OF_CLUSTER.test(name) || OF_ORDERS.test(name) || name === "owned";
+  return job === "plan" ? OF_CLUSTER.test(name) : name === "host" || name === "powerPrice";
+}
+
+/** Whether a scenario describes a service beside its tables. */
+const describesService = ({ has }: Context): boolean => has(...DESIGN_KEYS, ...DEMAND_KEYS);
+
+const NEVER_FOR_TABLES =
+  /^(\$schema|title|description|x-.*|expect|experiment|drill|stack|slo|needs$|needs\.today)(\.|$)/;
+/** The keys that no inventory has. */
+const OF_ONE_CLUSTER =
+  /^(architecture|nodes|nodeClasses|gpus|sites|quorum(?!\.witness)|fencing|partitionClients|state|checkpoints|network|stalls|replication|requests|service\.(need|demand|capacityPerNode|minimum)|objectives\.(hours|days|degraded|rtoFrom|rtoAt|covers)|needs\.(prices|data\.size|services(?!\.0\.(growth|maxUtilization))))(\.|$)/;
+/** The keys that an inventory has too, but that belong to a service if the scenario describes one. */
+const OF_EITHER =
+  /^(platform|storage|quorum|standby|host|license|service|needs\.(services|sites\.(distances|third|writeWithin)|safeguards|constraints\.(architectures|platforms|maxNodes|repairContracts)))(\.|$)/;
+/** The keys of the recovery from a disaster, which `capacity` leaves to a plan. */
+const OF_RECOVERY = /^(recovery|ransomware|needs\.survive(Ransomware)?)(\.|$)/;
+
+function appliesToInventory({ path }: StatedKey, context: Context): boolean {
+  const { job, has, flags } = context;
+  const field = findPathOutsideNeeds(path) ?? path;
+  if (NEVER_FOR_TABLES.test(path)) return false;
+  if (describesService(context) && (OF_EITHER.test(path) || OF_ONE_CLUSTER.test(field))) return false;
+  // A recovery names the inputs that it has no use for.
+  if (job === "plan" && (has("needs.survive", "tables.tiers") || "survive" in flags)) return true;
+  if (OF_ONE_CLUSTER.test(field)) return false;
+  if (job === "plan") return true;
+  if (job === "capacity") return !OF_RECOVERY.test(path) && (!isNeed(field) || /\.(budget|growth)$/.test(path));
+  return !OF_EITHER.test(path) && !isWithin(path, "recovery") && (!isNeed(field) || path === "needs.survive");
+}
+
+const isNeed = (path: string): boolean => isWithin(path, "needs");
+
+/** A history of load replaces the stated demand. */
+const appliesToLoad = (key: StatedKey, context: Context): boolean =>
+  !NEVER_FOR_TABLES.test(key.path) && !DEMAND_KEYS.includes(key.path) && useInPlanning(key, context) !== "unused";
+
+function useInPlanning({ path, yaml }: StatedKey, { job, has }: Context): KeyUse {
+  const isForPlan = isWithin(path, "needs.today") || (OF_RECOVERY.test(path) && yaml !== "zone");
+  if (job === "capacity" && isForPlan) return "unused";
+  // Outside `needs`, a load is checked against nodes that the job has yet to choose.
+  return /^service\.(demand|capacityPerNode|minimum)$/.test(path) && !has("nodes", "nodeClasses", "gpus")
+    ? "flag"
+    : "read";
+}
+
+function useInSimulation({ path, yaml }: StatedKey, { job, flags, has }: Context): KeyUse {
+  if (!isNeed(path)) return "read";
+  const isGiven = ["arch", "gpus"].some((flag) => flag in flags) || (job === "compare" && has("compare"));
+  // Only a plan can build what `settings` describes.
+  const usesToday = !isGiven && has("needs.today") && !has("needs.today.settings") && !flags.platform?.includes(",");
+  const isImplied = has("gpus") || ((has("platform") || "platform" in flags) && !has("needs.today.settings"));
+  if (!isGiven && !usesToday && !isImplied) return "read";
+  if (isWithin(path, "needs.today")) return flagIf(usesToday);
+  if (job === "drill" && path === "needs.survive") {
+    const fault = flags.fault ?? (has("drill.fault") ? "" : undefined);
+    return flagIf(fault === undefined ? /site|region|zone/.test(yaml) : fault === "all");
+  }
+  return flagIf(isSimulatedNeed(path) || findPathOutsideNeeds(path) !== undefined);
+}
