@@ -24,7 +24,7 @@ const COLUMN_ROLES = unique(
 ).filter((role) => role !== "cpus");
 
 const rethrowAsInputError = (error: unknown): never => {
-  throw error instanceof UnparsableFileError ? new InputError([error.problem]) : error;
+  throw error instanceof UnparsableFileError ? new InputError([error.problem, ...(error.others ?? [])]) : error;
 };
 
 /** How to read an inventory or a history of load. */

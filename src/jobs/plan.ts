@@ -18,6 +18,7 @@ import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import type { JobOutcome } from "./jobOutcome.js";
+import { judgeOtherReading, selectChosenQuotes } from "./otherReading/judgeOtherReading.js";
 import { planForDisaster, planForFailedHost } from "./plan/inventoryPlan.js";
 import type { DesignCache } from "./plan/planJudge.js";
 import type { PlanInputs } from "./plan/siteRecovery.js";
@@ -91,14 +92,32 @@ export function planJob(given: PlanJobRequest, options: PlanJobOptions = {}): Pl
     case "stackPlan":
       return planStack(request, options);
     case "inventoryCapacity":
-      return answerAndReportDroppedValues(request.scenario, (scenario) => planInventoryHosts({ ...request, scenario }));
+      return planSite(request, planInventoryHosts);
     case "recoveryPlan":
-      return answerAndReportDroppedValues(
-        request.scenario,
-        (scenario) => planRecovery({ ...request, scenario }, options),
-        FIELDS_OF_EVERY_RECOVERY,
-      );
+      return planSite(request, (one) => planRecovery(one, options), FIELDS_OF_EVERY_RECOVERY);
   }
+}
+
+/** Makes a plan, and checks it against other values of its flags and against the other reading of its tables. */
+function planSite(
+  request: PlanJobRequest,
+  plan: (request: PlanJobRequest) => SitePlanOutcome,
+  alwaysUsed?: RegExp,
+): SitePlanOutcome {
+  const { scenario: stated, inventory, recovery: options = {} } = request;
+  const outcome = answerAndReportDroppedValues(stated, (scenario) => plan({ ...request, scenario }), alwaysUsed);
+  const recovery = outcome.kind === "recoveryPlan" ? outcome.result.disasterRecovery : undefined;
+  // The second plan keeps the place and the model of host that the first has chosen.
+  const place = inventory && recovery?.survive?.includes("site") && { "recovery.place": recovery.place };
+  const quotes = recovery ? options.quotes : selectChosenQuotes(options.quotes, outcome.result);
+  return judgeOtherReading(outcome, { inventory, tiers: options.tiers }, (other) =>
+    plan({
+      ...request,
+      scenario: { ...stated, overrides: { ...stated.overrides, ...place } },
+      inventory: other.inventory,
+      recovery: { ...options, tiers: other.tiers, quotes, varyDefaults: false },
+    }),
+  );
 }
 
 /** Every plan for a whole site reports these, or a time that follows from them. */

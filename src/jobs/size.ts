@@ -16,6 +16,7 @@ import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
 import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
 import type { JobOutcome } from "./jobOutcome.js";
+import { judgeOtherReading, selectChosenQuotes } from "./otherReading/judgeOtherReading.js";
 import { shareGpuHosts } from "./requests/gpuHosts.js";
 import type { LoadPurchaseOptions } from "./requests/loadOptions.js";
 import { addLoadHistory, parseLoadPurchaseOptions } from "./requests/loadOptions.js";
@@ -72,7 +73,12 @@ type SizeOutcome = (
 export function sizeJob<Request extends SizeRequest>(request: Request): Extract<SizeOutcome, Pick<Request, "kind">>;
 export function sizeJob(given: SizeRequest): SizeOutcome {
   const resolved = unwrapOrThrowInputError(resolveRequestKeys(given.scenario));
-  return answerAndReportDroppedValues(resolved, (scenario) => size({ ...given, scenario } as SizeRequest));
+  const outcome = answerAndReportDroppedValues(resolved, (scenario) => size({ ...given, scenario } as SizeRequest));
+  if (given.kind !== "inventoryCapacity" || outcome.kind !== "inventoryCapacity") return outcome;
+  const purchase = { ...given.purchase, quotes: selectChosenQuotes(given.purchase.quotes, outcome.result) };
+  return judgeOtherReading(outcome, given, ({ inventory }) =>
+    sizeHosts({ ...given, scenario: resolved, inventory: inventory!, purchase }),
+  );
 }
 
 function size(request: SizeRequest): SizeOutcome {
@@ -110,7 +116,13 @@ function sizePools({ kind, scenario, purchase, account }: PoolRequest): SizeOutc
   return { kind, result: addColumnUses(result, account), document, areTargetsMet: meetsTargets(result.assessment) };
 }
 
-function sizeHosts({ kind, inventory, scenario, purchase, account }: InventoryRequest): SizeOutcome {
+function sizeHosts({
+  kind,
+  inventory,
+  scenario,
+  purchase,
+  account,
+}: InventoryRequest): Extract<SizeOutcome, { kind: "inventoryCapacity" }> {
   const terms = parsePurchaseOptions(purchase, readExchangeRate(scenario));
   const clusters = purchase.cluster === undefined ? inventory.clusters : [selectCluster(inventory, purchase.cluster)];
   const { result, document, verdict } = sizeInventory({

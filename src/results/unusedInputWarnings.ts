@@ -7,6 +7,9 @@ export const UNCHECKED_REQUIREMENT_CODE = "requirement-not-checked";
 /** The code of the warning that a file may have been misread. */
 export const DOUBTFUL_INPUT_CODE = "check-input";
 
+/** The code of the note that an answer also holds for the most demanding reading of its tables. */
+export const HELD_DOUBT_CODE = "assumed-reading";
+
 /** Selects the warnings of a result that make it inconclusive. A result that an earlier release stored may have none. */
 export const listUncheckedRequirements = <Warning extends ScenarioWarning>({
   warnings = [],

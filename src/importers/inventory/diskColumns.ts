@@ -3,15 +3,15 @@
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { advice, say } from "../../input/format/messages/message.js";
-import { minBy, sumBy } from "../../kernel/collections.js";
+import { keepDistinct, minBy, sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Candidate } from "../tables/assignRoles.js";
 import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
-import { matchesAny, NO_VALUE } from "../tables/columns.js";
+import { hasByteUnit, matchesAny, NO_VALUE } from "../tables/columns.js";
 import { contradicts, settleRivals, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
-import type { NumberReader } from "../tables/table.js";
+import { addReaders, type NumberReader } from "../tables/table.js";
 import {
   PROVISIONED_PATTERNS,
   USED_SPACE_PATTERNS,
@@ -26,7 +26,7 @@ const isUsedSpace = ({ key }: Column): boolean => /used|inuse|consumed/.test(key
 const FIRST_DISK = /^(?:os|boot|root|system|c$|cdrive)|(?<!data|extra)(?:disk|drive)(?:0?[01](?!\d)|c$)/;
 
 /** Whether a column may hold only one of several disks, as "Data", "OS disk" and "Disk 2" do. */
-const isPart = ({ column, match }: Candidate): boolean =>
+export const isPart = ({ column, match }: Candidate): boolean =>
   !/total/.test(column.key) && (match === "similar" || /^data|system/.test(column.key));
 
 /** Whether a column that is just called "Used" follows no disk, and never exceeds the memory. */
@@ -55,19 +55,42 @@ export function createDiskReader(
   const read = table.createSizeReader(column, VM_STORAGE, unit);
   if (!column) return read;
   const isStandard = matchesAny(column, `${USED_SPACE_PATTERNS} ${PROVISIONED_PATTERNS} ${VM_COLUMNS.totalStorage}`);
-  let hasWarned = false;
   return (row) => {
     const bytes = isStandard ? read(row) : catchUnparsable(() => read(row));
     if (typeof bytes === "number") return bytes;
     if (!bytes && !UNKNOWN_SIZE.test(table.readText(row, column))) return undefined;
     unread.add(row);
-    if (!hasWarned)
-      table.warnings.push(
+    table.warnOfRow(
+      `unclear ${column.index}`,
+      row,
+      () =>
         `${table.describeColumn(column)} has ${quoteValueForMessage(row.cells[column.index])} in row ${row.line}, which is no clear size. Such cells count as empty; write a size such as 500 GB.`,
-      );
-    hasWarned = true;
+    );
     return undefined;
   };
+}
+
+const SIZE_IN_TEXT = /(?<![\w.,])(?:\d{1,3} ?[x×] ?)?\d[\d.,]{0,12} ?[gtp]i?b\b(?! ?(?:\/|(?:of )?(?:v?ram|mem)))/gi;
+
+/** Finds the sizes in a remark such as "plus a 9 TB LUN", except those of memory. */
+export const findDisksInText = (text: string): string[] => text.match(SIZE_IN_TEXT) ?? [];
+
+/**
+ * Creates the reader of the further disks that the user has named. Without a unit, they have that of the storage. In a column of
+ * remarks, each size counts.
+ */
+export function createExtraStorageReader(table: VmTable, unit: string, unread: Set<SheetRow>): NumberReader {
+  const columns = table.chosen.flatMap(({ role, column }) => (role === "extraStorage" ? column : []));
+  const usual = unit || (table.columns.storage?.unit ?? "");
+  const createReader = (column: Column): NumberReader => {
+    const read = createDiskReader(table, column, usual, unread);
+    if (column.isNumeric || hasByteUnit(column)) return read;
+    return (row) => {
+      const sum = findDisksInText(table.readText(row, column)).join(" + ");
+      return sum ? read({ ...row, cells: row.cells.with(column.index, sum) }) : undefined;
+    };
+  };
+  return addReaders(keepDistinct(columns, ({ index }) => `${index}`).map(createReader));
 }
 
 /**

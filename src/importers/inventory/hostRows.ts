@@ -25,8 +25,11 @@ export interface HostRow extends MachineRow {
   readonly vms: number | undefined;
 }
 
+const CAPACITY_ROLES = ["cores", "cpus", "threads", "coresPerSocket", "sockets", "memory", "storage", "gpus", "count"];
+
 /** Chooses among the columns for each size of a host. Less capacity is the cautious reading. */
 export function settleHostSizes(table: Table<"cores" | "memory" | "storage" | "gpus">): void {
+  for (const role of CAPACITY_ROLES) table.lowerEnds.add(role);
   for (const role of ["cores", "gpus"] as const)
     settleRivals(table, role, "smaller", (column) => (row) => table.readNumber(row, column, MAX_CORES));
   settleRivals(table, "memory", "smaller", (column) => table.createSizeReader(column, HOST_MEMORY));
@@ -65,18 +68,24 @@ export function readHostRows(table: HostTable, isVmware: boolean, reading: Table
   ];
   if (!isVmware) settleStates(table, rows, "smaller");
   const hosts = rows.map((row): HostRow => {
-    const read = (role: keyof typeof columns, max = MAX_CORES) => table.readNumber(row, columns[role], max);
+    const read = (role: keyof typeof columns, max = MAX_CORES) =>
+      table.collect(() => table.readNumber(row, columns[role], max));
     const cpus = countsSockets && columns.cpus?.isNumeric && columns.cpus.key[0] !== "v" ? columns.cpus : undefined;
-    const sockets = table.readCount(row, columns.sockets ?? cpus, 64) || undefined;
+    const sockets = table.collect(() => table.readCount(row, columns.sockets ?? cpus, 64)) || undefined;
     const name = table.readText(row, columns.name);
-    const cores =
-      (countsSockets ? (readCores(row) ?? (read("coresPerSocket") ?? 0) * (sockets ?? 0)) : read("cpus")) ?? 0;
-    const [memoryBytes = 0, cpuUse, memoryUse] = [readMemory(row), readCpuUse(row), readMemoryUse(row)];
+    const [stated, memoryBytes = 0, storageBytes = 0, cpuUse, memoryUse] = [
+      readCores,
+      readMemory,
+      readStorage,
+      readCpuUse,
+      readMemoryUse,
+    ].map((reader) => table.collect(() => reader(row)));
+    const cores = (countsSockets ? (stated ?? (read("coresPerSocket") ?? 0) * (sockets ?? 0)) : read("cpus")) ?? 0;
     const machine = {
       ...{ name: name || `row ${row.line}`, cores, memoryBytes, gpus: read("gpus") ?? 0 },
-      ...{ storageBytes: readStorage(row) ?? 0, sockets, zone: table.readText(row, columns.zone) || undefined },
+      ...{ storageBytes, sockets, zone: table.readText(row, columns.zone) || undefined },
       ...omitUndefined({
-        disks: table.readQuantity(row, columns.storage, true)?.factor,
+        disks: storageBytes ? countDisks(table, row, columns.storage) : undefined,
         gigahertz: readClock(table, row, columns.clock),
         usedCores: cpuUse && cpuUse * cores,
       }),
@@ -89,7 +98,7 @@ export function readHostRows(table: HostTable, isVmware: boolean, reading: Table
       label: name,
       isNamed: true,
       machine,
-      count: table.readCount(row, columns.count, MAX_CORES) ?? 1,
+      count: table.collect(() => table.readCount(row, columns.count, MAX_CORES)) ?? 1,
       isIdle: YES.test(table.readText(row, columns.maintenance)) || OFF.test(state) || UNAVAILABLE.test(state),
       usedMemoryBytes: memoryUse && memoryUse * memoryBytes,
       vms: read("vms", MAX_COUNT),
@@ -108,6 +117,12 @@ export function readHostRows(table: HostTable, isVmware: boolean, reading: Table
   if (unknown > 0)
     table.warnings.push(`The file does not state the memory of ${formatCountWithNoun(unknown, "host")}.`);
   return hosts;
+}
+
+/** Counts the disks of a host, if its storage is written with a product such as `6 x 3.84TB`. */
+export function countDisks(table: Table<string>, row: SheetRow, column: Column | undefined): number | undefined {
+  const parts = table.readQuantities(row, column, true);
+  return parts.some(({ factor }) => factor) ? sumBy(parts, ({ factor = 1 }) => factor) : undefined;
 }
 
 /** The slowest and the fastest clock of a core, in GHz. */

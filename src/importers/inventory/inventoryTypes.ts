@@ -1,6 +1,8 @@
+import type { Message } from "../../input/format/messages/message.js";
 import type { WithMessages } from "../../input/format/messages/storedMessages.js";
 import type { Money } from "../../input/units/money.js";
 import type { Candidate } from "../tables/assignRoles.js";
+import type { OtherReading } from "../tables/doubts.js";
 import type { RansomwareTargets, RecoveryTargets } from "../tables/targetColumns.js";
 import type { UnreadTargets } from "../tables/unreadTargets.js";
 
@@ -105,6 +107,8 @@ export interface VmSource {
   /** The columns that state each VM's own targets. */
   readonly targetHeaders?: readonly string[];
   readonly unreadTargets?: readonly UnreadTargets[];
+  /** Whole sentences that matter only to a recovery. */
+  readonly warnings?: readonly Message[];
 }
 
 /** The machines that a file lists. */
@@ -125,6 +129,8 @@ export interface Inventory extends WithMessages {
   readonly sheets?: readonly string[];
   /** For a table: the rows that are no machines. */
   readonly skippedRows?: { readonly totals: number; readonly remarks: number };
+  /** For a table that may ask for more than was read: the most demanding plausible reading. */
+  readonly otherReading?: OtherReading<Inventory>;
 }
 
 /** A host model with its price. `storageBytes` is decimal, as disks are sold, and `memoryBytes` binary. */

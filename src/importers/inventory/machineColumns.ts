@@ -17,7 +17,7 @@ export const CORES_PER_SOCKET_PATTERNS = "(#|num)?cores(per)?(v?cpu|socket|proce
 export const SOCKET_PATTERNS = "(#|num)?(cpu)?sockets? numcpupackages";
 export const TOTAL_CORE_PATTERNS = "(#|num|total|physical)?(cpu)?cores?(count|total|perhost|pernode)? kerne";
 export const CPU_PATTERNS = "(#|num|numberof|max|total)?cpus?(count)? processors?(count)?";
-export const STORAGE_PATTERNS = "(total|local|raw)?(storage|disks?|ssd|nvme|hdd)(size|space|capacity)?";
+export const STORAGE_PATTERNS = "(total|local|raw)?(storage|disks?|ssd|nvme|hdd)(size|space|capacity|ssd|nvme|hdd)?";
 
 export const CLOCK_PATTERNS = "~(cpu)?(base)?(speed|clock|clockspeed|frequency)?hz ~(cpu)?(speed|clock)";
 
@@ -119,6 +119,9 @@ export const VM_COLUMNS = {
     ),
     mayGuess: true,
   },
+  /** Further disks, which are added to the storage, and the number of disks that the storage is one of. Only the user gives these. */
+  extraStorage: "",
+  diskCount: "",
   /** The sums over all VMs of a row. */
   totalCores: "(total|sum(of)?)(v(irtual)?)?(cpu)?(cpu|core)s?(count)? v?(cpu|core)s?(total|sum)",
   totalMemory: TOTAL_MEMORY,
@@ -177,8 +180,10 @@ export const toExportRules = <Role extends string>(rules: RoleRules<Role>): Role
     ]),
   ) as RoleRules<Role>;
 
+export const DISK_COUNT_PATTERNS = "(#|num|numberof|noof)?disks diskcount";
+
 export const UNUSED_MACHINE_COLUMNS: UnusedColumnRules = {
-  harmless: `.*(price|cost|iops|throughput|readops|writeops|adapters).* (#|num|numberof)?disks diskcount ${SOCKET_PATTERNS} ${CORES_PER_SOCKET_PATTERNS}`,
+  harmless: `.*(price|cost|iops|throughput|readops|writeops|adapters).* ${DISK_COUNT_PATTERNS} ${SOCKET_PATTERNS} ${CORES_PER_SOCKET_PATTERNS}`,
   matters: (column, table) => /^[kmgt]i?b$/i.test(String(column.sample[0])) || looksLikeState(column, table),
   additive: ["storage"],
 };

@@ -62,12 +62,15 @@ export function createSizeOfOneReader(
   if (parts.length > 1) return addReaders(unique(parts.map(({ column }) => column)).map(createReader));
   const total = columns[TOTALS[size]];
   const isChosen = chosen.some(({ role }) => role === TOTALS[size]);
-  const readCount = (row: SheetRow): number => table.readCount(row, columns.count, MAX_COUNT) || 1;
+  const readCount = (row: SheetRow): number =>
+    Number(catchUnparsable(() => table.readCount(row, columns.count, MAX_COUNT))) || 1;
   const column = isChosen ? total : settleTotal(table, size, readCount, createReader);
   const read = createReader(column);
   if (!(column && /total|(?<!con)sum/.test(column.key)) && !isChosen) return read;
   if (chosen.some(({ role }) => role === size) || rows.every((row) => readCount(row) === 1)) return read;
-  const isEven = rows.every((row) => (table.readQuantity(row, column, true)?.number ?? 0) % readCount(row) === 0);
+  const isEven = rows.every(
+    (row) => (Number(catchUnparsable(() => table.readQuantity(row, column, true)?.number)) || 0) % readCount(row) === 0,
+  );
   const isClear = isChosen || (column === total && !columns.cores && !columns.memory && (isEven || size !== "cores"));
   const isDivided = isClear || (column === total && isEven && size !== "storage");
   if (!isClear)
@@ -90,7 +93,7 @@ function settleTotal(
   const { [size]: each, [TOTALS[size]]: total } = table.columns;
   if (!each || !total || table.isChosen(size)) return each ?? total;
   const [sizes, totals] = [table.tryColumn(each, createReader), table.tryColumn(total, createReader)];
-  const counts = table.rows.map((row) => Number(catchUnparsable(() => readCount(row))) || 1);
+  const counts = table.rows.map(readCount);
   const shares = totals.map((amount, i) =>
     amount === undefined || sizes[i] === undefined ? undefined : amount / counts[i]!,
   );
@@ -104,16 +107,35 @@ function settleTotal(
   return used;
 }
 
-/** Matches names such as "Average", "db (x3)", "web[01-10]" and "web01-10". */
-const NO_SINGLE_MACHINE =
-  /^(?:average|avg|mean|median|max(?:imum)?|min(?:imum)?)$|[ (][x×] ?(?!64|86)\d+\)?$|^\d+ ?[x×] |[[{(]\d+(?:-|\.\.|:)\d+[\]})]|^[a-z]+01(?:-|\.\.)[1-9]\d$/i;
+const STATISTIC = /^(?:average|avg|mean|median|max(?:imum)?|min(?:imum)?)$/i;
+const MULTIPLE = /[ (][x×] ?(?!64|86)(\d+)\)?$|^(\d+) ?[x×] |\((\d+) ?(?:[x×]|vms|nodes|servers|instances)\)$/i;
+const NUMBERED =
+  /[[{(](\d+)(?:[-–]|\.\.|:)(\d+)[\]})]|^[a-z]+(01)(?:-|\.\.)([1-9]\d|0[2-9])$|^[a-z-]+(\d+)(?:\.\.|–|~)(\d+)$/i;
 
-/** Leaves out the totals among the rows of machines. */
+/** Counts the machines in a name such as "db (x3)", "web[01-10]", "web01-10" or "web1 / web2". Any other name is one. */
+export function countMachinesInName(name: string): number {
+  const [times] = MULTIPLE.exec(name)?.slice(1).filter(Boolean) ?? [];
+  const [first, last] = NUMBERED.exec(name)?.slice(1).filter(Boolean) ?? [];
+  if (times ?? last) return Math.max(1, Math.min(MAX_COUNT, Number(times ?? Number(last) - Number(first) + 1)));
+  const parts = name.split(/ ?[/,&+] ?| and /);
+  const stems = unique(parts.map((part) => part.replace(/\d+$/, "")).filter(Boolean));
+  return parts[1] && stems.length === 1 && parts.every((part) => /\d$/.test(part)) ? parts.length : 1;
+}
+
+/** Says that some rows, of which the first has this name, may not be single machines. */
+export const describeOddNames = (table: Table<string>, rows: readonly SheetRow[], name: string): string =>
+  `${table.describeRows(rows)} counted as one machine${rows[1] ? " each" : ""}, but ${quoteValueForMessage(name)} does not sound like one. Remove statistics, and give groups a column Count.`;
+
+/**
+ * Leaves out the totals among the rows of machines.
+ * @param doubtsGroups true if the caller deals with the names that stand for several machines.
+ */
 export function selectMachineRows(
   table: MachineTable,
   rows: readonly SheetRow[],
   { name, cores, readMemory }: { name: Column | undefined; cores: Column | undefined; readMemory: NumberReader },
   reading: TableReading,
+  doubtsGroups = false,
 ): SheetRow[] {
   const names = table.findNames(name);
   const read = (row: SheetRow): RowAmounts => ({
@@ -122,15 +144,14 @@ export function selectMachineRows(
   });
   const kept = dropTotals(table, rows, names, read, reading);
   const { count } = table.columns;
-  const uncounted = count && kept.find((row) => table.readQuantity(row, count, true) === undefined);
+  const uncounted =
+    count && kept.find((row) => catchUnparsable(() => table.readQuantity(row, count, true)) === undefined);
   if (uncounted)
     table.warnings.push(
       `${table.describeRow(uncounted)} has no number under ${quoteValueForMessage(count.header)}. Such rows count once.`,
     );
-  const odd = count ? [] : kept.filter((row) => NO_SINGLE_MACHINE.test(table.readText(row, names)));
-  if (odd[0])
-    reading.rowWarnings.push(
-      `${table.describeRows(odd)} counted as one machine${odd[1] ? " each" : ""}, but ${quoteValueForMessage(table.readText(odd[0], names))} does not sound like one. Remove statistics, and give groups a column Count.`,
-    );
+  const isOdd = (label: string): boolean => STATISTIC.test(label) || (!doubtsGroups && countMachinesInName(label) > 1);
+  const odd = count ? [] : kept.filter((row) => isOdd(table.readText(row, names)));
+  if (odd[0]) reading.rowWarnings.push(describeOddNames(table, odd, table.readText(odd[0], names)));
   return kept;
 }

@@ -20,7 +20,7 @@ export const getSheetName = ({ name, file }: Sheet): string => name ?? file.repl
 const hasKey = ({ header }: VmTable, pattern: RegExp): boolean => header.some(({ key }) => pattern.test(key));
 
 /** A sheet that lists VMs, hosts or both. */
-interface MachineList {
+export interface MachineList {
   readonly sheet: Sheet;
   readonly table: VmTable;
   readonly vmRows: readonly SheetRow[] | undefined;

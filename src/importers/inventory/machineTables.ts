@@ -11,14 +11,17 @@ import type { Table } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { InventoryBuilder } from "./buildInventory.js";
 import { createClusterFinder } from "./clusterNames.js";
+import { doubtGroupColumns, doubtUnusedColumns } from "./doubtfulColumns.js";
+import { settleDoubtfulRows } from "./doubtfulRows.js";
 import type { HostRow } from "./hostRows.js";
 import { readHostRows } from "./hostRows.js";
 import type { Inventory } from "./inventoryTypes.js";
 import { HOST_COLUMNS, toExportRules, UNUSED_MACHINE_COLUMNS, VM_COLUMNS, type VmTable } from "./machineColumns.js";
 import type { Placement } from "./machineRows.js";
-import { chooseMachineSheets, getSheetName } from "./machineSheets.js";
+import { chooseMachineSheets, getSheetName, type MachineList } from "./machineSheets.js";
 import { reconcileWithHosts } from "./reconcileWithHosts.js";
 import { mergeRepeatedHosts, mergeRepeatedVms } from "./repeatedMachines.js";
+import { splitSideBySideLists } from "./sideBySideLists.js";
 import type { VmRow } from "./vmRows.js";
 import { readVmRows } from "./vmRows.js";
 import { createUsageReader, USAGE_ROLE } from "./vmUsage.js";
@@ -39,7 +42,11 @@ export function readMachineTables(
   const { format, lists, details } = chosen;
   for (const { sheet } of lists) checkRowCount(sheet.file, sheet.rows.length, MAX_ROWS);
   const isVmware = format !== "table";
-  const parts = lists.map(({ table, vmRows, hostRows }) => ({
+  const split = lists.flatMap((list): MachineList | MachineList[] => {
+    const tables = isVmware || list.hostRows ? [list.table] : splitSideBySideLists(list.table, reading);
+    return tables[0] === list.table ? list : tables.map((table) => ({ ...list, table, vmRows: table.rows }));
+  });
+  const parts = split.map(({ table, vmRows, hostRows }) => ({
     vmTable: vmRows && table.select(vmRows, isVmware ? toExportRules(VM_COLUMNS) : VM_COLUMNS),
     hostTable: hostRows && table.select(hostRows, isVmware ? toExportRules(HOST_COLUMNS) : HOST_COLUMNS),
   }));
@@ -49,11 +56,18 @@ export function readMachineTables(
   );
   const hasClock = hosts.some(({ machine }) => machine.gigahertz);
   const measure = createUsageReader(details, hosts, isVmware);
-  const vms = mergeRepeatedVms(
+  const merged = mergeRepeatedVms(
     parts.flatMap(({ vmTable }) => (vmTable ? readVmRows(vmTable, isVmware, reading, measure, hasClock) : [])),
     reading,
+    isVmware,
   );
+  const vms = isVmware ? merged : settleDoubtfulRows(merged, reading);
   for (const { vmTable, hostTable } of parts) {
+    if (vmTable && !isVmware) {
+      const rows = vms.flatMap(({ table, row, whyLeftOut }) => (table === vmTable && !whyLeftOut ? row : []));
+      doubtUnusedColumns(vmTable, reading);
+      doubtGroupColumns(vmTable, rows, reading);
+    }
     const views = flattenAndDropFalsy<Table<string>>(vmTable, hostTable);
     if (views[0]) reading.account(views, isVmware ? undefined : UNUSED_MACHINE_COLUMNS);
   }
@@ -78,6 +92,7 @@ export function readMachineTables(
     listedVms,
     skippedRows: skipped,
     ...(names[0] && { sheets: names }),
+    ...reading.readOtherwise((other) => readMachineTables(file, sheets, other)),
   };
 }
 

@@ -4,10 +4,16 @@ import type { UnusedColumnRules } from "../tables/unusedColumns.js";
 import * as shared from "./machineColumns.js";
 
 const PER_HOST = "(costs?|price|fees?|contract)?((per)?(host|node|server|unit))?";
-const PERIOD = "((per|for)?(\\d*(y|yrs?|years?|mo|months?)|yearly|monthly|annual|pa))?";
+const PER_PART = "(per)?(core|socket|cpu)(and)?";
+const PERIOD = "((per|for)?(\\d*(y|yrs?|years?|mo|months?)|yearly|monthly|annual|pa))";
 const CURRENCY = "((in)?(k|thousands?|000s?)?(t?eur|usd|eur|gbp|chf|cad|aud|jpy|inr|sek|nok|dkk|pln|kr)?)";
+const EVERY = "(annual|yearly|monthly|\\d+(y|yr|year))";
+/** A price for each core or socket must state its period, since such licenses are also sold once. */
 const recurring = (name: string): string =>
-  `(annual|yearly|monthly|\\d+(y|yr|year))?${name}${PER_HOST}${CURRENCY}${PERIOD}${CURRENCY}%?`;
+  [
+    `${EVERY}?${name}${PER_HOST}${CURRENCY}(${PERIOD}|${PER_PART}${PERIOD}|${PERIOD}${PER_PART})?${CURRENCY}%?`,
+    `${EVERY}${name}${PER_HOST}${CURRENCY}${PER_PART}${CURRENCY}`,
+  ].join(" ");
 
 const priced = (name: string): string => `(${name})${PER_HOST}(each)?${CURRENCY}`;
 const LIST_PRICE = priced("listprice|listenpreis|msrp|rrp");
@@ -32,8 +38,8 @@ export const QUOTE_COLUMNS = {
       priced("(quoted?|offer(ed)?|discounted|net|final|your|our|negotiated)(unit)?(price|preis)|priceafterdiscount"),
       priced("(unit|purchase|hardware|host)?(price|preis|prix)"),
       priced("(unit|purchase|hardware)?cost|capex"),
-      `(hourly|monthly)(price|cost|rate|rent)${CURRENCY} (price|cost|rate|rent|usd|eur)${CURRENCY}(per|an?)?(h|hr|hour|mo|month)${CURRENCY}`,
-      `(yearly|annual|quarterly)(price|rent)${CURRENCY}|(price|rent)${CURRENCY}(per|an?)?(yr|year|quarter)${CURRENCY}`,
+      `(hourly|monthly)(price|cost|rate|rent)${CURRENCY} (price|cost|rate|rent|usd|eur)${CURRENCY}(per|an?)?(h|hr|hour|hourly|mo|mth|month|monthly)${CURRENCY}`,
+      `(yearly|annual|quarterly)(price|rent)${CURRENCY}|(price|rent)${CURRENCY}(per|an?)?(yr|year|yearly|annual|quarter|quarterly)${CURRENCY}`,
     ].join(" "),
     ranks: { plain: 0, current: 0 },
     resembles: ({ key, sample }: Column) =>

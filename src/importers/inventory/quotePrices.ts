@@ -5,7 +5,7 @@ import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import type { Column } from "../tables/columns.js";
 import { NO_VALUE, nameColumns } from "../tables/columns.js";
 import { describeUnclearCurrency, findCurrency, findMoneyScale, SHARED_SIGN } from "../tables/moneyHeaders.js";
-import { listRivals } from "../tables/rivalColumns.js";
+import { listRivals, settleRivals, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import { MAX_CORES } from "./machineColumns.js";
 import type { QuoteTable } from "./quoteColumns.js";
@@ -15,6 +15,37 @@ export const MIN_PRICE_PER_CORE = 20;
 
 export const findPriceColumn = ({ columns }: QuoteTable): Column | undefined =>
   columns.price ?? (columns.count && columns.totalPrice) ?? columns.listPrice;
+
+/** A host costs more than this many years of its rent. A lower price beside a rent is a fee, or that rent in another currency. */
+const MIN_YEARS_OF_RENT = 0.25;
+
+/** Chooses among the columns of prices. Among equals, the higher price is the cautious reading. */
+export function settlePrices(table: QuoteTable): void {
+  const createReader = (column: Column) => (row: SheetRow) => table.readQuantity(row, column)?.number;
+  const rivals = listRivals(table, "price");
+  const findPeriods = (column: Column): number | undefined =>
+    findPeriodsPerYear(`${column.sample[0]} ${column.header}`);
+  const sumUp = (column: Column): number =>
+    sumAmounts(table.tryColumn(column, createReader)) * (findPeriods(column) ?? 1);
+  const rents = rivals.filter(({ column }) => findPeriods(column));
+  const isRent =
+    rents[0] &&
+    rivals.every((one) => rents.includes(one) || sumUp(one.column) < MIN_YEARS_OF_RENT * sumUp(rents[0]!.column));
+  if (isRent && rents.length < rivals.length) {
+    table.columns.price = rents[0]!.column;
+    const others = rivals.filter((one) => !rents.includes(one));
+    for (const { column } of others) table.explained.add(column.index);
+    warnOfRivals(table, "price", rents[0]!.column, others);
+  }
+  const createWholeReader = (column: Column) => (row: SheetRow) =>
+    table.readQuantity(row, column, findPeriods(column) !== PERIODS_PER_YEAR.h)?.number;
+  settleRivals(table, "price", "larger", createWholeReader, isRent ? rents : rivals);
+}
+
+const BILLED_PART = /(?:\bper[ _-]?|\/ ?|_per_)(core|socket|cpu)(?![a-z])/i;
+
+/** Finds what a recurring cost is counted by, if that is not the host. */
+export const findBilledPart = (text: string): string | undefined => BILLED_PART.exec(text)?.[1]?.toLowerCase();
 
 /** Whether a cell has words in place of a price, such as "on request". */
 const isUnpriced = (text: string): boolean => /^\p{L}\D*$/u.test(text) && !NO_VALUE.test(text);
@@ -36,7 +67,7 @@ export function readPrice(
   const written = table.readText(row, first);
   const lacksPrice = `${table.describeRow(row)} has ${written ? quoteValueForMessage(written) : "nothing"} under ${nameColumns([first])}`;
   if (column === first && isUnpriced(written) && table.rows.some((other) => hasPrice(other, first))) {
-    table.warnings.push(`${lacksPrice}, and was left out.`);
+    table.warnOfRow("unpriced", row, () => `${lacksPrice}, and was left out.`);
     return undefined;
   }
   const rent = money.readRent(row, column);
@@ -45,9 +76,9 @@ export function readPrice(
   const each = (amount * (1 - reduction)) / ((column === totalPrice && table.readCount(row, count, MAX_CORES)) || 1);
   if (!(each > 0)) throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
   if (column !== first && (isUnpriced(written) || others.includes(column)))
-    table.warnings.push(`${lacksPrice}, so ${nameColumns([column])} was used.`);
+    table.warnOfRow(`price ${column.index}`, row, () => `${lacksPrice}, so ${nameColumns([column])} was used.`);
   else if (column === listPrice && column !== first && !reduction)
-    table.warnings.push(`${table.describeRow(row)} has only a list price, which was used.`);
+    table.warnOfRow("list price", row, () => `${table.describeRow(row)} has only a list price, which was used.`);
   return rent
     ? { price: { amount: 0, currency }, rent: { amount: each, currency } }
     : { price: { amount: each, currency } };
@@ -60,16 +91,32 @@ interface MoneyReader {
   readRent(row: SheetRow, column: Column): Money | undefined;
 }
 
+/** A column of currencies says which dollar this is. */
+const SHARED_DOLLAR = /(?<![A-Z])\$/;
+
+/** Drops what follows an amount in brackets and does not change it, such as "(excl. VAT)" or the amount in another currency. */
+const dropAside = (text: string): string =>
+  text.replace(/ ?\((?:\W*|[^\d()]*\b(?:vat|tax|net|list|est|approx|quoted?)\b[^\d()]*|[~≈] ?[^()]*)\)$|\*+$/i, "");
+
 const RENTAL_PERIOD =
-  /(?:\/ ?|\b(?:per|an?) )(h|hr|hour|mo|month|quarter|y|yr|year|annum)\b|\b(hourly|monthly|quarterly|yearly|annual(?:ly)?)\b/i;
+  /(?:\/ ?|\b(?:per|an?) )(h|hr|hour|mo|mth|month|quarter|y|yr|year|annum)\b|\b(hourly|monthly|quarterly|yearly|annual(?:ly)?)\b/i;
 /** By the first letter of such a period. */
 const PERIODS_PER_YEAR: Readonly<Record<string, number>> = { h: YEAR / HOUR, m: 12, q: 4, y: 1, a: 1 };
+
+/** Finds how often in a year a price is paid, if a text says that it is a rent. */
+function findPeriodsPerYear(text: string): number | undefined {
+  const [, noun, adverb] =
+    RENTAL_PERIOD.exec(text.replace(/_(?=(?:h|hr|hour|mo|month|yr|year)(?![a-z]))/i, "/").replaceAll("_", " ")) ?? [];
+  return PERIODS_PER_YEAR[(noun ?? adverb ?? "").charAt(0).toLowerCase()];
+}
 
 /** Creates the reader of amounts, which must all be in one currency: that of the first cell or header to name one, or else dollars. */
 export function createMoneyReader(table: QuoteTable): MoneyReader {
   const findStated = (row: SheetRow, column: Column): string | undefined =>
-    findCurrency(table.readText(row, table.columns.currency)) ??
-    findCurrency(`${table.readText(row, column)} ${column.header}`);
+    findCurrency(column.header.replace(SHARED_DOLLAR, "")) && !findCurrency(table.readText(row, column))
+      ? findCurrency(column.header)
+      : (findCurrency(table.readText(row, table.columns.currency)) ??
+        findCurrency(`${dropAside(table.readText(row, column))} ${column.header}`));
   const prices = [
     findPriceColumn(table),
     ...listRivals(table, "price").map(({ column }) => column),
@@ -87,18 +134,12 @@ export function createMoneyReader(table: QuoteTable): MoneyReader {
   };
   const readRent: MoneyReader["readRent"] = (row, column) => {
     const billing = table.readText(row, table.columns.billing);
-    const period = RENTAL_PERIOD.exec(
-      `${table.readText(row, column)} ${column.header.replaceAll("_", " ")} /${billing}`,
-    );
-    const letter = (period?.[1] ?? period?.[2] ?? "").charAt(0).toLowerCase();
-    const quantity = period && table.readQuantity(row, column, letter !== "h");
+    const periods = findPeriodsPerYear(`${table.readText(row, column)} ${column.header} /${billing}`);
+    const quantity = periods && table.readQuantity(row, column, periods !== PERIODS_PER_YEAR.h);
     if (!quantity) return undefined;
     checkCurrency(row, column);
     return {
-      amount:
-        quantity.number *
-        (/^k\b/i.test(quantity.after) ? 1000 : findMoneyScale(column.header)) *
-        PERIODS_PER_YEAR[letter]!,
+      amount: quantity.number * (/^k\b/i.test(quantity.after) ? 1000 : findMoneyScale(column.header)) * periods,
       currency,
     };
   };
@@ -108,7 +149,9 @@ export function createMoneyReader(table: QuoteTable): MoneyReader {
     const quantity = table.readQuantity(row, column, ofHeader === 1);
     if (!quantity || !column) return undefined;
     checkCurrency(row, column);
-    const [unit = "", period] = quantity.after.split(/\s*(?:\/|\bper\b|\bfor\b)\s*/i);
+    const [unit = "", period] = dropAside(quantity.after.replace(BILLED_PART, "").trim()).split(
+      /\s*(?:\/|\bper\b|\bfor\b)\s*/i,
+    );
     const isShare = price && (unit || column.unit) === "%";
     const written = `${quantity.before}1 ${unit}`.replace(SHARED_SIGN, "");
     const scale = [written, `$${written}`]

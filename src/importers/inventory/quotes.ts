@@ -3,24 +3,32 @@ import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
 import { advice, say } from "../../input/format/messages/message.js";
 import { storeMessages } from "../../input/format/messages/storedMessages.js";
 import { formatMoneyAmount } from "../../input/format/numbers.js";
+import type { Money } from "../../input/units/money.js";
 import { findWattsPerUnit } from "../../input/units/power.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { nameColumns } from "../tables/columns.js";
-import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { isOnlyTotal, saysTotal } from "../tables/totalRows.js";
-import { readClock, settleHostSizes } from "./hostRows.js";
+import { countDisks, readClock, settleHostSizes } from "./hostRows.js";
 import { warnOfImplausibleSizes } from "./implausibleSizes.js";
 import type { HostQuote } from "./inventoryTypes.js";
 import * as shared from "./machineColumns.js";
 import type { QuoteTable } from "./quoteColumns.js";
 import { QUOTE_COLUMNS, UNUSED_QUOTE_COLUMNS } from "./quoteColumns.js";
-import { createMoneyReader, findPriceColumn, MIN_PRICE_PER_CORE, readPrice } from "./quotePrices.js";
+import {
+  createMoneyReader,
+  findBilledPart,
+  findPriceColumn,
+  MIN_PRICE_PER_CORE,
+  readPrice,
+  settlePrices,
+} from "./quotePrices.js";
 
 const MAX_QUOTES = 100;
+const UNREAD_PRICE = { amount: 0, currency: "" };
 /** With simultaneous multithreading, as on most x86 servers. */
 const THREADS_PER_CORE = 2;
 
@@ -43,7 +51,7 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
     );
   const { columns } = table;
   settleHostSizes(table);
-  settleRivals(table, "price", "larger", (column) => (row) => table.readQuantity(row, column, true)?.number);
+  settlePrices(table);
   const hasCores = columns.cores ?? columns.coresPerSocket ?? columns.cpus?.sample.some((cell) => Number(cell) > 4);
   if (hasCores && columns.threads) {
     table.explained.add(columns.threads.index);
@@ -73,10 +81,12 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
       table.rows.some((row) => /^\W*\d[\d\W]*k?\W*$/.test(table.readText(row, column))),
   );
   if (unread)
-    throw table.createError(
-      table.headerRow,
-      unread,
-      'is not understood; give the cost for one host as "Support per year" or "License per year", or remove the column',
+    table.addProblem(
+      table.createError(
+        table.headerRow,
+        unread,
+        'is not understood; give the cost for one host as "Support per year" or "License per year", or remove the column',
+      ),
     );
   const readMemory = table.createSizeReader(columns.memory, shared.HOST_MEMORY);
   // In any language, a first column that means nothing else names the quotes.
@@ -96,8 +106,9 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   const money = createMoneyReader(table);
   const names = new Set<string>();
   const priced = rows.flatMap((row) => {
-    const cost = readPrice(table, row, money);
-    return cost ? { ...cost, row } : [];
+    // The other cells of a row with a bad price are still checked.
+    const cost = table.collect(() => readPrice(table, row, money) ?? false);
+    return cost === false ? [] : { price: UNREAD_PRICE, ...cost, row };
   });
   if (!priced[0]) throw table.reject(rows[0], findPriceColumn(table)!, "is no price; write one, such as $34000");
   const quotes = priced.map(({ row, price, rent }): HostQuote => {
@@ -108,39 +119,56 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
     const read = (column: Column | undefined) => table.readCount(row, column, shared.MAX_CORES);
     // A column "CPU" may name the processor's model.
     const cpus = countsSockets && /^\d+$/.test(table.readText(row, columns.cpus)) ? columns.cpus : undefined;
-    const sockets = table.readCount(row, columns.sockets ?? cpus, 64) || table.readQuantity(row, columns.cores)?.factor;
-    const cores = columns.threads
-      ? Math.ceil((read(columns.threads) ?? 0) / THREADS_PER_CORE)
-      : countsSockets
-        ? (read(columns.cores) ?? (read(columns.coresPerSocket) ?? 0) * need(sockets, columns.sockets ?? countsSockets))
-        : read(columns.cpus);
-    if (!rent && price.amount < MIN_PRICE_PER_CORE * (cores ?? 0))
-      table.warnings.push(
-        `${table.describeRow(row)} buys a host for only ${formatMoneyAmount(price.amount, price.currency)}. If that is a rent, write it as 420/month or 2.10/h; if thousands, as 30k.`,
+    const sockets =
+      table.collect(() => table.readCount(row, columns.sockets ?? cpus, 64)) ||
+      table.collect(() => (read(columns.cores) ? table.readQuantity(row, columns.cores)?.factor : undefined));
+    const readCores = (): number | undefined =>
+      columns.threads
+        ? Math.ceil((read(columns.threads) ?? 0) / THREADS_PER_CORE)
+        : countsSockets
+          ? (read(columns.cores) ??
+            (read(columns.coresPerSocket) ?? 0) * need(sockets, columns.sockets ?? countsSockets))
+          : read(columns.cpus);
+    const cores = table.collect(() => need(readCores(), countsSockets ?? columns.cpus)) ?? 0;
+    const storageBytes = table.collect(() => readStorage(row)) ?? 0;
+    const readCost = (column: Column | undefined): Money | undefined =>
+      table.collect(() => {
+        const cost = money.read(row, column, price);
+        const unit = cost && findBilledPart(`${table.readText(row, column)} ${column!.header}`);
+        const count = unit === "core" ? cores : unit ? need(sockets, columns.sockets ?? column) : 1;
+        return cost && { ...cost, amount: cost.amount * count };
+      });
+    if (!rent && price.amount < MIN_PRICE_PER_CORE * cores)
+      table.warnOfRow(
+        "cheap",
+        row,
+        () =>
+          `${table.describeRow(row)} buys a host for only ${formatMoneyAmount(price.amount, price.currency)}. If that is a rent, write it as 420/month or 2.10/h; if thousands, as 30k.`,
       );
     const given = table.readText(row, nameColumn) || `row ${row.line}`;
     const name = names.has(given) ? `${given} (row ${row.line})` : given;
     names.add(name);
     return {
       name,
-      cores: need(cores, countsSockets ?? columns.cpus),
+      cores,
       sockets,
-      memoryBytes: need(readMemory(row), columns.memory),
-      gpus: read(columns.gpus) ?? 0,
-      storageBytes: readStorage(row) ?? 0,
+      memoryBytes: table.collect(() => need(readMemory(row), columns.memory)) ?? 0,
+      gpus: table.collect(() => read(columns.gpus)) ?? 0,
+      storageBytes,
       price,
-      watts: readWatts(table, row),
-      supportPerYear: money.read(row, columns.support, price),
-      licensePerYear: money.read(row, columns.license, price),
+      watts: table.collect(() => readWatts(table, row)),
+      supportPerYear: readCost(columns.support),
+      licensePerYear: readCost(columns.license),
       ...omitUndefined({
         rentPerYear: rent,
-        disks: table.readQuantity(row, columns.storage, true)?.factor,
-        arrayPrice: money.read(row, columns.arrayPrice, price),
+        disks: storageBytes ? countDisks(table, row, columns.storage) : undefined,
+        arrayPrice: table.collect(() => money.read(row, columns.arrayPrice, price)),
         vendor: table.readText(row, columns.vendor) || undefined,
         gigahertz: readClock(table, row, columns.clock),
       }),
     };
   });
+  table.throwProblems();
   if (columns.threads)
     table.warnings.push(
       say`${table.describeColumn(columns.threads)} counts threads, so ${table.readCount(priced[0].row, columns.threads, shared.MAX_CORES)!} were taken as ${quotes[0]!.cores} cores.${advice` If each is a whole core, use ${columnChoice("cores", table.identify(columns.threads))}.`}`,

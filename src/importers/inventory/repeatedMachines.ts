@@ -1,10 +1,10 @@
 // Finds the rows that describe the same machine, such as one for each of its disks, and merges them.
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { groupBy, maxBy, omitUndefined, sumBy } from "../../kernel/collections.js";
+import { groupBy, maxBy, omitUndefined, sumBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Column } from "../tables/columns.js";
-import { nameColumns } from "../tables/columns.js";
+import { holdsSizes, nameColumns } from "../tables/columns.js";
 import type { Table } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { collectTargets, findStrictest } from "../tables/targetColumns.js";
@@ -12,28 +12,51 @@ import type { HostRow } from "./hostRows.js";
 import type { MachineRow } from "./machineRows.js";
 import type { VmRow } from "./vmRows.js";
 
-/** Namesakes that differ in such a column are different machines. */
-const IDENTITY =
-  /^(?:(?:vm|smbios|bios|instance)?[ug]uid|(?:vm|instance|asset|mob|resource)id|moref|serial(?:number)?|fqdn|dnsname|folder|env(?:ironment)?|stage|site|location|region|zone|tenant|customer|namespace|project|subscription|resourcegroup)$/;
-const DISK_LABEL = /disk|drive|volume|mount|partition|path|file|vmdk|vhd|lun|datastore|device|label|scsi|laufwerk/;
-const DISK_NAME = /^[a-z]:|^\/dev\/|^sd[a-z]$|^(?:hard ?)?disk|\.(?:vmdk|a?vhdx?|qcow2)$/i;
+/** These never describe a disk, whatever else their headers say. */
+const IDENTITY = /folder|^(?:device|vm|instance|asset)(?:id|name)$/;
+const DISK_LABEL =
+  /disk|drive|volume|mount|partition|path|(?<!pro)file|vmdk|vhd|lun|datastore|device|label|scsi|laufwerk/;
+const DISK_NAME = /^[a-z]:(?![\da-f])|^\/dev\/|^sd[a-z]$|^(?:hard ?)?disk|\.(?:vmdk|a?vhdx?|qcow2)$/i;
+/** What these say is compared after it has been read, and so in any unit or spelling. */
+const COMPARED_ROLE = /^(?:name|host|cores|memory|gpus|gigahertz|count|state|storage|extraStorage|diskCount|total.*)$/;
 
-/** The `others` say nothing about disks. */
-type ColumnKind = "identities" | "diskLabels" | "others";
+interface ColumnKinds {
+  readonly diskLabels: readonly Column[];
+  /** The columns that can tell machines apart, by their keys. */
+  readonly traits: ReadonlyMap<string, Column>;
+}
 
-const findColumns = memoize((table: Table<string>): Record<ColumnKind, Column[]> => {
-  const namesDisks = ({ key, sample }: Column) => DISK_LABEL.test(key) || DISK_NAME.test(String(sample[0]));
+const findColumns = memoize((table: Table<string>): ColumnKinds => {
+  const namesDisks = ({ key, sample }: Column) =>
+    !IDENTITY.test(key) && (DISK_LABEL.test(key) || DISK_NAME.test(String(sample[0])));
+  const isTrait = (column: Column): boolean =>
+    !namesDisks(column) && !holdsSizes(column) && !COMPARED_ROLE.test(table.findUse(column)?.role ?? "");
+  const keys = table.header.map(({ key, words }) => key || words.join(""));
+  const identify = ({ index }: Column): string => (keys.indexOf(keys[index]!) === index ? keys[index]! : `${index}`);
   return {
-    identities: table.header.filter(({ key }) => IDENTITY.test(key)),
     diskLabels: table.header.filter((column) => !table.findUse(column) && namesDisks(column)),
-    others: table.header.filter((column) => !namesDisks(column) && table.findUse(column)?.role !== "storage"),
+    traits: new Map(table.header.filter(isTrait).map((column) => [identify(column), column])),
   };
 }, new WeakMap());
 
-const readCells = ({ table, row }: MachineRow, kind: ColumnKind): string =>
+const readDiskLabels = ({ table, row }: MachineRow): string =>
   findColumns(table)
-    [kind].map((column) => table.readText(row, column))
+    .diskLabels.map((column) => table.readText(row, column))
     .join();
+
+/** Describes each of some namesakes by all that is not about its disks. An empty cell says nothing, and so repeats the one above. */
+function describeTraits<Row extends MachineRow>(same: readonly Row[]): Map<Row, string> {
+  const all = unique(same.map(({ table }) => table)).map((table) => findColumns(table).traits);
+  const shared = [...all[0]!.keys()].filter((key) => all.every((traits) => traits.has(key)));
+  let above: string[] = [];
+  return new Map(
+    same.map((machine) => {
+      const { table, row } = machine;
+      above = shared.map((key, i) => fold(table.readText(row, findColumns(table).traits.get(key))) || (above[i] ?? ""));
+      return [machine, JSON.stringify(above)];
+    }),
+  );
+}
 
 const fold = (name: string): string => name.normalize("NFKC").toLowerCase().replace(/\.$/, "").trim();
 
@@ -49,7 +72,7 @@ function describeRepeats(groups: readonly Group<MachineRow>[], noun: string): st
   return `${rows} list ${quoteValueForMessage(first.label)}${more}`;
 }
 
-/** Groups the rows that have the same name, size and place. It warns of those that look alike, but stay separate. */
+/** Groups the rows that nothing but their disks tells apart. It warns of those that look alike, but stay separate. */
 function groupRepeats<Row extends MachineRow>(
   rows: readonly Row[],
   describe: (row: Row) => { readonly size: readonly unknown[]; readonly count: number },
@@ -64,17 +87,16 @@ function groupRepeats<Row extends MachineRow>(
   const alike = split(rows, (row) => shorten(fold(row.label)) || row).flatMap((namesakes) =>
     split(namesakes, (row) => [describe(row).size, row.cluster, row.datacenter, row.vcenter].join()),
   );
-  const groups = alike.map((same) =>
+  const traits = alike.map(describeTraits);
+  const groups = alike.map((same, i) =>
     split(same, (row) =>
-      row.isNamed && describe(row).count === 1
-        ? fold([fold(row.label), row.host, readCells(row, "identities")].join())
-        : row,
+      row.isNamed && describe(row).count === 1 ? fold([fold(row.label), row.host, traits[i]!.get(row)].join()) : row,
     ),
   );
   // Rows without a name of their own, such as the servers of an application, are in doubt if only their disks differ.
-  const separate = alike
-    .filter((_, i) => !groups[i]![0])
-    .flatMap((same) => (same[0].isNamed ? [same] : split(same, (row) => readCells(row, "others"))));
+  const separate = alike.flatMap((same, i) =>
+    groups[i]![0] ? [] : same[0].isNamed ? [same] : split(same, (row) => traits[i]!.get(row)),
+  );
   if (separate[0])
     reading.rowWarnings.push(
       `${describeRepeats(separate, "name")}. They were counted as separate ${noun}s; remove any that are listed twice.`,
@@ -110,9 +132,7 @@ function selectDisks(same: readonly VmRow[]): VmRow[] {
     const own = rows.filter(({ row }, i) => i === 0 || (sizes && row.merged?.get(sizes.index) !== "above"));
     const disks = groupBy(own, (vm) => {
       const isBelowMergedName = vm.row.merged?.has(vm.table.columns.name?.index ?? -1);
-      return isBelowMergedName
-        ? vm
-        : [vm.listed.storageBytes, vm.listed.provisionedBytes, readCells(vm, "diskLabels")].join();
+      return isBelowMergedName ? vm : [vm.listed.storageBytes, vm.listed.provisionedBytes, readDiskLabels(vm)].join();
     });
     return [...disks.values()].map(([disk]) => disk);
   });
@@ -125,6 +145,9 @@ function mergeVms(same: Group<VmRow>, disks: readonly VmRow[]): VmRow {
   const listed = same.map((vm) => vm.listed);
   return {
     ...first,
+    emptySizes: first.emptySizes.filter(
+      (size) => size !== "storageBytes" || same.every((vm) => vm.emptySizes.includes(size)),
+    ),
     workload: { ...first.workload, storageBytes: sumBy(disks, ({ workload }) => workload.storageBytes) },
     listed: {
       ...first.listed,
@@ -153,21 +176,40 @@ function groupContinuations(vms: readonly VmRow[]): Group<VmRow>[] {
   return groups;
 }
 
-/** Merges the rows of each VM. Their disks are added up only if a column or their sizes tell them apart. */
-export function mergeRepeatedVms(all: readonly VmRow[], reading: TableReading): readonly VmRow[] {
+/** Whether one table has rows of a VM that nothing at all tells apart, not even a merged cell. */
+const hasCopies = (same: Group<VmRow>): boolean =>
+  [...groupBy(same, ({ table }) => table).values()].some(
+    (rows) => rows.every(({ row }) => !row.merged) && selectDisks(rows).length < rows.length,
+  );
+
+/**
+ * Merges the rows of each VM. Their disks are added up only if a column or their sizes tell them apart.
+ * @param isExport true for a known export, in which a repeated row is surely the same VM.
+ */
+export function mergeRepeatedVms(all: readonly VmRow[], reading: TableReading, isExport: boolean): readonly VmRow[] {
   const continued = groupContinuations(all);
   const vms = replaceGroups(all, continued, (same) => mergeVms(same, same));
   const describe = ({ workload: { cores, gigahertz, memoryBytes, gpus, count }, whyLeftOut }: VmRow) => ({
     size: [cores, gigahertz, memoryBytes, gpus, whyLeftOut],
     count,
   });
-  const groups = groupRepeats(vms, describe, "VM", reading);
+  const repeats = groupRepeats(vms, describe, "VM", reading);
+  const copied = new Set(repeats.filter((same) => !isExport && !same[0].whyLeftOut && hasCopies(same)));
+  const groups = reading.isDemanding ? repeats.filter((same) => !copied.has(same)) : repeats;
   const disks = new Map(groups.map((same) => [same, selectDisks(same)]));
   const byReading = groupBy([...continued, ...groups], (same) => (disks.get(same) ?? same).length > 1);
   for (const [areAdded, same] of byReading) {
     const { storage } = same[0][0].table.columns;
     const ofDisks = storage ? `, with ${nameColumns([storage])} ${areAdded ? "added up" : "counted once"}` : "";
-    reading.rowWarnings.push(`${describeRepeats(same, "VM")}. Such rows count as one VM${ofDisks}. ${RENAME}`);
+    const warning = `${describeRepeats(same, "VM")}. Such rows count as one VM${ofDisks}. ${RENAME}`;
+    reading.rowWarnings.push(warning);
+    const [first, other] = same.filter((group) => copied.has(group));
+    if (first)
+      reading.doubts.push({
+        condition: `the equal rows of ${quoteValueForMessage(first[0].label)}${other ? " and others" : ""} in ${first[0].table.describePlace()} are different VMs`,
+        remedy: ". Remove the rows that repeat a VM, and give the others different names",
+        ...(same.every((group) => copied.has(group)) && { warning }),
+      });
   }
   return replaceGroups(vms, groups, (same) => mergeVms(same, disks.get(same)!));
 }

@@ -1,13 +1,13 @@
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { listSome } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import type { Column } from "../tables/columns.js";
 import { isPercentage } from "../tables/columns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
 import type { TargetKind } from "../tables/targetColumns.js";
-import { createDiskReader, settleDiskColumns } from "./diskColumns.js";
+import { createDiskReader, createExtraStorageReader, settleDiskColumns } from "./diskColumns.js";
 import { warnOfImplausibleSizes } from "./implausibleSizes.js";
 import type { InventoryWorkload, LeftOutItems, ListedVm } from "./inventoryTypes.js";
 import { MAX_CORES, VM_MEMORY, VM_STORAGE, type VmTable } from "./machineColumns.js";
@@ -23,6 +23,8 @@ export interface VmRow extends MachineRow {
   /** The highest use over a period; and the mean, or the use at one moment. */
   readonly peak: Usage;
   readonly usual: Usage;
+  /** The sizes whose cells are empty, or have no clear size. */
+  readonly emptySizes: readonly ("cores" | "memoryBytes" | "storageBytes")[];
   readonly whyLeftOut: LeftOutItems["reason"] | false;
   readonly listed: Required<Pick<ListedVm, "storageBytes" | "row">> &
     Pick<ListedVm, "tier" | "provisionedBytes" | TargetKind | "otherRows" | "hasUnreadDisk">;
@@ -50,7 +52,7 @@ export function readVmRows(
     ? !/^(?:service|workload)/.test(columns.name.key)
     : columns.host?.key.endsWith("name") === true;
   const sizes = { cores: vcpus ?? columns.gigahertz, readMemory: createMemoryReader(memory) };
-  const rows = selectMachineRows(table, table.rows, { ...sizes, name }, reading);
+  const rows = selectMachineRows(table, table.rows, { ...sizes, name }, reading, !isVmware);
   const createCoreReader = (column: Column | undefined) => (row: SheetRow) =>
     table.readNumber(row, column, column === columns.cores ? MAX_CORES : MAX_CORES * MAX_COUNT);
   const readCpus = createSizeOfOneReader(table, rows, "cores", createCoreReader);
@@ -64,27 +66,33 @@ export function readVmRows(
   const readStorage = createSizeOfOneReader(table, rows, "storage", (column) =>
     createDiskReader(table, column, unit, unread),
   );
+  const readExtraStorage = createExtraStorageReader(table, unit, unread);
   const readDemand = table.createFrequencyReader(columns.gigahertz);
   if (!isVmware) settleStates(table, rows, "larger");
   const readProvisioned = table.createSizeReader(provisioned, VM_STORAGE, unit);
   const { source, targets } = readRecoveryColumns(table, rows, provisioned);
   const halfSized: string[] = [];
   const vms = rows.map((row, i): VmRow => {
-    const [cores, frequency, memoryBytes] = [readCores(row), readDemand(row), readMemory(row)];
+    const [cores, frequency, memoryBytes] = [readCores, readDemand, readMemory].map((read) =>
+      table.collect(() => read(row)),
+    );
     const gigahertz = vcpus?.sample.length ? undefined : frequency;
     const label = table.readText(row, labels);
     const stated = provisioned && catchUnparsable(() => readProvisioned(row));
     const provisionedBytes = typeof stated === "number" ? stated : undefined;
+    const [disk, extra] = [readStorage, readExtraStorage].map((read) => table.collect(() => read(row)));
+    const disks = table.collect(() => table.readCount(row, columns.diskCount, MAX_CORES)) || 1;
     const vm = {
       name: (name && label) || `row ${row.line}`,
-      count: table.readCount(row, columns.count, MAX_COUNT) ?? 1,
+      count: table.collect(() => table.readCount(row, columns.count, MAX_COUNT)) ?? 1,
       cores: cores ?? 0,
       memoryBytes: memoryBytes ?? 0,
-      gpus: readGpus(table, row),
-      storageBytes: readStorage(row) ?? provisionedBytes ?? 0,
+      gpus: table.collect(() => readGpus(table, row)) ?? 0,
+      // A guest that reports no use, as one without its tools, still has its disks.
+      storageBytes: disks * (disk || (provisionedBytes ?? 0)) + (extra ?? 0),
       ...(gigahertz !== undefined && { gigahertz }),
     };
-    const { peak, usual } = measure(table, row, vm);
+    const { peak, usual } = table.collect(() => measure(table, row, vm)) ?? { peak: {}, usual: {} };
     const state = table.readText(row, columns.state);
     const isTemplate = [columns.template, columns.placeholder].some((column) => YES.test(table.readText(row, column)));
     const cpu = cores ?? gigahertz;
@@ -116,13 +124,18 @@ export function readVmRows(
       peak,
       usual,
       listed: {
-        storageBytes: vm.storageBytes || (provisionedBytes ?? 0),
+        storageBytes: vm.storageBytes,
         ...(provisionedBytes && { provisionedBytes }),
         tier: columns.tier && table.readText(row, columns.tier),
         row: { table: source, line: row.line, cells: row.cells },
         ...targets[i],
         ...(unread.has(row) && !provisionedBytes && { hasUnreadDisk: true }),
       },
+      emptySizes: flattenAndDropFalsy<VmRow["emptySizes"][number]>(
+        cpu === undefined && "cores",
+        memoryBytes === undefined && "memoryBytes",
+        (unread.has(row) ? !provisionedBytes : (disk ?? extra ?? provisionedBytes) === undefined) && "storageBytes",
+      ),
       whyLeftOut,
     };
   });

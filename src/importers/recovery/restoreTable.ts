@@ -84,6 +84,7 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
       "Size (GB),Duration (min)",
     );
   const { columns } = table.require({ size: "Size (GB)", duration: "Duration (min)" });
+  table.lowerEnds.add("size");
   settleRivals(table, "size", "smaller", (column) => table.createSizeReader(column, SIZES));
   const [readSize, readTime] = [table.createSizeReader(columns.size, SIZES), createDurationReader(table)];
   const rows = table.rows.filter(({ cells }) => !isOnlyTotal(String(cells.find((cell) => cell !== ""))));
@@ -99,10 +100,14 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
         )
       : table.createError(table.rows[0], undefined, "is no finished restore; add one");
   const restores = finished.map((row) => {
-    const [bytes, seconds] = [readSize(row), readTime(row)];
-    if (bytes && seconds) return { row, bytes, seconds, rate: bytes / seconds };
-    const column = bytes ? columns.duration : columns.size;
-    throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
+    const need = (read: NumberReader, column: Column | undefined): number =>
+      table.collect(() => {
+        const amount = read(row);
+        if (amount) return amount;
+        throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
+      }) ?? 0;
+    const [bytes, seconds] = [need(readSize, columns.size), need(readTime, columns.duration)];
+    return { row, bytes, seconds, rate: bytes / seconds };
   });
   reading.account([table], { harmless: ".*(speed|rate|throughput|cpu|mem|ram|rto|rpo).* vms files s" });
   const [slowest, fastest] = [minBy(restores, ({ rate }) => rate), maxBy(restores, ({ rate }) => rate)];

@@ -33,6 +33,11 @@ const fold = (header: string): string => splitWords(header).join("");
 const NAME_COLUMN = /^(?:name|vm|vmname|service)$/;
 const SYSTEM_COLUMN = new RegExp(`^(?:${SYSTEM_HEADER})$`);
 
+/** Whether the tier of a VM can depend on a column of its list. */
+export const testsColumn = ({ rules }: Pick<TierTable, "rules">, header: string): boolean =>
+  SYSTEM_COLUMN.test(fold(header)) ||
+  rules.some(({ conditions }) => conditions.some(({ column }) => column && fold(header).startsWith(fold(column))));
+
 const BYTES_PER_PREFIX: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 };
 
 /** Returns how many of one unit make another, for sizes and times. NaN if they are of different kinds. */

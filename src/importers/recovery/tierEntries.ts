@@ -77,7 +77,7 @@ export function readEntries(table: TiersTable): TierEntry[] {
       name: table.readText(row, columns.tier).trim(),
       system,
       match,
-      ...collectTargets((kind) => readers[kind](row)),
+      ...collectTargets((kind) => table.collect(() => readers[kind](row))),
     };
   });
   if (!columns.system) return entries;

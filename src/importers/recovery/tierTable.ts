@@ -4,11 +4,14 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
 import { advice, say } from "../../input/format/messages/message.js";
 import { storeMessages, type WithMessages } from "../../input/format/messages/storedMessages.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { columnChoice } from "../tables/columnChoices.js";
+import { columnChoice, FILL_DOWN_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
+import type { OtherReading } from "../tables/doubts.js";
+import { doubtEmptyCells } from "../tables/groupColumns.js";
 import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
@@ -56,6 +59,8 @@ export interface TierTable extends WithMessages {
   readonly warnings: readonly string[];
   /** Present if a column looks like targets that the table otherwise lacks. */
   readonly unreadTargets?: readonly UnreadTargets[];
+  /** Present if its empty cells may repeat the values above them. */
+  readonly otherReading?: OtherReading<TierTable> | undefined;
 }
 
 const looksLikeRules = ({ key, sample }: Column): boolean =>
@@ -92,9 +97,17 @@ export function readTierTableWithRows(
   });
   settleRivals(table, "downtimeCost", "larger", (column) => (row) => readMoneyRate(table, row, column)?.perSecond);
   const names = new Map<string, string>();
-  const named = readEntries(table).map((entry) => {
+  const named = readEntries(table).flatMap((entry) => {
     const { row, name } = entry;
-    if (!name) throw table.createError(row, columns.tier ?? columns.system, "is empty; name the tier");
+    if (!name) {
+      const column = (columns.tier ?? columns.system)!;
+      const fill =
+        names.size > 0
+          ? advice`, or repeat the one above with ${columnChoice(FILL_DOWN_ROLE, table.identify(column))}`
+          : "";
+      table.addProblem(table.createError(row, column, say`is empty; name the tier${fill}`));
+      return [];
+    }
     if (names.size === MAX_TIERS && !names.has(foldTierName(name)))
       throw table.createError(row, undefined, `is beyond the limit of ${MAX_TIERS} tiers; merge some`);
     return { ...entry, name: getOrCompute(names, foldTierName(name), () => name) };
@@ -102,6 +115,7 @@ export function readTierTableWithRows(
   const groups = groupBy(named, ({ name }) => name);
   const findTier = createTierFinder([...groups.keys()]);
   const tiers = [...groups.values()].map((same) => readTier(table, same, [...groups.keys()], findTier));
+  table.throwProblems();
   const getRow = (name: string): SheetRow => groups.get(name)![0].row;
   const cycle = findCycle(tiers);
   if (cycle)
@@ -121,6 +135,9 @@ export function readTierTableWithRows(
   const rules = named.flatMap(({ row, name, match }) =>
     parseTierRules(match).map((rule) => ({ ...rule, tier: name, row: table.describeRow(row) })),
   );
+  const ungrouped = table.rows.filter((row) => columns.system && !table.readText(row, columns.tier));
+  for (const column of flattenAndDropFalsy(columns.tier, listTargetColumns(table)))
+    reading.doubts.push(...flattenAndDropFalsy(doubtEmptyCells(table, column, ungrouped)));
   const unreadTargets = accountForOtherTargets(table, true);
   reading.account([table], { harmless: "vms systems count", matters: looksLikeRules });
   const unread = table.header.filter(
@@ -143,6 +160,7 @@ export function readTierTableWithRows(
       rules,
       ...storeMessages({ warnings }),
       ...(unreadTargets[0] && { unreadTargets }),
+      ...reading.readOtherwise((other) => readTierTable(file, sheets, other)),
     },
     rows: named,
   };
@@ -160,14 +178,12 @@ function readTier(
     read: (entry: TierEntry) => Value | undefined,
   ): Value | undefined => {
     const stated = entries
-      .map((entry) => ({ row: entry.row, value: read(entry) }))
+      .map((entry) => ({ row: entry.row, value: table.collect(() => read(entry)) }))
       .filter((one) => one.value !== undefined);
     const other = stated.find(({ value }) => JSON.stringify(value) !== JSON.stringify(stated[0]!.value));
     if (other)
-      throw table.reject(
-        other.row,
-        column!,
-        `differs from row ${stated[0]!.row.line} of the same tier; keep one value`,
+      table.addProblem(
+        table.reject(other.row, column!, `differs from row ${stated[0]!.row.line} of the same tier; keep one value`),
       );
     return stated[0]?.value;
   };
@@ -182,7 +198,7 @@ function readTier(
   return {
     name: entries[0]!.name,
     row: table.describeRow(entries[0]!.row),
-    after: unique(entries.flatMap(readAwaited)),
+    after: unique(entries.flatMap((entry) => table.collect(() => readAwaited(entry)) ?? [])),
     rto: readOnce(columns.rto ?? columns.mtpd ?? columns.rpo, ({ rto }) => rto),
     rpo: readOnce(columns.rpo ?? columns.rto, ({ rpo }) => rpo),
     ransomwareRto: readOnce(columns.ransomwareRto ?? columns.ransomwareRpo, ({ ransomwareRto }) => ransomwareRto),

@@ -17,7 +17,7 @@ type Qualifier = keyof typeof QUALIFIERS | "plain";
 
 /** Words that change nothing about what a header means. */
 const FILLER =
-  /^(?:vm|guest|server|machine|system|virtual|allocated|assigned|configured|config|installed|amount|number|num|no|nb|of|the|in|job|business|prod|production)$/;
+  /^(?:vm|guest|server|machine|system|virtual|allocated|assigned|configured|config|installed|amount|number|num|no|nb|of|the|in|job|business|prod|production|approx|approximate|est|estimated)$/;
 
 /** How to recognize the columns of a role. */
 export interface RoleRule {

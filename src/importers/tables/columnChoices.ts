@@ -5,9 +5,20 @@ import { createMessage, type Message } from "../../input/format/messages/message
 import { secondsPerTimeUnit } from "../../input/units/duration.js";
 import type { ChosenColumn, Column, ColumnUse } from "./columns.js";
 import { splitWords, toColumn } from "./columns.js";
+import type { ColumnChoice } from "./doubts.js";
 
 /** The role of a column that the user says to leave unread. */
 export const IGNORED_ROLE = "ignore";
+
+/** Says that the empty cells of a column repeat the value above them. */
+export const FILL_DOWN_ROLE = "fillDown";
+/** Says that they do not. */
+export const KEEP_EMPTY_ROLE = "keepEmpty";
+/** Marks the first column of a further list, which stands beside the first. */
+export const APPEND_ROLE = "append";
+
+/** These say how a table is laid out. A column that has one keeps its own role. */
+export const LAYOUT_ROLES = { [FILL_DOWN_ROLE]: "", [KEEP_EMPTY_ROLE]: "", [APPEND_ROLE]: "" };
 
 const ROLE_ALIASES: Readonly<Record<string, string>> = {
   ...{ vcpus: "cores", vcpu: "cores", cpu: "cores", cpus: "cores", ram: "memory", disk: "storage", gpu: "gpus" },
@@ -31,7 +42,7 @@ export function columnChoice(role: string, header: string, unit?: string): Messa
 export class ColumnChoices {
   /** How the columns of all those tables were read in the end. */
   readonly uses: ColumnUse[] = [];
-  private readonly choices: readonly { readonly role: string; readonly name: string; isUsed: boolean }[];
+  private choices: readonly (ColumnChoice & { isUsed: boolean })[];
   private readonly headers = new Set<string>();
 
   /**
@@ -40,7 +51,7 @@ export class ColumnChoices {
    * @throws UnparsableFileError
    */
   constructor(text = "", roles: readonly string[] = []) {
-    const known = [...roles, IGNORED_ROLE];
+    const known = [...roles, ...Object.keys(LAYOUT_ROLES), IGNORED_ROLE];
     this.choices = (text.trim() ? text.split(/,(?=\s*[\w-]+\s*=)/) : []).map((pair) => {
       const [, key = "", name = ""] = /^\s*([\w-]+)\s*=\s*["']?(.+?)["']?\s*$/s.exec(pair) ?? [];
       if (!key) throw reject(`${quoteValueForMessage(pair)} is not role=header`, "count='Number of VMs'");
@@ -48,6 +59,13 @@ export class ColumnChoices {
       if (role) return { role, name, isUsed: false };
       throw reject(`${quoteValueForMessage(key)} is not one of the roles ${known.join(", ")}`);
     });
+  }
+
+  /** Returns these choices and further ones, with an account of their own. */
+  extend(more: readonly ColumnChoice[]): ColumnChoices {
+    const extended = new ColumnChoices();
+    extended.choices = [...this.choices, ...more].map(({ role, name }) => ({ role, name, isUsed: false }));
+    return extended;
   }
 
   /** Lists the columns of a header that were chosen for one of these roles, or to be ignored. */
@@ -76,7 +94,7 @@ export class ColumnChoices {
   /** Records that a table with this header was read. */
   markUsed(header: readonly Column[], roles: object): void {
     for (const column of header) if (column.header) this.headers.add(column.header);
-    for (const chosen of this.find(header, roles)) chosen.markUsed();
+    for (const chosen of this.find(header, { ...roles, ...LAYOUT_ROLES })) chosen.markUsed();
   }
 
   /** @throws UnparsableFileError if a choice applied to none of the tables that were read. */

@@ -4,6 +4,7 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
+import { COUNT_SYNTAX, listUnits, SIZE_SYNTAX } from "./cellGrammar.js";
 import type { Sheet, SheetRow } from "./sheets.js";
 
 export interface Column {
@@ -29,8 +30,9 @@ const NUMBER = /^[^\d\s]{0,3}?(?<![a-z]-?) ?(?:\d+ ?[x×] ?)?[-+]?[\d.,' \u00a0\
 const DOTTED = /^\d+(?:\.\d+){3}$|^\d\d?\.\d\d?\.\d\d/;
 export const NO_VALUE = /^(?:|-+|\?|#?n\/?a|null|none|nan|unknown|undefined|tbd)$/i;
 
-export const isNumericCell = (cell: string | number | undefined): boolean =>
-  typeof cell === "number" || (NUMBER.test(cell ?? "") && !DOTTED.test(cell!));
+export const isNumericCell = (cell: string | number = ""): boolean =>
+  typeof cell === "number" ||
+  (NUMBER.test(cell) ? !DOTTED.test(cell) : [SIZE_SYNTAX, COUNT_SYNTAX].some((syntax) => listUnits(cell, syntax)));
 
 /** Splits a name into its words, in lower case: "requestCount_5m" has "request", "count" and "5m". */
 export const splitWords = (name: string): string[] =>
@@ -84,7 +86,11 @@ export const hasByteUnit = ({ unit, header }: Column): boolean =>
 
 /** Whether the header or the cells of a column state a unit of bytes. */
 export const holdsSizes = (column: Column): boolean =>
-  hasByteUnit(column) || column.sample.some((cell) => /^[\d., ]+[kmgt]i?b$/i.test(String(cell)));
+  hasByteUnit(column) ||
+  column.sample.some((cell) => /^[\d., ]+[kmgt]i?b$/i.test(String(cell)) || statesSize(String(cell)));
+
+const statesSize = (cell: string): boolean =>
+  listUnits(cell, SIZE_SYNTAX)?.some((unit) => /^[kmgtp].|^[gt]$/i.test(unit)) === true;
 
 export const isPercentage = ({ unit }: Column): boolean => /^[%p]/.test(unit);
 

@@ -5,10 +5,13 @@ import {
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
 import { decodeLeniently, detectEncoding } from "../../input/configFiles/decodeText.js";
+import { readMarkdownTables } from "./markdownTables.js";
 import type { InputFile, Sheet } from "./sheets.js";
 import { isWorkbook, readCsv, readWorkbook } from "./sheets.js";
 
 export const TABLE_FILE = /\.(?:csv|tsv|xls[xm]?)$/i;
+
+const MARKDOWN_FILE = /\.(?:md|markdown)$/i;
 
 /** A pipe has no extension. */
 const MAYBE_TABLE_FILE = /(?:^|[\\/])[^.]*$|\.(?:txt|tab|dat)$/i;
@@ -29,8 +32,11 @@ export function decode({ name, bytes }: InputFile): ImportedTextFile {
  */
 export async function readSheets(file: InputFile, wanted: readonly string[] = []): Promise<Sheet[]> {
   if (isWorkbook(file.bytes)) return readWorkbook(file, wanted);
-  if (!TABLE_FILE.test(file.name) && !MAYBE_TABLE_FILE.test(file.name)) return [];
-  const sheet = catchUnparsable(() => readCsv(decode(file)));
+  if (![TABLE_FILE, MAYBE_TABLE_FILE, MARKDOWN_FILE].some((pattern) => pattern.test(file.name))) return [];
+  const source = decode(file);
+  const pasted = readMarkdownTables(source);
+  if (pasted[0] || MARKDOWN_FILE.test(file.name)) return pasted;
+  const sheet = catchUnparsable(() => readCsv(source));
   if (!(sheet instanceof UnparsableFileError)) return [sheet];
   if (TABLE_FILE.test(file.name)) throw sheet;
   return [];

@@ -3,17 +3,23 @@
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { advice, flag, type Message, say, toText } from "../../input/format/messages/message.js";
-import { listSome } from "../../input/format/wordingHelpers.js";
+import { getProblemMessage } from "../../input/format/messages/problemText.js";
+import { formatCountWithNoun, listSome } from "../../input/format/wordingHelpers.js";
 import { normalizeQuantityText, parseLeadingNumber } from "../../input/units/parseNumber.js";
-import { sum, unique } from "../../kernel/collections.js";
+import { sum, sumBy, unique } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { assignRoles, type Candidate, type RoleRules } from "./assignRoles.js";
-import { type ColumnChoices, columnChoice } from "./columnChoices.js";
+import type { RangeEnd } from "./cellGrammar.js";
+import { BREAKDOWN, COUNT_SYNTAX, findUnit, parseTerm, SIZE_SYNTAX, splitTerms } from "./cellGrammar.js";
+import { ColumnChoices, columnChoice, FILL_DOWN_ROLE, LAYOUT_ROLES } from "./columnChoices.js";
 import type { ChosenColumn, Column } from "./columns.js";
 import { formatColumnIndex, isNumericCell, NO_VALUE, nameColumns, readHeader, splitWords } from "./columns.js";
 import { AMBIGUOUS_NUMBER, describeAmbiguity, findDecimalMark } from "./decimalMarks.js";
+import { fillDown } from "./fillDown.js";
+import { RowFindings } from "./rowFindings.js";
 import { getFileName } from "./sheetChoices.js";
 import type { Sheet, SheetRow } from "./sheets.js";
+import { joinUnitColumns } from "./unitColumns.js";
 
 /** How to read a column of sizes. */
 export interface SizeRules {
@@ -26,6 +32,9 @@ export interface SizeRules {
 const GIBIBYTE = 2 ** 30;
 const MAX_NAMED_ROWS = 4;
 const MAX_BYTES = 2 ** 60;
+const SIZE_UNIT = /^([kmgtp]?)(?:(i?)(?:b|o|bytes?|)|(?:ilo|ega|iga|era|eta)bytes?|igs?)$/i;
+/** The parts of a size may differ from its rounded total by this share. */
+const ROUNDING = 0.05;
 const PLAIN_NUMBER = /^\d+(?:\.(?!\d{3}$)\d+)?$/;
 
 /** A comment, a sentence by itself, or a heading that is merged across columns. */
@@ -45,8 +54,10 @@ function listEntries(sheet: Sheet, header: SheetRow): Entries {
       !cells.every((cell, i) => cell === (header.cells[i] ?? "")),
   );
   const rows = filled.filter((row) => !isRemark(row));
-  return { rows, remarks: filled.length - rows.length };
+  return { rows: joinUnitColumns(header, rows), remarks: filled.length - rows.length };
 }
+
+const describeFurtherRows = (count: number): string => `The same goes for ${formatCountWithNoun(count, "more row")}`;
 
 type Entries = Pick<Table<string>, "rows" | "remarks">;
 
@@ -67,6 +78,11 @@ export class Table<Role extends string> {
   readonly chosen: ChosenColumn[];
   /** By index, the units that were taken for columns whose headers state none. */
   readonly units = new Map<number, string>();
+  /** The roles that hold a capacity or a target, and so take the lower end of a range. */
+  readonly lowerEnds = new Set<string>();
+  private readonly rowWarnings = new RowFindings<Message>();
+  private readonly problems = new RowFindings<UnparsableFileError>();
+  private isOnTrial = false;
 
   constructor(
     readonly sheet: Sheet,
@@ -75,9 +91,16 @@ export class Table<Role extends string> {
     readonly choices: ColumnChoices,
     { rows, remarks }: Entries = listEntries(sheet, headerRow),
   ) {
-    this.rows = rows;
     this.remarks = remarks;
     this.header = readHeader(sheet, headerRow, rows);
+    const grouped = this.header.filter((column) => this.isMarked(column, FILL_DOWN_ROLE));
+    this.rows = grouped[0]
+      ? fillDown(
+          rows,
+          sheet.rows.filter(({ line }) => line > headerRow.line),
+          grouped,
+        )
+      : rows;
     this.chosen = choices.find(this.header, rules);
     const { columns, candidates } = assignRoles(this.header, rules, this.chosen);
     this.columns = columns;
@@ -92,6 +115,19 @@ export class Table<Role extends string> {
     return new Table(this.sheet, this.headerRow, rules, this.choices, { rows, remarks: this.remarks });
   }
 
+  /** Returns the table as its headers alone would have it read. */
+  withoutChoices(): Table<Role> {
+    const { sheet, headerRow, rules, chosen } = this;
+    return chosen[0] ? new Table(sheet, headerRow, rules, new ColumnChoices(), this) : this;
+  }
+
+  /** Whether the user has given a column a role for the layout, or the role to ignore it. */
+  isMarked(column: Column, role: string): boolean {
+    return this.choices
+      .find(this.header, LAYOUT_ROLES)
+      .some((one) => one.role === role && one.column.index === column.index);
+  }
+
   isChosen = (role: string): boolean => this.chosen.some((one) => one.role === role);
 
   /** Whether the header of a role's column only resembles that role. */
@@ -101,14 +137,55 @@ export class Table<Role extends string> {
 
   /** Reads a whole column on trial: it leaves no warning, and a bad cell counts as empty. */
   tryColumn(column: Column, createReader: (column: Column) => NumberReader): (number | undefined)[] {
-    const { length } = this.warnings;
+    const [{ length }, wasOnTrial] = [this.warnings, this.isOnTrial];
+    this.isOnTrial = true;
     const read = createReader(column);
     const known = new Map<unknown, number | UnparsableFileError | undefined>();
     const amounts = this.rows.map((row) =>
       getOrCompute(known, row.cells[column.index], () => catchUnparsable(() => read(row))),
     );
     this.warnings.length = length;
+    this.isOnTrial = wasOnTrial;
     return amounts.map((amount) => (typeof amount === "number" ? amount : undefined));
+  }
+
+  /** Warns of a row. Of the rows with one kind of warning, the first is named and the others are counted. */
+  warnOfRow(kind: string, { line }: SheetRow, describe: () => Message): void {
+    if (!this.isOnTrial) this.rowWarnings.add(kind, line, describe);
+  }
+
+  listWarnings = (): Message[] => [
+    ...this.warnings,
+    ...this.rowWarnings
+      .list()
+      .map(({ example, more }) => (more > 0 ? say`${example} ${describeFurtherRows(more)}.` : example)),
+  ];
+
+  /** Reads a cell, but keeps its error for `throwProblems`, so that one run reports all of them. */
+  collect<Value>(read: () => Value): Value | undefined {
+    const value = catchUnparsable(read);
+    if (!(value instanceof UnparsableFileError)) return value;
+    this.addProblem(value);
+    return undefined;
+  }
+
+  /** Keeps an error for `throwProblems`. Those of one column that differ only in their values are of one kind. */
+  addProblem(error: UnparsableFileError): void {
+    const { line = 0, columnIndex, message = error.message } = error.cell ?? {};
+    const kind = message.replace(/"(?:[^"\\]|\\.)*"|\S*\d\S*/g, "");
+    this.problems.add(`${columnIndex} ${kind}`, line, () => error);
+  }
+
+  /** @throws UnparsableFileError with an example of each kind of problem that `collect` has met, if there is any. */
+  throwProblems(): void {
+    const findColumn = ({ example }: { example: UnparsableFileError }): number => example.cell?.columnIndex ?? -1;
+    const found = this.problems.list().sort((a, b) => findColumn(a) - findColumn(b));
+    const [first, ...others] = found.map(({ example, more }) => {
+      if (more === 0) return example;
+      const message = say`${getProblemMessage(example.problem)}. ${describeFurtherRows(more)}`;
+      return Object.assign(new UnparsableFileError({ file: this.sheet.file }, message), { cell: example.cell });
+    });
+    if (first) throw Object.assign(first, { others: others.map(({ problem }) => problem) });
   }
 
   /** Returns what `--columns` calls a column: its header, or its number if that would be ambiguous or cut off. */
@@ -129,11 +206,14 @@ export class Table<Role extends string> {
   findNames = (named: Column | undefined): Column | undefined =>
     named ?? this.header.find((column) => !column.isNumeric && !this.findUse(column));
 
-  private describePlace = (): string =>
+  describePlace = (): string =>
     this.sheet.name === undefined ? getFileName(this.sheet) : `sheet ${quoteValueForMessage(this.sheet.name)}`;
 
   /** Names a column at the start of a sentence. */
   describeColumn = (column: Column): string => this.describeColumns([column]);
+
+  /** Names a column within a sentence. */
+  mentionColumn = (column: Column): string => `column ${nameColumns([column])} of ${this.describePlace()}`;
 
   describeColumns = (columns: readonly Column[]): string =>
     `Column${columns[1] ? "s" : ""} ${nameColumns(columns)} of ${this.describePlace()}`;
@@ -150,18 +230,23 @@ export class Table<Role extends string> {
   require(examples: Partial<Record<Role, string>>): this {
     for (const [role, example] of Object.entries(examples) as [Role, string][])
       if (!this.columns[role])
-        throw this.createError(
-          this.headerRow,
-          undefined,
-          say`the header has no column such as "${example}"; add one${advice`, or name it with ${flag("--columns", `${role}=HEADER`)}`}`,
+        this.problems.add(role, this.headerRow.line, () =>
+          this.createError(
+            this.headerRow,
+            undefined,
+            say`the header has no column such as "${example}"; add one${advice`, or name it with ${flag("--columns", `${role}=HEADER`)}`}`,
+          ),
         );
-    const wide = this.rows.find(({ cells }) => cells.some((cell, i) => i >= this.header.length && cell !== ""));
-    if (wide)
-      throw this.createError(
-        wide,
-        undefined,
-        `has more cells than the header; put quotes around any value that contains "${this.sheet.delimiter}"`,
-      );
+    for (const row of this.rows)
+      if (row.cells.some((cell, i) => i >= this.header.length && cell !== ""))
+        this.problems.add("wide", row.line, () =>
+          this.createError(
+            row,
+            undefined,
+            `has more cells than the header; put quotes around any value that contains "${this.sheet.delimiter}"`,
+          ),
+        );
+    this.throwProblems();
     return this;
   }
 
@@ -184,31 +269,59 @@ export class Table<Role extends string> {
     return String((column && cells[column.index]) ?? "").replace(/[\p{Cc}\p{Cf}\s]+/gu, " ");
   }
 
+  /** Splits a cell into the amounts to add up. A range takes its demanding end, with a warning. */
+  splitCell(row: SheetRow, column: Column, text: string): readonly string[] {
+    const end: RangeEnd =
+      /\d\D*\d/.test(text) && this.lowerEnds.has(this.findUse(column)?.role ?? "") ? "lower" : "upper";
+    const { terms, vagueness } = splitTerms(text, end);
+    if (vagueness)
+      this.warnOfRow(
+        `${vagueness} ${column.index}`,
+        row,
+        () =>
+          `${this.describeColumn(column)} has ${quoteValueForMessage(text)} in row ${row.line}, which was read as ${quoteValueForMessage(terms.join(" + "))}, ${vagueness === "range" ? "the demanding end" : "although it may be more"}.`,
+      );
+    return terms;
+  }
+
   /**
-   * Reads a number and the text around it, such as a unit. A product such as `2 x 32` is multiplied out.
+   * Reads the amounts in a cell, each with the text around it, such as a unit. A product such as `2 x 32` is multiplied out.
    * @param isWhole whether the unit is so small that nobody writes three decimals of it.
    */
-  readQuantity(row: SheetRow, column: Column | undefined, isWhole = false): Quantity | undefined {
+  readQuantities(row: SheetRow, column: Column | undefined, isWhole = false): Quantity[] {
     const cell = column && row.cells[column.index];
-    if (typeof cell === "number" && cell >= 0) return { number: cell, before: "", after: "" };
-    if (typeof cell === "string" && PLAIN_NUMBER.test(cell)) return { number: Number(cell), before: "", after: "" };
+    if (typeof cell === "number" && cell >= 0) return [{ number: cell, before: "", after: "" }];
+    if (typeof cell === "string" && PLAIN_NUMBER.test(cell)) return [{ number: Number(cell), before: "", after: "" }];
     // A label, such as that of a total, may be merged across columns of numbers.
-    if (!column || cell === "" || (row.merged?.get(column.index) === "left" && !isNumericCell(cell))) return undefined;
+    if (!column || cell === "" || (row.merged?.get(column.index) === "left" && !isNumericCell(cell))) return [];
     const text = normalizeQuantityText(String(cell ?? "")).replace(/^'|^="?|"$/g, "");
-    if (NO_VALUE.test(text)) return undefined;
-    const [, before = "", factor, digits = ""] = /^([^\d.,-]{0,4}?) ?(?:(\d+) ?[x×*] ?)?([\d.,].*)$/.exec(text) ?? [];
+    if (NO_VALUE.test(text)) return [];
+    return this.splitCell(row, column, text).map((term) => this.parseQuantity(row, column, term, isWhole));
+  }
+
+  /** Reads a cell as one amount. The parts of a sum that have another unit than the first are left in `after`. */
+  readQuantity(row: SheetRow, column: Column | undefined, isWhole = false): Quantity | undefined {
+    const all = this.readQuantities(row, column, isWhole);
+    if (!all[1]) return all[0];
+    const { before, after } = all.find((one) => one.after) ?? all[0]!;
+    if (all.some((one) => one.after && one.after !== after))
+      return { ...all[0]!, factor: undefined, after: `${all[0]!.after} + ${all[1].number}` };
+    return { number: sumBy(all, ({ number }) => number), before: all[0]!.before || before, after };
+  }
+
+  private parseQuantity(row: SheetRow, column: Column, text: string, isWhole: boolean): Quantity {
+    const { before = "", factor, amount: digits = "" } = parseTerm(text) ?? {};
     const parsed = parseLeadingNumber(digits, true);
     if (!parsed) throw this.reject(row, column, "is not a number of 0 or more; correct it, or leave the cell empty");
     const [ambiguous, mark] = AMBIGUOUS_NUMBER.exec(digits) ?? [];
-    const isSmallUnit =
-      /^[km]i?b$|^[km]i$/i.test(parsed.rest) || (isWhole && !/^(?:k|m|[gt]i?b?)\b/i.test(parsed.rest));
+    const isSmallUnit = /^[km](?:i?b|i)\b/i.test(parsed.rest) || (isWhole && !/^(?:k|m|[gt]i?b?)\b/i.test(parsed.rest));
     const decimal =
       mark && (this.findDecimalMark(column.index) || (isSmallUnit ? "none" : this.guessDecimalMark(column, mark)));
     if (ambiguous && !decimal) throw this.reject(row, column, describeAmbiguity(ambiguous));
     const number = ambiguous
       ? Number(ambiguous.replace(mark!, mark === decimal ? "." : ""))
       : parsed.variants[0]!.number;
-    return { number: number * Number(factor ?? 1), factor: Number(factor) || undefined, before, after: parsed.rest };
+    return { number: number * (factor ?? 1), factor: factor || undefined, before, after: parsed.rest };
   }
 
   private readonly findDecimalMark = memoize((index: number): string =>
@@ -230,14 +343,14 @@ export class Table<Role extends string> {
   /** Reads a number of things, such as cores. Thousandths are marked as in Kubernetes, or in the header. */
   readNumber(row: SheetRow, column: Column | undefined, max: number): number | undefined {
     const inThousandths = column?.unit.startsWith("milli");
-    const quantity = this.readQuantity(row, column, inThousandths);
-    if (!quantity) return undefined;
-    if (
-      quantity.before ||
-      !/^(?:|m|c|x|v?cpus?|v?cores?|gpus?|sockets?|vms?|hosts?|servers?|nodes?)$/i.test(quantity.after)
-    )
-      throw this.reject(row, column!, "is not a number; correct it, or leave the cell empty");
-    const number = quantity.number / (inThousandths || quantity.after === "m" ? 1000 : 1);
+    const quantities = this.readQuantities(row, column, inThousandths);
+    if (!quantities[0]) return undefined;
+    const number = sumBy(quantities, (quantity) => {
+      const unit = findUnit(quantity.after, COUNT_SYNTAX);
+      if (quantity.before || unit === undefined)
+        throw this.reject(row, column!, "is not a number; correct it, or leave the cell empty");
+      return quantity.number / (inThousandths || unit === "m" ? 1000 : 1);
+    });
     if (number > max) throw this.reject(row, column!, `is more than the limit of ${max}; correct it`);
     return number;
   }
@@ -284,20 +397,29 @@ export class Table<Role extends string> {
   /** Creates a function that reads a row's size in bytes. The unit may be in the cell or in the header. */
   createSizeReader(column: Column | undefined, rules: SizeRules, defaultUnit = ""): NumberReader {
     let unit = column?.unit || defaultUnit;
-    return (row) => {
-      const quantity = this.readQuantity(row, column, /^[kmb]/.test(unit));
-      if (!quantity?.number) return quantity?.number;
-      if (!quantity.after) {
+    const reject = (row: SheetRow) => this.reject(row, column!, "is not a size such as 16 GB or 16384 MiB; correct it");
+    /** @param ofLast the unit at the end of a sum, which its other parts take if the header has none. */
+    const toBytes = (row: SheetRow, { number, before, after }: Quantity, ofLast = ""): number => {
+      if (number === 0) return 0;
+      const [breakdown = "", parts] = (after && BREAKDOWN.exec(after)) || [];
+      const own = findUnit(after.replace(breakdown, ""), SIZE_SYNTAX);
+      if (own === undefined || before) throw reject(row);
+      if (!own && (unit || !ofLast)) {
         unit ||= this.inferUnit(row, column!, rules);
         this.units.set(column!.index, unit);
       }
-      const [, prefix, binary] = /^([kmgtp]?)(i?)(?:b|o|bytes?|)$/i.exec(quantity.after || unit) ?? [];
+      const [, prefix, binary] = SIZE_UNIT.exec(own || unit || ofLast) ?? [];
       const base = rules.isDecimal && !binary ? 1000 : 1024;
       const power = prefix ? "kmgtp".indexOf(prefix.toLowerCase()) + 1 : 0;
-      const bytes = Array.from({ length: power }).reduce<number>((size) => size * base, quantity.number);
-      if (prefix === undefined || quantity.before || bytes > MAX_BYTES)
-        throw this.reject(row, column!, "is not a size such as 16 GB or 16384 MiB; correct it");
+      const bytes = Array.from({ length: power }).reduce<number>((size) => size * base, number);
+      const ofParts = parts ? toBytes(row, this.parseQuantity(row, column!, parts, false), own) : bytes;
+      if (prefix === undefined || bytes > MAX_BYTES || Math.abs(ofParts - bytes) > ROUNDING * bytes) throw reject(row);
       return Math.round(bytes);
+    };
+    return (row) => {
+      const quantities = this.readQuantities(row, column, /^[kmb]/.test(unit));
+      const ofLast = quantities[1] && findUnit(quantities.at(-1)!.after, SIZE_SYNTAX);
+      return quantities[0] && sumBy(quantities, (quantity) => toBytes(row, quantity, ofLast));
     };
   }
 
@@ -305,7 +427,9 @@ export class Table<Role extends string> {
   private listBareNumbers = (column: Column, isWhole = false): number[] =>
     this.rows
       .map((row) => catchUnparsable(() => this.readQuantity(row, column, isWhole)))
-      .flatMap((one) => (one && "number" in one && one.number && !one.after ? one.number : []))
+      .flatMap((one) =>
+        one && "number" in one && one.number && findUnit(one.after, SIZE_SYNTAX) === "" ? one.number : [],
+      )
       .sort((a, b) => a - b);
 
   private inferUnit(row: SheetRow, column: Column, { usual: [low, high] }: SizeRules): string {

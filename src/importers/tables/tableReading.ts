@@ -1,8 +1,10 @@
+import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { advice, type Message, say } from "../../input/format/messages/message.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import type { RoleRules } from "./assignRoles.js";
 import { ColumnChoices, columnChoice, IGNORED_ROLE } from "./columnChoices.js";
 import { formatColumnIndex } from "./columns.js";
+import type { Doubt, OtherReading } from "./doubts.js";
 import { findTable } from "./findTable.js";
 import { isSummary, SheetChoices } from "./sheetChoices.js";
 import type { Sheet } from "./sheets.js";
@@ -16,13 +18,28 @@ export class TableReading {
   readonly warnings: Message[] = [];
   /** Likewise, but these quote the name of a row. */
   readonly rowWarnings: string[] = [];
+  readonly doubts: Doubt[] = [];
   /** The rows that are no entries. */
   readonly skipped = { totals: 0, remarks: 0 };
 
   constructor(
     readonly choices = new ColumnChoices(),
     readonly sheets = new SheetChoices(),
+    /** True in the second reading of a table, which takes each doubt for true. */
+    readonly isDemanding = false,
   ) {}
+
+  /** Returns the key `otherReading` for what has been read. The second reading has none itself. */
+  readOtherwise<Contents>(read: (reading: TableReading) => Contents | undefined): {
+    otherReading?: OtherReading<Contents>;
+  } {
+    const { doubts, choices, sheets, isDemanding } = this;
+    if (isDemanding || !doubts[0]) return {};
+    const assumed = choices.extend(doubts.flatMap(({ choice }) => choice ?? []));
+    const contents = catchUnparsable(() => read(new TableReading(assumed, new SheetChoices(sheets.names), true)));
+    const isRead = contents !== undefined && !(contents instanceof UnparsableFileError);
+    return { otherReading: { doubts, ...(isRead && { contents }) } };
+  }
 
   /**
    * Chooses the one table of a kind in a file. If none is complete, it returns another, whose reader can say what it lacks.
@@ -45,6 +62,7 @@ export class TableReading {
 
   /**
    * Records how a table was read.
+   * @throws UnparsableFileError with the problems that its readers have collected.
    * @param views the table with each set of roles that it was read with.
    * @param rules absent for a known export, whose other columns mean nothing here.
    */
@@ -53,8 +71,9 @@ export class TableReading {
     const { sheet, header, remarks } = table;
     this.skipped.remarks += remarks;
     for (const view of views) {
+      view.throwProblems();
       this.choices.markUsed(header, view.rules);
-      this.warnings.push(...warnOfGuesses(view), ...view.warnings);
+      this.warnings.push(...warnOfGuesses(view), ...view.listWarnings());
     }
     const uses = header.map((column) => views.flatMap((view) => view.findUse(column) ?? [])[0]);
     for (const [i, column] of header.entries())

@@ -49,7 +49,7 @@ const NAMES_ATTACK = new RegExp(`(?<!non|not|no|excl|excluding|except|without)${
 export const isAboutRansomware = ({ key }: Column): boolean => NAMES_ATTACK.test(key);
 
 const ZERO = /^(?:zero|nil|(?:no|zero) (?:data ?)?(?:loss|downtime))$/i;
-const BEST_EFFORT = /^best[ -]?efforts?$|^no(?:t required| target| requirement)$/i;
+const BEST_EFFORT = /^best[ -]?efforts?\b\D*$|^no(?:t required| target| requirement)$/i;
 const NEAR_ZERO = /^(?:near(?:ly)?[ -]?(?:zero|0|real[ -]?time)|~ ?0|immediate(?:ly)?|real[ -]?time|asap|minimal)$/i;
 const NEXT_DAY = /^(?:nbd|next (?:(?:business|working) )?day)$/i;
 const WORKING = /\b(?:business|working|work) ?(?=day|h)/i;
@@ -57,7 +57,9 @@ const UNDECIDED = /^(?:\?|tbd|unknown|none|#n\/a)$/i;
 
 const isTargetCell = (cell: string | number): boolean =>
   isNumericCell(cell) ||
-  [/^\W*\d/, /^none$/i, ZERO, BEST_EFFORT, NEAR_ZERO, NEXT_DAY].some((pattern) => pattern.test(String(cell)));
+  [/^(?:\W*|(?:up to|within|under|less than) )\d/i, /^none$/i, ZERO, BEST_EFFORT, NEAR_ZERO, NEXT_DAY].some((pattern) =>
+    pattern.test(String(cell)),
+  );
 
 /** Headers that speak of a target, or hold times, without stating one. */
 export const NO_TARGET =
@@ -134,8 +136,10 @@ export function nameAllTargets(targets: RecoveryTargets & RansomwareTargets): st
 function readTarget(table: TargetTable, row: SheetRow, column: Column): number | undefined {
   const text = table.readText(row, column).trim();
   const warn = (reading: string) =>
-    table.warnings.push(
-      `${table.describeColumn(column)} has ${quoteValueForMessage(text)} in row ${row.line}, ${reading}.`,
+    table.warnOfRow(
+      `${column.index} ${reading.replace(/\d\S* /g, "")}`,
+      row,
+      () => `${table.describeColumn(column)} has ${quoteValueForMessage(text)} in row ${row.line}, ${reading}.`,
     );
   if (ZERO.test(text) || (/^no(?:ne)?$/i.test(text) && /loss|downtime|outage/.test(column.key))) return 0;
   if (NEAR_ZERO.test(text))
@@ -153,13 +157,15 @@ function readTarget(table: TargetTable, row: SheetRow, column: Column): number |
   return time;
 }
 
-/** Creates the reader of one column, which parses each text, and warns of it, only once. */
+/** Creates the reader of one column. It parses each plain time only once; other texts count toward a warning. */
 function createCellReader(table: TargetTable, column: Column): NumberReader {
   const known = new Map<unknown, number | undefined>();
   return (row) => {
     const cell = row.cells[column.index];
-    if (!known.has(cell)) known.set(cell, readTarget(table, row, column));
-    return known.get(cell);
+    if (known.has(cell)) return known.get(cell);
+    const time = readTarget(table, row, column);
+    if (/^(?:[\d.]+ ?[a-z]*)?$/i.test(String(cell))) known.set(cell, time);
+    return time;
   };
 }
 
@@ -247,6 +253,7 @@ function createPairReaders(table: TargetTable, roles: readonly [rto: TargetKind,
 /** Creates the readers of a row's targets, which throw an `UnparsableFileError`. The RTO is at most the MTPD less the WRT. */
 export function createTargetReaders(table: TargetTable): Record<TargetKind, NumberReader> {
   const { columns } = table;
+  for (const role of [...ALL_TARGET_KINDS, "mtpd"]) table.lowerEnds.add(role);
   const [readRto, readRpo] = createPairReaders(table, TARGET_KINDS);
   const [readRansomwareRto, readRansomwareRpo] = createPairReaders(table, RANSOMWARE_TARGET_KINDS);
   const [readMtpd, readWrt] = [createRoleReader(table, "mtpd"), createRoleReader(table, "wrt")];
@@ -254,20 +261,20 @@ export function createTargetReaders(table: TargetTable): Record<TargetKind, Numb
     table.warnings.push(
       `${table.describeColumn(columns.wrt)} was not used, since there is no column MTPD to subtract it from.`,
     );
-  const tightened = new Set<number>();
   const rto: NumberReader = (row) => {
     const [stated, mtpd] = [readRto!(row), readMtpd(row)];
     if (mtpd === undefined) return stated;
     const left = mtpd - (readWrt(row) ?? 0);
     if (left < 0)
       throw table.reject(row, columns.wrt!, "is longer than the MTPD, which includes it; correct one of them");
-    if (stated! > left && !tightened.has(left) && tightened.add(left).size <= MAX_NAMED_LIMITS)
-      table.warnings.push(
-        `${table.describeRow(row)} has an RTO of ${formatDuration(stated!)}, but its MTPD${left < mtpd ? " less its WRT" : ""} leaves only ${formatDuration(left)}. The shorter time counts.`,
+    if (stated! > left)
+      table.warnOfRow(
+        "mtpd",
+        row,
+        () =>
+          `${table.describeRow(row)} has an RTO of ${formatDuration(stated!)}, but its MTPD${left < mtpd ? " less its WRT" : ""} leaves only ${formatDuration(left)}. The shorter time counts.`,
       );
     return findStrictest(stated, left);
   };
   return { rto, rpo: readRpo!, ransomwareRto: readRansomwareRto!, ransomwareRpo: readRansomwareRpo! };
 }
-
-const MAX_NAMED_LIMITS = 3;

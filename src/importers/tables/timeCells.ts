@@ -3,9 +3,11 @@
 import { parseDuration, secondsPerTimeUnit } from "../../input/units/duration.js";
 import type { MoneyRate } from "../../input/units/money.js";
 import { parseMoneyRate } from "../../input/units/money.js";
+import { MAX_QUANTITY_TEXT_LENGTH } from "../../input/units/parseNumber.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { DAY, HOUR, MINUTE } from "../../input/units/timeConstants.js";
-import { unique } from "../../kernel/collections.js";
+import { sumBy, unique } from "../../kernel/collections.js";
+import { isDescription, splitTerms } from "./cellGrammar.js";
 import type { Column } from "./columns.js";
 import { NO_VALUE, splitWords } from "./columns.js";
 import { describeUnclearCurrency, findCurrency, findMoneyScale, SHARED_SIGN } from "./moneyHeaders.js";
@@ -33,32 +35,77 @@ function unwrap<Value>(table: Table<string>, row: SheetRow, column: Column, pars
   throw table.createError(row, column, `${parsed.message}${parsed.suggestion ? `; try ${parsed.suggestion}` : ""}`);
 }
 
+const CLOCK_PATTERN =
+  /\b(?:d+|days?|h+|hours?|hrs?|m+|min(?:ute)?s?)(?: ?: ?(?:h+|hours?|hrs?|m+|min(?:ute)?s?|s+|sec(?:ond)?s?))+\b/i;
+const SECONDS_BY_LETTER: Readonly<Record<string, number>> = { d: DAY, h: HOUR, m: MINUTE, s: 1 };
+
+/** Reads a time such as 04:00:00 by the pattern in its header, such as dd:hh:mm. Undefined if either has another form. */
+function readByPattern(table: Table<string>, row: SheetRow, column: Column, text: string): number | undefined {
+  const [pattern] = (/^\d+(?::\d+)+$/.test(text) && CLOCK_PATTERN.exec(column.header)) || [];
+  if (!pattern) return undefined;
+  const units = pattern.split(/ ?: ?/).map((part) => SECONDS_BY_LETTER[part[0]!.toLowerCase()]!);
+  const parts = text.split(":").map(Number);
+  if (parts.length === units.length) return sumBy(parts, (part, i) => part * units[i]!);
+  // A spreadsheet adds or drops the seconds of a time that begins with hours.
+  if (units[0] === HOUR && parts.length <= 3) return sumBy(parts, (part, i) => part * [HOUR, MINUTE, 1][i]!);
+  throw table.reject(row, column, `does not follow the pattern ${pattern} of its header; write it so, or as 4h`);
+}
+
+function readSpreadsheetTime(text: string): number | undefined {
+  const [isDate, january, day, hours, minutes, seconds] = SPREADSHEET_TIME.exec(text) ?? [];
+  if (!isDate) return undefined;
+  return Math.round(
+    (Number(day) + (january ? 1 : -30)) * DAY + Number(hours) * HOUR + Number(minutes) * MINUTE + Number(seconds),
+  );
+}
+
+/** Parses a duration, which words may follow. */
+function parseDescribedDuration(text: string): QuantityParseResult<number> {
+  const whole = parseDuration(text);
+  const [, time = "", words = ""] =
+    /^([\d.,]+ ?\p{L}+(?: ?\d+ ?\p{L}+)*|0(?= \())([ ,(].+)$/u.exec(
+      text.length > MAX_QUANTITY_TEXT_LENGTH ? "" : text,
+    ) ?? [];
+  const isDescribed = !("value" in whole) && isDescription(words);
+  const bare = isDescribed && parseDuration(time);
+  return bare && "value" in bare ? bare : whole;
+}
+
 /** Reads a length of time in seconds. The unit may be in the cell or in the header. */
 export function readDuration(table: Table<string>, row: SheetRow, column: Column | undefined): number | undefined {
   const text = table.readText(row, column).replace(/^(?:<=?|≤|max\.?) ?/i, "");
   if (!column || NO_VALUE.test(text)) return undefined;
-  const [isDate, january, day, hours, minutes, seconds] = SPREADSHEET_TIME.exec(text) ?? [];
-  if (isDate)
-    return Math.round(
-      (Number(day) + (january ? 1 : -30)) * DAY + Number(hours) * HOUR + Number(minutes) * MINUTE + Number(seconds),
-    );
-  const unit = findTimeUnit(column);
-  if (unit && BARE_NUMBER.test(text)) {
-    table.units.set(column.index, unit);
-    return table.readQuantity(row, column)!.number * secondsPerTimeUnit(unit)!;
+  const stored = readSpreadsheetTime(text);
+  if (stored !== undefined) {
+    // A spreadsheet takes what is typed as dd:hh:mm for hours, minutes and seconds.
+    const typed = [Math.floor(stored / HOUR), Math.floor(stored / MINUTE) % 60, stored % 60].join(":");
+    return /\bd+:h+:m+\b(?!:)/i.test(column.header) ? readByPattern(table, row, column, typed) : stored;
   }
-  const isHoursAndMinutes = /^\d+:\d\d$/.test(text) && (/h:mm\W*$/i.test(column.header) || unit?.startsWith("h"));
-  return unwrap(table, row, column, parseDuration(isHoursAndMinutes ? `${text}:00` : text));
+  const unit = findTimeUnit(column);
+  const readTerm = (term: string): number => {
+    if (unit && BARE_NUMBER.test(term)) {
+      table.units.set(column.index, unit);
+      const cells = term === text ? row.cells : row.cells.with(column.index, term);
+      return table.readQuantity({ ...row, cells }, column)!.number * secondsPerTimeUnit(unit)!;
+    }
+    const isHoursAndMinutes = /^\d+:\d\d$/.test(term) && unit?.startsWith("h");
+    return (
+      readByPattern(table, row, column, term) ??
+      unwrap(table, row, column, parseDescribedDuration(isHoursAndMinutes ? `${term}:00` : term))
+    );
+  };
+  return sumBy("value" in parseDuration(text) ? [text] : table.splitCell(row, column, text), readTerm);
 }
 
 /** Whether most cells of a column are lengths of time, by their own unit or by that of the header. */
 export function holdsDurations(column: Column): boolean {
   const texts = column.sample.map(String).filter((text) => !NO_VALUE.test(text));
   const hasUnit = findTimeUnit(column) !== undefined;
-  const isDuration = (text: string): boolean =>
-    BARE_NUMBER.test(text)
-      ? hasUnit
-      : SPREADSHEET_TIME.test(text) || (/^\W*\d/.test(text) && "value" in parseDuration(text.replace(/^\W+/, "")));
+  const isDuration = (text: string): boolean => {
+    const [term = ""] = splitTerms(text.replace(/^[^\w$€£¥₹]+/, ""), "lower").terms;
+    if (BARE_NUMBER.test(term)) return hasUnit;
+    return SPREADSHEET_TIME.test(text) || (/^\d/.test(term) && "value" in parseDuration(term));
+  };
   return 2 * texts.filter(isDuration).length > texts.length;
 }
 
@@ -80,7 +127,9 @@ export function selectTimeParts(table: Table<string>, columns: readonly Column[]
 
 /** Reads an amount of money per second. The currency and the unit of time may be in the cell or in the header. */
 export function readMoneyRate(table: Table<string>, row: SheetRow, column: Column | undefined): MoneyRate | undefined {
-  const text = table.readText(row, column);
+  const cell = table.readText(row, column);
+  const [term, other] = column ? table.splitCell(row, column, cell) : [];
+  const text = term === undefined || other ? cell : term;
   if (!column || NO_VALUE.test(text) || /^\D{0,4}0(?:[.,]0+)?(?: ?[$€£¥₹]| [a-z]{2,3})?$/i.test(text)) return undefined;
   const [, written = "", period] = /^(.*?)((?: ?\/| per | an? ).*)?$/.exec(text)!;
   const unit = findTimeUnit(column) ?? ADVERBS.get(column.words.find((word) => ADVERBS.has(word)));

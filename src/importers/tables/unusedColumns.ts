@@ -24,7 +24,8 @@ const LABEL_WORDS = new Set(
    ports vlan ip nic nics phone priority tier rack room`.split(/\s+/),
 );
 
-function holdsAmounts(table: Table<string>, column: Column): boolean {
+/** Whether a column holds amounts, and not labels, flags or the numbers of its rows. */
+export function holdsAmounts(table: Table<string>, column: Column): boolean {
   if (hasByteUnit(column)) return column.sample.some((cell) => Number(cell) !== 0);
   if (!column.isNumeric || LABEL_WORDS.has(column.words.at(-1)!)) return false;
   const values = table.rows.map((row) => table.readText(row, column)).filter(Boolean);

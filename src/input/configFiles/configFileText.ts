@@ -45,6 +45,8 @@ export class UnparsableFileError extends Error {
   readonly problem: Problem;
   /** The cell of a table that it is about, and the message without that place. */
   declare readonly cell?: { readonly line: number; readonly columnIndex: number; readonly message: string };
+  /** The further problems that were found in the same table. */
+  declare readonly others?: readonly Problem[];
 
   constructor(at: SourceLocation | { readonly file: string }, message: Message, suggestion?: string) {
     super(toText(message));

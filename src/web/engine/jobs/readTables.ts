@@ -8,6 +8,7 @@ import { HOST_COLUMNS, VM_COLUMNS } from "../../../importers/inventory/machineCo
 import { QUOTE_COLUMNS } from "../../../importers/inventory/quoteColumns.js";
 import { type MeasuredRestores, RESTORE_COLUMNS, readRestoreTable } from "../../../importers/recovery/restoreTable.js";
 import { TIER_COLUMNS } from "../../../importers/recovery/tierEntries.js";
+import { LAYOUT_ROLES } from "../../../importers/tables/columnChoices.js";
 import type { ColumnUse } from "../../../importers/tables/columns.js";
 import type { InputFile } from "../../../importers/tables/sheets.js";
 import { createInputError, extractInputProblems } from "../../../input/diagnostics/inputError.js";
@@ -60,9 +61,9 @@ export interface ReadTables {
 }
 
 const ROLES: Readonly<Record<TableKind, readonly object[]>> = {
-  subject: [VM_COLUMNS, HOST_COLUMNS, LOAD_COLUMNS],
+  subject: [VM_COLUMNS, HOST_COLUMNS, LOAD_COLUMNS, LAYOUT_ROLES],
   quotes: [QUOTE_COLUMNS],
-  tiers: [TIER_COLUMNS],
+  tiers: [TIER_COLUMNS, LAYOUT_ROLES],
   restores: [RESTORE_COLUMNS],
 };
 

@@ -1,0 +1,138 @@
+// Finds the columns of a list of VMs that may ask for more than was read.
+
+import { advice, say, toText } from "../../input/format/messages/message.js";
+import { sumBy } from "../../kernel/collections.js";
+import type { Candidate } from "../tables/assignRoles.js";
+import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
+import type { Column } from "../tables/columns.js";
+import { hasWord, holdsSizes, matchesAny, NO_VALUE, nameColumns } from "../tables/columns.js";
+import type { Doubt } from "../tables/doubts.js";
+import { doubtEmptyCells } from "../tables/groupColumns.js";
+import { findCurrency } from "../tables/moneyHeaders.js";
+import { contradicts } from "../tables/rivalColumns.js";
+import type { SheetRow } from "../tables/sheets.js";
+import type { TableReading } from "../tables/tableReading.js";
+import { listTargetColumns } from "../tables/targetColumns.js";
+import { findTimeUnit } from "../tables/timeCells.js";
+import { holdsAmounts } from "../tables/unusedColumns.js";
+import { findDisksInText, isPart } from "./diskColumns.js";
+import { DISK_COUNT_PATTERNS, UNUSED_MACHINE_COLUMNS, VM_STORAGE, type VmTable } from "./machineColumns.js";
+
+// These lists name what is surely something else. A header that they miss is a doubt, which errs on the safe side.
+const OTHER_SIZE =
+  /^(?:free|avail.*|unused|backups?|snapshots?|planned|proposed|recommended|future|new|target|rightsized|old|previous|growth|change|daily|monthly|traffic|transfer|bandwidth|limit|reserv.*|v?mem(?:ory)?(?:[mg]i?b)?|v?ram|gpu|video|heap|balloon.*|swapped|active|overhead|provisioned|unshared)$/;
+const OTHER_NUMBER =
+  /^(?:v?cpus?|v?cores?|threads?|sockets?|.*ids?|users?|sessions?|connections?|requests?|rps|qps|tps|[km]?w|watts?|[mg]bps|mbit|latency|ms|score|rank|order|wave|level|weight|rating|criticality|ratio|floor|slot|u|gen|generation|hw|licen[sc].*|pods?)$/;
+
+/** Hardly any row stands for more machines. */
+const MAX_USUAL_COUNT = 200;
+
+const listValues = ({ sample }: Column): string[] => sample.map(String).filter((text) => !NO_VALUE.test(text));
+
+const readSizes = (table: VmTable, column: Column): (number | undefined)[] =>
+  table.tryColumn(column, () => table.createSizeReader(column, VM_STORAGE));
+
+const isSizeInText = (text: string): boolean => findDisksInText(text).length > 0;
+
+/** Whether a column of totals has at least as much in every row, and so includes this one. */
+function isWithinTotal(table: VmTable, column: Column): boolean {
+  const total = [table.columns.storage, table.columns.totalStorage].find((one) =>
+    /total|(?<!con)sum/.test(one?.key ?? ""),
+  );
+  if (!total || !table.candidates.storage.some((one) => one.column.index === column.index)) return false;
+  const limits = readSizes(table, total);
+  return readSizes(table, column).every((bytes = 0, i) => bytes <= (limits[i] ?? 0));
+}
+
+/** Whether a column for the whole disk, which has lost to another, may as well be a second disk: "Disk" beside "Storage". */
+function mayBeSecondDisk(table: VmTable, { column, rank }: Candidate): boolean {
+  const { storage } = table.columns;
+  const isStated = table.choices.find(table.header, { storage: "" }).some(({ role }) => role === "storage");
+  if (!storage || isStated || rank > 0 || !column.isNumeric) return false;
+  if ([storage, column].some(({ key }) => /used|inuse|consumed|provisioned|total|max/.test(key))) return false;
+  return contradicts(readSizes(table, column), readSizes(table, storage));
+}
+
+function holdsCounts(column: Column): boolean {
+  const counts = listValues(column).filter(
+    (text) => /^(?:x ?)?\d+(?:-\d+)?\+? ?\p{L}*$/iu.test(text) && !isSizeInText(text),
+  );
+  const usual = counts.filter((text) => Number(/\d+/.exec(text)![0]) <= MAX_USUAL_COUNT);
+  return 2 * usual.length >= listValues(column).length && usual.length > 0;
+}
+
+/** Finds the role with which an unused column would ask for more. */
+function findDemandingRole(table: VmTable, column: Column): keyof typeof MEANINGS | undefined {
+  const { storage, count } = table.columns;
+  const values = listValues(column);
+  const rival = table.candidates.storage.find((one) => one.column.index === column.index && !isPart(one));
+  if (rival) return mayBeSecondDisk(table, rival) ? "extraStorage" : undefined;
+  if (table.explained.has(column.index)) return undefined;
+  if (matchesAny(column, DISK_COUNT_PATTERNS) && !holdsSizes(column) && holdsCounts(column)) {
+    const mayBeOfOne = /disksize|perdisk|each/.test(storage?.key ?? "") && !/total|used/.test(storage!.key);
+    return mayBeOfOne && values.some((text) => Number(text) > 1) ? "diskCount" : undefined;
+  }
+  if (hasWord(column, OTHER_SIZE) || OTHER_SIZE.test(column.key)) return undefined;
+  if (holdsSizes(column) || values.some(isSizeInText))
+    return values.some((text) => /[1-9]/.test(text)) && !isWithinTotal(table, column) ? "extraStorage" : undefined;
+  const isOther =
+    column.unit !== "" ||
+    hasWord(column, OTHER_NUMBER) ||
+    matchesAny(column, UNUSED_MACHINE_COLUMNS.harmless) ||
+    findTimeUnit(column) !== undefined ||
+    findCurrency(`${column.header} ${values[0]}`) !== undefined;
+  if (isOther || !holdsAmounts(table, column)) return undefined;
+  const isAboutDisks = /disk|drive|vol|lun|stor|size|data|share|rdm/.test(column.key);
+  if (holdsCounts(column) && !count && !isAboutDisks) return "count";
+  return 2 * values.filter((text) => /^[\d.,' ]+$/.test(text)).length > values.length ? "extraStorage" : undefined;
+}
+
+const MEANINGS = {
+  extraStorage: "holds further disks",
+  count: "counts the VMs of each row",
+  diskCount: "multiplies the size of a disk",
+};
+
+/** Doubts the unused columns that may hold further disks or a count, and warns of each. */
+export function doubtUnusedColumns(table: VmTable, reading: TableReading): void {
+  const unused = table.header.filter((column) => !table.findUse(column));
+  const found = unused.flatMap((column) => {
+    const role = findDemandingRole(table, column);
+    return role ? { column, role } : [];
+  });
+  // Of several counts, the last one is read, and so that must be the largest.
+  const weigh = ({ column, role }: (typeof found)[number]): number =>
+    role === "count" ? sumBy(column.sample, (cell) => Number(cell) || 1) : 0;
+  for (const { column, role } of found.toSorted((a, b) => weigh(a) - weigh(b))) {
+    const name = table.identify(column);
+    const remedy = advice`. To count ${nameColumns([column])}, use ${columnChoice(role, name)}; to leave it out, use ${columnChoice(IGNORED_ROLE, name)}`;
+    const warning = say`${table.describeColumn(column)} was not used${remedy}.`;
+    table.explained.add(column.index);
+    table.warnings.push(warning);
+    reading.doubts.push({
+      condition: `${table.mentionColumn(column)} ${MEANINGS[role]}`,
+      remedy,
+      choice: { role, name },
+      warning: toText(warning),
+    });
+  }
+}
+
+const REMARKS = /note|comment|remark|descr|bemerk|purpose/;
+
+/**
+ * Doubts the columns that sort VMs into clusters or tiers, if they may be filled once for each group.
+ * @param rows the first row of each VM.
+ */
+export function doubtGroupColumns(table: VmTable, rows: readonly SheetRow[], reading: TableReading): void {
+  const { cluster, datacenter, vcenter, tier } = table.columns;
+  const ofRecovery = [tier, ...table.candidates.tier.map(({ column }) => column), ...listTargetColumns(table)];
+  for (const column of table.header) {
+    const isAmong = (some: readonly (Column | undefined)[]): boolean => some.some((one) => one?.index === column.index);
+    const isPlace = isAmong([cluster, datacenter, vcenter]);
+    const mayBeTested = !table.findUse(column) && !column.isNumeric && column.key !== "" && !REMARKS.test(column.key);
+    const matters: Doubt["matters"] = isAmong(ofRecovery) ? "recovery" : { column: column.header };
+    const doubt = (isPlace || mayBeTested || matters === "recovery") && doubtEmptyCells(table, column, rows);
+    if (doubt) reading.doubts.push(isPlace ? doubt : { ...doubt, matters });
+  }
+}
