@@ -40,7 +40,8 @@ function formatExactRate(rate: MoneyRate | undefined): string {
 }
 
 /** What is in doubt about a file of tiers. Its rows in the editor no longer show that. */
-export type TierDoubts = Required<Pick<TierTable, "warnings" | "messages" | "unreadTargets">>;
+export type TierDoubts = Required<Pick<TierTable, "warnings" | "messages" | "unreadTargets">> &
+  Pick<TierTable, "otherReading">;
 
 /**
  * Reads a table of tiers into rows to edit. Units that only its header stated are written into the cells.
@@ -74,7 +75,12 @@ export function readTierRows(
   });
   return {
     tiers,
-    tierDoubts: { warnings: table.warnings, messages: table.messages ?? [], unreadTargets: table.unreadTargets ?? [] },
+    tierDoubts: {
+      warnings: table.warnings,
+      messages: table.messages ?? [],
+      unreadTargets: table.unreadTargets ?? [],
+      otherReading: table.otherReading,
+    },
   };
 }
 
