@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { CapacityFileReader } from "../api/capacityInputs.js";
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import type { InputFile } from "../importers/tables/sheets.js";
-import { InputError } from "../input/diagnostics/inputError.js";
+import { InputError, runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
 import type { RecoveryPlanOptions } from "../jobs/plan/siteRecovery.js";
 import type { TableAccount } from "../jobs/requests/tableAccount.js";
 import { textHasScenarioMarkerKey } from "../scenario/recognizeScenario.js";
@@ -84,15 +84,14 @@ export async function readCapacityTables(flags: Flags): Promise<CommandTables> {
   const files = openFiles([...listRepeatedFlagValues(flags.scenario), ...listRepeatedFlagValues(flags.files)]);
   if ((files ?? flags.quotes ?? flags.columns ?? flags.sheet) === undefined) return NO_TABLES;
   const reader = await createReader(flags);
-  const read =
-    files &&
-    (await reader.read(files, {
-      loadUnit: flags["load-unit"] as string | undefined,
-      onlyMachines:
-        (flags.demand ?? flags.service) !== undefined ||
-        listRepeatedFlagValues(flags.set).some((one) => /demand/.test(one)),
-    }));
-  const quoted = flags.quotes ? await reader.readQuotes(readFile(String(flags.quotes))) : undefined;
+  const loadUnit = flags["load-unit"] as string | undefined;
+  const onlyMachines =
+    (flags.demand ?? flags.service) !== undefined ||
+    listRepeatedFlagValues(flags.set).some((one) => /demand/.test(one));
+  const [read, quoted] = await runStepsCollectingProblemsAsync(
+    async () => files && reader.read(files, { loadUnit, onlyMachines }),
+    async () => (flags.quotes ? reader.readQuotes(readFile(String(flags.quotes))) : undefined),
+  );
   return {
     ...(read?.kind === "load" ? { history: read } : { inventory: read }),
     quotes: quoted?.quotes,
@@ -116,10 +115,12 @@ export async function readRecoveryTables(flags: Flags): Promise<CommandTables> {
   const open = (flag: string): InputFile | undefined =>
     flags[flag] === undefined ? undefined : readFile(String(flags[flag]));
   const [tierFile, restoreFile, quoteFile] = ["tiers", "restores", "quotes"].map(open);
-  const tiers = tierFile && (await reader.readTable(tierFile, readTierTable));
-  const restores = restoreFile && (await reader.readTable(restoreFile, readRestoreTable));
-  const quotes = quoteFile && (await reader.readQuotes(quoteFile)).quotes;
-  const read = files && (await reader.read(files, { onlyMachines: true }));
+  const [tiers, restores, quotes, read] = await runStepsCollectingProblemsAsync(
+    async () => tierFile && reader.readTable(tierFile, readTierTable),
+    async () => restoreFile && reader.readTable(restoreFile, readRestoreTable),
+    async () => quoteFile && (await reader.readQuotes(quoteFile)).quotes,
+    async () => files && reader.read(files, { onlyMachines: true }),
+  );
   const inventory = read?.kind === "inventory" ? read : undefined;
   return { inventory, tiers, restores, quotes, account: { columns: reader.finish(flags.hasOtherTables === true) } };
 }

@@ -48,13 +48,14 @@ export function runStepsCollectingProblems<Results extends unknown[]>(
 }
 
 /**
- * Runs independent steps, which may be asynchronous, and returns their results.
+ * Runs independent steps, which may be asynchronous, one after another, and returns their results.
  * @throws InputError with the problems of all steps.
  */
 export async function runStepsCollectingProblemsAsync<Results extends unknown[]>(
   ...steps: { [I in keyof Results]: () => Results[I] | Promise<Results[I]> }
 ): Promise<Results> {
-  const outcomes = await Promise.allSettled(steps.map(async (step) => step()));
+  const outcomes: PromiseSettledResult<unknown>[] = [];
+  for (const step of steps) outcomes.push(...(await Promise.allSettled([(async () => step())()])));
   const replays = outcomes.map((outcome) => () => {
     if (outcome.status === "rejected") throw outcome.reason;
     return outcome.value;

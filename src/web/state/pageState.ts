@@ -41,7 +41,7 @@ export const restorePage = (load: () => Promise<ShareLinkState>, fallback: Playb
     return state;
   }, fallback);
 
-const TABLE_FILE = /\.(?:xls[xm]?|csv|tsv)$/i;
+const TABLE_FILE = /\.(?:xls[xm]?|csv|tsv|md)$/i;
 
 /** Opens files in the tab on display if it takes any. Otherwise tables go to Buy, and other files to Simulate. */
 export function openDroppedFiles(files: readonly File[]): Promise<void> {
