@@ -12,6 +12,8 @@ import { isObject, listEntries } from "../kernel/collections.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
+import { type AppliedQuestion, applyQuestion } from "../scenario/question/applyQuestion.js";
+import type { Job } from "../scenario/question/keyUses.js";
 import type { ScenarioDocument } from "../scenario/scenarioDocument.js";
 import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
 import {
@@ -91,21 +93,32 @@ export function requireStringOverrides(overrides: ScenarioOverrides): ScenarioOv
  * Creates the planner's request from a library function's arguments.
  * @throws ScenarioError if one has the wrong type.
  */
-export const toPlanRequest = (scenario: ScenarioInput, overrides: ScenarioOverrides): PlanRequest => ({
-  text: toScenarioText(expandPlanShorthand(scenario)),
+export const toPlanRequest = (
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides,
+  job: Job = "plan",
+): PlanRequest => ({
+  ...selectForJob(expandPlanShorthand(scenario), overrides, job),
   fileName: "scenario",
   catalog: loadPresetCatalog(),
-  overrides: requireStringOverrides(overrides),
 });
+
+/**
+ * Selects the part of a scenario that a job uses.
+ * @throws ScenarioError if the job would need a table or an option that the scenario states.
+ */
+export const selectForJob = (scenario: ScenarioInput, overrides: ScenarioOverrides, job: Job): AppliedQuestion =>
+  throwAsScenarioError(() =>
+    applyQuestion(toScenarioText(scenario), "scenario", job, requireStringOverrides(overrides)),
+  );
 
 /**
  * Parses a scenario with its overrides.
  * @throws ScenarioError listing every problem.
  */
 export function parseScenarioInput(input: ScenarioInput, overrides: ScenarioOverrides) {
-  return unwrapOrThrowScenarioError(
-    parseScenario(toScenarioText(input), "scenario", loadPresetCatalog(), requireStringOverrides(overrides)),
-  );
+  const selected = selectForJob(input, overrides, "run");
+  return unwrapOrThrowScenarioError(parseScenario(selected.text, "scenario", loadPresetCatalog(), selected.overrides));
 }
 
 /**

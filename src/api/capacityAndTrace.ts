@@ -67,7 +67,7 @@ export function capacity(
   overrides: ScenarioOverrides = {},
   options: CapacityOptions | PurchaseOptions = {},
 ): CapacityPlanResult | PoolCapacityResult {
-  const request = toPlanRequest(scenario, overrides);
+  const request = toPlanRequest(scenario, overrides, "capacity");
   if (isStackPlanRequest(request)) {
     const purchase = validateOptions(options, PURCHASE_VALIDATORS);
     return throwAsScenarioError(() => sizeJob({ kind: "poolCapacity", scenario: request, purchase })).result;

@@ -26,6 +26,7 @@ import {
   resolveSimulateOptions,
   ScenarioError,
   type ScenarioInput,
+  selectForJob,
   throwAsScenarioError,
   toPlanRequest,
   toScenarioText,
@@ -155,8 +156,9 @@ export function planStack(scenario: ScenarioInput, overrides: ScenarioOverrides 
  * @example
  * check({ architecture: "n+1", nodes: 1 }).map(({ path }) => path); // ["nodes"]
  */
-export function check(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): Problem[] {
+export function check(input: ScenarioInput, given: ScenarioOverrides = {}): Problem[] {
   try {
+    const { text: scenario, overrides } = selectForJob(input, given, "check");
     const { scenario: parsed, isForPlan } = parseScenarioInput(scenario, overrides);
     if (parsed.stack && parsed.needs) return [...checkStackPlanRequest(toPlanRequest(scenario, overrides))];
     if (parsed.stack) parseStackScenario(scenario, overrides);

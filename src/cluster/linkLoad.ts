@@ -62,9 +62,14 @@ export const hasNoRoomForFirstCopy = (load: LinkLoad, speed: number): boolean =>
 const countChangedBits = ({ averageBitsPerSecond, sentBytes }: LinkLoad, seconds: number, backups = 1): number =>
   Math.min(backups * 8 * sentBytes, averageBitsPerSecond * seconds);
 
+/** Backups more often than every second are followed for less than a day. */
+const countBackupsInDay = (every: number): number => Math.ceil(DAY / Math.max(1, every));
+
 const listBusiestWrites = memoize(
   (pattern: WritePattern) =>
-    memoize((every: number) => range(Math.ceil(DAY / every), 1).map((count) => findMostWrites(pattern, count * every))),
+    memoize((every: number) =>
+      range(countBackupsInDay(every), 1).map((count) => findMostWrites(pattern, count * every)),
+    ),
   new WeakMap(),
 );
 

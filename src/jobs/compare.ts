@@ -46,6 +46,14 @@ export function createRequestForDesigns(
   return { contenders, work: countCopiesForEqualWorkload(contenders, services) };
 }
 
+/** Takes designs whose sizes nobody has stated, such as the usual ones of several platforms, as they are for one service. */
+export function createRequestForOneService(contenders: readonly ScenarioWithDesign[]): CompareRequest {
+  const usual = countCopiesForEqualWorkload(contenders);
+  if (usual.bought.every(({ copies }) => copies === 1)) return { contenders, work: usual };
+  const work = countCopiesForEqualWorkload(contenders, 1);
+  return { contenders, work: { ...work, unit: { services: 1, because: "each design runs one service" } } };
+}
+
 /**
  * Sizes each architecture for the same work.
  * @param build builds the user's scenario with the architecture and size in these overrides. It may throw `InputError`.

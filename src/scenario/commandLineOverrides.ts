@@ -21,6 +21,9 @@ import { scenarioSchema } from "./schema.js";
  */
 export type ScenarioOverrides = Readonly<Record<string, string>>;
 
+/** The value of an override that removes a top-level key. No flag can have it. */
+export const REMOVED = "\0";
+
 /** Joins keys to the path of an override. A dot within a key is escaped with a backslash. */
 export const joinOverridePath = (keys: readonly string[]): string =>
   keys.map((key) => key.replaceAll(".", "\\.")).join(".");
@@ -60,6 +63,10 @@ export function applyScenarioOverrides(document: unknown, overrides: ScenarioOve
   const countOuter = (path: string): number =>
     Object.keys(overrides).filter((other) => path.startsWith(`${other}.`)).length;
   for (const [path, text] of Object.entries(overrides).sort(([a], [b]) => countOuter(a) - countOuter(b))) {
+    if (text === REMOVED) {
+      data = Object.fromEntries(listEntries(data).filter(([key]) => key !== path));
+      continue;
+    }
     const { field } = resolveOverridePath(path);
     data = expandShorthand(data, field);
     const outer = getValueAtPath(data, field.slice(0, -1));

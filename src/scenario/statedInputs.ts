@@ -1,6 +1,7 @@
 import { getPreferredKey } from "../input/document/synonyms.js";
 import { flag, forTerminal, type Message } from "../input/format/messages/message.js";
 import { isObject, listEntries } from "../kernel/collections.js";
+import { REMOVED } from "./commandLineOverrides.js";
 import { getFlagOfOverride, getFlagOfRespelled, SET_FLAG } from "./overrides/flaggedFields.js";
 
 /** A field that the user has set, as opposed to a default. */
@@ -21,7 +22,8 @@ export function nameInput(name: string): Message {
 export type StatedInputs = Readonly<Record<string, StatedInput>>;
 
 /** The blocks whose fields are listed too. */
-const OPENED_BLOCK = /^(detection|quorum|service|objectives|recovery|backup(\.restore)?|needs(\.\w+(\.\d+)?)?)$/;
+const OPENED_BLOCK =
+  /^(detection|quorum|replication|service|objectives|recovery|backup(\.restore)?|needs(\.\w+(\.\d+)?)?)$/;
 
 /** The names that the help shows for flags whose field has an older name. */
 const PREFERRED_FLAGS: Readonly<Record<string, string>> = {
@@ -63,10 +65,12 @@ export function listStatedInputs(
   overrides: Readonly<Record<string, string>> = {},
   spellings?: ReadonlyMap<string, string>,
 ): StatedInputs {
-  const flags = Object.entries(overrides).map(([path, value]): [string, StatedInput] => [
-    // This flag sets the node's failure modes.
-    path === "mtbf" ? "node" : path,
-    { name: nameOverride(path, spellings?.get(path)), value },
-  ]);
+  const flags = Object.entries(overrides)
+    .filter(([, value]) => value !== REMOVED)
+    .map(([path, value]): [string, StatedInput] => [
+      // This flag sets the node's failure modes.
+      path === "mtbf" ? "node" : path,
+      { name: nameOverride(path, spellings?.get(path)), value },
+    ]);
   return { ...joinSurvived(Object.fromEntries(listFields(document, ""))), ...Object.fromEntries(flags) };
 }

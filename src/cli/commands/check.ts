@@ -20,6 +20,8 @@ import {
   type ValidFile,
 } from "../../review/report/scenarioCheckText.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { applyQuestion } from "../../scenario/question/applyQuestion.js";
+import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
 import { listAmbiguousInputWarnings } from "../../study/warnings/ambiguousInputWarnings.js";
 import { listPreEvaluationWarnings } from "../../study/warnings/resultWarnings.js";
@@ -29,10 +31,11 @@ import { booleanFlag, type Flags, parseSetFlagOverrides, setFlag, stringFlag } f
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
 import { SCOPE_FLAGS } from "../flags/scopeFlag.js";
-import { readFileLines, readInputText } from "../inputFiles.js";
+import { readFileLines, readInputText, selectPartOfScenario } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { findNamedTables, isServingMcp } from "../question/tablePaths.js";
 import { reviewConfigFiles, type SystemReview } from "../reviewConfigFiles.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
 import { formatCheckOutputForSloFile } from "../sloDefinitionFiles.js";
@@ -158,6 +161,7 @@ async function checkFiles(flags: Flags, files = flags.scenarios as readonly stri
     try {
       // Beside config files, `--set` corrects those.
       const overrides = configs.length > 0 ? {} : parseSetFlagOverrides(flags.set);
+      checkQuestion(file, (flags.scenarios as readonly string[]).includes(file));
       valid.push(describeScenario(file, overrides, flags.json === true));
     } catch (error) {
       problems.push(...extractInputProblems(error));
@@ -197,6 +201,17 @@ function readSavedReview(file: string): Baseline {
   );
   if (saved?.review) return { ...saved.review, release: saved.release };
   throw createInputError(file, "is not a baseline; create one with hasim check --save");
+}
+
+/**
+ * Validates the keys of a scenario that are no part of its model, and sets them aside.
+ * @param isNamed false for a file that was found in a folder, whose paths are not followed.
+ */
+function checkQuestion(file: string, isNamed: boolean): void {
+  const text = readInputText(file);
+  const split = splitQuestion(text, file, { job: "check", flags: {} });
+  if (isNamed && !isServingMcp()) findNamedTables(file, split.keys, split);
+  selectPartOfScenario(file, applyQuestion(text, file, "check"));
 }
 
 const PLAN_DESCRIPTION = "requirements for hasim plan";

@@ -10,8 +10,10 @@ import {
   compareJob,
   createRequestForArchitectures,
   createRequestForDesigns,
+  createRequestForOneService,
   MAX_COMPARED_SERVICES,
 } from "../../jobs/compare.js";
+import { resolveDesignOrThrow, withTitleOfDesign } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { addSurvival } from "../../jobs/survive.js";
 import { findProduct } from "../../platforms/products.js";
 import { formatComparisonAnswer } from "../../report/answer/comparisonAnswer.js";
@@ -19,9 +21,10 @@ import { formatComparisonDetails } from "../../report/comparison/detailsText.js"
 import { formatResultsCsv } from "../../report/csv.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
-import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { filterOverrides, REMOVED, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
 import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
+import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { type Flags, listRepeatedFlagValues, parseIntegerFlag, stringFlag } from "../flags/flagHelpers.js";
@@ -39,7 +42,13 @@ import {
   printExplanation,
   writeFilesAndPrint,
 } from "../outputs/writeFilesAndPrint.js";
-import { loadComparedScenario, loadScenarioAndClusterDesign, peekScenarioDesign } from "../scenarioLoading.js";
+import {
+  loadComparedScenario,
+  loadScenarioAndClusterDesign,
+  peekDocument,
+  peekScenarioDesign,
+  readDesignScenario,
+} from "../scenarioLoading.js";
 import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
 
@@ -120,10 +129,12 @@ function readCompareRequest(flags: Flags): CompareRequest {
   const services = parseServiceCount(flags.services);
   const variants = files.length > 1 ? [] : listVariants(overrides);
   if (variants.length > 1) {
-    const contenders = runStepsCollectingProblems(
-      ...variants.map((variant) => () => loadScenarioAndClusterDesign(files[0], variant)),
-    );
-    return createRequestForDesigns(contenders, files, services);
+    const contenders = runStepsCollectingProblems(...variants.map((variant) => () => loadVariant(files[0], variant)));
+    const isSized =
+      variants.some(({ nodes, gpus }) => nodes ?? gpus) || (files[0] && peekScenarioDesign(files[0]).nodes);
+    return isSized || services
+      ? createRequestForDesigns(contenders, files, services)
+      : createRequestForOneService(contenders);
   }
   if (names === undefined || names.length === 1 || files.length > 1)
     return createRequestForDesigns(readUnsized(files, names, overrides), files, services);
@@ -131,14 +142,26 @@ function readCompareRequest(flags: Flags): CompareRequest {
   const { nodes, architecture: _, ...others } = overrides;
   const stated = file === undefined ? {} : peekScenarioDesign(file);
   const workload = { services, nodes: nodes ?? stated.nodes?.toString(), architecture: stated.architecture };
-  // A single server has no peers to be cut off from.
-  const { "network.partitions": __, ...ofOneNode } = others;
+  const ofOneNode = filterOverrides(others, (path) => !OF_PEERS.includes(path.split(".")[0]!));
+  const statedOfPeers = OF_PEERS.filter((key) => file !== undefined && key in peekDocument(file));
   const build = (sizing: ScenarioOverrides) =>
-    loadScenarioAndClusterDesign(file, {
-      ...(findArchitecture(sizing.architecture!)?.defaultNodes === 1 ? ofOneNode : others),
+    loadVariant(file, {
+      ...(findArchitecture(sizing.architecture!)?.defaultNodes === 1
+        ? { ...ofOneNode, ...Object.fromEntries(statedOfPeers.map((key) => [key, REMOVED])) }
+        : others),
       ...sizing,
     });
   return createRequestForArchitectures(names, workload, build, chooseExtent(flags));
+}
+
+/** The sections that only a design with several nodes can have. */
+const OF_PEERS = ["network", "quorum", "fencing"];
+
+/** Reads one of the designs that flags make of a scenario. It is named after that design, unless the scenario has its own. */
+function loadVariant(file: string | undefined, overrides: ScenarioOverrides): ScenarioWithDesign {
+  const parsed = readDesignScenario(file, overrides);
+  const keepsTitle = file === undefined || (peekScenarioDesign(file).architecture && !("platform.name" in overrides));
+  return resolveDesignOrThrow(keepsTitle ? parsed : withTitleOfDesign(parsed, overrides));
 }
 
 /**

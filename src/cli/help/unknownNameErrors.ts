@@ -1,10 +1,11 @@
 import { createInputError, type InputError } from "../../input/diagnostics/inputError.js";
 import { MAX_REPORTED_INPUT_ERRORS, type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { suggestNames, withSuggestions } from "../../input/diagnostics/suggestNames.js";
-import { unique } from "../../kernel/collections.js";
+import { maxBy, unique } from "../../kernel/collections.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { COMMAND_NAMES, type CommandName, loadCommand } from "../commandRegistry.js";
 import { formatFlag } from "../flags/flagAliases.js";
+import { mapSynonymsToFlags } from "../flags/flagSynonyms.js";
 import { describeCommandFlags, type FlagDescription } from "./flagCatalog.js";
 import { RELATED_COMMANDS, RELATED_FLAGS } from "./relatedTerms.js";
 
@@ -45,8 +46,10 @@ export async function listUnknownFlagProblems(
   );
   return unknown.map((flag) => {
     const word = flag.replace(/^-+/, "");
-    const owners = flagsByCommand.filter(({ names }) => names.includes(word)).map(({ name }) => name);
-    const fixes = suggestFlags(word, flags);
+    const ofFlag = flagsByCommand.filter(({ names }) => names.includes(word));
+    const owners = ofFlag.map(({ name }) => name);
+    const other = ofFlag.length > 0 && JOBS.includes(command) && rewriteForOtherJob(argv, ofFlag, flags);
+    const fixes = other ? [other] : suggestFlags(word, flags);
     const message = `unknown flag for hasim ${command}${describeOwners(owners)}`;
     return {
       file: flag,
@@ -54,6 +57,27 @@ export async function listUnknownFlagProblems(
       ...withSuggestions(message, fixes.length > 0 ? fixes : [`hasim ${command} --help-all`]),
     };
   });
+}
+
+/** The commands that take each other's arguments, in the order in which they are suggested. */
+const JOBS: readonly string[] = ["run", "plan", "capacity", "compare", "drill", "sweep"];
+
+/** Rewrites a command line for the job that takes most of its flags, without the others. */
+function rewriteForOtherJob(
+  [, ...args]: readonly string[],
+  owners: readonly { readonly name: string; readonly names: readonly string[] }[],
+  own: readonly FlagDescription[],
+): string | undefined {
+  const rewritten = JOBS.flatMap((job) => owners.filter(({ name }) => name === job)).map(({ name, names }) => {
+    const accepted = [...names, ...mapSynonymsToFlags(names).keys()];
+    const isForeign = (arg = ""): boolean => /^--\p{L}/u.test(arg) && !accepted.includes(arg.slice(2).split("=")[0]!);
+    const takesValue = (arg: string): boolean =>
+      !arg.includes("=") && !own.some((flag) => !flag.takesValue && flag.names.includes(arg.slice(2)));
+    const isValue = (i: number): boolean =>
+      isForeign(args[i - 1]) && takesValue(args[i - 1]!) && !args[i]!.startsWith("--");
+    return ["hasim", name, ...args.filter((arg, i) => !isForeign(arg) && !isValue(i)).map(quoteShellWord)];
+  });
+  return rewritten.length > 0 ? maxBy(rewritten, (words) => words.length).join(" ") : undefined;
 }
 
 /** Suggests flags under their preferred names. A scenario key such as `objectives.rto` counts by its last part. */

@@ -12,7 +12,7 @@ import type { Job } from "../../scenario/question/keyUses.js";
 import { type SplitQuestion, splitQuestion } from "../../scenario/question/splitQuestion.js";
 import type { StatedKey } from "../../scenario/question/statedKeys.js";
 import { findSubjectKind } from "../capacityFiles.js";
-import type { Command } from "../commandRegistry.js";
+import { type Command, takesOneScenario } from "../commandRegistry.js";
 import { isFlagGiven, isSameFlag } from "../flags/flagAliases.js";
 import { type Flags, listRepeatedFlagValues } from "../flags/flagHelpers.js";
 import { readInputText, selectPartOfScenario } from "../inputFiles.js";
@@ -51,7 +51,7 @@ export async function openQuestion(
     unused.length > 0 ? `Not used by hasim ${name}: ${joinWithAnd(unused)}.` : undefined;
   const empty = { typed, args: [], flags: {}, note: describeUnused(unusedTables), explainProblems: keepProblems };
   if (command.readsWholeQuestion) return { ...empty, flags: { subject } };
-  const files = command.scope === null ? [] : await listScenarios(typed);
+  const files = takesOneScenario(command) || job === "compare" ? await listScenarios(typed) : [];
   if (files.length === 0) return empty;
   if (listRepeatedFlagValues(typed.others).length > 0) {
     for (const file of files) selectPartOfScenario(file, applyQuestion(readInputText(file), file, "run", {}, isOption));

@@ -128,6 +128,7 @@ function findKey(flag: string, flags: Flags, job: Job, subject: Subject): string
     drill: flag === "columns" && flags.measured === undefined ? undefined : find("drill"),
     plan: ofPurchase && !staysOutside ? find("purchase") : undefined,
     capacity: ofPurchase && !staysOutside ? find("purchase") : undefined,
+    check: undefined,
   };
   return own[job] ?? find("tables");
 }

@@ -19,6 +19,9 @@ export function resolveTablePath(scenario: string, path: string): string {
   return isAbsolute(path) || !isFile ? path : join(dirname(scenario), path);
 }
 
+/** Whether `hasim mcp` has started this command. Its caller names every file itself. */
+export const isServingMcp = (): boolean => process.env.HASIM_STDIN_NAME !== undefined;
+
 /** A table that a scenario names. */
 export interface NamedTable {
   readonly key: StatedKey;
@@ -27,14 +30,14 @@ export interface NamedTable {
 
 /**
  * Finds the tables that some keys name.
- * @throws InputError if one is missing, or if the command runs for the MCP server, whose caller names every file itself.
+ * @throws InputError if one is missing, or if the command runs for the MCP server.
  */
 export function findNamedTables(scenario: string, keys: readonly StatedKey[], split: SplitQuestion): NamedTable[] {
   const tables = keys
     .filter(namesTables)
     .flatMap((key) => key.values.map((path) => ({ key, file: resolveTablePath(scenario, path) })));
   const problems = tables.flatMap(({ key, file }) => {
-    const message = process.env.HASIM_STDIN_NAME
+    const message = isServingMcp()
       ? "is not followed by the MCP server; remove it, and list the table in files"
       : explainUnreadable(file, key);
     return message ? split.locate(key, { message }) : [];

@@ -12,6 +12,7 @@ import {
 import { parseDuration } from "../units/duration.js";
 import { parseEventRate } from "../units/eventRate.js";
 import { type QuantityParseResult, stripLeadingComparator } from "../units/quantityParser.js";
+import { MAX_INPUT_DURATION_SECONDS } from "../units/timeUnits.js";
 
 /**
  * A distribution as written in a scenario, with units resolved to seconds: a bare duration, `immediate`, or one family
@@ -56,8 +57,10 @@ function parseBareDistribution(text: string): QuantityParseResult<number | "imme
   return { message, suggestion: /[,:#{}[\]]/.test(text) ? undefined : `{exponential: {rate: ${text.trim()}}}` };
 }
 
-/** Parses a mean time to failure (`30y`) or a failure rate (`2.9%/y`) into the mean, in seconds. */
+/** Parses a mean time to failure (`30y`), a failure rate (`2.9%/y`) or `never` into the mean, in seconds. */
 function parseBareLifetime(raw: string): QuantityParseResult<number> {
+  // The solvers need a finite mean. This one adds less than a microsecond of downtime a year.
+  if (/^\s*never\s*$/i.test(raw)) return { value: MAX_INPUT_DURATION_SECONDS };
   // Datasheets give an MTBF as a lower bound.
   const text = stripLeadingComparator(raw, "lower");
   const frequency = parseEventRate(text);
@@ -223,11 +226,14 @@ export const positiveDistributionSchema: z.ZodType<DistributionNotation> = z
  * distribution, because no server fails after exactly 30 years.
  */
 export const timeToFailureSchema: z.ZodType<DistributionNotation> = z
-  .union([bareLifetime.refine((seconds) => seconds > 0, "must be greater than zero"), positiveBlock])
+  .union([
+    bareLifetime.refine((seconds) => seconds > 0, "must be greater than zero; to turn this cause off, write never"),
+    positiveBlock,
+  ])
   .meta({
     id: "life",
     description:
-      "Time between failures. Give the MTBF (30y), a failure rate (2.9%/y) or a distribution. The first two mean a constant failure rate.",
+      "Time between failures. Give the MTBF (30y), a failure rate (2.9%/y) or a distribution. The first two mean a constant failure rate. With never, this cause is turned off.",
   });
 
 /** Returns the keys that have a value, sorted and joined by spaces. */

@@ -43,7 +43,11 @@ const IN_DOLLARS = "must be in dollars, or in the currency of --exchange-rate";
 const PERIOD =
   /\.(every|test|after|writtenOff|horizon|halfLife|hours|retention|outage|rebuild)$|^training\.(takes|restart)$/;
 
-const lifetimeSchema = timeToFailureSchema.refine((life) => buildLifetimeDistribution(life).mean > 0, ABOVE_ZERO);
+// The schema itself rejects a bare zero, from which no distribution can be built.
+const lifetimeSchema = timeToFailureSchema.refine(
+  (life) => typeof life === "number" || buildLifetimeDistribution(life).mean > 0,
+  ABOVE_ZERO,
+);
 
 /** The kinds of quantity, each before any that would accept its values too. */
 const QUANTITY_SCHEMAS: readonly z.ZodType[] = [

@@ -13,7 +13,7 @@ import { lagsAsConfigured, listAllowedPlatforms } from "../designs/choices/platf
 import { buildRepairContractChoice, listRepairContractChoices } from "../designs/choices/repairContracts.js";
 import { buildCandidatesWithNodeCount } from "../designs/generateCandidates.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
-import { dropRefusals, isRefusal } from "../designs/refusal.js";
+import { dropRefusals, isRefusal, type Refusal } from "../designs/refusal.js";
 import { hostsMultipleServices } from "../designs/servicesPerArchitecture.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
@@ -71,10 +71,14 @@ export function resolveCurrentDeployment(
   return {
     name: candidate ?? name,
     candidate: candidate ?? null,
-    reason: candidate ? null : toText(attempts.find(isRefusal)!.why),
+    reason: candidate ? null : explainUnfit(architecture, nodes, attempts.find(isRefusal)!),
     nearby: listNearbySizes(context, architecture, nodes),
   };
 }
+
+/** A single server with more nodes would be refused for the safeguards that the plan adds to them. */
+const explainUnfit = ({ name, defaultNodes }: Architecture, nodes: number, { why }: Refusal): string =>
+  defaultNodes === 1 && nodes > 1 ? `${name} has only one node, but ${nodes} are stated` : toText(why);
 
 /**
  * Settings that an earlier release printed can name regions where the plan now has sites, or the one place that holds all

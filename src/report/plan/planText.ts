@@ -89,14 +89,14 @@ export function describeUncoveredRisks({ notCovered = [], currency }: PlanResult
 }
 
 /** The keys of a scenario that a plan decides by itself. */
-const DECIDED_KEYS = ["architecture", "nodes"];
+const DECIDED_KEYS = ["architecture", "nodes", "replication.mode"];
 
 /** Says that the plan has ignored the design in its scenario, unless it compares that as the current setup. */
 export function describeIgnoredDesign(plan: PlanSummary): Message[] {
   const warnings = listOtherWarnings(plan);
   const decided = DECIDED_KEYS.filter((key) => warnings.some(({ field }) => field === key));
   const hasToday = plan.todayUnfit !== null || plan.options.some(({ is }) => is.includes("today"));
-  const ignored = say`The plan chooses the design, so it ignores the scenario's ${decided.join(" and ")}.${advice` Use ${flag("--today")} to compare with your current setup.`}`;
+  const ignored = say`The plan chooses the design, so it ignores the scenario's ${joinWithAnd(decided)}.${advice` Use ${flag("--today")} to compare with your current setup.`}`;
   return decided.length > 0 && !hasToday ? [ignored] : [];
 }
 

@@ -39,7 +39,7 @@ export function applyQuestion(
   const split = splitQuestion(text, file, { job, flags: Object.fromEntries(flags) });
   const options = split.flagged.filter((key) => findOverrideOfKey(key) === undefined && !onOption?.(key));
   const message =
-    "is read only from the one scenario that a command is given; remove it, and pass its value separately";
+    "is read only by the command, from the one scenario that it is given; remove it, and pass its value separately";
   if (options.length > 0) throw new InputError(options.map((key) => split.locate(key, { message })));
   const stated = split.flagged.flatMap((key) => {
     const path = findOverrideOfKey(key);

@@ -4,7 +4,8 @@ import { isSimulatedNeed } from "../prices/planRequirementsSchema.js";
 import { findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
 import type { StatedKey } from "./statedKeys.js";
 
-export type Job = "run" | "compare" | "drill" | "plan" | "capacity";
+/** `check` reads the whole model, and takes no option. */
+export type Job = "run" | "compare" | "drill" | "plan" | "capacity" | "check";
 
 /** What a job answers for. A service is one that has no stated architecture. */
 export type Subject = "inventory" | "load" | "stack" | "design" | "service";
@@ -61,6 +62,7 @@ export function findKeyUses(stated: readonly StatedKey[], request: Request): (ke
   const context: Context = { ...request, subject: chooseSubject(stated, request), has: createHas(stated) };
   const { subject, job } = context;
   return (key) => {
+    if (job === "check") return key.isOfQuestion ? flagIf(/^(zones|regions|sites)$/.test(key.path)) : "read";
     if (key.isOfQuestion) return useQuestionKey(key, context);
     if (subject === "inventory") return appliesToInventory(key, context) ? "flag" : "unused";
     if (subject === "load") return appliesToLoad(key, context) ? "flag" : "unused";

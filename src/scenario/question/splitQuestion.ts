@@ -47,7 +47,8 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
   if (problems.length > 0) throw new InputError(problems);
   const flagged = dropOverruled(select("flag"), read, request);
   const isPlanning = request.job === "plan" || request.job === "capacity";
-  const lacksNeeds = isPlanning && subject === "service" && !read.some(({ path }) => /^(needs|gpus)\b/.test(path));
+  const isOpen = isPlanning ? subject === "service" : request.job === "check" && removed.length > 0;
+  const lacksNeeds = isOpen && !read.some(({ path }) => /^(needs|gpus|architecture|stack|drill)\b/.test(path));
   const sources = removed.map(({ source }) => source);
   const isChanged = yaml.data !== undefined && (removed.length > 0 || (lacksNeeds && !Array.isArray(yaml.data)));
   return {

@@ -38,6 +38,7 @@ import { peekDocument, printScenarioInputWarnings } from "../../scenarioLoading.
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
 import { withColumns } from "./columnDetails.js";
+import { writeSizedScenario } from "./sizedScenario.js";
 
 export const command = "capacity [scenario]";
 export const job = "capacity";
@@ -182,7 +183,7 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
   printScenarioInputWarnings(request.text, request.fileName, request.overrides);
   await writeFilesAndPrint(
     [
-      out && (async () => (await import("./hostCapacity.js")).writeScenario(out, document!)),
+      out && (() => writeSizedScenario(out, document!, "load", { flags, purchase: result.purchase })),
       csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: history ? [] : [file] }),
     ],

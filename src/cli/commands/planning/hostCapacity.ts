@@ -1,12 +1,10 @@
 // The part of `hasim capacity` that sizes hosts: those of an inventory, or the pools of a stack.
 
-import { stringify } from "yaml";
 import type { Inventory } from "../../../importers/inventory/inventoryTypes.js";
 import { createInputError } from "../../../input/diagnostics/inputError.js";
 import { sizeJob } from "../../../jobs/size.js";
 import { sumBy } from "../../../kernel/collections.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
-import type { RawScenarioFields } from "../../../planner/request/rawScenarioFields.js";
 import { formatInventoryAnswer } from "../../../report/answer/inventoryAnswer.js";
 import { formatPoolAnswer } from "../../../report/answer/poolAnswer.js";
 import { formatBillOfMaterialsCsv, formatPoolBillsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
@@ -24,6 +22,7 @@ import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { withColumns } from "./columnDetails.js";
+import { writeSizedScenario } from "./sizedScenario.js";
 
 /** The fields whose flags are options of the purchase here. */
 const PURCHASE_FIELDS = ["service.spares", "service.maxUtilization", "needs.services.0.growth", "horizon"];
@@ -39,9 +38,6 @@ function rejectFlags(flags: Flags, names: readonly string[], subject: string): v
 }
 
 const LOAD_FLAGS = ["season", "peak", "load-unit"];
-
-export const writeScenario = (file: string, document: RawScenarioFields) =>
-  writeFileAtomically(file, stringify(JSON.parse(JSON.stringify(document))));
 
 /** Checks whether each cluster of an inventory is N+1, and plans what to buy. */
 export async function printInventoryCapacity(
@@ -75,7 +71,7 @@ export async function printInventoryCapacity(
     );
   await writeFilesAndPrint(
     [
-      out && (() => writeScenario(out, document!)),
+      out && (() => writeSizedScenario(out, document!, "inventory", { flags, purchase: result.purchase })),
       csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: [] }),
     ],
@@ -111,7 +107,7 @@ export async function printPoolCapacity(
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await writeFilesAndPrint(
     [
-      out && (() => writeScenario(out, document!)),
+      out && (() => writeSizedScenario(out, document!, "pools", { flags, purchase: result.pools[0]?.purchase })),
       csv && (() => writeFileAtomically(csv, formatPoolBillsCsv(result.pools))),
       () => writeChartAndReportFiles(visuals, kind, result, origin),
     ],

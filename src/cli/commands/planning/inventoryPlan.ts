@@ -35,10 +35,10 @@ import { toExitCode } from "../../terminal/exitCodes.js";
 import { printDiagnostic } from "../../terminal/printDiagnostic.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
 import { withColumns } from "./columnDetails.js";
-import { writeScenario } from "./hostCapacity.js";
 import { readPlanRequest, readSavedPlan } from "./planInputs.js";
 import { writeRecommendedScenario } from "./recommendedScenario.js";
 import { formatRecoveryPlan, prepareRunbook, printRecoveryPlan } from "./siteRecovery.js";
+import { writeSizedScenario } from "./sizedScenario.js";
 
 const STACK_CHARTS: readonly (string | undefined)[] = ["front", "levers", "services", "after"];
 /** The flags of a purchase, which a stack does not take. */
@@ -121,7 +121,7 @@ async function printOutcome(
       out &&
         (() =>
           hostScenario
-            ? writeScenario(out, hostScenario)
+            ? writeSizedScenario(out, hostScenario, "inventory", { flags, purchase: result.purchase })
             : writeRecommendedScenario(out, formatRecommendedStack(getStack()))),
       kind === "recoveryPlan" && prepareRunbook(flags)(result.disasterRecovery),
       drawsStack &&

@@ -23,7 +23,7 @@ import {
 import { repairsOnlyInWorkingHours } from "../../../study/workload/serviceHoursDowntime.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { listRequestInputs } from "../../request/requestInputs.js";
 
 type Comparison = NonNullable<PlanResult["comparison"]>;
@@ -41,6 +41,8 @@ const SINGLE_SITE = say`no option spans several sites${seeFlag("--survive")}`;
 const NO_ENVIRONMENT = say`the plan includes no environment${seeFlag("--environment")}`;
 
 const isMultiSite = ({ spec }: PlanCandidate["scenario"]): boolean => listSitesWithNodes(spec.sites ?? []).length > 1;
+
+const getMode = ({ replication }: RawScenarioFields): unknown => asMappingOrEmpty(replication).mode;
 
 /** Explains the fields that the plan decides by itself, or that none of its candidates has a use for. */
 function explainUnusedByCandidates(
@@ -73,6 +75,9 @@ function explainUnusedByCandidates(
       raw.nodes !== undefined &&
       !isJob &&
       say`the plan chooses the number of nodes${forTerminal(" (restrict it with --nodes or needs.constraints.maxNodes)")}`,
+    "replication.mode":
+      candidates.some(({ changes }) => (getMode(changes) ?? getMode(raw)) !== getMode(raw)) &&
+      "the plan chooses the mode of replication",
     recovery:
       !isRecovered &&
       candidates.every(({ scenario }) => !scenario.spec.recovery && !scenario.spec.recoveryPlace) &&

@@ -1,5 +1,6 @@
 import { DEFAULT_ARCHITECTURE, findArchitecture, listArchitectureNames } from "../../../architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../../cluster/architectureTraits.js";
+import { unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
 import type { InvalidInputResult, Problem } from "../../../input/diagnostics/inputProblem.js";
 import { omitUndefined } from "../../../kernel/collections.js";
 import { getOrCompute } from "../../../kernel/memoize.js";
@@ -144,19 +145,20 @@ export function createDesignSizingModel(
       const result = buildValid(need, spares);
       return "problems" in result ? undefined : result.copies * result.scenario.spec.nodes;
     },
-    build: (need, spares) => unwrap(buildValid(need, spares)),
+    build: (need, spares) => unwrapOrThrowInputError(buildValid(need, spares)),
     evaluate(need, spares) {
-      const sized = unwrap(buildValid(need, spares));
+      const sized = unwrapOrThrowInputError(buildValid(need, spares));
       const size = submit(need, sized);
       progress(cache.size, null);
       return { ...sized, result: getOrCompute(cache, size, () => pending.get(size)!.result()) };
     },
-    bound: (need, spares, scope) => boundUnavailability(unwrap(buildValid(need, spares)).scenario, need, spread, scope),
+    bound: (need, spares, scope) =>
+      boundUnavailability(unwrapOrThrowInputError(buildValid(need, spares)).scenario, need, spread, scope),
     prefetch(need, spares) {
-      submit(need, unwrap(buildValid(need, spares)));
+      submit(need, unwrapOrThrowInputError(buildValid(need, spares)));
     },
     closedForm(need, spares, down) {
-      const { nodes } = unwrap(buildValid(need, spares)).scenario.spec;
+      const { nodes } = unwrapOrThrowInputError(buildValid(need, spares)).scenario.spec;
       if (spread === "shared") return kOutOfNUnavailability(nodes, need, down);
       if (spread === "pooled") return meanFractionOfServicesDown(nodes, need, down);
       return kOutOfNUnavailability(
@@ -166,12 +168,12 @@ export function createDesignSizingModel(
       );
     },
     assumptions(need, spares) {
-      const { scenario, design } = unwrap(buildValid(need, spares));
+      const { scenario, design } = unwrapOrThrowInputError(buildValid(need, spares));
       const used = listDefaultsUsedByDesign(scenario, design).filter((assumed) => !isAboutLoad(assumed));
       return [...used, ...context.base.assumptions.filter(isAboutLoad)];
     },
     infrastructure(need, spares) {
-      const { scenario, design, copies } = unwrap(buildValid(need, spares));
+      const { scenario, design, copies } = unwrapOrThrowInputError(buildValid(need, spares));
       return sumCostOfClusters(copies, scenario, design);
     },
   };
@@ -203,8 +205,9 @@ function findLoadSharingMode({ base, document }: ParsedPlanRequest, name: string
 
 /** Returns the steady-state unavailability of a single node. */
 export function solveNodeUnavailability(context: ParsedPlanRequest): number {
-  const changes = { architecture: DEFAULT_ARCHITECTURE.name, nodes: 1, sites: undefined, service: undefined };
-  const { design } = unwrap(resolveVariant(context, changes));
+  const ofSeveralNodes = ["sites", "service", "network", "quorum", "fencing"].map((key) => [key, undefined]);
+  const changes = { architecture: DEFAULT_ARCHITECTURE.name, nodes: 1, ...Object.fromEntries(ofSeveralNodes) };
+  const { design } = unwrapOrThrowInputError(resolveVariant(context, changes));
   return computeExactMetrics(design.model, 0, { insight: false }).unavailability.mean ?? 0;
 }
 
@@ -235,9 +238,4 @@ function resolveVariant(
       ...details,
     })),
   };
-}
-
-function unwrap<T extends object>(result: T | InvalidInputResult): T {
-  if ("problems" in result) throw new Error(result.problems[0]?.message);
-  return result as T;
 }
