@@ -34,7 +34,7 @@ const createReader = async (flags: Flags): Promise<CapacityFileReader> =>
 const readFile = (name: string): InputFile => ({ name, bytes: readInputBytes(name) });
 
 /** Returns the files that these paths stand for, unless they cannot be an inventory or a history. */
-function openFiles(paths: readonly string[]): InputFile[] | undefined {
+export function openFiles(paths: readonly string[]): InputFile[] | undefined {
   const expanded = paths.map((path) =>
     isFolder(path)
       ? (listFolder(path) ?? []).filter((name) => RVTOOLS_TAB.test(name)).map((name) => join(path, name))
@@ -63,14 +63,14 @@ export async function readMachineFiles(paths: readonly string[], flags: Flags): 
 /** Finds out whether files hold an inventory or a history of load. A table that cannot be read is taken for `fallback`. */
 export async function findSubjectKind(
   paths: readonly string[],
-  { fallback = "inventory" as "inventory" | "load", onlyMachines = false } = {},
+  { fallback = "inventory" as "inventory" | "load" | null, onlyMachines = false } = {},
 ): Promise<"inventory" | "load" | undefined> {
   const files = openFiles(paths);
   if (!files) return undefined;
   try {
     return (await (await createReader({})).read(files, { onlyMachines }))?.kind;
   } catch (error) {
-    if (error instanceof InputError) return fallback;
+    if (error instanceof InputError) return fallback ?? undefined;
     throw error;
   }
 }

@@ -2,25 +2,49 @@ import { effect } from "@preact/signals";
 import { render } from "preact";
 import type { DisplayedReview } from "../api/reviewForPage.js";
 import type { FirstScreen } from "./engine/firstScreen.js";
+import type { TableFile } from "./engine/jobs/readTables.js";
 import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
 import { activeTab } from "./state/activeTab.js";
 import { configReview } from "./state/configFilesState.js";
 import { restorePage } from "./state/pageState.js";
 import { currentPlayback } from "./state/playbackState.js";
+import { fillTabs } from "./state/questionState.js";
 import { DEFAULT_PLAYBACK_SCENARIO, quickCallEngineWorker, showFirstScreen } from "./state/scenarioAndFaultActions.js";
 import { Page, TAB_NAMES } from "./view/page.js";
+import { whenParsed } from "./whenParsed.js";
 
 /** The build inserts this value. */
 declare const FIRST_SCREEN: FirstScreen;
 
-/** What `hasim explore` or "Save page" wrote into the page. Only the first includes a review. */
-const givenState: (ShareLinkState & { readonly review?: DisplayedReview }) | null = JSON.parse(
-  document.getElementById("given")!.textContent,
-);
+/** What `hasim explore` or "Save page" wrote into the page. Only the first includes a review and a question. */
+interface GivenState extends ShareLinkState {
+  readonly review?: DisplayedReview;
+  /** The scenario that fills the tabs, and its tables in Base64. */
+  readonly question?: {
+    readonly text: string;
+    readonly files: readonly (Omit<TableFile, "bytes"> & { base64: string })[];
+  };
+}
+
+const givenState: GivenState | null = JSON.parse(document.getElementById("given")!.textContent);
 configReview.value = givenState?.review;
-const initialState = givenState ?? { setting: DEFAULT_PLAYBACK_SCENARIO };
-const openFromUrl = () =>
-  restorePage(async () => (location.hash ? decodeShareLink(location.hash) : initialState), initialState.setting!);
+const initialState: ShareLinkState = givenState ?? { setting: DEFAULT_PLAYBACK_SCENARIO };
+let isFilled = false;
+
+/** Fills the tabs from the given question once. A link then replaces one of them. */
+async function loadState(): Promise<ShareLinkState> {
+  const question = isFilled ? undefined : givenState?.question;
+  isFilled = true;
+  const files = (question?.files ?? []).map(({ base64, ...file }) => ({
+    ...file,
+    bytes: Uint8Array.from(atob(base64), (char) => char.charCodeAt(0)),
+  }));
+  const filled =
+    question && (await whenParsed.then(() => fillTabs(question.text, files, givenState!.setting?.scenario)));
+  return location.hash ? decodeShareLink(location.hash) : (filled ?? initialState);
+}
+
+const openFromUrl = () => restorePage(loadState, initialState.setting ?? DEFAULT_PLAYBACK_SCENARIO);
 
 const renderPage = () => render(<Page />, document.getElementById("page")!);
 

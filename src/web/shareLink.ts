@@ -68,7 +68,8 @@ export interface ShareLinkState {
 /** When `ShareLinkState` changes incompatibly, add a migration from the previous version here. */
 const MIGRATIONS: readonly ((old: never) => unknown)[] = [
   migratePanelsToTabs,
-  // Version 3 only adds fields. An earlier page must refuse them, or it would answer another question.
+  // Versions 3 and 4 only add fields. An earlier page must refuse them, or it would answer another question.
+  (state) => state,
   (state) => state,
 ];
 const VERSION = MIGRATIONS.length + 1;

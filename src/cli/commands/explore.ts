@@ -5,40 +5,63 @@ import { isDeepStrictEqual } from "node:util";
 import type { Argv } from "yargs";
 import { loadPresetCatalog, packageRootDir } from "../../api/presetCatalog.js";
 import { reviewForPage } from "../../api/reviewForPage.js";
-import { createInputError } from "../../input/diagnostics/inputError.js";
+import { catchInputProblems, createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { withDefaultScope } from "../../review/study/systemScope.js";
-import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
-import { parseAndCompleteScenario } from "../../scenario/parseScenario.js";
+import { findMalformedOverrides, parseAndCompleteScenario } from "../../scenario/parseScenario.js";
+import { applyQuestion } from "../../scenario/question/applyQuestion.js";
+import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
-import { type Flags, stringFlag } from "../flags/flagHelpers.js";
+import { type CommandTables, NO_TABLES, readMachineFiles } from "../capacityFiles.js";
+import { type Flags, listRepeatedFlagValues, stringFlag } from "../flags/flagHelpers.js";
+import { withPlanRequirementFlags } from "../flags/planRequirementFlags.js";
+import { withPurchaseFlags } from "../flags/purchaseFlags.js";
+import { RECOVERY_TABLE_FLAGS } from "../flags/recoveryFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { readScopeFlags } from "../flags/scopeFlag.js";
 import { applyOverridesToSystem } from "../importOverrides.js";
-import { getImportedSystem, readInputText } from "../inputFiles.js";
+import { getImportedSystem, getStatedOverrides, readInputText, selectPartOfScenario } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
+import { listScenarios } from "../question/openQuestion.js";
+import { composePageQuestion, findGivenTable } from "../question/pageQuestion.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "explore [scenario]";
 export const scope = "stack";
+export const readsWholeQuestion = true;
 
 const DEFAULT_FILE = "hasim.html";
 /** The tag in the page that holds its initial state. */
 const INITIAL_STATE_TAG = '<script type="application/json" id="given">';
 
 export const builder = (yargs: Argv): Argv =>
-  withScenarioFlags(yargs).option(
-    "out",
-    stringFlag("Output:", `Write the page to this .html file. Default: ${DEFAULT_FILE}.`),
-  );
+  withPurchaseFlags(withPlanRequirementFlags(withScenarioFlags(yargs)), PURCHASE_FLAGS)
+    .options(RECOVERY_TABLE_FLAGS)
+    .option("out", stringFlag("Output:", `Write the page to this .html file. Default: ${DEFAULT_FILE}.`));
+
+const PURCHASE_FLAGS = ["quotes", "host", "owned", "overcommit", "host-overhead", "array-price", "delivery"];
+
+/** An inventory or a history of load is opened as a table. Any other file is imported as usual. */
+export async function readTables(flags: Flags): Promise<CommandTables> {
+  for (const file of await listScenarios(flags)) {
+    const text = readInputText(file);
+    const { subject } = splitQuestion(text, file, { job: "run", flags: {} });
+    const design = applyQuestion(text, file, subject === "inventory" ? "check" : "run", {}, () => true);
+    const hasDesign =
+      /^["']?(architecture|stack|platform|gpus|drill)\b/m.test(design.text) || "architecture" in design.overrides;
+    selectPartOfScenario(file, hasDesign ? design : applyQuestion(text, file, "check"));
+  }
+  const isTable = listRepeatedFlagValues(flags.subject).length === 0 && (await findGivenTable(flags));
+  return { ...NO_TABLES, replacesScenario: Boolean(isTable) };
+}
 
 /** Writes the page and prints its URL. */
-export async function handler(flags: Flags): Promise<number> {
+export async function handler(flags: Flags, { replacesScenario }: CommandTables): Promise<number> {
   const out = validateOutputPathFlag({ ...flags, out: flags.out ?? DEFAULT_FILE }, "out", [".html"])!;
   if (flags.out === undefined && isFile(out) && !readFileSync(out, "utf8").includes(INITIAL_STATE_TAG))
     throw createInputError(
@@ -46,18 +69,21 @@ export async function handler(flags: Flags): Promise<number> {
       "already exists and was not written by hasim explore, so it is not overwritten",
       "--out another.html",
     );
-  const scenario = readScenarioText(flags.scenario as string | undefined, readScenarioOverrides(flags));
-  const state = JSON.stringify(scenario === undefined ? null : buildInitialState(scenario, flags)).replaceAll(
-    "<",
-    "\\u003c",
-  );
+  const scenario = replacesScenario ? undefined : readDesignText(flags);
+  const question = await composePageQuestion(flags);
+  const played = scenario ?? (replacesScenario ? await convertInventory(flags) : undefined);
+  const given = { ...(played !== undefined && buildInitialState(played, flags)), question };
+  const state = JSON.stringify(question || played ? given : null).replaceAll("<", "\\u003c");
   const template = readFileSync(join(packageRootDir, "dist/page/hasim.html"), "utf8");
   writeFileAtomically(
     out,
     template.replace(`${INITIAL_STATE_TAG}null`, () => INITIAL_STATE_TAG + state),
   );
   // Nothing may follow a page that is written to a pipe.
-  if (out.endsWith(".html")) process.stdout.write(`Wrote the page. Open it in a browser:\n\n  ${pathToFileURL(out)}\n`);
+  if (out.endsWith(".html"))
+    process.stdout.write(
+      `Wrote the page${question?.files[0] ? ", with your tables in it" : ""}. Open it in a browser:\n\n  ${pathToFileURL(out)}\n`,
+    );
   return ExitCode.DONE;
 }
 
@@ -83,20 +109,37 @@ const normalizeScenario = (text: string) =>
 
 const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
+/** Returns the scenario of an inventory that is small enough to simulate. */
+async function convertInventory(flags: Flags): Promise<string | undefined> {
+  const file = String(flags.scenario);
+  const inventory = await readMachineFiles([file, ...listRepeatedFlagValues(flags.files)], flags);
+  const { importInventoryAsScenario } = await import("../inventoryImport.js");
+  const read = inventory && catchInputProblems(() => ({ note: importInventoryAsScenario(file, inventory, flags) }));
+  const converted = read && "note" in read && catchInputProblems(() => ({ text: readDesignText(flags) }));
+  return converted && "text" in converted ? converted.text : undefined;
+}
+
 /**
- * Returns the scenario file and flags merged into one text, or undefined if there are neither.
+ * Returns the scenario file and flags merged into one text, or undefined if they describe no design.
  * @throws InputError
  */
-function readScenarioText(file: string | undefined, overrides: ScenarioOverrides): string | undefined {
-  const hasOverrides = Object.keys(overrides).length > 0;
+function readDesignText(flags: Flags): string | undefined {
+  const file = flags.scenario as string | undefined;
+  const typed = readScenarioOverrides(flags);
+  const overrides = { ...(file !== undefined && getStatedOverrides(file)), ...typed };
   if (file !== undefined) {
     const parsed = readScenarioWithFlags(file, file, overrides);
-    if (!resolveStackDesignsOrThrow(parsed) && !parsed.isForPlan && !parsed.scenario.drill?.alone)
-      resolveDesignOrThrow(parsed);
-  } else if (hasOverrides) loadScenarioAndClusterDesign(file, overrides);
-  else return undefined;
+    if (parsed.isForPlan) return undefined;
+    if (!resolveStackDesignsOrThrow(parsed) && !parsed.scenario.drill?.alone) resolveDesignOrThrow(parsed);
+  } else if (["architecture", "platform.name", "gpus"].some((path) => path in typed))
+    loadScenarioAndClusterDesign(file, overrides);
+  else {
+    const problems = findMalformedOverrides(typed, loadPresetCatalog());
+    if (problems.length > 0) throw new InputError(problems);
+    return undefined;
+  }
   const text = file === undefined ? "{}" : readInputText(file);
-  return hasOverrides
+  return Object.keys(overrides).length > 0
     ? serializeScenario(parseAndCompleteScenario(text, "", loadPresetCatalog(), overrides).data, text)
     : text;
 }

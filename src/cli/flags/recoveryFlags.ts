@@ -9,7 +9,7 @@ import { withHostFlag } from "./hostFlag.js";
 import { withPurchaseFlags } from "./purchaseFlags.js";
 import { DISASTER_RECOVERY_GROUP } from "./scenarioFlags.js";
 
-const RECOVERY_FLAGS = {
+export const RECOVERY_TABLE_FLAGS = {
   tiers: stringFlag(
     DISASTER_RECOVERY_GROUP,
     "A .csv or .xlsx table of tiers, with the columns Tier, Match, RTO, RPO, Ransomware RTO, Ransomware RPO, Downtime cost, After and Runs twice. It plans the recovery of a whole inventory or stack.",
@@ -18,6 +18,10 @@ const RECOVERY_FLAGS = {
     DISASTER_RECOVERY_GROUP,
     "A table of timed restores, with their size and duration. It replaces --restore-rate.",
   ),
+};
+
+const RECOVERY_FLAGS = {
+  ...RECOVERY_TABLE_FLAGS,
   csv: stringFlag("Output:", "Write the runbook for a lost site to this .csv file: each VM in order, with its times."),
 };
 

@@ -50,7 +50,7 @@ export async function openQuestion(
   const describeUnused = (unused: readonly string[]): string | undefined =>
     unused.length > 0 ? `Not used by hasim ${name}: ${joinWithAnd(unused)}.` : undefined;
   const empty = { typed, args: [], flags: {}, note: describeUnused(unusedTables), explainProblems: keepProblems };
-  if (command.readsWholeQuestion) return { ...empty, flags: { subject } };
+  if (command.readsWholeQuestion) return { ...empty, flags: { subject, typed } };
   const files = takesOneScenario(command) || job === "compare" ? await listScenarios(typed) : [];
   if (files.length === 0) return empty;
   if (listRepeatedFlagValues(typed.others).length > 0) {
@@ -117,7 +117,7 @@ const selectTypedFlags = ({ flags, defaulted, argv }: ParsedArguments): Flags =>
     ),
   );
 
-async function listScenarios({ scenario, files, others }: Flags): Promise<string[]> {
+export async function listScenarios({ scenario, files, others }: Flags): Promise<string[]> {
   const named = [scenario, files, others].flatMap(listRepeatedFlagValues);
   const areScenarios = await Promise.all(named.map(isScenarioFile));
   return named.filter((_, i) => areScenarios[i]);

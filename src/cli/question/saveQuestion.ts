@@ -30,7 +30,7 @@ import { namesTables, resolveTablePath } from "./tablePaths.js";
 export async function prepareSaving(
   job: Job,
   flags: Flags,
-  { scenario, typed }: OpenQuestion,
+  question: OpenQuestion,
   tables: CommandTables,
 ): Promise<() => void> {
   // Only `drill` writes its history.
@@ -39,8 +39,26 @@ export async function prepareSaving(
   if (listRepeatedFlagValues(flags.others).length > 0)
     throw createInputError("--save", "writes one scenario, but several are compared; keep their files, and remove it");
   const files = [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
-  const [file] = files;
   const table = tables.history ? "load" : tables.inventory ? "inventory" : await findImportedTable(files);
+  const text = composeQuestion(job, flags, question, table, target);
+  return () => writeFileAtomically(target, text);
+}
+
+/**
+ * Writes the scenario and the flags of a command as one scenario.
+ * @param table what the command's files hold, if they are tables.
+ * @param target the file that the paths of its tables are relative to.
+ * @throws InputError
+ */
+export function composeQuestion(
+  job: Job,
+  flags: Flags,
+  { scenario, typed }: Pick<OpenQuestion, "scenario" | "typed">,
+  table: "inventory" | "load" | undefined,
+  target: string,
+): string {
+  const files = [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
+  const [file] = files;
   const isImported = file !== undefined && !table && isSubstituted(file);
   const base = file === undefined || table ? {} : Object(peekDocument(file));
   const subject: Subject = table ?? ("stack" in base ? "stack" : "cluster");
@@ -55,7 +73,7 @@ export async function prepareSaving(
     if (path === undefined) others[flag] = value;
     else keys[path] = toValue(path, value, toPath);
   }
-  const text = writeQuestion(
+  return writeQuestion(
     {
       text: isImported ? readInputText(file) : scenario?.text,
       overrides: readOverrides(others, job),
@@ -64,7 +82,6 @@ export async function prepareSaving(
     },
     loadPresetCatalog(),
   );
-  return () => writeFileAtomically(target, text);
 }
 
 /** Returns the flags that the user gave, with those that files of SLOs stand for. */

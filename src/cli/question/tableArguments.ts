@@ -15,7 +15,7 @@ export interface SortedArguments {
   readonly unused: readonly string[];
 }
 
-const TABLE_FILE = /\.(?:csv|tsv|xls[xm]?|md)$/i;
+export const TABLE_FILE = /\.(?:csv|tsv|xls[xm]?|md)$/i;
 
 /** @throws InputError if two tables are of a kind that the command takes once. */
 export async function sortTableArguments(command: Command, argv: readonly string[]): Promise<SortedArguments> {

@@ -8,6 +8,7 @@ import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import type { SplitQuestion } from "../../scenario/question/splitQuestion.js";
 import type { StatedKey } from "../../scenario/question/statedKeys.js";
 import { isFolder, readInputBytes, STDIN_PATH } from "../inputFiles.js";
+import { TABLE_FILE } from "./tableArguments.js";
 
 /** Checks whether a key holds the paths of tables. */
 export const namesTables = ({ path }: Pick<StatedKey, "path">): boolean =>
@@ -56,9 +57,9 @@ export const describeNonTable = (file: string): string =>
   `${file} is not a table that hasim can read here; to see why, pass it on the command line`;
 
 /** Checks whether a file has the name of a table, and rows of several cells. */
-async function isTable(file: string): Promise<boolean> {
-  if (isFolder(file)) return true;
-  const { readSheets, TABLE_FILE } = await import("../../importers/tables/readSheets.js");
+export async function isTable(file: string): Promise<boolean> {
+  if (isFolder(file)) return false;
+  const { readSheets } = await import("../../importers/tables/readSheets.js");
   if (!TABLE_FILE.test(realpathSync(file))) return false;
   const sheets = await readSheets({ name: file, bytes: readInputBytes(file) }).catch(() => []);
   return sheets.some(({ rows }) => rows.filter(({ cells }) => cells.length > 1).length > 1);

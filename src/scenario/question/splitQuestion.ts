@@ -16,6 +16,8 @@ export interface SplitQuestion {
   readonly text: string;
   /** All keys of the scenario. */
   readonly keys: readonly StatedKey[];
+  /** Those that are in `text`. */
+  readonly read: readonly StatedKey[];
   /** Those that the job takes as flags. */
   readonly flagged: readonly StatedKey[];
   /** The keys and blocks that it does not use. */
@@ -55,6 +57,7 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
     subject,
     text: isChanged ? yaml.omit(sources, lacksNeeds ? ["needs: {}"] : []) : text,
     keys: stated,
+    read,
     flagged,
     unused: nameBlocks(
       removed.filter((key) => !flagged.includes(key) && !SILENT_KEYS.test(key.path)),

@@ -55,6 +55,7 @@ export function writeQuestion(question: StatedQuestion, catalog: PresetCatalog):
     (data, [path, value]) => (value === undefined && !stated.includes(path) ? data : setKey(data, path, value)),
     sharePricesWithAlternatives(after, parsed.overrides, catalog),
   );
+  if (stated.length > 0 && isSame(before, changed)) return text;
   const document = stated.length > 0 ? yaml.copyDocument() : new Document({});
   applyChanges(document, document.contents as YAMLMap, before, changed, [scenarioSchema, questionSchema], "");
   return document.toString({ lineWidth: 0, flowCollectionPadding: false });

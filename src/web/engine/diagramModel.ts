@@ -2,6 +2,7 @@ import type { ClusterDesign } from "../../architectures/architecture.js";
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { stopsAtOnce } from "../../cluster/quorum/quorumSpec.js";
 import { formatNodeName } from "../../cluster/trace/traceEvent.js";
+import { getPartitionServingRules } from "../../platforms/partitionServingRules.js";
 import type { ChaosExperimentResult, ComponentStateTimeline } from "../../results/drillResult.js";
 import { resolveFaultTargetNodes } from "../../scenario/drill/experimentSpec.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
@@ -30,6 +31,13 @@ export type Fencing = "none" | "self-fencing" | "on";
 
 export const getFencing = ({ fencing, quorum }: ClusterSpec): Fencing =>
   fencing ? "on" : quorum && stopsAtOnce(quorum) ? "self-fencing" : "none";
+
+/** Counts a platform such as Patroni too, which stops a primary that is cut off by itself. */
+function findFencingInEffect({ spec, platform }: ScenarioWithDesign["scenario"]): Fencing {
+  const rules = platform && spec.nodes > 1 && getPartitionServingRules(platform.name, platform.settings, spec.nodes);
+  const stops = rules && rules.oldPrimary === "stops" && !(rules.hasConfigurableQuorum && spec.quorum);
+  return stops && !spec.fencing ? "self-fencing" : getFencing(spec);
+}
 
 /** Everything that the cluster diagram shows. */
 export interface ClusterDiagram {
@@ -88,7 +96,7 @@ export function buildClusterDiagram(
     actors,
     lanes: lanes.filter(({ name, spans }) => name.startsWith("node") || (name !== "writers" && spans.length > 1)),
     witness: spec.quorum?.witness !== undefined,
-    fencing: getFencing(spec),
+    fencing: findFencingInEffect(scenario),
     data: scenario.state === "stateless" ? "stateless" : DATA_LABELS[design.recoveryPoint],
   };
 }

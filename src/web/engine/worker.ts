@@ -16,8 +16,10 @@ import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "./jobs/buy.js";
 import { answerComparison } from "./jobs/compare.js";
 import { answerService, extendMap, findServiceCaveats, judgeService, planServiceWithMap } from "./jobs/decide.js";
+import { readQuestion } from "./jobs/readQuestion.js";
 import { readTables } from "./jobs/readTables.js";
 import { answerSiteRecovery } from "./jobs/recoverSite.js";
+import { findSharedChanges, writePageQuestion, writeSharedValues } from "./jobs/writeQuestion.js";
 import { labelDefault, writeStatedDefaults } from "./statedDefaults.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
@@ -55,6 +57,10 @@ const CALLS = {
   planServiceWithMap,
   recognizeTables,
   readTables,
+  readQuestion,
+  writePageQuestion,
+  writeSharedValues,
+  findSharedChanges,
   answerSiteRecovery,
   answerInventoryPurchase,
   answerLoadPurchase,

@@ -4,7 +4,7 @@ import type { Field, Form } from "./field.js";
 import { FLAGGED_DEFAULTS } from "./jobFields.js";
 
 /** In a form, the value for `--set KEY` has this before its key. */
-const SET_NAME_PREFIX = "set:";
+export const SET_NAME_PREFIX = "set:";
 /** In overrides, it has this. */
 export const SET_PATH_PREFIX = "platform.settings.";
 

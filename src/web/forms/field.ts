@@ -48,7 +48,12 @@ export const toOverrides = (fields: readonly Field[], form: Form): Record<string
 
 /** Converts a form to the arguments of a command. */
 export const toArguments = (fields: readonly Field[], form: Form): string[] =>
-  listEntered(fields, form).flatMap(([field, value]) => [toFlag(field), value]);
+  listEntered(fields, form).flatMap(([field, value]) =>
+    (field.name === "models" ? splitModels(value) : [value]).flatMap((one) => [toFlag(field), one]),
+  );
+
+/** Splits the field that holds several values of `--host`. */
+export const splitModels = (text: string): string[] => text.split(/;\s*/);
 
 export const isProblemOf = (field: Field, { file, path }: Problem): boolean =>
   file === toFlag(field) && (field.part?.hasPath(path) ?? true);

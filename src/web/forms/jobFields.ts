@@ -5,7 +5,7 @@ import { parseMoneyRate } from "../../input/units/money.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
 import type { Field, Form } from "./field.js";
-import { splitTarget } from "./siteTargets.js";
+import { splitHostTarget, splitTarget } from "./siteTargets.js";
 
 const getValue = <Value>(parsed: QuantityParseResult<Value>): Value | undefined =>
   "value" in parsed ? parsed.value : undefined;
@@ -83,6 +83,9 @@ const scope = (usual: string): Field => ({
   }).map(([value, label]) => [value === usual ? "" : value, label]),
 });
 
+const [SERVER_RTO, SITE_RTO] = splitTarget(RTO, "Site back within");
+const [SERVER_RPO, SITE_RPO] = splitTarget(RPO, "Data lost with the site");
+
 export const ARCHITECTURES_FIELD: Field = { name: "arch", label: "Architectures" };
 
 /** The work that every architecture must do. Scenarios state their own. */
@@ -99,7 +102,10 @@ export const WORK_FIELDS: readonly Field[] = [
 export const COMPARE_FIELDS: readonly Field[] = fold(
   PLAIN_DOWNTIME_COST,
   AVAILABILITY,
-  { ...RTO, stops: [] },
+  { ...SERVER_RTO, stops: [] },
+  { ...SERVER_RPO, stops: [] },
+  SITE_RTO,
+  SITE_RPO,
   MTBF,
   FAILOVER_TIME,
   PRICES,
@@ -108,8 +114,6 @@ export const COMPARE_FIELDS: readonly Field[] = fold(
 );
 export const COMPARE_EXAMPLE: Form = { arch: "n+1,active-passive,active-active", services: "5" };
 
-const [SERVER_RTO, SITE_RTO] = splitTarget(RTO, "Site back within");
-const [SERVER_RPO, SITE_RPO] = splitTarget(RPO, "Data lost with the site");
 export const TODAY: Field = {
   name: "today",
   label: "What you run today",
@@ -160,23 +164,23 @@ const GROWTH: Field = {
   ...slider("0% 5% 10% 15% 20% 25% 30% 40% 50%", (text) => getValue(parseYearlyGrowth(text))),
 };
 
-/** Makes the field of a target that applies only to a failed host. */
-const ofFailedHost = ({ name, path }: Field, label: string, hint: string): Field => ({
-  name: `host-${name}`,
-  label,
-  path: path!,
-  hint,
-  part: {
-    flagName: name,
-    getValue: (form) => form[`host-${name}`]?.trim() && `node=${form[`host-${name}`]!.trim()}`,
-    hasPath: () => true,
-  },
-});
+const [HOST_RTO, WHOLE_SITE_RTO] = splitHostTarget(
+  RTO,
+  "A failed host is back within",
+  "such as 15m",
+  "Site back within",
+);
+const [HOST_RPO, WHOLE_SITE_RPO] = splitHostTarget(
+  RPO,
+  "Data lost with a host",
+  "such as 0s",
+  "Data lost with the site",
+);
 
 /** The choices between an array, storage on the hosts and a pair. */
 const HOST_DESIGN_FIELDS: readonly Field[] = [
-  ofFailedHost(RTO, "A failed host is back within", "such as 15m"),
-  ofFailedHost(RPO, "Data lost with a host", "such as 0s"),
+  HOST_RTO,
+  HOST_RPO,
   {
     name: "platform",
     label: "Platform",
@@ -221,6 +225,9 @@ export const SITE_FIELDS: readonly Field[] = [
   PEOPLE,
   RECOVERY_PLACE,
   ...fold(
+    WHOLE_SITE_RTO,
+    WHOLE_SITE_RPO,
+    PLAIN_DOWNTIME_COST,
     { name: "start-rate", label: "Start rate of VMs", path: "recovery.startRate", hint: "such as 500/h" },
     DAILY_CHANGE,
     BACKUP_EVERY,
@@ -313,7 +320,7 @@ const asAliasOf = (flagName: string, field: Field): Field => ({
   part: { flagName, getValue: (form) => form[field.name], hasPath: () => true },
 });
 
-/** The defaults that have a flag of their own. Any tab gets these fields when its answer names them. */
+/** The defaults that have a flag of their own. Any tab gets these fields when its answer or a scenario names them. */
 export const FLAGGED_DEFAULTS: readonly Field[] = [
   DATA_SIZE,
   RESTORE_RATE,
@@ -327,4 +334,22 @@ export const FLAGGED_DEFAULTS: readonly Field[] = [
   { name: "detection", label: "Time to detect a failure", path: "detection" },
   { name: "write-peak", label: "Peak of writes, times the average", path: "needs.data.writePeak" },
   asAliasOf("coverage", { name: "failover-success", label: "Failover success rate", path: "coverage" }),
+  { name: "zones", label: "Zones", path: "zones" },
+  { name: "regions", label: "Regions", path: "regions" },
+  { name: "sites", label: "Sites", path: "siteCount" },
+  {
+    name: "models",
+    label: "Models of host",
+    part: { flagName: "host", getValue: ({ models }) => models, hasPath: () => true },
+  },
+  { name: "budget", label: "Budget" },
+  { name: "license", label: "License" },
+  { name: "power-price", label: "Price of a kWh" },
+  { name: "overcommit", label: "vCPUs per core" },
+  { name: "memory-overcommit", label: "Memory overcommit" },
+  { name: "host-overhead", label: "Overhead of a host" },
+  { name: "max-utilization", label: "Most use after a loss" },
+  { name: "spares", label: "Spare hosts" },
+  { name: "horizon", label: "Plan ahead for" },
+  { name: "order-every", label: "Group orders by" },
 ];

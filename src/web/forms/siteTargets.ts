@@ -2,6 +2,7 @@
 import type { Field, Form } from "./field.js";
 
 const nameSiteTarget = (name: string): string => `site-${name}`;
+const isOfSite = (path: string): boolean => /\b(?:site|region)$/.test(path);
 
 /** Writes both targets as the flag takes them. The first may already be one per class of failure, in either notation. */
 function joinTargets(server: string, site: string): string {
@@ -14,7 +15,6 @@ function joinTargets(server: string, site: string): string {
 export function splitTarget(field: Field, siteLabel: string): [server: Field, site: Field] {
   const { name: flagName } = field;
   const name = nameSiteTarget(flagName);
-  const isOfSite = (path: string): boolean => /\b(?:site|region)$/.test(path);
   return [
     {
       ...field,
@@ -28,6 +28,29 @@ export function splitTarget(field: Field, siteLabel: string): [server: Field, si
       name,
       label: siteLabel,
       hint: "as for a server",
+      part: { flagName, getValue: () => undefined, hasPath: isOfSite },
+    },
+  ];
+}
+
+/** Splits the field of a target for VMs into one for a failed host, and one for the VMs whose tier has none. */
+export function splitHostTarget(
+  { name: flagName, path }: Field,
+  label: string,
+  hint: string,
+  siteLabel: string,
+): [host: Field, site: Field] {
+  const [name, site] = [`host-${flagName}`, nameSiteTarget(flagName)];
+  const getValue = (form: Form): string => {
+    const [ofHost = "", ofSite = ""] = [form[name]?.trim(), form[site]?.trim()];
+    return ofHost ? joinTargets(ofHost.includes("=") ? ofHost : `node=${ofHost}`, ofSite) : ofSite;
+  };
+  return [
+    { name, label, hint, path: path!, part: { flagName, getValue, hasPath: (at) => !isOfSite(at) } },
+    {
+      name: site,
+      label: siteLabel,
+      hint: "as in the tiers",
       part: { flagName, getValue: () => undefined, hasPath: isOfSite },
     },
   ];

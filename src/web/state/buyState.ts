@@ -3,33 +3,30 @@ import type { PurchaseQuestion } from "../engine/jobs/buy.js";
 import type { JobAnswer } from "../engine/jobs/jobAnswer.js";
 import { toKey } from "../exampleAnswers.js";
 import { CLUSTER_EXAMPLE_FILES } from "../forms/exampleTables.js";
-import { type Form, listEntered } from "../forms/field.js";
+import { listEntered } from "../forms/field.js";
 import { HOST_FIELDS, INVENTORY_EXAMPLE, LOAD_EXAMPLE } from "../forms/jobFields.js";
 import type { BuyLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
-import { ExampleValues } from "./exampleValues.js";
 import { LiveResult } from "./liveResult.js";
 import { OpenTables } from "./openTables.js";
+import { createTabForm } from "./sharedValues.js";
 
 export const buySubject = signal<"inventory" | "load">("inventory");
-export const buyForms = { inventory: signal<Form>(INVENTORY_EXAMPLE), load: signal<Form>(LOAD_EXAMPLE) };
+const tabs = { inventory: createTabForm("inventory", INVENTORY_EXAMPLE), load: createTabForm("load", LOAD_EXAMPLE) };
+export const buyForms = { inventory: tabs.inventory.form, load: tabs.load.form };
 export const buyTables = new OpenTables(
   "buy",
   CLUSTER_EXAMPLE_FILES,
   ["inventory", "load", "quotes"],
   () => activeTab.value === "buy",
 );
-const exampleValues = {
-  inventory: new ExampleValues(buyForms.inventory, INVENTORY_EXAMPLE),
-  load: new ExampleValues(buyForms.load, LOAD_EXAMPLE),
-};
-buyTables.onOwnSubject(({ kind }) => exampleValues[kind].clear());
+buyTables.onOwnSubject(({ kind }) => tabs[kind].example.clear());
 
 export function showPurchaseExample(): void {
   batch(() => {
     buyTables.showExample();
-    exampleValues.inventory.refill();
+    tabs.inventory.example.refill();
   });
 }
 
@@ -100,9 +97,9 @@ export function captureBuy(): BuyLink {
   return { [shows]: buyForms[shows].value, shows, hadFiles };
 }
 
-export function restoreBuy({ inventory, load, shows, hadFiles }: BuyLink): void {
-  if (inventory) exampleValues.inventory.restore(inventory, hadFiles);
-  if (load) exampleValues.load.restore(load, hadFiles);
+export function restoreBuy({ inventory, load, shows, hadFiles }: BuyLink, isOwn = false): void {
+  if (inventory) tabs.inventory.example.restore(inventory, hadFiles || isOwn);
+  if (load) tabs.load.example.restore(load, hadFiles || isOwn);
   buySubject.value = shows ?? (load ? "load" : "inventory");
   if (hadFiles) buyTables.closeExample();
   else if (buyTables.files.value !== CLUSTER_EXAMPLE_FILES) buyTables.showExample();

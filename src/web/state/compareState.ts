@@ -2,16 +2,19 @@ import { batch, effect, signal } from "@preact/signals";
 import type { ComparisonAnswer } from "../engine/jobs/compare.js";
 import type { SharedFault } from "../engine/jobs/failClusters.js";
 import { toKey } from "../exampleAnswers.js";
-import type { Form } from "../forms/field.js";
 import { COMPARE_EXAMPLE } from "../forms/jobFields.js";
 import type { CompareLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
 import { LiveResult } from "./liveResult.js";
+import { createTabForm } from "./sharedValues.js";
 
 const MAX_COMPARED_SCENARIOS = 8;
 
-export const compareForm = signal<Form>(COMPARE_EXAMPLE);
+const { form: compareForm, example } = createTabForm("compare", COMPARE_EXAMPLE);
+
+export { compareForm };
+
 export const compareSubject = signal<"architectures" | "scenarios">("architectures");
 /** The scenarios that were added in Simulate. */
 export const keptScenarios = signal<readonly string[]>([]);
@@ -84,8 +87,8 @@ export function keepScenario(scenario: string): void {
 
 export const captureCompare = (): CompareLink => ({ form: compareForm.value, scenarios: getScenarios() });
 
-export function restoreCompare({ form, scenarios }: CompareLink): void {
-  compareForm.value = scenarios ? { ...COMPARE_EXAMPLE, ...form } : form;
+export function restoreCompare({ form, scenarios }: CompareLink, isOwn = false): void {
+  example.restore(scenarios ? { ...COMPARE_EXAMPLE, ...form } : form, isOwn);
   keptScenarios.value = scenarios?.slice(0, MAX_COMPARED_SCENARIOS) ?? [];
   compareSubject.value = scenarios ? "scenarios" : "architectures";
 }

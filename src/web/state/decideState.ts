@@ -4,7 +4,7 @@ import type { judgeService, MapCell, ServiceAnswer, ServiceQuestion } from "../e
 import type { DisplayedCaveats } from "../engine/jobs/jobAnswer.js";
 import { toKey } from "../exampleAnswers.js";
 import { SITE_EXAMPLE_FILES } from "../forms/exampleTables.js";
-import type { Field, Form } from "../forms/field.js";
+import type { Field } from "../forms/field.js";
 import { DOWNTIME_COST, RPO, RTO, SERVICE_EXAMPLE, SITE_EXAMPLE } from "../forms/jobFields.js";
 import { clearSiteTargets, hasSiteTarget, separateSiteTargets } from "../forms/siteTargets.js";
 import {
@@ -19,25 +19,25 @@ import {
 import type { DecideLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
-import { ExampleValues } from "./exampleValues.js";
 import { LiveResult } from "./liveResult.js";
 import { OpenTables } from "./openTables.js";
+import { createTabForm, editForm } from "./sharedValues.js";
 
 export const decideSubject = signal<"service" | "site">("service");
 const isShown = (subject: typeof decideSubject.value) =>
   activeTab.value === "decide" && decideSubject.value === subject;
 
-export const serviceForm = signal<Form>(SERVICE_EXAMPLE);
+const { form: serviceForm, example: serviceExample } = createTabForm("service", SERVICE_EXAMPLE);
 /** The scenario that the form overrides, if there is one. */
 export const needsText = signal<string>();
 
 /** Keeps the site's targets and its switch in step after an edit: such a target means that the site's loss must be survived. */
 export function settleSiteTargets(wasSwitched: boolean): void {
   const form = separateSiteTargets(serviceForm.value);
-  if (form.survive || !hasSiteTarget(form)) serviceForm.value = form;
-  else if (wasSwitched) serviceForm.value = clearSiteTargets(form);
+  if (form.survive || !hasSiteTarget(form)) editForm(serviceForm, form);
+  else if (wasSwitched) editForm(serviceForm, clearSiteTargets(form));
   // The switch would override what a scenario has to survive.
-  else serviceForm.value = needsText.value === undefined ? { ...form, survive: "site" } : form;
+  else editForm(serviceForm, needsText.value === undefined ? { ...form, survive: "site" } : form);
 }
 
 const question = computed((): ServiceQuestion | undefined =>
@@ -139,7 +139,10 @@ export function openNeeds(needs: string): void {
   });
 }
 
-export const siteForm = signal<Form>(SITE_EXAMPLE);
+const { form: siteForm, example: exampleValues } = createTabForm("site", SITE_EXAMPLE);
+
+export { serviceForm, siteForm };
+
 export const tierRows = signal<readonly TierRow[]>(EXAMPLE_TIERS);
 export const siteTables = new OpenTables("site", SITE_EXAMPLE_FILES, ["inventory", "quotes", "tiers", "restores"], () =>
   isShown("site"),
@@ -176,7 +179,6 @@ effect(() => {
   rowsFromFile = JSON.stringify(tiers);
 });
 
-const exampleValues = new ExampleValues(siteForm, SITE_EXAMPLE);
 /** Whether the tiers were written for the example's VMs. */
 let areTiersForExample = true;
 /** The tiers that the last inventory gave. Unless they were edited, the next one replaces them. */
@@ -213,10 +215,10 @@ export function captureDecide(): DecideLink {
   return { site: siteForm.value, tiers, hadFiles };
 }
 
-export function restoreDecide({ service, needs, site, tiers, hadFiles }: DecideLink): void {
+export function restoreDecide({ service, needs, site, tiers, hadFiles }: DecideLink, isOwn = false): void {
   decideSubject.value = site ? "site" : "service";
   if (!site) {
-    serviceForm.value = service ?? SERVICE_EXAMPLE;
+    serviceExample.restore(service ?? SERVICE_EXAMPLE, isOwn);
     needsText.value = needs;
     return;
   }

@@ -16,6 +16,9 @@ export interface OpenedTables {
   readonly names: TableNames;
 }
 
+/** The files that have been passed on once. A tab that has since opened another in their place keeps that. */
+const sharedFiles = new WeakSet<TableFile>();
+
 /** The files that are open in Decide or in Buy. They stay in memory: no link or saved page carries them. */
 export class OpenTables {
   readonly files = signal<readonly TableFile[]>([]);
@@ -27,6 +30,7 @@ export class OpenTables {
   private readonly loading = signal(0);
   /** The files that stay open only because those that were to replace them cannot be read. */
   private spared: readonly TableFile[] = [];
+  private partner: OpenTables | undefined;
   private readonly worker = new EngineWorker();
   readonly isBusy = computed(() => this.loading.value > 0 || this.reading.isBusy.value);
   /** What was read, once it is current. */
@@ -100,7 +104,42 @@ export class OpenTables {
     return { kinds, tables: (await this.reading.whenCurrent())?.tables };
   }
 
-  close = (file: TableFile): void => this.replace(this.files.value.filter((other) => other !== file));
+  /** Opens files that are known to be usable, in place of those of their kinds. */
+  add(added: readonly TableFile[]): void {
+    const kinds = added.map(({ kind }) => kind);
+    const isDisplaced = (file: TableFile) =>
+      kinds.includes(file.kind) || (kinds.includes("subject") && this.isExample(file));
+    if (added.some((file) => !this.files.peek().includes(file)))
+      this.replace([...this.files.peek().filter((file) => !isDisplaced(file)), ...added]);
+  }
+
+  /** Makes this tab and another one open each other's inventory and quotes, once those have been read. */
+  shareWith(other: OpenTables): void {
+    for (const [from, to] of [
+      [this, other],
+      [other, this],
+    ]) {
+      from.partner = to;
+      effect(() => {
+        const tables = from.opened.value?.tables;
+        const isShared = (file: TableFile, i: number) =>
+          !from.isExample(file) &&
+          tables?.accounts[i]?.problems.length === 0 &&
+          (file.kind === "quotes" || (file.kind === "subject" && tables.subject?.kind === "inventory"));
+        const fresh = from.files.peek().filter((file, i) => isShared(file, i) && !sharedFiles.has(file));
+        const whole = from.files
+          .peek()
+          .filter((file, i) => isShared(file, i) && fresh.some(({ kind }) => kind === file.kind));
+        for (const file of whole) sharedFiles.add(file);
+        untracked(() => to.add(whole));
+      });
+    }
+  }
+
+  close(file: TableFile): void {
+    for (const tables of [this, this.partner])
+      if (tables?.files.value.includes(file)) tables.replace(tables.files.value.filter((other) => other !== file));
+  }
 
   /** Corrects what a file holds, its sheet, or the roles of its columns. A refused one then replaces those that it had spared. */
   correct = (file: TableFile, change: Partial<Pick<TableFile, "kind" | "roles" | "sheet">>): void => {

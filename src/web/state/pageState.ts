@@ -7,7 +7,14 @@ import { captureBuy, openPurchaseFiles, restoreBuy } from "./buyState.js";
 import { captureCompare, restoreCompare } from "./compareState.js";
 import { openConfigFiles } from "./configFilesState.js";
 import { captureDecide, openSiteFiles, restoreDecide } from "./decideState.js";
-import { captureSimulation, restoreSimulation } from "./scenarioAndFaultActions.js";
+import { loadFiles } from "./loadFiles.js";
+import { fillTabs } from "./questionState.js";
+import {
+  captureSimulation,
+  DEFAULT_PLAYBACK_SCENARIO,
+  quickCallEngineWorker,
+  restoreSimulation,
+} from "./scenarioAndFaultActions.js";
 
 const CAPTURE: Readonly<Record<Tab, () => ShareLinkState>> = {
   simulate: captureSimulation,
@@ -43,8 +50,30 @@ export const restorePage = (load: () => Promise<ShareLinkState>, fallback: Playb
 
 const TABLE_FILE = /\.(?:xls[xm]?|csv|tsv|md)$/i;
 
+/** Whether a scenario is more than a design. */
+const isQuestion = (text: string): boolean =>
+  /^(tables|purchase|compare|simulation|zones|regions|sites: \d|needs)\b/m.test(text) && !/^apiVersion:/m.test(text);
+
+/** Fills all tabs from a scenario, with the tables that were dropped beside it. */
+const openQuestion = (text: string, tables: readonly File[]): Promise<void> =>
+  restorePage(async () => {
+    const { loaded } = await loadFiles(tables);
+    const kinds = await quickCallEngineWorker.call("recognizeTables", loaded);
+    return fillTabs(
+      text,
+      loaded.map((file, i) => ({ ...file, kind: kinds[i] })),
+    );
+  }, DEFAULT_PLAYBACK_SCENARIO);
+
 /** Opens files in the tab on display if it takes any. Otherwise tables go to Buy, and other files to Simulate. */
-export function openDroppedFiles(files: readonly File[]): Promise<void> {
+export async function openDroppedFiles(files: readonly File[]): Promise<void> {
+  const others = files.filter(({ name }) => !TABLE_FILE.test(name));
+  const text = others.length === 1 && /\.ya?ml$/i.test(others[0].name) ? await others[0].text().catch(() => "") : "";
+  if (isQuestion(text))
+    return openQuestion(
+      text,
+      files.filter((file) => file !== others[0]),
+    );
   if (activeTab.value === "decide") return openSiteFiles(files);
   if (activeTab.value === "buy" || files.every(({ name }) => TABLE_FILE.test(name))) return openPurchaseFiles(files);
   activeTab.value = "simulate";

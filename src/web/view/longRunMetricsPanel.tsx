@@ -6,6 +6,7 @@ import { formatAvailability } from "../../input/units/fraction.js";
 import type { DisplayedAvailabilityMetrics } from "../engine/availabilityMetrics.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { JobAnswer } from "../engine/jobs/jobAnswer.js";
+import { EXAMPLES } from "../examples.js";
 import { formatPreliminary, formatPreliminaryAvailability } from "../formatPreliminaryDuration.js";
 import { describeMetricsChange, formatDowntime } from "../formatTimeAndMetricChanges.js";
 import { listStatedDefaults } from "../forms/defaultFields.js";
@@ -21,6 +22,7 @@ import {
 } from "../state/simulatedDefaults.js";
 import { ReviewCaveat } from "./configFindings.js";
 import { AnswerTables, Caveats, DownloadButtons, InputProblems, LiveCard, VerdictBadge } from "./parts/answerParts.js";
+import { ExampleMark } from "./parts/exampleMark.js";
 import { OwnValues } from "./parts/ownValues.js";
 import { renderInline } from "./renderInline.js";
 
@@ -52,6 +54,7 @@ export function LongRunAnswer({ play }: { play: ExperimentPlayback }) {
   const answer = metrics?.printed?.answer;
   return (
     <LiveCard label="Answer" class="lead answer" isBusy={isBusy}>
+      <ExampleMark parts={EXAMPLES.filter(({ setting }) => setting.scenario === scenario).map(({ name }) => name)} />
       <div class="conclusion">
         <h1>{play.title ?? (play.application ? "Application" : play.result.experiment.architecture)}</h1>
         <p>

@@ -5,6 +5,7 @@ import { activeTab, userNoticeMessage } from "../state/activeTab.js";
 import { openPastedText } from "../state/configFilesState.js";
 import { openDroppedFiles } from "../state/pageState.js";
 import { currentPlayback } from "../state/playbackState.js";
+import { saveQuestion } from "../state/questionState.js";
 import { pendingScenarioEditCount } from "../state/scenarioAndFaultActions.js";
 import { copyLink, savePage } from "../state/takeAway.js";
 import { whenParsed } from "../whenParsed.js";
@@ -61,6 +62,9 @@ export function Page() {
           <div class="row sharing">
             <button type="button" onClick={copyLink}>
               Copy link
+            </button>
+            <button type="button" onClick={saveQuestion}>
+              Save question
             </button>
             <button type="button" onClick={savePage}>
               Save page

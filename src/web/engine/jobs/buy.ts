@@ -105,8 +105,9 @@ const OTHER_FIELDS: readonly Field[] = [HOST_MODEL, { name: "cluster", label: "C
  * @throws InputError
  */
 export function answerInventoryPurchase(question: PurchaseQuestion): JobAnswer {
-  const { form, tables, names, cluster, model } = question;
+  const { tables, names, cluster, model } = question;
   const host = describeHost(question, HOST_FIELDS);
+  const form = host ? { ...question.form, models: "" } : question.form;
   const quotes = model === "cheapest" ? tables.quotes : undefined;
   const fields = withStatedDefaults(INVENTORY_FIELDS, form);
   const outcome = sizeOrAskForHost(question, () =>
@@ -114,7 +115,7 @@ export function answerInventoryPurchase(question: PurchaseQuestion): JobAnswer {
       kind: "inventoryCapacity",
       inventory: tables.subject as Inventory,
       scenario: { catalog: loadPresetCatalog(), overrides: readOverrides(fields, form) },
-      purchase: { ...toOptions(INVENTORY_FIELDS, form), host, quotes, cluster: cluster || undefined },
+      purchase: { ...toOptions(fields, form), ...(host && { host }), quotes, cluster: cluster || undefined },
       account: toTableAccount(tables, quotes ? ["subject", "quotes"] : ["subject"]),
     }),
   );
@@ -156,15 +157,15 @@ export function answerLoadPurchase(question: PurchaseQuestion): JobAnswer {
     question,
     HOST_FIELDS.filter(({ name }) => name !== "memory"),
   );
-  const fields = withStatedDefaults(LOAD_FIELDS, form);
-  const options = toOptions(LOAD_FIELDS, form);
+  const fields = withStatedDefaults(LOAD_FIELDS, form).filter(({ name }) => !host || name !== "models");
+  const options = toOptions(fields, form);
   const fileName = names.subject?.[0] ?? "capacity";
   const outcome = sizeJob({
     kind: "capacity",
     scenario: { text: "needs: {}", fileName, catalog, overrides: readOverrides(fields, form) },
     history,
     zones: parsePurchaseOptions({ zones: options.zones }).zones,
-    purchase: { ...options, host },
+    purchase: { ...options, ...(host && { host }) },
     account: toTableAccount(tables, history ? ["subject"] : []),
   });
   const { result } = outcome;

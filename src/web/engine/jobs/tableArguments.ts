@@ -1,6 +1,7 @@
 import type { TableKind } from "../../../api/recognizeTables.js";
+import type { PurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
 import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
-import { type Field, type Form, listEntered } from "../../forms/field.js";
+import { type Field, type Form, listEntered, splitModels } from "../../forms/field.js";
 import type { ReadTables } from "./readTables.js";
 
 /** The names of the files in use, by what they hold. */
@@ -28,9 +29,10 @@ export const toTableAccount = (
 });
 
 /** Converts the fields that set no scenario field to the library's options: `max-utilization` becomes `maxUtilization`. */
-export const toOptions = (fields: readonly Field[], form: Form): Record<string, string> =>
+export const toOptions = (fields: readonly Field[], form: Form): PurchaseOptions =>
   Object.fromEntries(
-    listEntered(fields, form).flatMap(([{ name, path }, value]) =>
-      path ? [] : [[name.replace(/-(.)/g, (_, letter) => letter.toUpperCase()), value]],
-    ),
+    listEntered(fields, form).flatMap(([{ name, path }, value]): [string, unknown][] => {
+      if (name === "models") return [["host", splitModels(value)]];
+      return path ? [] : [[name.replace(/-(.)/g, (_, letter) => letter.toUpperCase()), value]];
+    }),
   );

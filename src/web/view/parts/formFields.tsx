@@ -2,6 +2,7 @@ import type { Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { describeProblem, type Field, type Form, isProblemOf } from "../../forms/field.js";
+import { editForm } from "../../state/sharedValues.js";
 
 interface FormProps {
   readonly fields: readonly Field[];
@@ -45,9 +46,7 @@ export function FormField(props: FormProps & { field: Field; id?: string }) {
   const { name, label, hint, stops = [], options, whenOn } = field;
   const value = form.value[name] ?? "";
   const problem = problems.find((one) => isProblemOf(field, one));
-  const enter = (text: string) => {
-    form.value = { ...form.value, [name]: text };
-  };
+  const enter = (text: string) => editForm(form, { [name]: text });
   const control = { id, "aria-invalid": problem !== undefined, "aria-describedby": problem && `${id}-problem` };
   const stop = findNearestStop(field, value);
   return (

@@ -15,6 +15,7 @@ import {
   InputProblems,
   LiveCard,
 } from "./answerParts.js";
+import { ExampleMark, listExampleParts } from "./exampleMark.js";
 import { OwnValues } from "./ownValues.js";
 import { ResultChart } from "./resultChart.js";
 
@@ -32,6 +33,8 @@ interface JobProps {
   /** What it says in place of an answer, if it lacks a file. */
   readonly lacks?: string | false;
   readonly tables?: OpenTables;
+  /** Whether the example's tables are of no use here. */
+  readonly hidesExampleTables?: boolean;
   readonly actions?: ComponentChildren;
   /** Cards above and below the chart. */
   readonly above?: ComponentChildren;
@@ -40,7 +43,7 @@ interface JobProps {
 
 /** Lays out a tab: its inputs, and beside them the conclusion, the chart, the table and the caveats. */
 export function JobLayout(props: JobProps) {
-  const { name, job, fields, form, inputs, waiting, lacks, tables, actions, above, below } = props;
+  const { name, job, fields, form, inputs, waiting, lacks, tables, hidesExampleTables, actions, above, below } = props;
   const answer = lacks ? undefined : job.result.value;
   // A problem of a whole file has no other subject than that file.
   const problems = job.problems.value.map((problem) =>
@@ -52,6 +55,7 @@ export function JobLayout(props: JobProps) {
   return (
     <div class="job">
       <LiveCard label="Answer" class="lead" {...state}>
+        <ExampleMark parts={listExampleParts(form, fields, hidesExampleTables ? undefined : tables)} />
         <InputProblems problems={problems} fields={withStatedDefaults(fields, form.value).map(withDefaultLabel)} />
         {answer ? (
           <Conclusion {...answer} />

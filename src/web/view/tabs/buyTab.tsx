@@ -57,6 +57,7 @@ export function BuyTab() {
       form={buyForms[subject]}
       waiting="Sizing the hosts…"
       tables={buyTables}
+      hidesExampleTables={isLoad}
       lacks={
         !isLoad && !buyTables.isBusy.value && read?.kind !== "inventory" && "Drop an inventory here to see what to buy."
       }

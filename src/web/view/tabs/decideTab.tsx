@@ -20,6 +20,7 @@ import { withDefaultLabel } from "../../state/defaultLabels.js";
 import { watchFailure } from "../../state/scenarioAndFaultActions.js";
 import type { Takeaway } from "../../state/takeAway.js";
 import { AnswerTables, Caveats, CommandFold, DownloadButtons, InputProblems, LiveCard } from "../parts/answerParts.js";
+import { ExampleMark, listExampleParts } from "../parts/exampleMark.js";
 import { FormFields, SubjectSwitch } from "../parts/formFields.js";
 import { OwnValues } from "../parts/ownValues.js";
 import { DecisionMap } from "./decisionMap.js";
@@ -36,6 +37,7 @@ export function DecideTab() {
   return (
     <div class="job">
       <LiveCard label="Answer" class="lead" isBusy={verdict.isBusy.value} isOutdated={isOutdated}>
+        <ExampleMark parts={listExampleParts(serviceForm, fields)} />
         <InputProblems problems={problems} fields={fields} />
         {verdict.result.value ? (
           <Recommendation design={verdict.result.value.chosen} />

@@ -2,6 +2,7 @@ import { buildMapKey, findKeyEntry } from "../../../report/charts/map/mapKey.js"
 import type { MapCell } from "../../engine/jobs/decide.js";
 import { RTO } from "../../forms/jobFields.js";
 import { decisionGrid, isMapping, serviceForm } from "../../state/decideState.js";
+import { editForm } from "../../state/sharedValues.js";
 import { LiveCard } from "../parts/answerParts.js";
 import { findNearestStop } from "../parts/formFields.js";
 
@@ -29,7 +30,7 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
   const entries = found[0] ? buildMapKey(found, found[0].currency) : [];
   const getNumber = (cell: MapCell): string | undefined => findKeyEntry(entries, cell)?.number;
   const choose = (row: number, column: number) => {
-    serviceForm.value = { ...serviceForm.value, [rowField.name]: rows[row], [RTO.name]: columns[column] };
+    editForm(serviceForm, { [rowField.name]: rows[row], [RTO.name]: columns[column] });
   };
   const move = (event: KeyboardEvent, row: number, column: number) => {
     const [down, across] = ARROW_STEPS[event.key] ?? [];

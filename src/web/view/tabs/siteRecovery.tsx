@@ -29,10 +29,19 @@ const toCellField = (row: number, column: TierColumn): Field => ({
   label: `${TIER_HEADERS[column]} of tier ${row + 1}`,
 });
 
+/** With quotes or with hosts that are already there, the plan keeps a second site even if a cloud is cheaper. */
+const keepSecondSite = (field: Field): Field => ({
+  ...field,
+  options: field.options!.map(([value, label]) => [value, value === "" ? "A second site, for your hosts" : label]),
+});
+
 /** Plans the recovery of all VMs after the loss of their site, or after ransomware. */
 export function SiteRecovery({ chooser }: { chooser: ComponentChildren }) {
   const read = siteTables.reading.result.value?.tables;
-  const fields = SITE_FIELDS.filter(({ name }) => !read?.restores || name !== "restore-rate");
+  const hasHosts = Boolean(read?.quotes ?? (siteForm.value.owned?.trim() || siteForm.value.models?.trim()));
+  const fields = SITE_FIELDS.filter(({ name }) => !read?.restores || name !== "restore-rate").map((field) =>
+    hasHosts && field.name === "recovery-place" ? keepSecondSite(field) : field,
+  );
   const cells = tierRows.value.flatMap((_, row) => TIER_COLUMN_NAMES.map((column) => toCellField(row, column)));
   return (
     <JobLayout
