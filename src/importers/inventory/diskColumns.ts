@@ -75,6 +75,21 @@ const SIZE_IN_TEXT = /(?<![\w.,])(?:\d{1,3} ?[x×] ?)?\d[\d.,]{0,12} ?[gtp]i?b\b
 /** Finds the sizes in a remark such as "plus a 9 TB LUN", except those of memory. */
 export const findDisksInText = (text: string): string[] => text.match(SIZE_IN_TEXT) ?? [];
 
+function createRemarkReader(table: VmTable, column: Column): NumberReader {
+  const read = table.createSizeReader(column, VM_STORAGE);
+  const readOne = (row: SheetRow, size: string): number =>
+    Number(catchUnparsable(() => read({ ...row, cells: row.cells.with(column.index, size) }))) || 0;
+  return (row) => sumBy(findDisksInText(table.readText(row, column)), (size) => readOne(row, size)) || undefined;
+}
+
+/** Creates the reader of all sizes that a row's cells of disks mention. It is for a row in which one of them is no clear size. */
+export const createMentionedStorageReader = (table: VmTable): NumberReader =>
+  addReaders(
+    table.header
+      .filter((column) => /storage$/i.test(table.findUse(column)?.role ?? ""))
+      .map((column) => createRemarkReader(table, column)),
+  );
+
 /**
  * Creates the reader of the further disks that the user has named. Without a unit, they have that of the storage. In a column of
  * remarks, each size counts.
@@ -82,14 +97,10 @@ export const findDisksInText = (text: string): string[] => text.match(SIZE_IN_TE
 export function createExtraStorageReader(table: VmTable, unit: string, unread: Set<SheetRow>): NumberReader {
   const columns = table.chosen.flatMap(({ role, column }) => (role === "extraStorage" ? column : []));
   const usual = unit || (table.columns.storage?.unit ?? "");
-  const createReader = (column: Column): NumberReader => {
-    const read = createDiskReader(table, column, usual, unread);
-    if (column.isNumeric || hasByteUnit(column)) return read;
-    return (row) => {
-      const sum = findDisksInText(table.readText(row, column)).join(" + ");
-      return sum ? read({ ...row, cells: row.cells.with(column.index, sum) }) : undefined;
-    };
-  };
+  const createReader = (column: Column): NumberReader =>
+    column.isNumeric || hasByteUnit(column)
+      ? createDiskReader(table, column, usual, unread)
+      : createRemarkReader(table, column);
   return addReaders(keepDistinct(columns, ({ index }) => `${index}`).map(createReader));
 }
 

@@ -26,6 +26,8 @@ const OTHER_NUMBER =
 
 /** Hardly any row stands for more machines. */
 const MAX_USUAL_COUNT = 200;
+/** A larger number under "Disks" is their size. */
+const MAX_USUAL_DISKS = 32;
 
 const listValues = ({ sample }: Column): string[] => sample.map(String).filter((text) => !NO_VALUE.test(text));
 
@@ -53,12 +55,12 @@ function mayBeSecondDisk(table: VmTable, { column, rank }: Candidate): boolean {
   return contradicts(readSizes(table, column), readSizes(table, storage));
 }
 
+/** Whether most values of a column, other than 0, are numbers that could count machines. */
 function holdsCounts(column: Column): boolean {
-  const counts = listValues(column).filter(
-    (text) => /^(?:x ?)?\d+(?:-\d+)?\+? ?\p{L}*$/iu.test(text) && !isSizeInText(text),
-  );
-  const usual = counts.filter((text) => Number(/\d+/.exec(text)![0]) <= MAX_USUAL_COUNT);
-  return 2 * usual.length >= listValues(column).length && usual.length > 0;
+  const values = listValues(column).filter((text) => text !== "0");
+  const isCount = (text: string): boolean =>
+    !isSizeInText(text) && Number(/^(?:x ?)?(\d+)(?:-\d+)?\+? ?\p{L}*$/iu.exec(text)?.[1]) <= MAX_USUAL_COUNT;
+  return 2 * values.filter(isCount).length > values.length;
 }
 
 /** Finds the role with which an unused column would ask for more. */
@@ -68,7 +70,8 @@ function findDemandingRole(table: VmTable, column: Column): keyof typeof MEANING
   const rival = table.candidates.storage.find((one) => one.column.index === column.index && !isPart(one));
   if (rival) return mayBeSecondDisk(table, rival) ? "extraStorage" : undefined;
   if (table.explained.has(column.index)) return undefined;
-  if (matchesAny(column, DISK_COUNT_PATTERNS) && !holdsSizes(column) && holdsCounts(column)) {
+  if (matchesAny(column, DISK_COUNT_PATTERNS) && !holdsSizes(column) && column.isNumeric) {
+    if (values.some((text) => Number(text) > MAX_USUAL_DISKS)) return "extraStorage";
     const mayBeOfOne = /disksize|perdisk|each/.test(storage?.key ?? "") && !/total|used/.test(storage!.key);
     return mayBeOfOne && values.some((text) => Number(text) > 1) ? "diskCount" : undefined;
   }
@@ -130,7 +133,12 @@ export function doubtGroupColumns(table: VmTable, rows: readonly SheetRow[], rea
   for (const column of table.header) {
     const isAmong = (some: readonly (Column | undefined)[]): boolean => some.some((one) => one?.index === column.index);
     const isPlace = isAmong([cluster, datacenter, vcenter]);
-    const mayBeTested = !table.findUse(column) && !column.isNumeric && column.key !== "" && !REMARKS.test(column.key);
+    const mayBeTested =
+      !table.findUse(column) &&
+      !table.explained.has(column.index) &&
+      !holdsSizes(column) &&
+      column.key !== "" &&
+      !REMARKS.test(column.key);
     const matters: Doubt["matters"] = isAmong(ofRecovery) ? "recovery" : { column: column.header };
     const doubt = (isPlace || mayBeTested || matters === "recovery") && doubtEmptyCells(table, column, rows);
     if (doubt) reading.doubts.push(isPlace ? doubt : { ...doubt, matters });

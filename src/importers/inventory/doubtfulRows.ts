@@ -8,7 +8,8 @@ import { countMachinesInName, describeOddNames } from "./machineRows.js";
 import type { VmRow } from "./vmRows.js";
 
 const MAX_NAMED_ROWS = 3;
-const SIZES = ["cores", "memoryBytes", "storageBytes"] as const;
+
+type Size = VmRow["emptySizes"][number];
 
 const nameRows = (vms: readonly VmRow[]): string =>
   listSome(
@@ -16,14 +17,16 @@ const nameRows = (vms: readonly VmRow[]): string =>
     MAX_NAMED_ROWS,
   );
 
-/** Gives each VM with an empty cell the largest size that another has, in the demanding reading. */
+/** Gives each VM with an empty cell the largest size that another has, or that the cell mentions, in the demanding reading. */
 function settleEmptySizes(vms: readonly VmRow[], reading: TableReading): readonly VmRow[] {
-  const findLargest = memoize((size: (typeof SIZES)[number]): number =>
+  const findLargest = memoize((size: Size): number =>
     vms.reduce((most, { workload, whyLeftOut }) => (whyLeftOut ? most : Math.max(most, workload[size])), 0),
   );
-  const listEmpty = ({ emptySizes, whyLeftOut, workload, label }: VmRow) =>
-    label && workload.count > 0 && (!whyLeftOut || whyLeftOut === "noSize")
-      ? emptySizes.filter((size) => findLargest(size) > workload[size])
+  const assume = (vm: VmRow, size: Size): number =>
+    Math.max(findLargest(size), (size === "storageBytes" && vm.mentionedBytes) || 0);
+  const listEmpty = (vm: VmRow): Size[] =>
+    vm.label && vm.workload.count > 0 && (!vm.whyLeftOut || vm.whyLeftOut === "noSize")
+      ? vm.emptySizes.filter((size) => assume(vm, size) > vm.workload[size])
       : [];
   const unsized = vms.filter((vm) => vm.emptySizes[0] && listEmpty(vm)[0]);
   if (!unsized[0]) return vms;
@@ -34,7 +37,7 @@ function settleEmptySizes(vms: readonly VmRow[], reading: TableReading): readonl
   });
   if (!reading.isDemanding) return vms;
   return vms.map((vm) => {
-    const sizes = Object.fromEntries(listEmpty(vm).map((size) => [size, findLargest(size)]));
+    const sizes = Object.fromEntries(listEmpty(vm).map((size) => [size, assume(vm, size)]));
     return listEmpty(vm)[0] ? { ...vm, workload: { ...vm.workload, ...sizes }, whyLeftOut: false } : vm;
   });
 }

@@ -40,6 +40,7 @@ export const QUOTE_COLUMNS = {
       priced("(unit|purchase|hardware)?cost|capex"),
       `(hourly|monthly)(price|cost|rate|rent)${CURRENCY} (price|cost|rate|rent|usd|eur)${CURRENCY}(per|an?)?(h|hr|hour|hourly|mo|mth|month|monthly)${CURRENCY}`,
       `(yearly|annual|quarterly)(price|rent)${CURRENCY}|(price|rent)${CURRENCY}(per|an?)?(yr|year|yearly|annual|quarter|quarterly)${CURRENCY}`,
+      `~(hourly|monthly)${CURRENCY}`,
     ].join(" "),
     ranks: { plain: 0, current: 0 },
     resembles: ({ key, sample }: Column) =>

@@ -52,6 +52,12 @@ export function splitSideBySideLists(table: VmTable, reading: TableReading): VmT
   for (const start of starts.filter((one) => !isAppended(one) && !table.isMarked(one, IGNORED_ROLE))) {
     const name = `${start.index + 1}`;
     const place = `from column ${formatColumnIndex(start.index)} on`;
+    if (/^(?:esxi?|(?:esxi?)?hosts?|hypervisors?)$/.test(start.key)) {
+      reading.warnings.push(
+        `${table.describeRow(table.headerRow)} begins a list of hosts beside the VMs, ${place}, which was not read. Move it to a sheet or a file of its own.`,
+      );
+      continue;
+    }
     const remedy = advice`. To add that list, use ${columnChoice(APPEND_ROLE, name)}; to leave it out, use ${columnChoice(IGNORED_ROLE, name)}`;
     const warning = say`${table.describeRow(table.headerRow)} begins a second list beside the first, ${place}, which was not read${remedy}.`;
     reading.warnings.push(warning);

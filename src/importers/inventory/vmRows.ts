@@ -7,7 +7,12 @@ import { isPercentage } from "../tables/columns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
 import type { TargetKind } from "../tables/targetColumns.js";
-import { createDiskReader, createExtraStorageReader, settleDiskColumns } from "./diskColumns.js";
+import {
+  createDiskReader,
+  createExtraStorageReader,
+  createMentionedStorageReader,
+  settleDiskColumns,
+} from "./diskColumns.js";
 import { warnOfImplausibleSizes } from "./implausibleSizes.js";
 import type { InventoryWorkload, LeftOutItems, ListedVm } from "./inventoryTypes.js";
 import { MAX_CORES, VM_MEMORY, VM_STORAGE, type VmTable } from "./machineColumns.js";
@@ -25,6 +30,8 @@ export interface VmRow extends MachineRow {
   readonly usual: Usage;
   /** The sizes whose cells are empty, or have no clear size. */
   readonly emptySizes: readonly ("cores" | "memoryBytes" | "storageBytes")[];
+  /** If a disk has no clear size, the sum of the sizes that the cells of its disks mention. */
+  readonly mentionedBytes: number | undefined;
   readonly whyLeftOut: LeftOutItems["reason"] | false;
   readonly listed: Required<Pick<ListedVm, "storageBytes" | "row">> &
     Pick<ListedVm, "tier" | "provisionedBytes" | TargetKind | "otherRows" | "hasUnreadDisk">;
@@ -67,6 +74,7 @@ export function readVmRows(
     createDiskReader(table, column, unit, unread),
   );
   const readExtraStorage = createExtraStorageReader(table, unit, unread);
+  const readMentioned = createMentionedStorageReader(table);
   const readDemand = table.createFrequencyReader(columns.gigahertz);
   if (!isVmware) settleStates(table, rows, "larger");
   const readProvisioned = table.createSizeReader(provisioned, VM_STORAGE, unit);
@@ -131,6 +139,7 @@ export function readVmRows(
         ...targets[i],
         ...(unread.has(row) && !provisionedBytes && { hasUnreadDisk: true }),
       },
+      mentionedBytes: unread.has(row) ? readMentioned(row) : undefined,
       emptySizes: flattenAndDropFalsy<VmRow["emptySizes"][number]>(
         cpu === undefined && "cores",
         memoryBytes === undefined && "memoryBytes",

@@ -70,10 +70,12 @@ export function parseTerm(text: string): Term | undefined {
 const DESCRIPTIVE_NUMBER =
   /\b(?:raid|gen|pcie|tier|sata|sas)[ -]?\d[\d.]*|\b(?!x\d)[a-z]+\.?\d[\w.-]*|\d[\d.,]* ?(?:k? ?rpm|k\b|[gm]hz|mt\/s|gbps|gb\/s|threads?|t\b|"|inch)/gi;
 const CHANGES_AMOUNT =
-  /[\d%]|\/ ?(?:s|h|d|day|week|mo|month|y|yr|year|core|v?cpu|disk|socket|user)\b|\b(?:per(?! (?:vm|node|host|server|machine|instance)\b)|daily|weekly|monthly|free|twice|double|times|two|three|four|thousand|million|threads)\b/i;
+  /[\d%]|\/ ?(?:s|h|d|day|week|mo|month|y|yr|year|core|v?cpu|disk|socket|user)\b|\b(?:per(?! (?:vm|node|host|server|machine|instance)\b)|free|twice|double|times|two|three|four|thousand|million|threads)\b/i;
 
 /** Whether the words after an amount only describe it, as "NVMe (data)" does. */
 export const isDescription = (words: string): boolean => !CHANGES_AMOUNT.test(words.replace(DESCRIPTIVE_NUMBER, " "));
+
+const RATE = /\b(?:daily|weekly|monthly)\b/i;
 
 /** The units of one kind of amount. */
 export interface UnitSyntax {
@@ -89,7 +91,7 @@ export const SIZE_SYNTAX: UnitSyntax = {
 };
 
 export const COUNT_SYNTAX: UnitSyntax = {
-  unit: /^(?:m|c|x|v?cpus?|v?cores?|gpus?|sockets?|vms?|hosts?|servers?|nodes?|instances?|replicas?|pcs)$/i,
+  unit: /^(?:m|c|x|v?cpus?|v?cores?|gpus?|sockets?|vms?|hosts?|servers?|nodes?|instances?|replicas?|pcs|masters?|workers?|machines?|units?)$/i,
   adjective: /^(?:physical|dedicated|shared|virtual|reserved|total|each)$/i,
 };
 
@@ -97,6 +99,7 @@ export const COUNT_SYNTAX: UnitSyntax = {
 export function findUnit(after: string, { unit, adjective }: UnitSyntax): string | undefined {
   if (after === "") return "";
   const [, bracket, word = "", words = ""] = /^(\(?)(\p{L}*)(.*)$/su.exec(after)!;
+  if (RATE.test(after)) return undefined;
   if (unit.test(word)) return isDescription(words) ? word : undefined;
   const [, glued, rest = ""] = /^([gt]b)((?:ssd|hdd|nvme|sas|sata|ddr|ram).*)$/i.exec(after) ?? [];
   if (glued) return isDescription(rest) ? glued : undefined;

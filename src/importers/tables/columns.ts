@@ -28,7 +28,7 @@ const HEADER =
 const NUMBER = /^[^\d\s]{0,3}?(?<![a-z]-?) ?(?:\d+ ?[x×] ?)?[-+]?[\d.,' \u00a0\u202f]*\d(?:e[+-]?\d+)?[^\d:]{0,12}$/i;
 /** An address or a date with dots could pass for a number with separators. */
 const DOTTED = /^\d+(?:\.\d+){3}$|^\d\d?\.\d\d?\.\d\d/;
-export const NO_VALUE = /^(?:|-+|\?|#?n\/?a|null|none|nan|unknown|undefined|tbd)$/i;
+export const NO_VALUE = /^(?:|-+|\?|#?n\/?a(?: \(\D*\))?|null|none|nan|unknown|undefined|tbd)$/i;
 
 export const isNumericCell = (cell: string | number = ""): boolean =>
   typeof cell === "number" ||

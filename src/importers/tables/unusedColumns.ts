@@ -30,7 +30,8 @@ export function holdsAmounts(table: Table<string>, column: Column): boolean {
   if (!column.isNumeric || LABEL_WORDS.has(column.words.at(-1)!)) return false;
   const values = table.rows.map((row) => table.readText(row, column)).filter(Boolean);
   const isNumbering =
-    (values.length > 2 || /^(|#|no|nr)$/.test(column.key)) && values.every((text, i) => +text === i + 1);
+    (values.length > (column.index === 0 ? 2 : 4) || /^(|#|no|nr)$/.test(column.key)) &&
+    values.every((text, i) => +text === i + 1);
   return !isNumbering && !values.every((text) => text === "0" || text === "1");
 }
 

@@ -1,8 +1,9 @@
 // @module-tag deep
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { parseCapacityFile, parseTiersFile, planSiteRecovery } from "../../../src/index.js";
 import { selectCount } from "../../releaseRun.js";
-import { GIB, read, sumUp, toCsv } from "../inventory/readerHelpers.js";
+import { GIB, read, sumUp, toCsv, toFile } from "../inventory/readerHelpers.js";
 import { createWorkbook } from "../inventory/workbook.js";
 import { HOUR, planTables } from "./tableHelpers.js";
 
@@ -27,14 +28,25 @@ const habits = fc.record({
   cores: fc.constantFrom("vCPUs", "VM CPU", "No. of vCPUs", "Required cores", "config.numCPU"),
   memory: fc.constantFrom("Memory (GB)", "vMem (GB)", "VM MEM (GB)", "RAM assigned (MB)", "GuestMemoryMB"),
   rival: fc.constantFrom(undefined, "Current RAM (GB)", "Old memory (GB)"),
-  disks: fc.constantFrom("one", "two columns", "parts and total", "used and provisioned", "rows", "MB as GB"),
+  disks: fc.constantFrom(
+    "one",
+    "two columns",
+    "parts and total",
+    "used and provisioned",
+    "rows",
+    "MB as GB",
+    "sum",
+    "worded",
+    "unit column",
+    "range",
+  ),
   targets: fc.constantFrom("own", "tiers", "labels", "two tier columns", "systems"),
   rto: fc.constantFrom("RTO", "Required RTO", "RTO (target)", "DR RTO", "MTPD"),
   rpo: fc.constantFrom("RPO", "Required RPO", "Acceptable data loss"),
   hasCurrentRto: fc.boolean(),
   isPastedTwice: fc.boolean(),
   isReversed: fc.boolean(),
-  container: fc.constantFrom("csv", "workbook", "merged", "more sheets"),
+  container: fc.constantFrom("csv", "workbook", "merged", "more sheets", "markdown"),
 });
 
 const writeTargets = ({ rto, rpo }, form) => ({
@@ -50,6 +62,11 @@ function writeVm({ name, cores, gib, disks: [os, data], tier }, form) {
     "parts and total": [{ "OS disk (GB)": os, "Data disk (GB)": data, "Total disk (GB)": os + data }],
     "used and provisioned": [{ "Provisioned (GB)": 9000, "Used (GB)": os + data }],
     rows: [os, data].map((size, i) => ({ Path: `${name}-${i}.vhdx`, "Disk (GB)": size })),
+    sum: [{ "Disk (GB)": `${os}+${data}` }],
+    worded: [{ "Boot disk": `${os} GB SSD`, "Data disks": `2x ${data / 2} GB NVMe` }],
+    "unit column": [{ Disk: 1024 * (os + data), "Disk unit": "MB" }],
+    range: [{ Disk: `${os}-${os + data} GB` }],
+    "odd column": [{ "Disk (GB)": os, [form.odd]: form.odd?.includes("(") ? data : `${data} GB` }],
     "MB as GB": [{ "Disk (GB)": 1024 * (os + data) }],
   }[form.disks];
   const targets = {
@@ -86,6 +103,15 @@ function save(records, { container, isReversed }) {
     isReversed ? row.toReversed() : row,
   );
   if (container === "csv") return toCsv(rows);
+  if (container === "markdown")
+    return rows
+      .toSpliced(
+        1,
+        0,
+        rows[0].map(() => "---"),
+      )
+      .map((row) => `| ${row.join(" | ")} |`)
+      .join("\n");
   if (container === "merged") return createWorkbook({ List: mergeRuns([["Overview"], ...rows]) });
   const others = {
     Summary: [
@@ -136,4 +162,63 @@ it("gives the true totals and targets under any mix of habits, and names what wa
     expect(answer).not.toMatch(/"(?:Provisioned|OS disk)/);
   });
   await fc.assert(property, { seed: 1, numRuns: selectCount(40, 1500) });
+});
+
+const doubtfulHabits = fc.record({
+  disks: fc.constantFrom("one", "sum", "odd column"),
+  odd: fc.constantFrom("RDM (GB)", "iSCSI", "Archiv (GB)", "Attached"),
+  count: fc.constantFrom("Count", "Antal", "Scale"),
+  times: fc.integer({ min: 1, max: 6 }),
+  layout: fc.constantFrom("plain", "once for each group", "side by side", "one name"),
+  rate: fc.constantFrom("30MB/s", "200MB/s", "2GB/s"),
+});
+
+function layOut(records, layout) {
+  if (layout === "once for each group")
+    return records.map((record, i) => (record.Tier === records[i - 1]?.Tier ? { ...record, Tier: "" } : record));
+  if (layout === "one name") return records.map((record) => ({ ...record, Name: "server", Application: record.Name }));
+  return records;
+}
+
+function saveSideBySide(records) {
+  const [left, right] = [0, 1].map((side) => records.filter((_, i) => i % 2 === side).map(Object.values));
+  const header = Object.keys(records[0]);
+  return toCsv([[...header, "", ...header], ...left.map((row, i) => [...row, "", ...(right[i] ?? [])])]);
+}
+
+it("passes only a plan that is right for the true table, and otherwise names its doubt", {
+  tags: "rotating",
+}, async () => {
+  const tiers = await parseTiersFile(toFile("Tier,Match,RTO,RPO\nTier 1,,4h,1h\nTier 2,*,48h,48h"));
+  const property = fc.asyncProperty(inventories, doubtfulHabits, async (listed, habit) => {
+    const vms = listed.toSorted((a, b) => a.tier - b.tier);
+    const write = (form) =>
+      vms
+        .flatMap((vm) => writeVm(vm, { cores: "vCPUs", memory: "Memory (GB)", targets: "tiers", ...form }))
+        .map((record, i) => ({ ...record, [form.count]: i === 0 ? habit.times + 1 : 1 }));
+    const plan = async (text, overrides = {}, options = {}) =>
+      planSiteRecovery(
+        await parseCapacityFile(toFile(text)),
+        { "needs.data.restoreRate": habit.rate, ...overrides },
+        { tiers, varyDefaults: false, ...options },
+      );
+    const records = layOut(write(habit), habit.layout);
+    const { disasterRecovery: given, warnings } = await plan(
+      habit.layout === "side by side" ? saveSideBySide(records) : save(records, { container: "csv" }),
+    );
+    const truth = save(write({ disks: "one", count: "Count" }), { container: "csv" });
+    const { disasterRecovery: needed } = await plan(truth, { "recovery.place": given.place });
+    if (given.verdict !== "met") {
+      if (needed.verdict === "met") expect(warnings[0].text).toMatch(/does not hold if .*--columns/);
+      return;
+    }
+    expect(needed.verdict).toBe("met");
+    expect(needed.link.bitsPerSecond).toBeLessThanOrEqual(given.link.bitsPerSecond);
+    const listReplicated = (one) => one.tiers.flatMap(({ name, strategy }) => (strategy === "restore" ? [] : name));
+    expect(listReplicated(given)).toEqual(expect.arrayContaining(listReplicated(needed)));
+    const countStrict = (one) => one.tiers.find(({ name }) => name === "Tier 1")?.systems;
+    const isTrue = given.storageBytes === needed.storageBytes && countStrict(given) === countStrict(needed);
+    if (!isTrue) expect(warnings[0].code).toBe("assumed-reading");
+  });
+  await fc.assert(property, { seed: 1, numRuns: selectCount(40, 1000) });
 });
