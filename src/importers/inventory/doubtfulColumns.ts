@@ -133,12 +133,7 @@ export function doubtGroupColumns(table: VmTable, rows: readonly SheetRow[], rea
   for (const column of table.header) {
     const isAmong = (some: readonly (Column | undefined)[]): boolean => some.some((one) => one?.index === column.index);
     const isPlace = isAmong([cluster, datacenter, vcenter]);
-    const mayBeTested =
-      !table.findUse(column) &&
-      !table.explained.has(column.index) &&
-      !holdsSizes(column) &&
-      column.key !== "" &&
-      !REMARKS.test(column.key);
+    const mayBeTested = !table.findUse(column) && !holdsSizes(column) && column.key !== "" && !REMARKS.test(column.key);
     const matters: Doubt["matters"] = isAmong(ofRecovery) ? "recovery" : { column: column.header };
     const doubt = (isPlace || mayBeTested || matters === "recovery") && doubtEmptyCells(table, column, rows);
     if (doubt) reading.doubts.push(isPlace ? doubt : { ...doubt, matters });

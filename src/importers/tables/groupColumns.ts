@@ -9,7 +9,7 @@ import type { SheetRow } from "./sheets.js";
 import type { Table } from "./table.js";
 
 /**
- * Returns the doubt about a column that has a value above its first empty cell, and never the same one in two rows in a row.
+ * Returns the doubt about a column that has a value above its first empty cell, unless more rows repeat the value above than are empty.
  * @param members the rows whose empty cells would take the value above them.
  */
 export function doubtEmptyCells(table: Table<string>, column: Column, members: readonly SheetRow[]): Doubt | undefined {
@@ -20,8 +20,8 @@ export function doubtEmptyCells(table: Table<string>, column: Column, members: r
   const isBegun = table.sheet.rows.some(
     (row) => row.line > table.headerRow.line && row.line < empty.line && read(row) !== "",
   );
-  if (!isBegun || table.rows.some((row, i) => read(row) !== "" && read(row) === read(table.rows[i - 1])))
-    return undefined;
+  const repeats = table.rows.filter((row, i) => read(row) !== "" && read(row) === read(table.rows[i - 1]));
+  if (!isBegun || repeats.length > members.filter((row) => read(row) === "").length) return undefined;
   const name = table.identify(column);
   return {
     condition: `the empty cells of ${table.mentionColumn(column)} repeat the value above them`,
