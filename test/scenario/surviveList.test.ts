@@ -64,11 +64,11 @@ it("leaves the services of a stack alone, and reports the requirement as not che
 });
 
 it("sizes a load without ransomware, and reports the requirement as not checked", async () => {
-  const files = { "a.yaml": "service: {demand: 500/s, capacityPerNode: 900/s}\nneeds: {survive: ransomware}" };
-  const { stdout } = await runHasim(
-    "capacity a.yaml --mtbf 1y --availability 99% --environment none --json".split(" "),
-    files,
-  );
+  const question = "service: {demand: 500/s, capacityPerNode: 900/s}\nneeds: {survive: ransomware}";
+  const args = "capacity a.yaml --mtbf 1y --availability 99% --environment none --json".split(" ");
+  // Without a design, the requirement is one for the plan.
+  expect((await runHasim(args, { "a.yaml": question })).stderr).toContain("Not used by hasim capacity: needs.survive.");
+  const { stdout } = await runHasim(args, { "a.yaml": `architecture: active-active\nnodes: 2\n${question}` });
   expect(JSON.parse(stdout).warnings[0]).toMatchObject({ code: "requirement-not-checked", field: "needs.survive" });
   expect(stdout).not.toContain("ransomware.every");
 });

@@ -20,7 +20,8 @@ describe("hasim explore", () => {
       "a.yaml": "architecture: quorum",
     });
     const [, state] = /id="given">(.*?)<\/script>/.exec(readPage(outcome));
-    expect(JSON.parse(state)).toEqual({ setting: { scenario: "architecture: quorum\nnodes: 5\n" } });
+    const text = "architecture: quorum\nnodes: 5\n";
+    expect(JSON.parse(state)).toEqual({ setting: { scenario: text }, question: { text, files: [] } });
   });
 
   it.each([["a.yaml"], ["missing.yaml"], ["--out", "page.txt"]])("writes nothing for %s", async (...args) => {

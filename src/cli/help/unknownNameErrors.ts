@@ -47,7 +47,8 @@ export async function listUnknownFlagProblems(
   return unknown.map((flag) => {
     const word = flag.replace(/^-+/, "");
     const ofFlag = flagsByCommand.filter(({ names }) => names.includes(word));
-    const owners = ofFlag.map(({ name }) => name);
+    // The page takes the flags of the jobs, but is no answer to them.
+    const owners = ofFlag.map(({ name }) => name).filter((name) => name !== "explore");
     const other = ofFlag.length > 0 && JOBS.includes(command) && rewriteForOtherJob(argv, ofFlag, flags);
     const fixes = other ? [other] : suggestFlags(word, flags);
     const message = `unknown flag for hasim ${command}${describeOwners(owners)}`;

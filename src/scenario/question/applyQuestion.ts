@@ -36,7 +36,7 @@ export function applyQuestion(
   onOption?: (key: StatedKey) => boolean,
 ): AppliedQuestion {
   const flags = Object.entries(DECIDING_FLAGS).flatMap(([path, flag]) => (path in given ? [[flag, given[path]]] : []));
-  const split = splitQuestion(text, file, { job, flags: Object.fromEntries(flags) });
+  const split = splitQuestion(text, file, { job, flags: Object.fromEntries(flags), keepsTargets: true });
   const options = split.flagged.filter((key) => findOverrideOfKey(key) === undefined && !onOption?.(key));
   const message =
     "is read only by the command, from the one scenario that it is given; remove it, and pass its value separately";

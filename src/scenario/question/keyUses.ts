@@ -17,6 +17,8 @@ export interface Request {
   readonly flags: Readonly<Record<string, string>>;
   /** The kind of table that is given beside it. */
   readonly table?: "inventory" | "load" | undefined;
+  /** Set by a caller that does not name the unused keys. A purchase then reports the targets that it cannot meet. */
+  readonly keepsTargets?: boolean;
 }
 
 /**
@@ -185,9 +187,9 @@ const isNeed = (path: string): boolean => isWithin(path, "needs");
 const appliesToLoad = (key: StatedKey, context: Context): boolean =>
   !NEVER_FOR_TABLES.test(key.path) && !DEMAND_KEYS.includes(key.path) && useInPlanning(key, context) !== "unused";
 
-function useInPlanning({ path, yaml }: StatedKey, { job, has }: Context): KeyUse {
+function useInPlanning({ path, yaml }: StatedKey, { job, has, keepsTargets }: Context): KeyUse {
   const isForPlan = isWithin(path, "needs.today") || (OF_RECOVERY.test(path) && yaml !== "zone");
-  if (job === "capacity" && isForPlan) return "unused";
+  if (job === "capacity" && isForPlan && !keepsTargets) return "unused";
   // Outside `needs`, a load is checked against nodes that the job has yet to choose.
   return /^service\.(demand|capacityPerNode|minimum)$/.test(path) && !has("nodes", "nodeClasses", "gpus")
     ? "flag"

@@ -37,7 +37,8 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
   const stated = yaml.data === undefined ? [] : listStatedKeys(yaml);
   const subject = chooseSubject(stated, request);
   const findUse = findKeyUses(stated, request);
-  const hasDisaster = stated.some(({ path }) => /^(needs\.(survive|today)|tables\.tiers)\b/.test(path));
+  const hasDisaster =
+    !request.keepsTargets && stated.some(({ path }) => /^(needs\.(survive|today)|tables\.tiers)\b/.test(path));
   const leavesDisasters = request.job === "capacity" && hasDisaster && subject !== "design" && subject !== "stack";
   const keys = stated.flatMap((key) =>
     leavesDisasters ? splitOffDisasters(key, findUse(key)) : [{ key, use: findUse(key) }],
@@ -50,7 +51,7 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
   const flagged = dropOverruled(select("flag"), read, request);
   const isPlanning = request.job === "plan" || request.job === "capacity";
   const isOpen = isPlanning ? subject === "service" : request.job === "check" && removed.length > 0;
-  const lacksNeeds = isOpen && !read.some(({ path }) => /^(needs|gpus|architecture|stack|drill)\b/.test(path));
+  const lacksNeeds = isOpen && !read.some(({ path }) => /^(needs|gpus|architecture|platform|stack|drill)\b/.test(path));
   const sources = removed.map(({ source }) => source);
   const isChanged = yaml.data !== undefined && (removed.length > 0 || (lacksNeeds && !Array.isArray(yaml.data)));
   return {

@@ -48,10 +48,11 @@ export function listStatedKeys(yaml: ParsedYaml): StatedKey[] {
   return leaves.map(({ keys, source, value }): StatedKey => {
     const path = joinOverridePath(keys);
     const items: unknown[] = [value].flat();
-    const getText = (item: unknown, i: number): string =>
-      typeof item === "number"
-        ? (yaml.textAt(Array.isArray(value) ? [...source, i] : source) ?? String(item))
-        : String(item);
+    const getText = (item: unknown, i: number): string => {
+      // As it was typed, 1.0 is 100% and 1 is ambiguous.
+      const typed = typeof item === "number" && yaml.textAt(Array.isArray(value) ? [...source, i] : source);
+      return typed && Number(typed) === item ? typed : String(item);
+    };
     const isPlain = items.length > 0 && items.every(isScalar);
     const values = isPlain ? items.map(getText) : [JSON.stringify(value)];
     const [section = ""] = keys;

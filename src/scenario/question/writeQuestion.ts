@@ -77,7 +77,10 @@ function placeOverrides({ overrides, isForPlanning }: StatedQuestion, stated: re
       (prefersNeeds || isLoad) && !/^(backup|service\.maxUtilization)/.test(path) && findPathInNeeds(path);
     return (used.length > 0 ? used : [inNeeds || path]).map((place) => [place, value]);
   });
-  return Object.fromEntries(placed);
+  // Without `needs`, a platform implies its usual design.
+  const paths = [...stated, ...placed.map(([path]) => path!)];
+  const lacksNeeds = prefersNeeds && "platform.name" in overrides && !paths.some((path) => isWithin(path, "needs"));
+  return Object.fromEntries(lacksNeeds ? [...placed, ["needs", "{}"]] : placed);
 }
 
 const isBlock = (value: unknown): value is Record<string, unknown> => isObject(value) && !Array.isArray(value);

@@ -114,8 +114,10 @@ function completeForm(name: FormName, form: Form, isShown: boolean): Form {
 /** Lists what was entered. The tab on display counts whole, with the values of its example, and comes last. */
 function listEnteredForms(): EnteredForm[] {
   const shown = getShownForm();
+  // Buy has no targets for a lost site, and must not drop those of Decide.
+  const rank = (name: FormName): number => (name === "site" && shown === "inventory" ? 2 : Number(name === shown));
   return [...tabForms]
-    .toSorted(([a], [b]) => Number(a === shown) - Number(b === shown))
+    .toSorted(([a], [b]) => rank(a) - rank(b))
     .map(([name, { form: signal, example }]) => {
       const filled = opened?.tabs.forms[name];
       const isWhole = name === shown && (!opened || filled !== undefined);

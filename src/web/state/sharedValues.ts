@@ -27,8 +27,9 @@ export const valuesForSimulate = signal<Form>({});
 export function shareValues(shared: Form, source: FormName | "simulate"): void {
   batch(() => {
     for (const [name, { example }] of tabForms) if (name !== source) example.overwrite(nameShared(shared, name));
-    if (source !== "simulate" && Object.keys(shared).length > 0)
-      valuesForSimulate.value = { ...valuesForSimulate.peek(), ...shared };
+    const ofService = nameShared(shared, "service");
+    if (source !== "simulate" && Object.keys(ofService).length > 0)
+      valuesForSimulate.value = { ...valuesForSimulate.peek(), ...ofService };
   });
 }
 

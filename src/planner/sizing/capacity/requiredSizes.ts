@@ -17,7 +17,7 @@ import { estimateSpareNodeCount } from "../../designs/estimateSpareNodes.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
 import { sizeForLoad } from "../../designs/safeSizes.js";
 import { resolveAdviceScope } from "../../request/environment/adviceScope.js";
-import { checkDemandWithinPlanLimits, type ParsedPlanRequest } from "../../request/planRequest.js";
+import { checkDemandWithinPlanLimits, MAX_PLAN_NODES, type ParsedPlanRequest } from "../../request/planRequest.js";
 import { type EvaluatedSize, meetsAvailability, withPatching } from "./assessSize.js";
 import { type DemandGrowthStep, listDemandGrowthSteps, MAX_DEMAND_GROWTH_STEPS } from "./demandGrowthSteps.js";
 import { findMinSpares } from "./minSpares.js";
@@ -80,7 +80,7 @@ export function findRequiredSizes(
       "is required, together with the capacity of one node",
       say`4000/s${forTerminal(" --capacity-per-node 500/s")}`,
     );
-
+  if (base.horizon === 0) return flagProblem("--horizon", "must be longer than zero", "5y");
   const sizes = createDesignSizingModel(context, zones, progress);
   if ("problems" in sizes) return sizes;
   const failure = { zones, isSharded: sizes.spread !== "shared" };
@@ -94,6 +94,8 @@ export function findRequiredSizes(
   }
   const tooLarge = checkDemandWithinPlanLimits(context);
   if (tooLarge) return { problems: [context.problemAt(tooLarge)] };
+  if (needs.at(-1)!.need > MAX_PLAN_NODES)
+    return flagProblem("--max-utilization", `needs more than ${MAX_PLAN_NODES} nodes for this demand`, "80%");
   const today = { ...load, demand: curve.now };
   const { survivors } = countSafeNodes(base.spec, today, failure);
   const first = sizeForLoad(context, sizes.spread, today, survivors, { spares: 0 }).serving;
