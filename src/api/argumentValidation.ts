@@ -14,6 +14,7 @@ import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseScenario } from "../scenario/parseScenario.js";
 import { type AppliedQuestion, applyQuestion } from "../scenario/question/applyQuestion.js";
 import type { Job } from "../scenario/question/keyUses.js";
+import type { StatedKey } from "../scenario/question/statedKeys.js";
 import type { ScenarioDocument } from "../scenario/scenarioDocument.js";
 import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
 import {
@@ -97,8 +98,9 @@ export const toPlanRequest = (
   scenario: ScenarioInput,
   overrides: ScenarioOverrides,
   job: Job = "plan",
+  takes?: (key: StatedKey) => boolean,
 ): PlanRequest => ({
-  ...selectForJob(expandPlanShorthand(scenario), overrides, job),
+  ...selectForJob(expandPlanShorthand(scenario), overrides, job, takes),
   fileName: "scenario",
   catalog: loadPresetCatalog(),
 });
@@ -107,9 +109,14 @@ export const toPlanRequest = (
  * Selects the part of a scenario that a job uses.
  * @throws ScenarioError if the job would need a table or an option that the scenario states.
  */
-export const selectForJob = (scenario: ScenarioInput, overrides: ScenarioOverrides, job: Job): AppliedQuestion =>
+export const selectForJob = (
+  scenario: ScenarioInput,
+  overrides: ScenarioOverrides,
+  job: Job,
+  takes?: (key: StatedKey) => boolean,
+): AppliedQuestion =>
   throwAsScenarioError(() =>
-    applyQuestion(toScenarioText(scenario), "scenario", job, requireStringOverrides(overrides)),
+    applyQuestion(toScenarioText(scenario), "scenario", job, requireStringOverrides(overrides), takes),
   );
 
 /**

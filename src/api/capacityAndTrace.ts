@@ -67,17 +67,28 @@ export function capacity(
   overrides: ScenarioOverrides = {},
   options: CapacityOptions | PurchaseOptions = {},
 ): CapacityPlanResult | PoolCapacityResult {
-  const request = toPlanRequest(scenario, overrides, "capacity");
-  if (isStackPlanRequest(request)) {
-    const purchase = validateOptions(options, PURCHASE_VALIDATORS);
+  const isStack = isStackPlanRequest({ ...toPlanRequest({}, {}), text: toScenarioText(scenario) });
+  const stated: Record<string, unknown> = {};
+  const request = toPlanRequest(scenario, overrides, "capacity", ({ path, values }) => {
+    const name = path.replace(/^purchase\./, "");
+    const isOption = (isStack ? PURCHASE_OPTION_NAMES : [...LOAD_PURCHASE_OPTIONS, "zones", "from"]).includes(name);
+    if (isOption) stated[name] = name === "host" ? values : name === "zones" ? Number(values[0]) : values[0];
+    return isOption;
+  });
+  if (isStack) {
+    const purchase = { ...stated, ...validateOptions(options, PURCHASE_VALIDATORS) };
     return throwAsScenarioError(() => sizeJob({ kind: "poolCapacity", scenario: request, purchase })).result;
   }
   const validators = Object.fromEntries(LOAD_PURCHASE_OPTIONS.map((name) => [name, PURCHASE_VALIDATORS[name]]));
-  const { zones, from, ...purchase } = validateOptions(options as CapacityOptions, {
+  const all = {
     ...(validators as Record<keyof LoadPurchaseOptions, Validator>),
     zones: isIntegerFrom(2),
     from: isText,
-  });
+  };
+  const { zones, from, ...purchase } = {
+    ...validateOptions<CapacityOptions>(stated, all),
+    ...validateOptions(options as CapacityOptions, all),
+  };
   const dateAfter = from === undefined ? undefined : throwAsScenarioError(() => parseStartDate(from, "options.from"));
   return throwAsScenarioError(() => sizeJob({ kind: "capacity", scenario: request, zones, dateAfter, purchase }))
     .result;

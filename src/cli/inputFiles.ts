@@ -192,6 +192,9 @@ export function decodeTextFile(bytes: Uint8Array, file: string): string {
   }
 }
 
+/** Matches the name of a table. */
+export const TABLE_FILE = /\.(?:csv|tsv|xls[xm]?|md)$/i;
+
 export const isFolder = (path: string): boolean => undefinedIfThrows(() => statSync(path).isDirectory()) === true;
 
 /** Returns the sorted names in a folder, or undefined if it is not a folder or cannot be read. */

@@ -14,7 +14,7 @@ import type { ImportedScenarioKind } from "./configImport.js";
 import { type Flags, listRepeatedFlagValues } from "./flags/flagHelpers.js";
 import { rejectFolderFlags } from "./flags/scenarioFlags.js";
 import { warnOfUnusedFlags } from "./flags/unusedFlags.js";
-import { isFolder, readInputText, readThirdPartyFile, substituteScenarioForFile } from "./inputFiles.js";
+import { isFolder, readInputText, readThirdPartyFile, substituteScenarioForFile, TABLE_FILE } from "./inputFiles.js";
 import { followRenamedExample } from "./renamedExamples.js";
 import { readSloFile } from "./sloDefinitionFiles.js";
 
@@ -39,7 +39,8 @@ const MAX_UNMARKED_LENGTH = 100_000;
 
 /** Checks whether a path is a scenario that can be read. */
 export async function isScenarioFile(file: string): Promise<boolean> {
-  if (isFolder(file) || /\.(csv|tsv|xls[xm]?)$/i.test(file)) return false;
+  // A Markdown file may hold a scenario in a code fence.
+  if (isFolder(file) || (TABLE_FILE.test(file) && !file.endsWith(".md"))) return false;
   try {
     const { text } = readThirdPartyFile(file);
     readInputText(file);
@@ -50,6 +51,13 @@ export async function isScenarioFile(file: string): Promise<boolean> {
     if (error instanceof InputError) return false;
     throw error;
   }
+}
+
+/** Lists the scenarios among the files of a command. */
+export async function listScenarios({ scenario, files, others }: Flags): Promise<string[]> {
+  const named = [scenario, files, others].flatMap(listRepeatedFlagValues);
+  const areScenarios = await Promise.all(named.map(isScenarioFile));
+  return named.filter((_, i) => areScenarios[i]);
 }
 
 /**

@@ -118,7 +118,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.6",
       since: "0.7.0",
-      adds: "storage, network and default in an RTO or RPO, partitionClients, the clients of a partition, nodes as places, witness: none, the witness, coordinators, storage and default sites as targets of a fault, recovery.replica, recovery.space, backup.copy, backup.reduction, backup.immutable.in, and on-site, off-site and recovery-place as places of backups",
+      adds: "tables, purchase, compare, simulation, history, zones, regions, a number in sites, a drill without a platform, the notations of flags, never as a time between failures, storage, network and default in an RTO or RPO, partitionClients, the clients of a partition, nodes as places, witness: none, the witness, coordinators, storage and default sites as targets of a fault, recovery.replica, recovery.space, backup.copy, backup.reduction, backup.immutable.in, and on-site, off-site and recovery-place as places of backups",
     },
   ],
   result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3, RESULT_1_4, RESULT_1_5, RESULT_1_6],

@@ -82,11 +82,9 @@ export function buildScenarioJsonSchema(): object {
   const { sites, drill } = scenarioSchema.shape;
   const withQuestion = scenarioSchema.extend({
     sites: z
-      .union([sites.unwrap(), positiveIntegerSchema])
+      .union([sites.unwrap(), positiveIntegerSchema.describe("Spreads the nodes evenly over this many data centers.")])
       .optional()
-      .describe(
-        `${sites.description ?? sites.unwrap().description} A number spreads the nodes evenly over that many data centers, as --sites does.`,
-      ),
+      .describe(sites.description ?? sites.unwrap().description!),
     drill: z.union([drill.unwrap(), drillQuestionSchema]).optional().describe(drill.unwrap().description!),
     ...QUESTION_FIELDS,
   });

@@ -46,10 +46,10 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
     ],
   },
   "docs/tutorial.md": {
-    codes: [1, 0, 1, 0, 0, 1, 0, 0, 0],
+    codes: [1, 1, 1, 0, 0, 1, 0, 0, 0],
     start: "scenarios/tutorial",
-    writes: { "decision.html": "Remaining risks" },
-    constants: ["In about 15 minutes"],
+    writes: { "decision.html": "Remaining risks", "shop.yaml": "downtimeCost: $6000/h\nprices:\n  server: $14k" },
+    constants: ["In about 15 minutes", "costs you $6,000, and a server $14,000"],
   },
   "docs/guides/ai-clusters.md": { codes: [0, 0, 1] },
   "docs/guides/application.md": {
@@ -77,6 +77,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/guides/library.md": { constants: ["16,384 GPUs"] },
   "docs/guides/storage.md": { codes: [0, 0, 0] },
   "docs/guides/lost-site.md": { codes: [0, 0, 1], pictures: ["recovery"], constants: ["90% of losses"] },
+  "docs/guides/one-file.md": { codes: [0, 0, 0], writes: { "company.yaml": "purchase:\n  growth: 10%" } },
   "docs/guides/overload.md": { codes: [1], constants: ["skip a server for 10 seconds"] },
   "docs/guides/page.md": { constants: ["about 60 services", "the 18 nodes"] },
   "docs/guides/plan.md": {

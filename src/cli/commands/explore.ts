@@ -12,7 +12,7 @@ import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { withDefaultScope } from "../../review/study/systemScope.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { findMalformedOverrides, parseAndCompleteScenario } from "../../scenario/parseScenario.js";
-import { applyQuestion } from "../../scenario/question/applyQuestion.js";
+import { applyQuestion, isOptionOfRun } from "../../scenario/question/applyQuestion.js";
 import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
 import { type CommandTables, NO_TABLES, readMachineFiles } from "../capacityFiles.js";
@@ -26,10 +26,10 @@ import { applyOverridesToSystem } from "../importOverrides.js";
 import { getImportedSystem, getStatedOverrides, readInputText, selectPartOfScenario } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import { listScenarios } from "../question/openQuestion.js";
 import { composePageQuestion, findGivenTable } from "../question/pageQuestion.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
+import { listScenarios } from "../thirdPartyConfigDetection.js";
 
 export const command = "explore [scenario]";
 export const scope = "stack";
@@ -51,7 +51,7 @@ export async function readTables(flags: Flags): Promise<CommandTables> {
   for (const file of await listScenarios(flags)) {
     const text = readInputText(file);
     const { subject } = splitQuestion(text, file, { job: "run", flags: {} });
-    const design = applyQuestion(text, file, subject === "inventory" ? "check" : "run", {}, () => true);
+    const design = applyQuestion(text, file, subject === "inventory" ? "check" : "run", {}, isOptionOfRun);
     const hasDesign =
       /^["']?(architecture|stack|platform|gpus|drill)\b/m.test(design.text) || "architecture" in design.overrides;
     selectPartOfScenario(file, hasDesign ? design : applyQuestion(text, file, "check"));

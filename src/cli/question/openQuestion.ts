@@ -6,7 +6,7 @@ import { parseYesOrNo } from "../../input/document/coerceScalar.js";
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { findFieldOfFlag } from "../../scenario/overrides/flaggedFields.js";
-import { applyQuestion, findOverrideOfKey } from "../../scenario/question/applyQuestion.js";
+import { applyQuestion, findOverrideOfKey, isOptionOfRun } from "../../scenario/question/applyQuestion.js";
 import { isWithin } from "../../scenario/question/flagsOfKeys.js";
 import type { Job } from "../../scenario/question/keyUses.js";
 import { type SplitQuestion, splitQuestion } from "../../scenario/question/splitQuestion.js";
@@ -18,7 +18,7 @@ import { type Flags, listRepeatedFlagValues } from "../flags/flagHelpers.js";
 import { readInputText, selectPartOfScenario } from "../inputFiles.js";
 import type { ParsedArguments } from "../parseArguments.js";
 import { REPEATABLE } from "../terminal/normalizeArgs.js";
-import { isScenarioFile } from "../thirdPartyConfigDetection.js";
+import { listScenarios } from "../thirdPartyConfigDetection.js";
 import type { SortedArguments } from "./tableArguments.js";
 import { describeNonTable, findNamedTables, hideOtherFiles, namesTables, resolveTablePath } from "./tablePaths.js";
 
@@ -54,7 +54,9 @@ export async function openQuestion(
   const files = takesOneScenario(command) || job === "compare" ? await listScenarios(typed) : [];
   if (files.length === 0) return empty;
   if (listRepeatedFlagValues(typed.others).length > 0) {
-    for (const file of files) selectPartOfScenario(file, applyQuestion(readInputText(file), file, "run", {}, isOption));
+    // The designs of a comparison share one method.
+    for (const file of files)
+      selectPartOfScenario(file, applyQuestion(readInputText(file), file, "run", {}, isOptionOfRun));
     return empty;
   }
   const file = files[0]!;
@@ -105,9 +107,6 @@ export async function openQuestion(
 const keepProblems = async (problems: readonly Problem[]): Promise<readonly Problem[]> => problems;
 const isSubjectTable = ({ path }: StatedKey): boolean => path === "tables.inventory" || path === "tables.load";
 
-/** Among several scenarios, the options of one would change the results of the others. */
-const isOption = ({ path }: StatedKey): boolean => path !== "tables.inventory" && !isWithin(path, "purchase");
-
 const selectTypedFlags = ({ flags, defaulted, argv }: ParsedArguments): Flags =>
   Object.fromEntries(
     Object.entries(flags).filter(
@@ -116,12 +115,6 @@ const selectTypedFlags = ({ flags, defaulted, argv }: ParsedArguments): Flags =>
         (!defaulted.includes(name) || name === "others" || isFlagGiven(`--${name}`, argv)),
     ),
   );
-
-export async function listScenarios({ scenario, files, others }: Flags): Promise<string[]> {
-  const named = [scenario, files, others].flatMap(listRepeatedFlagValues);
-  const areScenarios = await Promise.all(named.map(isScenarioFile));
-  return named.filter((_, i) => areScenarios[i]);
-}
 
 /** The flags that set the same as another. */
 const SAME_FLAGS: Readonly<Record<string, string>> = { years: "horizon", heartbeat: "detection" };

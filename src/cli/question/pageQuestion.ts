@@ -8,8 +8,8 @@ import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import { findSubjectKind, openFiles } from "../capacityFiles.js";
 import { type Flags, listRepeatedFlagValues } from "../flags/flagHelpers.js";
 import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../flags/planRequirementFlags.js";
-import { decodeTextFile, isFolder, readInputBytes } from "../inputFiles.js";
-import { listScenarios } from "./openQuestion.js";
+import { decodeTextFile, isFolder, readInputBytes, TABLE_FILE } from "../inputFiles.js";
+import { listScenarios } from "../thirdPartyConfigDetection.js";
 import { composeQuestion } from "./saveQuestion.js";
 import { describeNonTable, findNamedTables, isTable, resolveTablePath } from "./tablePaths.js";
 
@@ -33,7 +33,7 @@ export async function findGivenTable(
 ): Promise<{ kind: "inventory" | "load"; paths: string[] } | undefined> {
   const beside = listRepeatedFlagValues(flags.subject);
   const paths = beside.length > 0 ? beside : [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
-  const onlyMachines = beside.length === 0 && !paths.every((path) => /\.(csv|tsv|xls[xm]?)$/i.test(path));
+  const onlyMachines = beside.length === 0 && !paths.every((path) => TABLE_FILE.test(path));
   const kind = paths.length > 0 ? await findSubjectKind(paths, { onlyMachines }) : undefined;
   return kind && { kind, paths };
 }

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { type Command, takesOneScenario } from "../commandRegistry.js";
-import { isFolder, readInputBytes } from "../inputFiles.js";
+import { isFolder, readInputBytes, TABLE_FILE } from "../inputFiles.js";
 import { isScenarioFile } from "../thirdPartyConfigDetection.js";
 
 /** A command's arguments, with a flag for each table that needs one. */
@@ -14,8 +14,6 @@ export interface SortedArguments {
   /** The tables that the command has no use for. */
   readonly unused: readonly string[];
 }
-
-export const TABLE_FILE = /\.(?:csv|tsv|xls[xm]?|md)$/i;
 
 /** @throws InputError if two tables are of a kind that the command takes once. */
 export async function sortTableArguments(command: Command, argv: readonly string[]): Promise<SortedArguments> {

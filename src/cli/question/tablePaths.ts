@@ -7,8 +7,7 @@ import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import type { SplitQuestion } from "../../scenario/question/splitQuestion.js";
 import type { StatedKey } from "../../scenario/question/statedKeys.js";
-import { isFolder, readInputBytes, STDIN_PATH } from "../inputFiles.js";
-import { TABLE_FILE } from "./tableArguments.js";
+import { isFolder, readInputBytes, STDIN_PATH, TABLE_FILE } from "../inputFiles.js";
 
 /** Checks whether a key holds the paths of tables. */
 export const namesTables = ({ path }: Pick<StatedKey, "path">): boolean =>

@@ -1,5 +1,6 @@
 // Which keys of a scenario each job takes.
 
+import { findProduct } from "../../platforms/products.js";
 import { isSimulatedNeed } from "../prices/planRequirementsSchema.js";
 import { findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
 import type { StatedKey } from "./statedKeys.js";
@@ -35,6 +36,8 @@ interface Context extends Request {
   readonly subject: Subject;
   /** Whether the scenario has one of these keys or blocks. */
   has(...paths: string[]): boolean;
+  /** Whether the scenario describes a service beside its tables. */
+  readonly describesService: boolean;
 }
 
 const createHas =
@@ -45,6 +48,12 @@ const createHas =
 const DESIGN_KEYS = ["architecture", "stack", "gpus", "needs.today"];
 const DEMAND_KEYS = ["service.demand", "needs.services.0.demand"];
 const isPlanning = (job: Job): boolean => job === "plan" || job === "capacity";
+
+/** The platforms that run VMs or pods. */
+const HOST_PLATFORMS: readonly string[] = ["vsphere", "proxmox", "windows", "kubernetes", "nomad"];
+
+const isPlatformOfService = ({ flag, yaml }: StatedKey): boolean =>
+  flag === "platform" && findProduct(yaml)?.platforms.some((name) => HOST_PLATFORMS.includes(name)) === false;
 
 /** Chooses the subject. A plan and a purchase prefer a table, and a simulation prefers a design. */
 export function chooseSubject(stated: readonly StatedKey[], { job, flags, table }: Request): Subject {
@@ -61,7 +70,9 @@ export function chooseSubject(stated: readonly StatedKey[], { job, flags, table 
 
 /** Returns the function that says what a job does with each key of a scenario. */
 export function findKeyUses(stated: readonly StatedKey[], request: Request): (key: StatedKey) => KeyUse {
-  const context: Context = { ...request, subject: chooseSubject(stated, request), has: createHas(stated) };
+  const has = createHas(stated);
+  const describesService = has(...DESIGN_KEYS, ...DEMAND_KEYS) || stated.some(isPlatformOfService);
+  const context: Context = { ...request, subject: chooseSubject(stated, request), has, describesService };
   const { subject, job } = context;
   return (key) => {
     if (job === "check") return key.isOfQuestion ? flagIf(/^(zones|regions|sites)$/.test(key.path)) : "read";
@@ -99,7 +110,7 @@ function useQuestionKey(key: StatedKey, context: Context): KeyUse {
       if (job !== "drill") return "unused";
       return "fault" in flags && (name === "for" || flags.fault === "all") ? "replaced" : "flag";
     default:
-      if (subject === "inventory") return flagIf(section === "zones" && isPlanning(job) && !describesService(context));
+      if (subject === "inventory") return flagIf(section === "zones" && isPlanning(job) && !context.describesService);
       if (job === "capacity") return flagIf(section === "zones" && key.yaml !== "1");
       return flagIf(job !== "plan" || section !== "sites" || !has("needs.sites.max"));
   }
@@ -154,9 +165,6 @@ function appliesToPurchase(name: string, { values, yaml }: StatedKey, { job, sub
   return job === "plan" ? OF_CLUSTER.test(name) : name === "host" || name === "powerPrice";
 }
 
-/** Whether a scenario describes a service beside its tables. */
-const describesService = ({ has }: Context): boolean => has(...DESIGN_KEYS, ...DEMAND_KEYS);
-
 const NEVER_FOR_TABLES =
   /^(\$schema|title|description|x-.*|expect|experiment|drill|stack|slo|needs$|needs\.today)(\.|$)/;
 /** The keys that no inventory has. */
@@ -172,7 +180,7 @@ function appliesToInventory({ path }: StatedKey, context: Context): boolean {
   const { job, has, flags } = context;
   const field = findPathOutsideNeeds(path) ?? path;
   if (NEVER_FOR_TABLES.test(path)) return false;
-  if (describesService(context) && (OF_EITHER.test(path) || OF_ONE_CLUSTER.test(field))) return false;
+  if (context.describesService && (OF_EITHER.test(path) || OF_ONE_CLUSTER.test(field))) return false;
   // A recovery names the inputs that it has no use for.
   if (job === "plan" && (has("needs.survive", "tables.tiers") || "survive" in flags)) return true;
   if (OF_ONE_CLUSTER.test(field)) return false;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { parse, stringify } from "yaml";
-import { check, plan, ScenarioError, simulate } from "../../../src/index.js";
+import { capacity, check, plan, ScenarioError, simulate } from "../../../src/index.js";
 import { parseYaml } from "../../../src/input/yaml/parseYaml.js";
 import { createTempFolder, runHasim, skipVariedDefaults } from "../runCli.js";
 import { TABLES } from "./questions.js";
@@ -217,16 +217,17 @@ describe("the same input", () => {
 
   it.each([
     "--demand 2400/s --capacity-per-node 500/s --growth 12%",
-    "--demand 2400/s --capacity-per-node 500/s --max-utilization 60% --zones 3",
+    "--demand 2400/s --capacity-per-node 500/s --max-utilization 60% --zones 3 --host price=$9k",
     "vms.csv --quotes quotes.csv --growth 20%",
     "vms.csv --host cores=4,memory=96GB,price=$5k --growth 60% --max-utilization 70%",
   ])("gets one size, also from the file of --out: %s", { tags: "deep" }, async (flags) => {
-    const { hasim } = createFolder();
+    const { hasim, read } = createFolder();
     const [first, again] = [
       await hasim(`capacity ${flags} --json --out c.yaml`),
       await hasim("capacity c.yaml --json"),
     ];
     expect(JSON.parse(again.stdout).purchase.hosts).toBe(JSON.parse(first.stdout).purchase.hosts);
+    expect(capacity(read("c.yaml")).purchase.hosts).toBe(JSON.parse(first.stdout).purchase.hosts);
     expect((await hasim("check c.yaml")).code).toBe(0);
   });
 

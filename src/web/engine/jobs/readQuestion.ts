@@ -7,7 +7,7 @@ import { parseYaml } from "../../../input/yaml/parseYaml.js";
 import { isObject, listEntries, unique } from "../../../kernel/collections.js";
 import { parseAndCompleteScenario } from "../../../scenario/parseScenario.js";
 import { parseScenarioYaml } from "../../../scenario/parseYamlWithinLimits.js";
-import { applyQuestion, findOverrideOfKey } from "../../../scenario/question/applyQuestion.js";
+import { applyQuestion, findOverrideOfKey, isOptionOfRun } from "../../../scenario/question/applyQuestion.js";
 import { isWithin } from "../../../scenario/question/flagsOfKeys.js";
 import type { Job } from "../../../scenario/question/keyUses.js";
 import { type SplitQuestion, splitQuestion } from "../../../scenario/question/splitQuestion.js";
@@ -209,9 +209,7 @@ function fillService(
 
 /** Writes the scenario that `hasim run` would evaluate. Returns undefined if there is no design. */
 function findDesign(text: string): string | undefined {
-  const applied = catchInputProblems(() =>
-    applyQuestion(text, FILE, "run", {}, ({ path }) => path !== "tables.inventory"),
-  );
+  const applied = catchInputProblems(() => applyQuestion(text, FILE, "run", {}, isOptionOfRun));
   if ("problems" in applied) return undefined;
   const { data } = parseAndCompleteScenario(applied.text, FILE, loadPresetCatalog(), applied.overrides);
   if (!["architecture", "stack", "drill"].some((key) => key in Object(data))) return undefined;
