@@ -52,7 +52,12 @@ describe("a doubt that changes the answer", () => {
     ["the number of disks", plan, "VM,vCPUs,RAM (GB),Disk size (GB),Disks\nerp,8,64,1000,8\nwww,2,8,60,1"],
     ["a count", ["capacity", ...HOST], `${VM},Antal\nerp,8,64,100,3\nwww,2,8,60,90`],
     ["a column for each group", tiered, GROUPED],
-    ["a column that a rule tests", tiered, GROUPED.replace("Tier", "Team"), TIERS.replace("1,,", "1,Team=1,")],
+    [
+      "a column that a rule tests",
+      tiered,
+      GROUPED.replace("Tier", "Team").replace(/^\d/gm, "team $&"),
+      TIERS.replace("1,,", "1,Team=team 1,"),
+    ],
     ["targets for each group", tiered, `${VM}\nerp,8,32,200\nsql,8,64,3000`, "System,RTO\nerp,4h\nsql,"],
     ["a second list", plan, `${VM},,${VM}\nerp,8,64,100,,sql,4,16,8000\nwww,2,8,60,,,,,`],
   ])("about %s is settled by either of its flags", { tags: "deep" }, async (_, args, vms, tiers?) => {

@@ -7,7 +7,7 @@ import type { TableReading } from "../tables/tableReading.js";
 import { countMachinesInName, describeOddNames } from "./machineRows.js";
 import type { VmRow } from "./vmRows.js";
 
-const MAX_NAMED_ROWS = 3;
+const MAX_NAMED_ROWS = 2;
 
 type Size = VmRow["emptySizes"][number];
 

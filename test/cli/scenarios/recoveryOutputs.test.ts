@@ -51,7 +51,7 @@ const CROWDED = {
   "vms.csv": [
     "Name,Tier,vCPUs,Memory (GB),Disk (GB)",
     ...range(60).map(
-      (i) => `${FORMULA}${i},${i < 55 ? `A tier with a long name ${i % 12}` : ""},2,8,${i % 9 ? 900 : ""}`,
+      (i) => `${FORMULA}${i},${i < 55 ? `A tier with a long name ${i % 12}` : ""},2,8,${i % 9 ? 900 : 0}`,
     ),
   ].join("\n"),
   "tiers.csv": [
@@ -69,7 +69,7 @@ it.each([
   [
     "a crowded plan with hosts",
     CROWDED,
-    ["--recovery-place", "cloud", "--platform", "proxmox", "--array-price", "$90k"],
+    ["--recovery-place", "cloud", "--platform", "proxmox", "--array-price", "$90k", "--columns", "keepEmpty=Tier"],
   ],
 ])("writes the runbook of %s, and a report of two pages", { tags: "rotating" }, async (_, files, flags = []) => {
   const folder = createTempFolder();
