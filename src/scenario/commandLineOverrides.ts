@@ -11,7 +11,7 @@ import { parseYaml } from "../input/yaml/parseYaml.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import { getCliFlagForField } from "./cliFlagForField.js";
 import { NODE_MTBF_PATH, replaceFailureModes } from "./nodeShorthand.js";
-import { getFlagOfOverride, SET_FLAG } from "./overrides/flaggedFields.js";
+import { getFlagOfOverride, REMOVED, SET_FLAG } from "./overrides/flaggedFields.js";
 import { scenarioSchema } from "./schema.js";
 
 /**
@@ -20,9 +20,6 @@ import { scenarioSchema } from "./schema.js";
  * `database.nodes`. The id of a default is accepted too: `failures.os.mtbf`.
  */
 export type ScenarioOverrides = Readonly<Record<string, string>>;
-
-/** The value of an override that removes a top-level key. No flag can have it. */
-export const REMOVED = "\0";
 
 /** Joins keys to the path of an override. A dot within a key is escaped with a backslash. */
 export const joinOverridePath = (keys: readonly string[]): string =>

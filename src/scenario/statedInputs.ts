@@ -1,8 +1,7 @@
 import { getPreferredKey } from "../input/document/synonyms.js";
 import { flag, forTerminal, type Message } from "../input/format/messages/message.js";
 import { isObject, listEntries } from "../kernel/collections.js";
-import { REMOVED } from "./commandLineOverrides.js";
-import { getFlagOfOverride, getFlagOfRespelled, SET_FLAG } from "./overrides/flaggedFields.js";
+import { getFlagOfOverride, getFlagOfRespelled, REMOVED, SET_FLAG } from "./overrides/flaggedFields.js";
 
 /** A field that the user has set, as opposed to a default. */
 export interface StatedInput {

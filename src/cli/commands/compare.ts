@@ -21,7 +21,8 @@ import { formatComparisonDetails } from "../../report/comparison/detailsText.js"
 import { formatResultsCsv } from "../../report/csv.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
-import { filterOverrides, REMOVED, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
 import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";

@@ -9,7 +9,7 @@ import { findFieldOfFlag } from "../../scenario/overrides/flaggedFields.js";
 import { applyQuestion, findOverrideOfKey, isOptionOfRun } from "../../scenario/question/applyQuestion.js";
 import { isWithin } from "../../scenario/question/flagsOfKeys.js";
 import type { Job } from "../../scenario/question/keyUses.js";
-import { type SplitQuestion, splitQuestion } from "../../scenario/question/splitQuestion.js";
+import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import type { StatedKey } from "../../scenario/question/statedKeys.js";
 import { findSubjectKind } from "../capacityFiles.js";
 import { type Command, takesOneScenario } from "../commandRegistry.js";
@@ -19,15 +19,12 @@ import { readInputText, selectPartOfScenario } from "../inputFiles.js";
 import type { ParsedArguments } from "../parseArguments.js";
 import { REPEATABLE } from "../terminal/normalizeArgs.js";
 import { listScenarios } from "../thirdPartyConfigDetection.js";
+import type { CommandInput } from "./commandInput.js";
 import type { SortedArguments } from "./tableArguments.js";
 import { describeNonTable, findNamedTables, hideOtherFiles, namesTables, resolveTablePath } from "./tablePaths.js";
 
 /** What a scenario adds to a command line. */
-export interface OpenQuestion {
-  /** The scenario, if the command was given exactly one. */
-  readonly scenario?: { readonly file: string; readonly text: string; readonly split: SplitQuestion };
-  /** The flags that the user gave, without defaults. */
-  readonly typed: Flags;
+export interface OpenQuestion extends CommandInput {
   /** The keys of the scenario that are flags of the command. */
   readonly args: readonly string[];
   /** The files, if they are not those on the command line. */

@@ -19,7 +19,7 @@ import { isSubstituted, readInputText, STDIN_PATH } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { peekDocument } from "../scenarioLoading.js";
-import type { OpenQuestion } from "./openQuestion.js";
+import type { CommandInput } from "./commandInput.js";
 import { namesTables, resolveTablePath } from "./tablePaths.js";
 
 /**
@@ -30,7 +30,7 @@ import { namesTables, resolveTablePath } from "./tablePaths.js";
 export async function prepareSaving(
   job: Job,
   flags: Flags,
-  question: OpenQuestion,
+  question: CommandInput,
   tables: CommandTables,
 ): Promise<() => void> {
   // Only `drill` writes its history.
@@ -53,7 +53,7 @@ export async function prepareSaving(
 export function composeQuestion(
   job: Job,
   flags: Flags,
-  { scenario, typed }: Pick<OpenQuestion, "scenario" | "typed">,
+  { scenario, typed }: CommandInput,
   table: "inventory" | "load" | undefined,
   target: string,
 ): string {
@@ -98,7 +98,7 @@ function listStatedFlags({ years, ...typed }: Flags, { sloFiles, slo, window, av
  * @param isRewritten true if the copy is not made from its text, and so needs all keys of the question.
  */
 function moveKeys(
-  { file, split }: NonNullable<OpenQuestion["scenario"]>,
+  { file, split }: NonNullable<CommandInput["scenario"]>,
   toPath: (file: string) => string,
   isRewritten: boolean,
 ): Record<string, unknown> {

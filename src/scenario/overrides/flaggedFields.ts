@@ -5,6 +5,9 @@ import { getCliFlagForField, POWER_PRICE_FIELD, REBOOT_TIME_FIELD } from "../cli
 /** The flag that sets any field. */
 export const SET_FLAG = "--set";
 
+/** The value of an override that removes a top-level key. No flag can have it. */
+export const REMOVED = "\0";
+
 /** By block, the keys that have a flag of their own. A test compares them with the flags of the commands. */
 const FLAGGED_KEYS: Readonly<Record<string, string>> = {
   "": `architecture nodes gpus zones siteCount regions standby fencing partitionClients state environment mtbf repair mttr repairContract crews

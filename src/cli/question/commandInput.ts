@@ -1,0 +1,10 @@
+import type { SplitQuestion } from "../../scenario/question/splitQuestion.js";
+import type { Flags } from "../flags/flagHelpers.js";
+
+/** What the user has stated for a command. */
+export interface CommandInput {
+  /** The scenario, if the command was given exactly one. */
+  readonly scenario?: { readonly file: string; readonly text: string; readonly split: SplitQuestion };
+  /** The flags on the command line, without defaults. */
+  readonly typed: Flags;
+}
