@@ -135,7 +135,7 @@ describe("unknown names", () => {
     ["run single --objectives.rto 5s", '--objectives.rto: unknown flag for hasim run; try "--rto"'],
     [
       "run single --fault kill",
-      '--fault: unknown flag for hasim run (it belongs to hasim drill); try "hasim run --help-all"',
+      '--fault: unknown flag for hasim run (it belongs to hasim drill); try "hasim drill single --fault kill"',
     ],
     [
       "run single --racks 3 --debug",
@@ -162,7 +162,7 @@ test("an error wraps on a terminal, without breaking its fix, and stays on one l
   try {
     const lines = (await hasim("run single --fault kill")).stderr.replace("\r\x1b[K", "").trimEnd().split("\n");
     expect(lines.map(({ length }) => length <= 60)).toEqual([true, true]);
-    expect(lines[1]).toContain('"hasim run --help-all"');
+    expect(lines[1]).toContain('"hasim drill single --fault kill"');
     expect(lines.map((line) => line.trim()).join(" ")).toBe(piped.trimEnd());
   } finally {
     Object.assign(process.stderr, { isTTY, columns });

@@ -112,6 +112,9 @@ export const COMPARE_FIELDS: readonly Field[] = fold(
   EXCHANGE_RATE,
   scope("cluster"),
 );
+/** The designs that are shown beside a scenario's own, if it lists none to compare. */
+export const BASELINE_ARCHITECTURES = "single,active-passive";
+
 export const COMPARE_EXAMPLE: Form = { arch: "n+1,active-passive,active-active", services: "5" };
 
 export const TODAY: Field = {

@@ -45,13 +45,15 @@ export function splitHostTarget(
     const [ofHost = "", ofSite = ""] = [form[name]?.trim(), form[site]?.trim()];
     return ofHost ? joinTargets(ofHost.includes("=") ? ofHost : `node=${ofHost}`, ofSite) : ofSite;
   };
+  // By itself, the second field is written without its class.
+  const isOfSecond = (at: string): boolean => isOfSite(at) || at.endsWith(`.${flagName}`);
   return [
-    { name, label, hint, path: path!, part: { flagName, getValue, hasPath: (at) => !isOfSite(at) } },
+    { name, label, hint, path: path!, part: { flagName, getValue, hasPath: (at) => !isOfSecond(at) } },
     {
       name: site,
       label: siteLabel,
       hint: "as in the tiers",
-      part: { flagName, getValue: () => undefined, hasPath: isOfSite },
+      part: { flagName, getValue: () => undefined, hasPath: isOfSecond },
     },
   ];
 }

@@ -33,6 +33,7 @@ export const capturePage = (): ShareLinkState =>
 /** Restores a state. If it has no playback, or that fails, Simulate plays `fallback`. */
 export const restorePage = (load: () => Promise<ShareLinkState>, fallback: PlaybackScenarioAndFaults): Promise<void> =>
   restoreSimulation(async () => {
+    const tabBefore = activeTab.peek();
     const state = await load();
     const { tab = "simulate", compare, decide, buy } = state;
     await whenParsed;
@@ -40,7 +41,8 @@ export const restorePage = (load: () => Promise<ShareLinkState>, fallback: Playb
       if (compare) restoreCompare(compare);
       if (decide) restoreDecide(decide);
       if (buy) restoreBuy(buy);
-      activeTab.value = tab;
+      // The user may have chosen a tab meanwhile.
+      if (activeTab.peek() === tabBefore) activeTab.value = tab;
       if ((tab === "decide" && decide?.hadFiles) || (tab === "buy" && buy?.hadFiles))
         userNoticeMessage.value =
           "This was made with files, which a link or a saved page never carries. Open them again, and restate any cluster or rule of a tier.";

@@ -16,6 +16,7 @@ import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import { SET_NAME_PREFIX } from "../../forms/defaultFields.js";
 import type { Field, Form } from "../../forms/field.js";
 import {
+  BASELINE_ARCHITECTURES,
   COMPARE_FIELDS,
   FLAGGED_DEFAULTS,
   INVENTORY_FIELDS,
@@ -151,7 +152,7 @@ export async function readQuestion(text: string, files: readonly TableFile[]): P
           "compare",
           [...compared.read, ...compared.flagged].filter(({ path }) => path !== "compare.architectures"),
         ),
-        arch: (architectures[0] ? architectures : unique(["single", "active-passive", ...today])).join(),
+        arch: (architectures[0] ? architectures : unique([...BASELINE_ARCHITECTURES.split(","), ...today])).join(),
       },
     }),
     ...(service && { service: service.form }),
