@@ -218,7 +218,7 @@ function withoutTemplates(data: unknown): unknown {
   return Object.fromEntries(Object.entries(data).filter(([key]) => !TEMPLATE_KEY.test(key)));
 }
 
-const TEMPLATE_KEY = /^(x-|\.)/;
+export const TEMPLATE_KEY = /^(x-|\.)/;
 
 const namesCache = new WeakMap<PresetCatalog, CanonicalSpellingsByField>();
 

@@ -1,10 +1,18 @@
 import type { SplitQuestion } from "../../scenario/question/splitQuestion.js";
 import type { Flags } from "../flags/flagHelpers.js";
 
+/** A table, and the flag that takes a table of its kind. */
+export interface FlaggedTable {
+  readonly file: string;
+  readonly flag: string;
+}
+
 /** What the user has stated for a command. */
 export interface CommandInput {
   /** The scenario, if the command was given exactly one. */
   readonly scenario?: { readonly file: string; readonly text: string; readonly split: SplitQuestion };
   /** The flags on the command line, without defaults. */
   readonly typed: Flags;
+  /** The tables on the command line that are for another job. */
+  readonly unusedTables?: readonly FlaggedTable[];
 }

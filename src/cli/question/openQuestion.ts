@@ -44,9 +44,11 @@ export async function openQuestion(
 ): Promise<OpenQuestion> {
   const typed = selectTypedFlags(parsed);
   const job = command.job ?? "run";
-  const describeUnused = (unused: readonly string[]): string | undefined =>
-    unused.length > 0 ? `Not used by hasim ${name}: ${joinWithAnd(unused)}.` : undefined;
-  const empty = { typed, args: [], flags: {}, note: describeUnused(unusedTables), explainProblems: keepProblems };
+  const describeUnused = (keys: readonly string[]): string | undefined => {
+    const unused = [...keys, ...unusedTables.map(({ file }) => file)];
+    return unused.length > 0 ? `Not used by hasim ${name}: ${joinWithAnd(unused)}.` : undefined;
+  };
+  const empty = { typed, unusedTables, args: [], flags: {}, note: describeUnused([]), explainProblems: keepProblems };
   if (command.readsWholeQuestion) return { ...empty, flags: { subject, typed } };
   const files = takesOneScenario(command) || job === "compare" ? await listScenarios(typed) : [];
   if (files.length === 0) return empty;
@@ -85,6 +87,7 @@ export async function openQuestion(
   return {
     scenario: { file, text, split },
     typed,
+    unusedTables,
     args: converted.flatMap(({ args }) => args ?? []),
     flags: {
       ...(first !== undefined && { scenario: first, files: others }),
@@ -92,7 +95,7 @@ export async function openQuestion(
       ...(split.keys.some((key) => namesTables(key) && !taken.includes(key)) &&
         taken.some(({ path }) => /^tables\.(columns|sheet)$/.test(path)) && { hasOtherTables: true }),
     },
-    note: describeUnused([...unused, ...unusedTables]),
+    note: describeUnused(unused),
     explainProblems: async (problems) =>
       (await hideOtherFiles(problems, tables, split)).map((problem) => {
         const key = converted.find((one) => isProblemOf(problem, one.key, one.args?.[0]))?.key;

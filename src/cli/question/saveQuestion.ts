@@ -53,7 +53,7 @@ export async function prepareSaving(
 export function composeQuestion(
   job: Job,
   flags: Flags,
-  { scenario, typed }: CommandInput,
+  { scenario, typed, unusedTables = [] }: CommandInput,
   table: "inventory" | "load" | undefined,
   target: string,
 ): string {
@@ -67,6 +67,7 @@ export function composeQuestion(
   const keys = scenario ? moveKeys(scenario, toPath, isImported) : {};
   if (table && !scenario?.split.flagged.some(({ path }) => path === `tables.${table}`))
     keys[`tables.${table}`] = unwrap(files.map(toPath));
+  for (const { file, flag } of unusedTables) keys[findKeyOfFlag("tables", flag)!] = toPath(file);
   const others: Record<string, unknown> = {};
   for (const [flag, value] of Object.entries(stated)) {
     const path = findKey(flag, stated, job, subject);

@@ -5,6 +5,7 @@ import { createInputError } from "../../input/diagnostics/inputError.js";
 import { type Command, takesOneScenario } from "../commandRegistry.js";
 import { isFolder, readInputBytes, TABLE_FILE } from "../inputFiles.js";
 import { isScenarioFile } from "../thirdPartyConfigDetection.js";
+import type { FlaggedTable } from "./commandInput.js";
 
 /** A command's arguments, with a flag for each table that needs one. */
 export interface SortedArguments {
@@ -12,7 +13,7 @@ export interface SortedArguments {
   /** The inventory or the history of load, if it is given beside a scenario. It is no longer in `argv`. */
   readonly subject: readonly string[];
   /** The tables that the command has no use for. */
-  readonly unused: readonly string[];
+  readonly unused: readonly FlaggedTable[];
 }
 
 /** @throws InputError if two tables are of a kind that the command takes once. */
@@ -52,7 +53,7 @@ export async function sortTableArguments(command: Command, argv: readonly string
       ...argv.filter((_, i) => i > 0 && !places.includes(i)),
     ],
     subject,
-    unused: flagged.filter((table) => !used.includes(table)).map(({ file }) => file),
+    unused: flagged.filter((table) => !used.includes(table)),
   };
 }
 

@@ -22,6 +22,8 @@ export function createUnknownKeyFinding(
   });
   const unsupported = explainUnsupportedKey?.(key, path);
   if (unsupported) return report(unsupported);
+  if (/^\w+=/.test(key) && path.length > 0)
+    return report("unknown key; inside {…}, put quotes around a value with a comma");
   const preferred = allowed.map(getPreferredKey);
   const known = [...new Set([...preferred, ...allowed])];
   const equivalent = known.filter((other) => foldCaseAndSeparators(other) === foldCaseAndSeparators(key));

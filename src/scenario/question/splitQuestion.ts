@@ -7,7 +7,7 @@ import { convertFlagNotation } from "../expandFlagNotations.js";
 import { parseScenarioYaml } from "../parseYamlWithinLimits.js";
 import { findPathInNeeds, findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
 import { chooseSubject, findKeyUses, type KeyUse, type Request, type Subject } from "./keyUses.js";
-import { checkQuestionKeys, listStatedKeys, type StatedKey } from "./statedKeys.js";
+import { checkQuestionKeys, findUnknownKeys, listStatedKeys, type StatedKey } from "./statedKeys.js";
 
 /** A scenario, divided for one job. */
 export interface SplitQuestion {
@@ -30,7 +30,7 @@ export interface SplitQuestion {
 
 /**
  * Divides a scenario into what a job parses, what it takes as flags, and what is for other jobs.
- * @throws InputError if a key of the question is unknown. The parser reports all other problems.
+ * @throws InputError if a key that the job does not parse is unknown. The parser reports all other problems.
  */
 export function splitQuestion(text: string, file: string, request: Request): SplitQuestion {
   const yaml = parseScenarioYaml(text, file);
@@ -45,8 +45,12 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
   );
   const select = (...uses: KeyUse[]) => keys.filter(({ use }) => uses.includes(use)).map(({ key }) => key);
   const [read, removed] = [select("read"), select("flag", "unused", "replaced")];
+  const isRemoved = ({ source }: StatedKey): boolean => removed.some((key) => key.source === source);
   // The parser would not see these in a key that is removed.
-  const problems = removed.length > 0 ? [...yaml.problems, ...checkQuestionKeys(stated, yaml)] : [];
+  const problems =
+    removed.length > 0
+      ? [...yaml.problems, ...checkQuestionKeys(stated, yaml), ...findUnknownKeys(stated.filter(isRemoved), yaml)]
+      : [];
   if (problems.length > 0) throw new InputError(problems);
   const flagged = dropOverruled(select("flag"), read, request);
   const isPlanning = request.job === "plan" || request.job === "capacity";

@@ -1,14 +1,18 @@
 import type { z } from "zod";
 import type { FieldPathSegment, Problem, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { createUnknownKeyFinding } from "../../input/diagnostics/unknownKeyFinding.js";
 import { zodIssuesToFindings } from "../../input/diagnostics/zodIssues.js";
+import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
-import { stepIntoSchemas } from "../../input/document/keyAliases.js";
+import { findSchemasAtPath, stepIntoSchemas } from "../../input/document/keyAliases.js";
 import { normalizeInputSpelling } from "../../input/document/normalizeSpelling.js";
 import type { ParsedYaml } from "../../input/yaml/parseYaml.js";
 import { isObject, listEntries } from "../../kernel/collections.js";
-import { joinOverridePath, withField } from "../commandLineOverrides.js";
+import { joinOverridePath, splitOverridePath, withField } from "../commandLineOverrides.js";
 import { convertFlagNotation } from "../expandFlagNotations.js";
+import { TEMPLATE_KEY } from "../parseNormalizedDocument.js";
 import { scenarioSchema } from "../schema.js";
+import { ARCHITECTURE_VOCABULARY } from "../vocabulary.js";
 import { findFlagOfKey, hasFlaggedKeys } from "./flagsOfKeys.js";
 import { QUESTION_FIELDS, questionSchema } from "./questionSchema.js";
 
@@ -107,5 +111,20 @@ export function checkQuestionKeys(stated: readonly StatedKey[], yaml: ParsedYaml
   return zodIssuesToFindings(issues).map((finding: ValidationFinding) => {
     const key = own.find(({ path }) => fold(finding.path.join(".")).startsWith(fold(path)));
     return yaml.locate({ ...finding, path: key?.source ?? finding.path });
+  });
+}
+
+/** Finds the keys that no job has. Without this check, a misspelled key would pass for one of another job. */
+export function findUnknownKeys(keys: readonly StatedKey[], yaml: ParsedYaml): Problem[] {
+  return keys.flatMap(({ path, source, isOfQuestion }) => {
+    const names = splitOverridePath(path);
+    const depth = names.findIndex((_, i) => findSchemasAtPath(scenarioSchema, names.slice(0, i + 1)).length === 0);
+    if (isOfQuestion || depth < 0 || names[0] === "defaults" || TEMPLATE_KEY.test(names[0]!)) return [];
+    const block = names.slice(0, depth);
+    const allowed = findSchemasAtPath(scenarioSchema, block)
+      .flatMap((schema) => getAcceptedInputShapes(schema).blocks)
+      .flatMap(({ shape }) => Object.keys(shape));
+    const finding = createUnknownKeyFinding(names[depth]!, block, allowed, ARCHITECTURE_VOCABULARY);
+    return yaml.locate({ ...finding, path: source });
   });
 }

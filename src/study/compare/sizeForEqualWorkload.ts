@@ -4,6 +4,7 @@ import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
 import { countNodesForLoad } from "../../cluster/workload/loadPeriods.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { countSafeNodes } from "../workload/loadHeadroom.js";
 import {
@@ -120,8 +121,11 @@ function withNodes(
     return findSizeForLoad(architecture, resolve) ?? attempt;
   // A value that is not a node count is an error for every architecture.
   if (!("problems" in attempt) || nodes === undefined || !/^[1-9]\d*$/.test(nodes)) return attempt;
-  const own = resolve({ architecture });
-  return attempt.problems.every(isAboutNodes) && !("problems" in own) ? own : attempt;
+  if (!attempt.problems.every(isAboutNodes)) return attempt;
+  const usual = resolve({ architecture });
+  // The scenario may state those nodes itself.
+  const own = "problems" in usual ? resolve({ architecture, nodes: REMOVED }) : usual;
+  return "problems" in own ? attempt : own;
 }
 
 /** Resolves an architecture whose default size is too small for the load. It is given its proper size later. */

@@ -59,6 +59,12 @@ describe("--save", () => {
     });
   });
 
+  it("keeps a table that is for another job", async () => {
+    const { hasim, read } = createFolder();
+    await hasim("capacity vms.csv quotes.csv tiers.csv --save q.yaml");
+    expect(parse(read("q.yaml")).tables).toEqual({ inventory: "vms.csv", quotes: "quotes.csv", tiers: "tiers.csv" });
+  });
+
   it.each([
     ["run q.yaml --save q.yaml", "is an input file"],
     ["capacity q.yaml --out q.yaml", "is an input file"],
@@ -95,6 +101,12 @@ describe("one file", () => {
     expect(listFigures(fromFile.stdout)).toEqual(listFigures(typed.stdout));
   });
 
+  it("gives its nodes only to the designs that can have them", async () => {
+    const { hasim } = createFolder({ "q.yaml": "architecture: active-passive\nnodes: 3" });
+    const { stdout } = await hasim("compare q.yaml --arch single,active-passive");
+    expect(stdout).toMatch(/single +1 .*active-passive +3 /s);
+  });
+
   it("gives way to flags", async () => {
     const { hasim } = createFolder({ "q.yaml": COMPANY });
     const { stdout } = await hasim("run q.yaml --nodes 2 --set objectives.rto=10m --json");
@@ -104,6 +116,9 @@ describe("one file", () => {
   it.each([
     ["capacity", "purchase: {growth: 10%}", "purchase: {growth: fast}", /^q.yaml:10:20 purchase.growth: "fast"/],
     ["run", "growth:", "grwoth:", /^q.yaml:10:12 purchase.grwoth: unknown key; try "growth"/],
+    ["run", "objectives:", "objective:", /^q.yaml:5:3 needs.objective: unknown key; try "objectives"/],
+    ["capacity", "data:", "dta:", /^q.yaml:6:3 needs.dta: unknown key; try "data"/],
+    ["drill", '"node=2m,site=4h"', "node=2m,site=4h", /^q.yaml:5:29 .* put quotes around/],
     ["run", "3TB", "3", /^q.yaml:6:16 needs.data.size: /],
     ["run", "$19k", "lots", /^q.yaml:8:18 prices.server: /],
     ["capacity", "vms.csv", "gone.csv", /^q.yaml:9:21 tables.inventory: there is no file gone.csv/],
