@@ -44,7 +44,7 @@ const size = z.object({
   hostDowntimePerYear: numberSchema.describe("The part of it from failures and maintenance of hosts and their zones."),
   maintenanceDowntimePerYear: numberSchema.describe("The part of that while a host is patched, which run leaves out."),
   downtimeCostPerYear,
-  meetsTarget: z.boolean().nullable().describe("Null without a target."),
+  meetsTarget: z.boolean().nullable().describe("Null without a target, or if a doubt about a table leaves it open."),
   paysAbovePerMinute: numberSchema
     .nullable()
     .describe(

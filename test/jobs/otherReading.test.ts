@@ -1,4 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { sumResources } from "../../src/importers/inventory/inventoryTotals.js";
+import { parseCapacityFile } from "../../src/index.js";
+import { sumBy } from "../../src/kernel/collections.js";
 import { answerInventoryPurchase } from "../../src/web/engine/jobs/buy.js";
 import { readTables } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
@@ -51,6 +54,7 @@ describe("a doubt that changes the answer", () => {
     ["a second disk", plan, `${VM},Storage (GB)\nerp,8,64,2500,2400\nwww,2,8,60,20`],
     ["the number of disks", plan, "VM,vCPUs,RAM (GB),Disk size (GB),Disks\nerp,8,64,1000,8\nwww,2,8,60,1"],
     ["a count", ["capacity", ...HOST], `${VM},Antal\nerp,8,64,100,3\nwww,2,8,60,90`],
+    ["a count with a sign", ["capacity", ...HOST], `${VM},HA\nerp,8,64,100,x3\nwww,2,8,60,x90`],
     ["a column for each group", tiered, GROUPED],
     [
       "a column that a rule tests",
@@ -66,9 +70,32 @@ describe("a doubt that changes the answer", () => {
     const settled = await Promise.all(
       listChoices(warnings[0]).map((choice) => ask([...args, "--columns", choice], vms, tiers)),
     );
-    expect(settled.map((one) => one.code)).toEqual([0, 0]);
-    const [demanding, plain] = settled.map((one) => one.purchase?.totalCost ?? one.disasterRecovery.costPerYear);
-    expect(demanding).toBeGreaterThan(plain);
+    expect(new Set(settled.map((one) => one.code))).toEqual(new Set([0]));
+    const costs = settled.map((one) => one.purchase?.totalCost ?? one.disasterRecovery.costPerYear);
+    expect(costs[0]).toBeGreaterThan(costs.at(-1));
+  });
+
+  it.each([
+    ["large counts", `${VM},Headcount\na,2,8,60,400\nb,4,16,80,650`, [1050, 13_600, 76_000]],
+    ["a count for each stage", `${VM},Prod,Test\na,2,8,60,10,4\nb,4,16,80,3,`, [17, 160, 1080]],
+    ["further memory", `${VM},Extra RAM (GB)\na,2,8,60,200`, [1, 208, 60]],
+    ["disks in some rows", `${VM},Redo\na,2,8,60,2000\nb,2,8,60,`, [2, 16, 2120]],
+    ["namesakes with other disks", `${VM}\nsql,2,8,60\nsql,2,8,500`, [2, 16, 560]],
+    ["an empty row", `${VM}\na,2,8,60\nb,,,`, [2, 16, 120]],
+  ])("about %s has the true totals in its other reading", async (_, text, [count, memory, disk]) => {
+    const { contents } = (await parseCapacityFile({ name: "vms.csv", bytes: Buffer.from(text) })).otherReading;
+    const totals = { count, memoryBytes: memory * 2 ** 30, storageBytes: disk * 2 ** 30 };
+    expect(sumResources(contents.clusters[0].workloads)).toMatchObject(totals);
+    expect(sumBy(contents.listedVms, (vm) => vm.count * vm.storageBytes)).toBe(totals.storageBytes);
+  });
+
+  it("passes no availability target, in a purchase or a simulation", { tags: "deep" }, async () => {
+    const vms = `${VM},Antal\nwww,2,8,60,90`;
+    for (const job of [["capacity", ...HOST], ["run"]]) {
+      const { code, assessment } = await ask([...job, "--availability", "99%"], vms);
+      expect([code, assessment.targets[0].verdict]).toEqual([1, "inconclusive"]);
+      expect((await ask([...job, "--availability", "99%", "--columns", "ignore=Antal"], vms)).code).toBe(0);
+    }
   });
 
   it.each([
@@ -138,13 +165,14 @@ it("says that it recovers the VMs that a column exempts", { tags: "deep" }, asyn
 
 it("reports each kind of problem in all tables once, with a count", async () => {
   const { code, stderr } = await runHasim(["plan", "vms.csv", "--tiers", "tiers.csv", ...SITE], {
-    "vms.csv": `${VM}\na,two,8,50\nb,three,lots,50\nc,four,8,50`,
+    "vms.csv": `${VM},RTO\na,two,8,50,4h\nb,three,#REF!,50,soon\nc,four,8,50,4h`,
     "tiers.csv": "Tier,RTO,RPO\nA,soon,1h",
   });
   expect(code).toBe(2);
   expect(stderr.trim().split("\n")).toEqual([
     expect.stringMatching(/^tiers.csv: row 2, column B/),
     expect.stringMatching(/^vms.csv: row 2, column B.* 2 more rows$/),
-    expect.stringMatching(/^vms.csv: row 3, column C/),
+    expect.stringMatching(/^vms.csv: row 3, column C.* formula/),
+    expect.stringMatching(/^vms.csv: row 3, column E/),
   ]);
 });

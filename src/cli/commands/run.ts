@@ -82,7 +82,8 @@ export function parseCommandInputs(flags: Record<string, unknown>) {
     () => validateOutputPathFlag(named, "csv", [".csv"]),
     () => parseChartAndReportFlags(named),
     async () => {
-      const history = readOutageHistoryFileFlag(flags);
+      // Without a history, `--columns` is for an inventory.
+      const history = readOutageHistoryFileFlag({ ...flags, columns: undefined });
       return history === undefined
         ? undefined
         : (await import("../outageHistoryLoading.js")).prepareModelVsHistoryComparison(history, flags);

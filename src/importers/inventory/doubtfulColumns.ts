@@ -1,7 +1,7 @@
 // Finds the columns of a list of VMs that may ask for more than was read.
 
-import { advice, say, toText } from "../../input/format/messages/message.js";
-import { sumBy } from "../../kernel/collections.js";
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { advice, forTerminal, say, toText } from "../../input/format/messages/message.js";
 import type { Candidate } from "../tables/assignRoles.js";
 import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
@@ -22,10 +22,10 @@ import { DISK_COUNT_PATTERNS, UNUSED_MACHINE_COLUMNS, VM_STORAGE, type VmTable }
 const OTHER_SIZE =
   /^(?:free|avail.*|unused|backups?|snapshots?|planned|proposed|recommended|future|new|target|rightsized|old|previous|growth|change|daily|monthly|traffic|transfer|bandwidth|limit|reserv.*|v?mem(?:ory)?(?:[mg]i?b)?|v?ram|gpu|video|heap|balloon.*|swapped|active|overhead|provisioned|unshared)$/;
 const OTHER_NUMBER =
-  /^(?:v?cpus?|v?cores?|threads?|sockets?|.*ids?|users?|sessions?|connections?|requests?|rps|qps|tps|[km]?w|watts?|[mg]bps|mbit|latency|ms|score|rank|order|wave|level|weight|rating|criticality|ratio|floor|slot|u|gen|generation|hw|licen[sc].*|pods?)$/;
+  /^(?:v?cpus?|v?cores?|threads?|sockets?|.*ids?|users?|sessions?|connections?|requests?|rps|qps|tps|[km]?w|watts?|[mg]bps|mbit|latency|ms|score|rank|order|wave|phase|batch|migration|impact|risk|level|weight|rating|criticality|ratio|floor|slot|u|gen|generation|hw|licen[sc].*|pods?)$/;
 
-/** Hardly any row stands for more machines. */
-const MAX_USUAL_COUNT = 200;
+/** Few rows stand for more machines than the first number, and none for more than the second. */
+const [MAX_USUAL_COUNT, MAX_PLAUSIBLE_COUNT] = [200, 5000];
 /** A larger number under "Disks" is their size. */
 const MAX_USUAL_DISKS = 32;
 
@@ -55,13 +55,27 @@ function mayBeSecondDisk(table: VmTable, { column, rank }: Candidate): boolean {
   return contradicts(readSizes(table, column), readSizes(table, storage));
 }
 
-/** Whether most values of a column, other than 0, are numbers that could count machines. */
-function holdsCounts(column: Column): boolean {
-  const values = listValues(column).filter((text) => text !== "0");
-  const isCount = (text: string): boolean =>
-    !isSizeInText(text) && Number(/^(?:x ?)?(\d+)(?:-\d+)?\+? ?\p{L}*$/iu.exec(text)?.[1]) <= MAX_USUAL_COUNT;
-  return 2 * values.filter(isCount).length > values.length;
+/** Whether the values of a column could count machines. Large numbers could only if every row has one. */
+function holdsCounts(table: VmTable, column: Column): boolean {
+  const toCount = (text: string): number => Number(/^(?:[x×] ?)?(\d+)(?:-\d+)?\+? ?\p{L}*$/iu.exec(text)?.[1]);
+  const counts = listValues(column).flatMap((text) => (text === "0" ? [] : toCount(text)));
+  const isPlausible = (count: number): boolean => count > 0 && count <= MAX_PLAUSIBLE_COUNT;
+  return (
+    2 * counts.filter((count) => count <= MAX_USUAL_COUNT).length > counts.length ||
+    table.rows.every((row) => isPlausible(toCount(table.readText(row, column))))
+  );
 }
+
+const FURTHER = /^(?:extra|additional|added|addon|further|more|plus|zusätzlich.*)$/;
+
+/** Finds the size that a column such as "Extra RAM" adds to. */
+const findIncreasedSize = (table: VmTable, column: Column): "memory" | "cores" | undefined =>
+  (["memory", "cores"] as const).find(
+    (role) =>
+      table.columns[role] &&
+      hasWord(column, FURTHER) &&
+      table.candidates[role].some((one) => one.column.index === column.index),
+  );
 
 /** Finds the role with which an unused column would ask for more. */
 function findDemandingRole(table: VmTable, column: Column): keyof typeof MEANINGS | undefined {
@@ -69,7 +83,8 @@ function findDemandingRole(table: VmTable, column: Column): keyof typeof MEANING
   const values = listValues(column);
   const rival = table.candidates.storage.find((one) => one.column.index === column.index && !isPart(one));
   if (rival) return mayBeSecondDisk(table, rival) ? "extraStorage" : undefined;
-  if (table.explained.has(column.index)) return undefined;
+  const increased = findIncreasedSize(table, column);
+  if (increased || table.explained.has(column.index)) return increased;
   if (matchesAny(column, DISK_COUNT_PATTERNS) && !holdsSizes(column) && column.isNumeric) {
     if (values.some((text) => Number(text) > MAX_USUAL_DISKS)) return "extraStorage";
     const mayBeOfOne = /disksize|perdisk|each/.test(storage?.key ?? "") && !/total|used/.test(storage!.key);
@@ -85,8 +100,9 @@ function findDemandingRole(table: VmTable, column: Column): keyof typeof MEANING
     findTimeUnit(column) !== undefined ||
     findCurrency(`${column.header} ${values[0]}`) !== undefined;
   if (isOther || !holdsAmounts(table, column)) return undefined;
-  const isAboutDisks = /disk|drive|vol|lun|stor|size|data|share|rdm/.test(column.key);
-  if (holdsCounts(column) && !count && !isAboutDisks) return "count";
+  const isAboutDisks = /disk|drive|vol|lun|stor|data|share|rdm/.test(column.key);
+  // As a count, a number asks for more than as the size of a disk.
+  if ((!count || table.isChosen("count")) && !isAboutDisks && holdsCounts(table, column)) return "count";
   return 2 * values.filter((text) => /^[\d.,' ]+$/.test(text)).length > values.length ? "extraStorage" : undefined;
 }
 
@@ -94,28 +110,33 @@ const MEANINGS = {
   extraStorage: "holds further disks",
   count: "counts the VMs of each row",
   diskCount: "multiplies the size of a disk",
+  memory: "holds further memory",
+  cores: "holds further CPUs",
 };
 
-/** Doubts the unused columns that may hold further disks or a count, and warns of each. */
+/** Doubts the unused columns that may hold a count or add to a size, and warns of each. */
 export function doubtUnusedColumns(table: VmTable, reading: TableReading): void {
-  const unused = table.header.filter((column) => !table.findUse(column));
-  const found = unused.flatMap((column) => {
-    const role = findDemandingRole(table, column);
-    return role ? { column, role } : [];
-  });
-  // Of several counts, the last one is read, and so that must be the largest.
-  const weigh = ({ column, role }: (typeof found)[number]): number =>
-    role === "count" ? sumBy(column.sample, (cell) => Number(cell) || 1) : 0;
-  for (const { column, role } of found.toSorted((a, b) => weigh(a) - weigh(b))) {
+  for (const column of table.header) {
+    const role = !table.findUse(column) && findDemandingRole(table, column);
+    if (!role) continue;
     const name = table.identify(column);
-    const remedy = advice`. To count ${nameColumns([column])}, use ${columnChoice(role, name)}; to leave it out, use ${columnChoice(IGNORED_ROLE, name)}`;
+    // A further column of a size is added only if the first is named too.
+    const first = (role === "memory" || role === "cores") && !table.isChosen(role) && table.columns[role];
+    const choices = [...(first ? [table.identify(first)] : []), name].map((one) => ({ role, name: one }));
+    const accept = joinMessages(
+      choices.map((one) => columnChoice(role, one.name)),
+      forTerminal(" ", " and "),
+    );
+    const mayBeDisks = role === "count" && column.sample.some((cell) => Number(cell) > MAX_USUAL_DISKS);
+    const asDisks = mayBeDisks ? say`; if it holds disks, use ${columnChoice("extraStorage", name)}` : "";
+    const remedy = advice`. To count ${nameColumns([column])}, use ${accept}${asDisks}; to leave it out, use ${columnChoice(IGNORED_ROLE, name)}`;
     const warning = say`${table.describeColumn(column)} was not used${remedy}.`;
     table.explained.add(column.index);
     table.warnings.push(warning);
     reading.doubts.push({
       condition: `${table.mentionColumn(column)} ${MEANINGS[role]}`,
       remedy,
-      choice: { role, name },
+      choices,
       warning: toText(warning),
     });
   }
@@ -130,10 +151,12 @@ const REMARKS = /note|comment|remark|descr|bemerk|purpose/;
 export function doubtGroupColumns(table: VmTable, rows: readonly SheetRow[], reading: TableReading): void {
   const { cluster, datacenter, vcenter, tier } = table.columns;
   const ofRecovery = [tier, ...table.candidates.tier.map(({ column }) => column), ...listTargetColumns(table)];
+  const amounts = reading.doubts.flatMap(({ choices = [] }) => choices).filter(({ role }) => role in MEANINGS);
   for (const column of table.header) {
     const isAmong = (some: readonly (Column | undefined)[]): boolean => some.some((one) => one?.index === column.index);
     const isPlace = isAmong([cluster, datacenter, vcenter]);
-    const mayBeTested = !table.findUse(column) && !holdsSizes(column) && column.key !== "" && !REMARKS.test(column.key);
+    const isAmount = holdsSizes(column) || amounts.some(({ name }) => name === table.identify(column));
+    const mayBeTested = !table.findUse(column) && !isAmount && column.key !== "" && !REMARKS.test(column.key);
     const matters: Doubt["matters"] = isAmong(ofRecovery) ? "recovery" : { column: column.header };
     const doubt = (isPlace || mayBeTested || matters === "recovery") && doubtEmptyCells(table, column, rows);
     if (doubt) reading.doubts.push(isPlace ? doubt : { ...doubt, matters });

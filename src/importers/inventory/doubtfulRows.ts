@@ -33,12 +33,14 @@ function settleEmptySizes(vms: readonly VmRow[], reading: TableReading): readonl
   reading.doubts.push({
     condition: `the missing sizes of ${nameRows(unsized)} equal the largest in the list`,
     remedy: ". Fill in each size, with 0 for no disk, or remove the row",
-    matters: "hosts",
   });
   if (!reading.isDemanding) return vms;
   return vms.map((vm) => {
     const sizes = Object.fromEntries(listEmpty(vm).map((size) => [size, assume(vm, size)]));
-    return listEmpty(vm)[0] ? { ...vm, workload: { ...vm.workload, ...sizes }, whyLeftOut: false } : vm;
+    if (!listEmpty(vm)[0]) return vm;
+    const { hasUnreadDisk: _, ...listed } = vm.listed;
+    const workload = { ...vm.workload, ...sizes };
+    return { ...vm, workload, listed: { ...listed, storageBytes: workload.storageBytes }, whyLeftOut: false };
   });
 }
 

@@ -10,7 +10,14 @@ import type { TableReading } from "../tables/tableReading.js";
 import { warnOfImplausibleSizes } from "./implausibleSizes.js";
 import type { InventoryHost } from "./inventoryTypes.js";
 import { type HOST_COLUMNS, HOST_MEMORY, HOST_STORAGE, MAX_CORES } from "./machineColumns.js";
-import { createSizeOfOneReader, MAX_COUNT, type MachineRow, readPlacement, selectMachineRows } from "./machineRows.js";
+import {
+  createCountReader,
+  createSizeOfOneReader,
+  MAX_COUNT,
+  type MachineRow,
+  readPlacement,
+  selectMachineRows,
+} from "./machineRows.js";
 import { OFF, settleStates, UNAVAILABLE, YES } from "./machineStates.js";
 
 export type HostTable = Table<keyof typeof HOST_COLUMNS>;
@@ -98,7 +105,7 @@ export function readHostRows(table: HostTable, isVmware: boolean, reading: Table
       label: name,
       isNamed: true,
       machine,
-      count: table.collect(() => table.readCount(row, columns.count, MAX_CORES)) ?? 1,
+      count: table.collect(() => createCountReader(table, MAX_CORES)(row)) ?? 1,
       isIdle: YES.test(table.readText(row, columns.maintenance)) || OFF.test(state) || UNAVAILABLE.test(state),
       usedMemoryBytes: memoryUse && memoryUse * memoryBytes,
       vms: read("vms", MAX_COUNT),

@@ -3,7 +3,7 @@
 import { catchUnparsable } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { advice, say } from "../../input/format/messages/message.js";
-import { unique } from "../../kernel/collections.js";
+import { keepDistinct, unique } from "../../kernel/collections.js";
 import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { contradicts, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
@@ -44,6 +44,13 @@ export const readPlacement = (table: MachineTable, row: SheetRow, host: string):
   vcenter: table.readText(row, table.columns.vcenter),
 });
 
+/** Creates the reader of the number of machines in a row. Several columns that the user has named, as for each stage, add up. */
+export function createCountReader(table: MachineTable, max = MAX_COUNT): NumberReader {
+  const chosen = table.chosen.flatMap(({ role, column }) => (role === "count" ? column : []));
+  const columns = chosen[1] ? keepDistinct(chosen, ({ index }) => `${index}`) : [table.columns.count];
+  return addReaders(columns.map((column) => (row) => table.readCount(row, column, max)));
+}
+
 const TOTALS = { cores: "totalCores", memory: "totalMemory", storage: "totalStorage" } as const;
 
 /**
@@ -62,8 +69,8 @@ export function createSizeOfOneReader(
   if (parts.length > 1) return addReaders(unique(parts.map(({ column }) => column)).map(createReader));
   const total = columns[TOTALS[size]];
   const isChosen = chosen.some(({ role }) => role === TOTALS[size]);
-  const readCount = (row: SheetRow): number =>
-    Number(catchUnparsable(() => table.readCount(row, columns.count, MAX_COUNT))) || 1;
+  const readStated = createCountReader(table);
+  const readCount = (row: SheetRow): number => Number(catchUnparsable(() => readStated(row))) || 1;
   const column = isChosen ? total : settleTotal(table, size, readCount, createReader);
   const read = createReader(column);
   if (!(column && /total|(?<!con)sum/.test(column.key)) && !isChosen) return read;
@@ -144,8 +151,8 @@ export function selectMachineRows(
   });
   const kept = dropTotals(table, rows, names, read, reading);
   const { count } = table.columns;
-  const uncounted =
-    count && kept.find((row) => catchUnparsable(() => table.readQuantity(row, count, true)) === undefined);
+  const readCount = createCountReader(table);
+  const uncounted = count && kept.find((row) => catchUnparsable(() => readCount(row)) === undefined);
   if (uncounted)
     table.warnings.push(
       `${table.describeRow(uncounted)} has no number under ${quoteValueForMessage(count.header)}. Such rows count once.`,

@@ -5,9 +5,9 @@ import * as shared from "./machineColumns.js";
 
 const PER_HOST = "(costs?|price|fees?|contract)?((per)?(host|node|server|unit))?";
 const PER_PART = "(per)?(core|socket|cpu)(and)?";
-const PERIOD = "((per|for)?(\\d*(y|yrs?|years?|mo|months?)|yearly|monthly|annual|pa))";
+const PERIOD = "((per|for)?(\\d*(y|yrs?|years?|mo|months?|quarters?)|yearly|monthly|quarterly|annual|pa))";
 const CURRENCY = "((in)?(k|thousands?|000s?)?(t?eur|usd|eur|gbp|chf|cad|aud|jpy|inr|sek|nok|dkk|pln|kr)?)";
-const EVERY = "(annual|yearly|monthly|\\d+(y|yr|year))";
+const EVERY = "(annual|yearly|monthly|quarterly|\\d+(y|yr|year))";
 /** A price for each core or socket must state its period, since such licenses are also sold once. */
 const recurring = (name: string): string =>
   [

@@ -1,7 +1,7 @@
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import type { Money } from "../../input/units/money.js";
 import { parseMoney } from "../../input/units/money.js";
-import { HOUR, YEAR } from "../../input/units/timeConstants.js";
+import { DAY, HOUR, YEAR } from "../../input/units/timeConstants.js";
 import type { Column } from "../tables/columns.js";
 import { NO_VALUE, nameColumns } from "../tables/columns.js";
 import { describeUnclearCurrency, findCurrency, findMoneyScale, SHARED_SIGN } from "../tables/moneyHeaders.js";
@@ -101,7 +101,17 @@ const dropAside = (text: string): string =>
 const RENTAL_PERIOD =
   /(?:\/ ?|\b(?:per|an?) )(h|hr|hour|mo|mth|month|quarter|y|yr|year|annum)\b|\b(hourly|monthly|quarterly|yearly|annual(?:ly)?)\b/i;
 /** By the first letter of such a period. */
-const PERIODS_PER_YEAR: Readonly<Record<string, number>> = { h: YEAR / HOUR, m: 12, q: 4, y: 1, a: 1 };
+const PERIODS_PER_YEAR: Readonly<Record<string, number>> = {
+  h: YEAR / HOUR,
+  d: YEAR / DAY,
+  w: YEAR / DAY / 7,
+  m: 12,
+  q: 4,
+  y: 1,
+  a: 1,
+};
+/** The period of a recurring cost, as in "3 years". */
+const PERIOD = /(\d+)?\s*(y|mo|quarter|week|dai?l?y|hour)/i;
 
 /** Finds how often in a year a price is paid, if a text says that it is a rent. */
 function findPeriodsPerYear(text: string): number | undefined {
@@ -157,10 +167,10 @@ export function createMoneyReader(table: QuoteTable): MoneyReader {
     const scale = [written, `$${written}`]
       .map(parseMoney)
       .flatMap((one) => ("value" in one ? one.value.amount : []))[0];
-    const [, count = 1, word] = /(\d+)?\s*(y|mo)/i.exec(period ?? column.key.replace(/annual|yearly/, "")) ?? [];
+    const [, count = 1, word] = PERIOD.exec(period ?? column.key.replace(/annual|yearly/, "")) ?? [];
     if ((!isShare && !scale) || (period !== undefined && !(price && word)))
       throw table.reject(row, column, `is not an amount such as ${price ? "$1200/y" : "$34000 or 34k"}; correct it`);
-    const years = price ? Number(count) / (word?.toLowerCase() === "mo" ? 12 : 1) : 1;
+    const years = price ? Number(count) / PERIODS_PER_YEAR[(word ?? "y")[0]!.toLowerCase()]! : 1;
     return {
       amount: (quantity.number * (isShare ? price.amount / 100 : scale! > 1 ? scale! : ofHeader)) / (years || 1),
       currency,

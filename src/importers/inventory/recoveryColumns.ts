@@ -3,8 +3,10 @@
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { advice, type Message, say } from "../../input/format/messages/message.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { getOrCompute } from "../../kernel/memoize.js";
 import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import { type Column, hasWord } from "../tables/columns.js";
+import { describeFurtherRows } from "../tables/rowFindings.js";
 import { getFileName } from "../tables/sheetChoices.js";
 import type { SheetRow } from "../tables/sheets.js";
 import {
@@ -29,18 +31,19 @@ export function readRecoveryColumns(
 ): { readonly source: VmSource; readonly targets: readonly (RecoveryTargets & RansomwareTargets)[] } {
   const { columns, sheet } = table;
   const readers = createTargetReaders(table);
-  const errors = new Map<TargetKind, UnparsableFileError>();
+  const errors = new Map<TargetKind, UnparsableFileError[]>();
   const read = (row: SheetRow, kind: TargetKind): number | undefined => {
     const time = catchUnparsable(() => readers[kind](row));
     if (!(time instanceof UnparsableFileError)) return time;
-    if (!errors.has(kind)) errors.set(kind, time);
+    getOrCompute(errors, kind, () => []).push(time);
+    table.addProblem(time, { isFatal: false });
     return undefined;
   };
   const stated = listTargetColumns(table).filter(({ sample }) => sample.length > 0);
   const targets = stated[0] ? rows.map((row) => collectTargets((kind) => read(row, kind))) : [];
-  const unread = [...errors].map(([kind, { problem }]) => ({
+  const unread = [...errors].map(([kind, [first, ...others]]) => ({
     kinds: [kind],
-    text: `${kind === "rto" || kind === "rpo" ? "An" : "A"} ${TARGET_LABELS[kind]} in ${getFileName(sheet)} could not be read, in ${problem.message}`,
+    text: `${kind === "rto" || kind === "rpo" ? "An" : "A"} ${TARGET_LABELS[kind]} in ${getFileName(sheet)} could not be read, in ${first!.problem.message}${others[0] ? `. ${describeFurtherRows(others.length)}` : ""}`,
   }));
   const tiers = table.isChosen("tier") ? [{ column: columns.tier!, match: "exact" as const }] : table.candidates.tier;
   for (const { column } of table.candidates.tier) table.explained.add(column.index);

@@ -176,10 +176,10 @@ function groupContinuations(vms: readonly VmRow[]): Group<VmRow>[] {
   return groups;
 }
 
-/** Whether one table has rows of a VM that nothing at all tells apart, not even a merged cell. */
-const hasCopies = (same: Group<VmRow>): boolean =>
+/** Whether one table has rows of a VM that neither the name of a disk nor a merged cell shows to be its disks. */
+const mayBeSeveralVms = (same: Group<VmRow>): boolean =>
   [...groupBy(same, ({ table }) => table).values()].some(
-    (rows) => rows.every(({ row }) => !row.merged) && selectDisks(rows).length < rows.length,
+    (rows) => rows.every(({ row }) => !row.merged) && unique(rows.map(readDiskLabels)).length < rows.length,
   );
 
 /**
@@ -194,8 +194,8 @@ export function mergeRepeatedVms(all: readonly VmRow[], reading: TableReading, i
     count,
   });
   const repeats = groupRepeats(vms, describe, "VM", reading);
-  const copied = new Set(repeats.filter((same) => !isExport && !same[0].whyLeftOut && hasCopies(same)));
-  const groups = reading.isDemanding ? repeats.filter((same) => !copied.has(same)) : repeats;
+  const doubtful = new Set(repeats.filter((same) => !isExport && !same[0].whyLeftOut && mayBeSeveralVms(same)));
+  const groups = reading.isDemanding ? repeats.filter((same) => !doubtful.has(same)) : repeats;
   const disks = new Map(groups.map((same) => [same, selectDisks(same)]));
   const byReading = groupBy([...continued, ...groups], (same) => (disks.get(same) ?? same).length > 1);
   for (const [areAdded, same] of byReading) {
@@ -203,12 +203,12 @@ export function mergeRepeatedVms(all: readonly VmRow[], reading: TableReading, i
     const ofDisks = storage ? `, with ${nameColumns([storage])} ${areAdded ? "added up" : "counted once"}` : "";
     const warning = `${describeRepeats(same, "VM")}. Such rows count as one VM${ofDisks}. ${RENAME}`;
     reading.rowWarnings.push(warning);
-    const [first, other] = same.filter((group) => copied.has(group));
+    const [first, other] = same.filter((group) => doubtful.has(group));
     if (first)
       reading.doubts.push({
-        condition: `the equal rows of ${quoteValueForMessage(first[0].label)}${other ? " and others" : ""} in ${first[0].table.describePlace()} are different VMs`,
-        remedy: ". Remove the rows that repeat a VM, and give the others different names",
-        ...(same.every((group) => copied.has(group)) && { warning }),
+        condition: `the rows of ${quoteValueForMessage(first[0].label)}${other ? " and others" : ""} in ${first[0].table.describePlace()} are different VMs`,
+        remedy: ". Give different VMs different names, and each VM one row with the sum of its disks",
+        ...(same.every((group) => doubtful.has(group)) && { warning }),
       });
   }
   return replaceGroups(vms, groups, (same) => mergeVms(same, disks.get(same)!));

@@ -64,7 +64,7 @@ export function splitSideBySideLists(table: VmTable, reading: TableReading): VmT
     reading.doubts.push({
       condition: `the second list in ${table.describePlace()}, ${place}, has further VMs`,
       remedy,
-      choice: { role: APPEND_ROLE, name },
+      choices: [{ role: APPEND_ROLE, name }],
       warning: toText(warning),
     });
   }

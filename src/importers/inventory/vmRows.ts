@@ -16,7 +16,14 @@ import {
 import { warnOfImplausibleSizes } from "./implausibleSizes.js";
 import type { InventoryWorkload, LeftOutItems, ListedVm } from "./inventoryTypes.js";
 import { MAX_CORES, VM_MEMORY, VM_STORAGE, type VmTable } from "./machineColumns.js";
-import { createSizeOfOneReader, MAX_COUNT, type MachineRow, readPlacement, selectMachineRows } from "./machineRows.js";
+import {
+  createCountReader,
+  createSizeOfOneReader,
+  MAX_COUNT,
+  type MachineRow,
+  readPlacement,
+  selectMachineRows,
+} from "./machineRows.js";
 import { OFF, settleStates, YES } from "./machineStates.js";
 import { readRecoveryColumns } from "./recoveryColumns.js";
 import { findCoreFactor, settleVmSizes } from "./vmSizeColumns.js";
@@ -69,6 +76,7 @@ export function readVmRows(
     return cpus && cpus * (table.readNumber(row, factor, MAX_CORES) || 1);
   };
   const readMemory = createSizeOfOneReader(table, rows, "memory", createMemoryReader);
+  const readCount = createCountReader(table);
   const unread = new Set<SheetRow>();
   const readStorage = createSizeOfOneReader(table, rows, "storage", (column) =>
     createDiskReader(table, column, unit, unread),
@@ -92,7 +100,7 @@ export function readVmRows(
     const disks = table.collect(() => table.readCount(row, columns.diskCount, MAX_CORES)) || 1;
     const vm = {
       name: (name && label) || `row ${row.line}`,
-      count: table.collect(() => table.readCount(row, columns.count, MAX_COUNT)) ?? 1,
+      count: table.collect(() => readCount(row)) ?? 1,
       cores: cores ?? 0,
       memoryBytes: memoryBytes ?? 0,
       gpus: table.collect(() => readGpus(table, row)) ?? 0,

@@ -55,11 +55,13 @@ export interface Term {
 }
 
 const TERM = /^([^\d.,-]{0,4}?) ?(?:(\d+) ?[x×*] ?)?([\d.,].*)$/i;
+/** The sign of a count such as `x6`. */
+const LONE_FACTOR = /^[x×] ?(?!86$|64$)(?=\d+$)/i;
 const LATE_FACTOR = /(?<=[a-z)])(?<!pcie|gen ?\d) \(?[x×*] ?(?!86\b|64\b)(\d+)\b\)?|(?<=[gt]b)[x×*](\d+)\b/i;
 
 /** Takes the factor out of `2 x 4 TB` or `4 TB x 2`. Returns undefined for a text without a number. */
 export function parseTerm(text: string): Term | undefined {
-  const [, before = "", early, amount] = TERM.exec(text) ?? [];
+  const [, before = "", early, amount] = TERM.exec(text.replace(LONE_FACTOR, "")) ?? [];
   if (amount === undefined) return undefined;
   const [late = "", spaced, attached] = (!early && LATE_FACTOR.exec(amount)) || [];
   const factor = early ?? spaced ?? attached;

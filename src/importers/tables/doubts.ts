@@ -16,11 +16,11 @@ export interface Doubt {
   /** How to settle it either way: a sentence with the period before it, and without its own. */
   readonly remedy: Message;
   /** What makes the reader take the condition for true. Absent if only an edit of the table can. */
-  readonly choice?: ColumnChoice;
+  readonly choices?: readonly ColumnChoice[];
   /** The table's warning about it, which an answer that has judged the doubt leaves out. */
   readonly warning?: string;
-  /** Present if it matters only to hosts, only to a recovery, or only to a rule that tests this column. */
-  readonly matters?: "hosts" | "recovery" | { readonly column: string };
+  /** Present if it matters only to a recovery, or only to a rule that tests this column. */
+  readonly matters?: "recovery" | { readonly column: string };
 }
 
 /** The doubts about a table, and what it holds if all of them are true. */

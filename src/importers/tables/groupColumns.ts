@@ -26,6 +26,6 @@ export function doubtEmptyCells(table: Table<string>, column: Column, members: r
   return {
     condition: `the empty cells of ${table.mentionColumn(column)} repeat the value above them`,
     remedy: advice`. To fill ${nameColumns([column])} down, use ${columnChoice(FILL_DOWN_ROLE, name)}; to leave its cells empty, use ${columnChoice(KEEP_EMPTY_ROLE, name)}`,
-    choice: { role: FILL_DOWN_ROLE, name },
+    choices: [{ role: FILL_DOWN_ROLE, name }],
   };
 }

@@ -1,4 +1,8 @@
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { getOrCompute } from "../../kernel/memoize.js";
+
+export const describeFurtherRows = (count: number): string =>
+  `The same goes for ${formatCountWithNoun(count, "more row")}`;
 
 /** Keeps the first example of each kind of finding in a table, and counts the rows that have it. */
 export class RowFindings<Example> {

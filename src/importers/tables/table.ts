@@ -4,7 +4,7 @@ import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/co
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { advice, flag, type Message, say, toText } from "../../input/format/messages/message.js";
 import { getProblemMessage } from "../../input/format/messages/problemText.js";
-import { formatCountWithNoun, listSome } from "../../input/format/wordingHelpers.js";
+import { listSome } from "../../input/format/wordingHelpers.js";
 import { normalizeQuantityText, parseLeadingNumber } from "../../input/units/parseNumber.js";
 import { sum, sumBy, unique } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
@@ -16,7 +16,7 @@ import type { ChosenColumn, Column } from "./columns.js";
 import { formatColumnIndex, isNumericCell, NO_VALUE, nameColumns, readHeader, splitWords } from "./columns.js";
 import { AMBIGUOUS_NUMBER, describeAmbiguity, findDecimalMark } from "./decimalMarks.js";
 import { fillDown } from "./fillDown.js";
-import { RowFindings } from "./rowFindings.js";
+import { describeFurtherRows, RowFindings } from "./rowFindings.js";
 import { getFileName } from "./sheetChoices.js";
 import type { Sheet, SheetRow } from "./sheets.js";
 import { joinUnitColumns } from "./unitColumns.js";
@@ -35,6 +35,7 @@ const MAX_BYTES = 2 ** 60;
 const SIZE_UNIT = /^([kmgtp]?)(?:(i?)(?:b|o|bytes?|)|(?:ilo|ega|iga|era|eta)bytes?|igs?)$/i;
 /** The parts of a size may differ from its rounded total by this share. */
 const ROUNDING = 0.05;
+const FORMULA_ERROR = /^#[\w/]+[!?]$/;
 const PLAIN_NUMBER = /^\d+(?:\.(?!\d{3}$)\d+)?$/;
 
 /** A comment, a sentence by itself, or a heading that is merged across columns. */
@@ -56,8 +57,6 @@ function listEntries(sheet: Sheet, header: SheetRow): Entries {
   const rows = filled.filter((row) => !isRemark(row));
   return { rows: joinUnitColumns(header, rows), remarks: filled.length - rows.length };
 }
-
-const describeFurtherRows = (count: number): string => `The same goes for ${formatCountWithNoun(count, "more row")}`;
 
 type Entries = Pick<Table<string>, "rows" | "remarks">;
 
@@ -82,6 +81,7 @@ export class Table<Role extends string> {
   readonly lowerEnds = new Set<string>();
   private readonly rowWarnings = new RowFindings<Message>();
   private readonly problems = new RowFindings<UnparsableFileError>();
+  private readonly minorProblems = new RowFindings<UnparsableFileError>();
   private isOnTrial = false;
 
   constructor(
@@ -169,17 +169,22 @@ export class Table<Role extends string> {
     return undefined;
   }
 
-  /** Keeps an error for `throwProblems`. Those of one column that differ only in their values are of one kind. */
-  addProblem(error: UnparsableFileError): void {
+  /**
+   * Keeps an error for `throwProblems`. Those of one column that differ only in their values are of one kind.
+   * One that is not fatal is thrown only along with others.
+   */
+  addProblem(error: UnparsableFileError, { isFatal = true } = {}): void {
     const { line = 0, columnIndex, message = error.message } = error.cell ?? {};
     const kind = message.replace(/"(?:[^"\\]|\\.)*"|\S*\d\S*/g, "");
-    this.problems.add(`${columnIndex} ${kind}`, line, () => error);
+    (isFatal ? this.problems : this.minorProblems).add(`${columnIndex} ${kind}`, line, () => error);
   }
 
   /** @throws UnparsableFileError with an example of each kind of problem that `collect` has met, if there is any. */
   throwProblems(): void {
+    const fatal = this.problems.list();
+    if (!fatal[0]) return;
     const findColumn = ({ example }: { example: UnparsableFileError }): number => example.cell?.columnIndex ?? -1;
-    const found = this.problems.list().sort((a, b) => findColumn(a) - findColumn(b));
+    const found = [...fatal, ...this.minorProblems.list()].sort((a, b) => findColumn(a) - findColumn(b));
     const [first, ...others] = found.map(({ example, more }) => {
       if (more === 0) return example;
       const message = say`${getProblemMessage(example.problem)}. ${describeFurtherRows(more)}`;
@@ -312,7 +317,10 @@ export class Table<Role extends string> {
   private parseQuantity(row: SheetRow, column: Column, text: string, isWhole: boolean): Quantity {
     const { before = "", factor, amount: digits = "" } = parseTerm(text) ?? {};
     const parsed = parseLeadingNumber(digits, true);
-    if (!parsed) throw this.reject(row, column, "is not a number of 0 or more; correct it, or leave the cell empty");
+    if (!parsed) {
+      const problem = FORMULA_ERROR.test(text) ? "is the error of a formula" : "is not a number of 0 or more";
+      throw this.reject(row, column, `${problem}; correct it, or leave the cell empty`);
+    }
     const [ambiguous, mark] = AMBIGUOUS_NUMBER.exec(digits) ?? [];
     const isSmallUnit = /^[km](?:i?b|i)\b/i.test(parsed.rest) || (isWhole && !/^(?:k|m|[gt]i?b?)\b/i.test(parsed.rest));
     const decimal =
@@ -397,7 +405,11 @@ export class Table<Role extends string> {
   /** Creates a function that reads a row's size in bytes. The unit may be in the cell or in the header. */
   createSizeReader(column: Column | undefined, rules: SizeRules, defaultUnit = ""): NumberReader {
     let unit = column?.unit || defaultUnit;
-    const reject = (row: SheetRow) => this.reject(row, column!, "is not a size such as 16 GB or 16384 MiB; correct it");
+    const reject = (row: SheetRow) => {
+      const hasParts = /[gt]i?b.*[/|].*\d ?[gt]/i.test(this.readText(row, column));
+      const fix = hasParts ? "write one size, or join those that add up with +" : "correct it";
+      return this.reject(row, column!, `is not a size such as 16 GB or 16384 MiB; ${fix}`);
+    };
     /** @param ofLast the unit at the end of a sum, which its other parts take if the header has none. */
     const toBytes = (row: SheetRow, { number, before, after }: Quantity, ofLast = ""): number => {
       if (number === 0) return 0;

@@ -35,7 +35,7 @@ export class TableReading {
   } {
     const { doubts, choices, sheets, isDemanding } = this;
     if (isDemanding || !doubts[0]) return {};
-    const assumed = choices.extend(doubts.flatMap(({ choice }) => choice ?? []));
+    const assumed = choices.extend(doubts.flatMap((doubt) => doubt.choices ?? []));
     const contents = catchUnparsable(() => read(new TableReading(assumed, new SheetChoices(sheets.names), true)));
     const isRead = contents !== undefined && !(contents instanceof UnparsableFileError);
     return { otherReading: { doubts, ...(isRead && { contents }) } };

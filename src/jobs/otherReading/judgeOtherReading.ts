@@ -50,7 +50,7 @@ export function judgeOtherReading<Given extends Outcome>(
   const doesMatter = ({ matters }: Doubt): boolean =>
     typeof matters === "object"
       ? Boolean(recovery && tiers && testsColumn(tiers, matters.column))
-      : matters === undefined || { hosts, recovery }[matters] !== undefined;
+      : matters === undefined || recovery !== undefined;
   const [ofVms = [], ofTiers = []] = [inventory, tiers].map((one) => one?.otherReading?.doubts.filter(doesMatter));
   const doubts = [...ofVms, ...ofTiers];
   if (!doubts[0]) return outcome;

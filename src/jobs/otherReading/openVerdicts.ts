@@ -1,6 +1,7 @@
 // Turns the passes that the other reading of a table puts in question into inconclusive verdicts.
 
 import { type FailureTableRow, findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
+import { type AssessedTarget, type Assessment, withoutMetTargets } from "../../results/assessmentSchema.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
@@ -32,14 +33,22 @@ const openRow = (row: FailureTableRow): FailureTableRow => ({
 
 const openPurchase = (purchase: PurchasePlan): PurchasePlan => ({
   ...purchase,
+  sizes: purchase.sizes.map((size) => ({ ...size, meetsTarget: size.meetsTarget ? null : size.meetsTarget })),
   designs: purchase.designs!.map((design) => ({ ...open(design), failureTable: design.failureTable.map(openRow) })),
 });
 
-const openClusters = <Hosts extends Pick<InventoryCapacityResult, "clusters" | "failureTable">>(
+function openAssessment(assessment: Assessment): Assessment {
+  const explain = (target: AssessedTarget): AssessedTarget =>
+    target.verdict === "met" ? { ...target, got: "it depends on how the tables are read" } : target;
+  return withoutMetTargets({ ...assessment, targets: assessment.targets.map(explain) });
+}
+
+const openClusters = <Hosts extends Pick<InventoryCapacityResult, "clusters" | "failureTable" | "assessment">>(
   hosts: Hosts,
 ): Hosts => ({
   ...hosts,
   clusters: hosts.clusters.map((one) => (one.purchase ? { ...one, purchase: openPurchase(one.purchase) } : one)),
+  ...(hosts.assessment && { assessment: openAssessment(hosts.assessment) }),
   ...(hosts.failureTable && { failureTable: hosts.failureTable.map(openRow) }),
 });
 

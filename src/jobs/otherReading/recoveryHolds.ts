@@ -1,11 +1,15 @@
+import { RECOVERY_STRATEGIES } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 
 /** A link that no RPO depends on is enough while the changes take at most this share of it. */
 const MAX_LINK_USE = 0.8;
 
+const BY_PROTECTION: readonly string[] = [...RECOVERY_STRATEGIES, "stretched", "multi-site"];
+
+/** It is 0 for a restore, and rises with the protection. */
 const rankStrategy = ({ strategy }: RecoveredTier): number =>
-  strategy === "restore" ? 0 : strategy === "pilot-light" ? 1 : 2;
+  BY_PROTECTION.indexOf(strategy) - BY_PROTECTION.indexOf("restore");
 
 /** A tier of a plan, and the tier that some of its systems have in the plan for another reading. */
 interface TierPair {

@@ -29,7 +29,7 @@ const formatMemory = (bytes: number, round: (count: number) => number): string =
  * @param overcommit the vCPUs that a core carries.
  */
 export function inventoryToSystem(
-  { file, format, warnings }: Inventory,
+  { file, format, warnings, otherReading }: Inventory,
   clusters: readonly InventoryCluster[],
   overcommit: number,
 ): ImportedSystem {
@@ -64,13 +64,25 @@ export function inventoryToSystem(
     ...(clusters.some(({ workloads }) => workloads.some(({ gpus }) => gpus > 0)) ? ["GPUs."] : []),
     ...warnings,
   ];
+  const doubted = otherReading && mayAskForMore(otherReading.contents, clusters) ? ["further VMs"] : [];
   return {
     files: [{ file, format }],
     services,
     omissions: omissions.map((text) => ({ at, text })),
-    ...{ unmodeled: [], entryPoints: [], backgroundWork: [], scenarioFields: [], unknownNames: [] },
+    unmodeled: doubted.map((name) => ({ name, at, summary: "what the table may also list", fields: {} })),
+    entryPoints: doubted.map((name) => ({ name, at, basis: { kind: "uncalled" }, origin: "a doubt about the table" })),
+    ...{ backgroundWork: [], scenarioFields: [], unknownNames: [] },
     cloudEvidence: undefined,
   };
+}
+
+/** Whether the other reading of a table has more VMs in these clusters, or larger ones. Disks do not matter to a stack. */
+function mayAskForMore(other: Inventory | undefined, clusters: readonly InventoryCluster[]): boolean {
+  return clusters.some(({ name, workloads }) => {
+    const twin = other?.clusters.find((cluster) => cluster.name === name);
+    const [read, most] = [sumResources(workloads), twin && sumResources(twin.workloads)];
+    return !most || (["count", "cores", "memoryBytes"] as const).some((size) => most[size] > read[size]);
+  });
 }
 
 function buildPool(cluster: InventoryCluster, at: ImportedPool["at"], overcommit: number): ImportedPool {

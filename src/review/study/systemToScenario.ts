@@ -3,6 +3,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { CommentedYamlField } from "../../input/yaml/commentedYaml.js";
 import type { ConfigImportSummary, ImportResult } from "../../results/configImportAndReviewSchemas.js";
 import { bypassUnmodeledServices, listNeededUnmodeledServices } from "../inference/modeledSystem.js";
+import type { ImportedService } from "../model/importedService.js";
 import { formatDistinctNames } from "../model/listHelpers.js";
 import type { ImportedSystem } from "../repository/importSystem.js";
 import { toStandaloneService } from "../scenario/pooledServices.js";
@@ -41,6 +42,8 @@ export function buildImportSummaryAndScenario(...args: Parameters<typeof draftSc
   return { ...summary, scenario: formatServicesAsScenario(...draft) };
 }
 
+const isVm = ({ pool, design }: ImportedService): boolean => pool !== undefined && design === undefined;
+
 /**
  * Summarizes an imported system and decides what its scenario holds.
  * @param isCluster whether the command needs a single cluster. Otherwise a repository's only cluster becomes a stack if
@@ -52,7 +55,8 @@ export function draftScenario(
   isCluster = false,
 ): { readonly summary: ConfigImportSummary; readonly draft: ScenarioDraft } {
   const { files, omissions } = system;
-  const staysCluster = isCluster || (system.services.length === 1 && !("repository" in system));
+  const staysCluster =
+    isCluster || (system.services.length === 1 && !isVm(system.services[0]!) && !("repository" in system));
   const hasTargets =
     system.slo ||
     system.scenarioFields.some(({ path }) => path[0] === "objectives") ||

@@ -241,6 +241,17 @@ describe("an export", () => {
 });
 
 describe("a table of quotes", () => {
+  it.each([
+    ["Support per quarter", "300"],
+    ["Quarterly support", "300"],
+    ["Support", "$100 per month"],
+    ["Support", "$300/quarter"],
+    ["Support (3 years)", "3600"],
+  ])("converts %s of %s to a year", async (header, cell) => {
+    const [quote] = await parseQuotesFile(toFile(`Model,Cores,RAM (GB),Price,${header}\nbig,32,512,$20000,${cell}`));
+    expect(quote.supportPerYear.amount).toBe(1200);
+  });
+
   it("reads the same hosts in American and in European notation", async () => {
     const american =
       'Model,Cores,RAM,Storage,Price,Power,Support (3 years)\nbig,2x32,1TB,8 x 3.84TB,"$34,500",0.8 kW,"6,000"';
