@@ -31,7 +31,7 @@ import { type Block, type Inline, muted, paragraph } from "../format/document.js
 import { capitalize, formatTargetName } from "../format/labels.js";
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { buildColumnTable } from "../format/tableColumns.js";
-import { markVerdict } from "../format/verdictBlocks.js";
+import { markVerdict, nameByLostPlace } from "../format/verdictBlocks.js";
 import { describeGuessedSiteLoss } from "../run/assumedRates.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
 import { buildSloSections } from "../sloSections.js";
@@ -147,7 +147,7 @@ function formatVerdict(design: ComparedDesign): Inline {
   const worst = getOverallVerdict(design);
   if (worst === "none") return muted("–");
   const names = unique(
-    design.objectives.filter(({ verdict }) => verdict === worst).map(({ name }) => formatTargetName(name)),
+    design.objectives.filter(({ verdict }) => verdict === worst).map((one) => formatTargetName(nameByLostPlace(one))),
   );
   return [markVerdict(worst), worst === "met" ? "" : ` ${listSome(names, MAX_NAMED_TARGETS)}`];
 }

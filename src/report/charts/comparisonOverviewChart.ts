@@ -159,7 +159,10 @@ function createPanel(
     objective !== undefined,
   );
   const values = figures.map((figure, i) => {
-    const objectives = designs[i]!.objectives.filter(({ name }) => name.split(" ")[0] === objective);
+    const showsSite = withSite || figure?.wider !== undefined;
+    const objectives = designs[i]!.objectives.filter(
+      ({ name, lostPlace }) => name.split(" ")[0] === objective && (showsSite || !lostPlace),
+    );
     const verdict = getOverallVerdict({ objectives });
     return {
       row: rows[i]!,
