@@ -22,6 +22,15 @@ const browserModules = {
   },
 };
 
+/** csv-stringify needs Buffer only for options that hasim does not pass, so its build for browsers, with a polyfill, is not needed. */
+const withoutBufferForWriting = {
+  name: "without Buffer for writing",
+  transform: {
+    filter: { id: /node_modules.csv-stringify.lib/, code: "Buffer." },
+    handler: (code) => `const Buffer = { isBuffer: () => false, from: (bytes) => Uint8Array.from(bytes) };\n${code}`,
+  },
+};
+
 /** In the engine, stands in for Vega and Vega-Lite, which `chartLibraries.ts` gives only to the worker that draws. */
 const sharedChartLibraries = {
   name: "shared chart libraries",
@@ -42,11 +51,14 @@ const withoutUnusedTransforms = {
   load: { filter: { id: /noTransforms$/ }, handler: () => "export {};" },
 };
 
-/** Leaves out Vega's map projections. */
-const withoutProjections = {
-  name: "without projections",
-  resolveId: { filter: { id: /^vega-projection$/ }, handler: () => "\0noProjections" },
-  load: { filter: { id: /noProjections$/ }, handler: () => "export const projection = undefined;" },
+/** Leaves out what Vega needs only for maps: projections, spherical geometry and TopoJSON. */
+const withoutMaps = {
+  name: "without maps",
+  resolveId: { filter: { id: /^(vega-projection|d3-geo|topojson-client)$/ }, handler: () => "\0noMaps" },
+  load: {
+    filter: { id: /noMaps$/ },
+    handler: () => "export let projection, geoArea, geoBounds, geoCentroid, feature, mesh;",
+  },
 };
 
 /** Empties the descriptions in hasim's schemas, which only the manual, `hasim schema` and `hasim models` show. */
@@ -54,21 +66,19 @@ const withoutSchemaDescriptions = {
   name: "without schema descriptions",
   transform: {
     filter: { code: ".describe(" },
-    handler: (code) => code.replace(/\.describe\(\s*"(?:[^"\\]|\\.)*\.",?\s*\)/g, '.describe("")'),
+    handler: (code) => code.replace(/\.describe\(\s*(?:"(?:[^"\\]|\\.)*\."|`[^`]*\.`),?\s*\)/g, '.describe("")'),
   },
 };
 
 /** Bundles a classic browser script. Adds the folders of the bundled packages to `packages`. */
 async function bundleScript(input, define, packages, plugins = []) {
   const { rolldown } = await import("rolldown");
-  // Their builds for Node need Buffer.
-  const resolve = {
-    alias: { "csv-parse/sync": "csv-parse/browser/esm/sync", "csv-stringify/sync": "csv-stringify/browser/esm/sync" },
-  };
+  // Its build for Node needs Buffer.
+  const resolve = { alias: { "csv-parse/sync": "csv-parse/browser/esm/sync" } };
   const options = {
     platform: "browser",
     resolve,
-    plugins: [browserModules, ...plugins],
+    plugins: [browserModules, withoutBufferForWriting, ...plugins],
     checks: { pluginTimings: false },
   };
   const bundle = await rolldown({ input, transform: { define }, ...options });
@@ -125,10 +135,7 @@ export async function buildPage() {
   const [view, engine, chartLibraries] = await Promise.all([
     bundleScript("dist/web/main.js", define, packages),
     bundleScript("dist/web/engine/worker.js", define, packages, [sharedChartLibraries, withoutSchemaDescriptions]),
-    bundleScript("dist/web/engine/charts/chartLibraries.js", define, packages, [
-      withoutUnusedTransforms,
-      withoutProjections,
-    ]),
+    bundleScript("dist/web/engine/charts/chartLibraries.js", define, packages, [withoutUnusedTransforms, withoutMaps]),
   ]);
   const style = bundleStyles();
   const hash = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
