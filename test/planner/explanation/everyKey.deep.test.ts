@@ -11,6 +11,7 @@ import { listDroppedPlanInputs } from "../../../src/planner/request/droppedReque
 import { chooseExternalOutageSources } from "../../../src/planner/request/environment/assumedHostingEnvironment.js";
 import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { extractPlanRequirements } from "../../../src/planner/request/planRequirements.js";
+import { QUESTION_FIELDS } from "../../../src/scenario/question/questionSchema.js";
 import { runHasim } from "../../cli/runCli.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
@@ -192,8 +193,12 @@ const baseline = evaluateAll(parse(REQUEST));
 it("every key of a scenario and of its needs has an extreme value here", async () => {
   const { properties } = JSON.parse((await runHasim(["schema"])).stdout);
   const keys = [...Object.keys(properties), ...Object.keys(properties.needs.properties).map((key) => `needs.${key}`)];
-  const tried = [...NO_INPUT, ...Object.keys(EXTREME)];
+  const tried = [...NO_INPUT, ...Object.keys(QUESTION_FIELDS), ...Object.keys(EXTREME)];
   expect(keys.filter((key) => !tried.some((tested) => `${tested}.`.startsWith(`${key}.`)))).toEqual([]);
+});
+
+it.each(Object.keys(QUESTION_FIELDS))("%s must be taken as flags before a plan, and is never ignored by it", (key) => {
+  expect(evaluateAll({ ...parse(REQUEST), [key]: {} }).problems).toMatchObject([{ path: key }]);
 });
 
 it.each(Object.entries(EXTREME))(
