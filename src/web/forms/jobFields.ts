@@ -5,6 +5,7 @@ import { parseMoneyRate } from "../../input/units/money.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
 import type { Field, Form } from "./field.js";
+import type { FormName } from "./sharedFields.js";
 import { splitHostTarget, splitTarget } from "./siteTargets.js";
 
 const getValue = <Value>(parsed: QuantityParseResult<Value>): Value | undefined =>
@@ -356,3 +357,11 @@ export const FLAGGED_DEFAULTS: readonly Field[] = [
   { name: "horizon", label: "Plan ahead for" },
   { name: "order-every", label: "Group orders by" },
 ];
+
+export const FIELDS_OF_FORMS: Readonly<Record<FormName, readonly Field[]>> = {
+  compare: [ARCHITECTURES_FIELD, ...WORK_FIELDS, ...COMPARE_FIELDS],
+  service: SERVICE_FIELDS,
+  site: SITE_FIELDS,
+  inventory: INVENTORY_FIELDS,
+  load: LOAD_FIELDS,
+};

@@ -14,17 +14,8 @@ import { type SplitQuestion, splitQuestion } from "../../../scenario/question/sp
 import type { StatedKey } from "../../../scenario/question/statedKeys.js";
 import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import { SET_NAME_PREFIX } from "../../forms/defaultFields.js";
-import type { Field, Form } from "../../forms/field.js";
-import {
-  BASELINE_ARCHITECTURES,
-  COMPARE_FIELDS,
-  FLAGGED_DEFAULTS,
-  INVENTORY_FIELDS,
-  LOAD_FIELDS,
-  SERVICE_FIELDS,
-  SITE_FIELDS,
-  WORK_FIELDS,
-} from "../../forms/jobFields.js";
+import type { Form } from "../../forms/field.js";
+import { BASELINE_ARCHITECTURES, FIELDS_OF_FORMS, FLAGGED_DEFAULTS, SERVICE_FIELDS } from "../../forms/jobFields.js";
 import { type FormName, selectShared } from "../../forms/sharedFields.js";
 import { separateSiteTargets } from "../../forms/siteTargets.js";
 import type { TableFile } from "./readTables.js";
@@ -48,13 +39,6 @@ export interface FilledTabs {
 }
 
 const FILE = "question.yaml";
-const FIELDS: Readonly<Record<FormName, readonly Field[]>> = {
-  compare: [...WORK_FIELDS, ...COMPARE_FIELDS],
-  service: SERVICE_FIELDS,
-  site: SITE_FIELDS,
-  inventory: INVENTORY_FIELDS,
-  load: LOAD_FIELDS,
-};
 
 /** The fields that are not named after their flag. */
 const FIELD_NAMES: Readonly<Record<string, string>> = {
@@ -94,9 +78,9 @@ function fillField(key: StatedKey, form: FormName): Form | undefined {
   if (flag === "host" && form !== "compare" && form !== "service" && (isOfQuestion || form !== "load"))
     return { models: values.join("; ") };
   const name = FIELD_NAMES[flag] ?? flag;
-  const field = [...FIELDS[form], ...FLAGGED_DEFAULTS].find((one) => one.name === name);
+  const field = [...FIELDS_OF_FORMS[form], ...FLAGGED_DEFAULTS].find((one) => one.name === name);
   const text = name === "prices" && values[0] === "own-hardware" ? "" : values.join();
-  const isOption = field && !field.path && !FIELDS[form].includes(field);
+  const isOption = field && !field.path && !FIELDS_OF_FORMS[form].includes(field);
   const fits = field?.whenOn ? text === field.whenOn : !isOption || !["compare", "service"].includes(form);
   return field && fits ? { [name]: form === "site" && name === "survive" && text === "site" ? "" : text } : undefined;
 }
@@ -164,6 +148,9 @@ export async function readQuestion(text: string, files: readonly TableFile[]): P
       load: fillAll("load", split("capacity", has("tables.load") ? {} : { demand: "" })),
     }),
   };
+  // The page knows a column only by its header.
+  if (getValues("tables.columns").some((text) => /=\s*\d+\s*(,|$)/.test(text)))
+    unused.push("tables.columns (by number)");
   const tables = keys.filter(({ path }) => /^tables\.(inventory|load|quotes|tiers|restores)$/.test(path));
   const shared = keys.filter(({ isOfQuestion }) => !isOfQuestion).map((key) => fillField(key, "service"));
   return {

@@ -6,15 +6,7 @@ import { findKeyOfFlag, findPathInNeeds } from "../../../scenario/question/flags
 import { writeQuestion } from "../../../scenario/question/writeQuestion.js";
 import { withStatedDefaults } from "../../forms/defaultFields.js";
 import { type Field, type Form, listEntered, splitModels, toFlag } from "../../forms/field.js";
-import {
-  ARCHITECTURES_FIELD,
-  COMPARE_FIELDS,
-  INVENTORY_FIELDS,
-  LOAD_FIELDS,
-  SERVICE_FIELDS,
-  SITE_FIELDS,
-  WORK_FIELDS,
-} from "../../forms/jobFields.js";
+import { FIELDS_OF_FORMS } from "../../forms/jobFields.js";
 import { type FormName, SHARED_NAMES, selectShared } from "../../forms/sharedFields.js";
 import { parseScenarioUnvalidated } from "../parseScenarioText.js";
 import { readOverrides } from "./readOverrides.js";
@@ -38,14 +30,6 @@ export interface PageQuestion {
   readonly keys: Readonly<Record<string, unknown>>;
 }
 
-const FIELDS: Readonly<Record<FormName, readonly Field[]>> = {
-  compare: [ARCHITECTURES_FIELD, ...WORK_FIELDS, ...COMPARE_FIELDS],
-  service: SERVICE_FIELDS,
-  site: SITE_FIELDS,
-  inventory: INVENTORY_FIELDS,
-  load: LOAD_FIELDS,
-};
-
 type Changes = { overrides: Record<string, string>; keys: Record<string, unknown> };
 
 const toValue = (text: string): string | number => (String(Number(text)) === text ? Number(text) : text);
@@ -61,7 +45,7 @@ function findKey({ name, path }: Field, form: FormName): string | undefined {
 /** Converts the changed fields of a form. A blank one removes its key. */
 function readChanges({ name, form, changed }: EnteredForm, { overrides, keys }: Changes): void {
   const named = Object.fromEntries(changed.map((one) => [one, "x"]));
-  const all = withStatedDefaults(FIELDS[name], { ...form, ...named });
+  const all = withStatedDefaults(FIELDS_OF_FORMS[name], { ...form, ...named });
   const flags = all.filter((field) => changed.includes(field.name)).map(toFlag);
   const fields = all.filter((field) =>
     toFlag(field) === "--set" ? changed.includes(field.name) : flags.includes(toFlag(field)),
