@@ -25,14 +25,15 @@ export async function runCommand(
   name: CommandName,
   argv: readonly string[],
   queue: string | undefined,
+  askedAs: CommandName = name,
 ): Promise<number> {
   const command = await loadCommand(name);
   const sorted = await sortTableArguments(command, argv);
   const typed = await readFlags(name, command, sorted.argv);
   const other = command.delegateTo?.(typed.flags);
-  if (other) return runCommand(other, [other, ...argv.slice(1)], queue);
+  if (other) return runCommand(other, [other, ...argv.slice(1)], queue, name);
   if (typed.problems.length === 0) rejectFileAfterJsonFlag(typed.flags, argv);
-  const question = await openQuestion(name, command, typed, sorted);
+  const question = { ...(await openQuestion(name, command, typed, sorted)), isPurchase: askedAs === "capacity" };
   try {
     const all = question.args.length > 0 ? await readFlags(name, command, addFlags(sorted.argv, question.args)) : typed;
     const flags = { ...all.flags, ...question.flags, ...(typed.flags.queue ? { queue: queue ?? "" } : {}) };

@@ -13,6 +13,8 @@ export interface CommandInput {
   readonly scenario?: { readonly file: string; readonly text: string; readonly split: SplitQuestion };
   /** The flags on the command line, without defaults. */
   readonly typed: Flags;
+  /** True if the user asked `capacity`, even where it has another command answer. */
+  readonly isPurchase?: boolean;
   /** The tables on the command line that are for another job. */
   readonly unusedTables?: readonly FlaggedTable[];
 }

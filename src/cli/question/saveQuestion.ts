@@ -53,7 +53,7 @@ export async function prepareSaving(
 export function composeQuestion(
   job: Job,
   flags: Flags,
-  { scenario, typed, unusedTables = [] }: CommandInput,
+  { scenario, typed, unusedTables = [], isPurchase }: CommandInput,
   table: "inventory" | "load" | undefined,
   target: string,
 ): string {
@@ -70,7 +70,9 @@ export function composeQuestion(
   for (const { file, flag } of unusedTables) keys[findKeyOfFlag("tables", flag)!] = toPath(file);
   const others: Record<string, unknown> = {};
   for (const [flag, value] of Object.entries(stated)) {
-    const path = findKey(flag, stated, job, subject);
+    // Under `purchase`, these make `capacity` pass a training job on to `plan` again.
+    const leadsToPlan = isPurchase && job === "plan" && (flag === "budget" || flag === "growth");
+    const path = leadsToPlan ? findKeyOfFlag("purchase", flag) : findKey(flag, stated, job, subject);
     if (path === undefined) others[flag] = value;
     else keys[path] = toValue(path, value, toPath);
   }

@@ -59,6 +59,12 @@ describe("--save", () => {
     });
   });
 
+  it.each(["--budget $30M/y", "--growth 20%"])("keeps %s for a purchase of GPUs", { tags: "deep" }, async (flag) => {
+    const { hasim } = createFolder();
+    const typed = await hasim(`capacity --gpus 64 ${flag} --save q.yaml`);
+    expect(await hasim("capacity q.yaml")).toMatchObject({ code: typed.code, stdout: typed.stdout, stderr: "" });
+  });
+
   it("keeps a table that is for another job", async () => {
     const { hasim, read } = createFolder();
     await hasim("capacity vms.csv quotes.csv tiers.csv --save q.yaml");

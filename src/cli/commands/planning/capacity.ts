@@ -8,6 +8,7 @@ import {
   unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
 import { sizeJob } from "../../../jobs/size.js";
+import { omitUndefined } from "../../../kernel/collections.js";
 import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
 import { formatCapacityAnswer } from "../../../report/answer/capacityAnswer.js";
 import { formatBillOfMaterialsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
@@ -96,7 +97,8 @@ export function delegateTo(flags: Flags): "run" | "plan" | undefined {
   const file = String(flags.scenario);
   const document = /\.ya?ml$/i.test(file) ? catchInputProblems(() => peekDocument(file)) : {};
   if ((flags.gpus === undefined && !("gpus" in document)) || statesLoad(document)) return undefined;
-  return (flags.budget ?? flags.growth) === undefined ? "run" : "plan";
+  const { budget, growth } = { ...Object(Object(document).purchase), ...omitUndefined(flags) };
+  return (budget ?? growth) === undefined ? "run" : "plan";
 }
 
 export const parseCommandInputs = (flags: Flags, tables: CommandTables) =>
