@@ -151,7 +151,7 @@ function createPanel(
   hasNames: boolean,
   chosen: number,
 ) {
-  const withSite = designs.some(preparesForSiteLoss);
+  const withSite = designs.some((one) => preparesForSiteLoss(one) || one.objectives.some(({ lostPlace }) => lostPlace));
   const figures = designs.map((design) => getFigure(design, withSite));
   const limits = unique(figures.flatMap((figure) => figure?.limit ?? []));
   const place = createScale(
@@ -159,10 +159,7 @@ function createPanel(
     objective !== undefined,
   );
   const values = figures.map((figure, i) => {
-    const showsSite = withSite || figure?.wider !== undefined;
-    const objectives = designs[i]!.objectives.filter(
-      ({ name, lostPlace }) => name.split(" ")[0] === objective && (showsSite || !lostPlace),
-    );
+    const objectives = designs[i]!.objectives.filter(({ name }) => name.split(" ")[0] === objective);
     const verdict = getOverallVerdict({ objectives });
     return {
       row: rows[i]!,

@@ -113,11 +113,11 @@ describe("one file", () => {
     expect(stdout).toMatch(/single +1 .*active-passive +3 /s);
   });
 
-  it("keeps a missed target for the site apart from the bar of a failed server", { tags: "deep" }, async () => {
+  it("shows the figure for the site beside a target that it misses", { tags: "deep" }, async () => {
     const { hasim, read } = createFolder({ "q.yaml": COMPANY });
     const { stdout } = await hasim("compare q.yaml --arch single,active-passive --chart c.svg");
     expect(stdout).toMatch(/active-passive .*✗ RTO \(site\)/);
-    expect(read("c.svg")).toMatch(/>✓ \d+s</);
+    expect(read("c.svg")).toMatch(/>✗ \d+s; site: /);
   });
 
   it("gives way to flags", async () => {
