@@ -2,6 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { posix, sep } from "node:path";
 import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { USUAL_DESIGNS } from "../dist/architectures/usualDesigns.js";
@@ -28,6 +29,13 @@ import { RULES } from "../dist/review/model/rules.js";
 import { getReactionCoverage } from "../dist/study/drill/unmodeledReactions.js";
 
 const here = new URL(".", import.meta.url);
+/** The text of each page, by its path from this folder. */
+const pages = new Map(
+  readdirSync(here, { recursive: true })
+    .filter((file) => file.endsWith(".md"))
+    .map((file) => file.replaceAll(sep, "/"))
+    .map((page) => [page, readFileSync(new URL(page, here), "utf8")]),
+);
 const hasim = (...args) =>
   execFileSync(process.execPath, [new URL("../dist/bin/hasim.js", here).pathname, ...args], {
     encoding: "utf8",
@@ -124,8 +132,23 @@ const isSection = (name) =>
   name in schema.properties &&
   [schema.properties[name], getEntrySchema(schema.properties[name])].some((form) => listObjects(form).length > 0);
 
+/** Finds the page that describes a section, which is the one that asks for the table of its fields. */
+function findSectionPage(name) {
+  const marker = new RegExp(`<!-- table: (fields|platformFields) ${name}(\\.\\*)? -->`);
+  const found = [...pages.keys()].filter((page) => marker.test(pages.get(page)));
+  if (found.length !== 1)
+    throw new Error(`one page in docs/reference/scenario/ must have <!-- table: fields ${name} -->, not ${found.length}`);
+  return found[0];
+}
+
 const formatTopLevelKey = (name) =>
-  isSection(name) ? `[${formatCode(name)}](#${name.toLowerCase()})` : formatCode(name);
+  isSection(name) ? `[${formatCode(name)}](/${findSectionPage(name)}#${name.toLowerCase()})` : formatCode(name);
+
+/** Tables link to pages from the top of this folder, as in `/reference/platforms.md#faults`. This makes such links relative to a page. */
+const makeLinksRelative = (text, page) =>
+  text.replace(/(?<=\]\()\/[^)#]+/g, (target) =>
+    target === `/${page}` ? "" : posix.relative(posix.dirname(`/${page}`), target),
+  );
 
 /** Returns the schema at a dotted path. `*` stands for a free name, as in `stack.services.*`. */
 const findSchema = (path) =>
@@ -160,10 +183,10 @@ function listFieldRows(subschema, path = "", ancestors = [joinKeys(subschema)]) 
 
 /** The fields of `platform` and `drill` whose schema differs between platforms. The platform reference lists them. */
 const PLATFORM_SPECIFIC_FIELDS = {
-  name: "The name of a [supported platform](platforms.md#faults-and-settings).",
-  platform: "The name of a [supported platform](platforms.md#faults-and-settings).",
-  settings: "The [platform's settings](platforms.md#faults-and-settings) that differ from its defaults. Optional.",
-  fault: "The [fault](platforms.md#faults) to inject into the primary (the leader or active node).",
+  name: "The name of a [supported platform](/reference/platforms.md#faults-and-settings).",
+  platform: "The name of a [supported platform](/reference/platforms.md#faults-and-settings).",
+  settings: "The [platform's settings](/reference/platforms.md#faults-and-settings) that differ from its defaults. Optional.",
+  fault: "The [fault](/reference/platforms.md#faults) to inject into the primary (the leader or active node).",
 };
 
 /** Returns the table rows of a section that has one variant for each platform. */
@@ -199,7 +222,6 @@ function describeDiskOutcome({ as, steps = [], source }) {
   return `${moves ? "failover" : "no failover"}${source ? "" : " (assumed)"}`;
 }
 
-/** The tables by name. A page asks for one with `<!-- table: NAME -->` or `<!-- table: NAME ARGUMENT -->`. */
 /** Builds a table with one row for all platforms that have the same cells. Platforms without cells are left out. */
 function tableByPlatform(heads, getCells) {
   const groups = new Map();
@@ -258,6 +280,7 @@ function describeVotes(name, defaults) {
   ];
 }
 
+/** The tables by name. A page asks for one with `<!-- table: NAME -->` or `<!-- table: NAME ARGUMENT -->`. */
 const tables = {
   keys: () => tabulateTopLevelKeys(false),
   sections: () => tabulateTopLevelKeys(true),
@@ -372,16 +395,14 @@ const tables = {
 };
 
 const stale = [];
-for (const name of readdirSync(here, { recursive: true }).filter((file) => file.endsWith(".md"))) {
-  const file = new URL(name, here);
-  const text = readFileSync(file, "utf8");
+for (const [page, text] of pages) {
   const fresh = text.replace(
     /(<!-- table: (\w+)(?: (\S+))? -->\n)[\s\S]*?(<!-- end -->)/g,
-    (_, begin, tableName, argument, end) => `${begin}${tables[tableName](argument)}\n${end}`,
+    (_, begin, tableName, argument, end) => `${begin}${makeLinksRelative(tables[tableName](argument), page)}\n${end}`,
   );
   if (fresh === text) continue;
-  stale.push(name);
-  if (!process.argv.includes("--check")) writeFileSync(file, fresh);
+  stale.push(page);
+  if (!process.argv.includes("--check")) writeFileSync(new URL(page, here), fresh);
 }
 if (process.argv.includes("--check") && stale.length > 0) {
   console.error(`out of date, run npm run docs: ${stale.join(", ")}`);
