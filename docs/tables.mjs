@@ -137,7 +137,9 @@ function findSectionPage(name) {
   const marker = new RegExp(`<!-- table: (fields|platformFields) ${name}(\\.\\*)? -->`);
   const found = [...pages.keys()].filter((page) => marker.test(pages.get(page)));
   if (found.length !== 1)
-    throw new Error(`one page in docs/reference/scenario/ must have <!-- table: fields ${name} -->, not ${found.length}`);
+    throw new Error(
+      `one page in docs/reference/scenario/ must have <!-- table: fields ${name} -->, not ${found.length}`,
+    );
   return found[0];
 }
 
@@ -185,7 +187,8 @@ function listFieldRows(subschema, path = "", ancestors = [joinKeys(subschema)]) 
 const PLATFORM_SPECIFIC_FIELDS = {
   name: "The name of a [supported platform](/reference/platforms.md#faults-and-settings).",
   platform: "The name of a [supported platform](/reference/platforms.md#faults-and-settings).",
-  settings: "The [platform's settings](/reference/platforms.md#faults-and-settings) that differ from its defaults. Optional.",
+  settings:
+    "The [platform's settings](/reference/platforms.md#faults-and-settings) that differ from its defaults. Optional.",
   fault: "The [fault](/reference/platforms.md#faults) to inject into the primary (the leader or active node).",
 };
 
