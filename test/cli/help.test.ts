@@ -21,8 +21,16 @@ describe("the ways to ask for help", () => {
   test.each(["", "-h", "--help", "help", "help help"])("hasim %s prints the main help", async (line) => {
     const { code, stdout, stderr } = await hasim(line);
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-    expect(stdout).toMatch(/^hasim simulates .*\nGet started:\n.*\nExit codes:\n {2}0 .*\n {2}130 /s);
+    expect(stdout).toMatch(/^hasim simulates .*\nIt has four jobs:\n.*\nExit codes:\n {2}0 .*\n {2}130 /s);
     for (const name of COMMAND_NAMES) expect(stdout).toMatch(new RegExp(`^ {2}${name} {2,}[A-Z]`, "m"));
+  });
+
+  test("the main help leads with the four jobs, and each of their command lines runs", async () => {
+    const [opening] = (await hasim("--help")).stdout.split("Usage:");
+    const lines = [...opening!.matchAll(/^ {2}hasim (.*)/gm)].map(([, line]) => line!);
+    expect(lines.map((line) => line.split(" ")[0])).toEqual(["run", "compare", "plan", "capacity"]);
+    expect(lines[0]).toBe("run --arch n+1 --nodes 6");
+    for (const line of lines) expect(await hasim(line)).toMatchObject({ code: 0, stderr: "" });
   });
 
   test.each(["help run", "run -h", "run help", "-h run", "run --arch nonsense --unknown --help"])(

@@ -17,9 +17,9 @@ export interface CommandHelp {
 
 /** The commands by task, in the order of the main help. */
 export const COMMAND_GROUPS: Readonly<Record<string, readonly CommandName[]>> = {
-  "Review a system that you run:": ["check", "drill", "fit", "import"],
-  "Estimate availability:": ["run", "solve", "compare", "sweep", "trace", "explore"],
-  "Decide what to build:": ["init", "plan", "capacity"],
+  "Commands for the four jobs:": ["run", "compare", "plan", "capacity", "explore", "init"],
+  "Look closer at a design:": ["drill", "trace", "sweep", "solve"],
+  "Review a system that you run:": ["check", "fit", "import"],
   "Look things up:": ["nines", "models", "schema"],
   "Automate and scale out:": ["verify", "export", "mcp", "merge", "work", "completion"],
 };

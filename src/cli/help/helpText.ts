@@ -18,10 +18,12 @@ import { COMMAND_GROUPS, COMMAND_HELP, type CommandHelp } from "./commandHelp.js
 import { describeCommandFlags, type FlagDescription } from "./flagCatalog.js";
 import { getFlagPlaceholder } from "./flagPlaceholders.js";
 
-const FIRST_STEPS: CommandHelp["examples"] = [
-  ["Find failover risks in your own config file", "hasim check patroni.yml"],
-  ["Estimate the availability of a design", "hasim run --arch active-passive"],
-  ["Get a recommendation for your targets", "hasim plan --rto 15m --rpo 5m"],
+/** Each job with a command line that needs no file, the main job first. */
+const FOUR_JOBS: NonNullable<CommandHelp["recipe"]> = [
+  ["Simulate a cluster", "hasim run --arch n+1 --nodes 6"],
+  ["Compare architectures in a chart", "hasim compare --arch single,active-passive,n+1 --services 5 --chart c.svg"],
+  ["Decide between HA and DR", "hasim plan --rto node=1m,site=4h --rpo 5m --survive site"],
+  ["Plan capacity before you buy", "hasim capacity --demand 3600/s --capacity-per-node 1000/s --growth 20%"],
 ];
 
 const EXIT_CODE_MEANINGS: Readonly<Record<keyof typeof ExitCode, string>> = {
@@ -32,7 +34,7 @@ const EXIT_CODE_MEANINGS: Readonly<Record<keyof typeof ExitCode, string>> = {
   INTERRUPTED: "Interrupted",
 };
 
-/** Returns the help of hasim itself: what it is, how to begin, the commands and the exit codes. */
+/** Returns the help of hasim itself: what it is, its four jobs, the commands and the exit codes. */
 export function formatMainHelp(): string {
   const nameWidth = Math.max(...Object.keys(COMMAND_HELP).map(({ length }) => length));
   const commands = Object.entries(COMMAND_GROUPS).map(([title, names]) =>
@@ -43,16 +45,12 @@ export function formatMainHelp(): string {
     meaning,
   ]);
   return render([
-    [
-      paragraph(
-        "hasim simulates high-availability clusters. It estimates their downtime, failover time and cost, and recommends a design for your targets.",
-      ),
-    ],
+    [paragraph("hasim simulates high-availability clusters, and plans their availability.")],
+    titledSection("It has four jobs:", ...buildExamples(FOUR_JOBS)),
     [
       paragraph("Usage: hasim <command> [files] [flags]"),
-      paragraph("Describe a system with its config files, a scenario (hasim's own YAML format) or flags."),
+      paragraph("Describe a system with flags, a scenario (hasim's own YAML format), a table of VMs or config files."),
     ],
-    titledSection("Get started:", ...buildExamples(FIRST_STEPS)),
     ...commands,
     titledSection("Exit codes:", table(exitCodes)),
     [
