@@ -8,7 +8,7 @@ import { formatMoneyAmount, formatRoughMoney } from "../input/format/numbers.js"
 import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { formatAvailability } from "../input/units/fraction.js";
 import { sumAnnualCost } from "../results/assessmentSchema.js";
-import type { Estimate } from "../results/runResult.js";
+import type { Estimate, ReportedAssumption } from "../results/runResult.js";
 import type { StackResult, StackServiceResult } from "../results/serviceStackResult.js";
 import { layOutConclusion } from "./answer/conclusion.js";
 import { buildStackAnswer, listFurtherStackFindings } from "./answer/stackAnswer.js";
@@ -75,17 +75,22 @@ export const buildStackAppendixSections = (result: StackResult): Section[] => [
     "Availability and outages by service",
     table(listOwnServices(result).map(([name, service]) => [name, describeService(service)])),
   ),
-  titledSection(
-    "Defaults used",
-    buildAssumptionList(
-      result.assumptions.map(({ services, ...rest }) => ({ ...rest, source: `used by ${services.join(", ")}` })),
-    ),
-  ),
+  titledSection("Defaults used", buildAssumptionList(nameUsersOfDefaults(result.assumptions))),
   titledSection("Not modeled", list(result.notModelled)),
   titledSection("Notes", list(result.notes)),
   buildForecastAssumptionsSection(result),
   titledSection("Method", paragraph(`${describeMethod(result)}.`, { indent: 2 })),
 ];
+
+/** Adds the services that use a default to its source, or to its value if other services have another value. */
+const nameUsersOfDefaults = (assumptions: StackResult["assumptions"]): ReportedAssumption[] =>
+  assumptions.map(({ services, ...assumption }) => {
+    const { what, value, source } = assumption;
+    const users = services.join(", ");
+    return assumptions.filter((other) => other.what === what).length > 1
+      ? { ...assumption, value: `${value} for ${users}` }
+      : { ...assumption, source: [source, `used by ${users}`].filter(Boolean).join("; ") };
+  });
 
 /** Formats the detailed output for a stack, with every service, assumption and note. */
 export const formatServiceStackDetails = createDocumentFormatter<StackResult>((result) => [

@@ -78,6 +78,7 @@ describe("the text output of a platform drill", () => {
       "Time until the service is restored",
       "Defaults used",
       "Notes",
+      "Sources of the defaults: hasim models, --json or --report",
     ]);
     expect(lines).toContain("  ✓ ttr p95 < 5s  time to recover   2.25s");
     expect(lines).toContain("  ✗ ttr p99 < 2s  time to recover   never");

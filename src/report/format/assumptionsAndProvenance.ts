@@ -5,7 +5,18 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { countDefaults, describeDefaultCounts } from "../../results/assumptionSchemas.js";
 import type { ReportedAssumption, RunResult } from "../../results/runResult.js";
 import { describeDefaultName } from "./defaultLabels.js";
-import { type Block, code, list, muted, paragraph, type Section, table, titledSection } from "./document.js";
+import {
+  type Block,
+  cite,
+  code,
+  list,
+  muted,
+  paragraph,
+  type Section,
+  type Span,
+  table,
+  titledSection,
+} from "./document.js";
 import { capitalize } from "./labels.js";
 
 /** The assumptions, omissions and notes that qualify a result's metrics. */
@@ -24,13 +35,25 @@ export function formatGrade(graded: {
 /** Matches the keys that do not say what they set, and have no preferred name that does. */
 const UNCLEAR_KEY = /\b(coverage|takeoverFailed|found|mended|latent|beta)$/;
 
-/** Lists defaults by their scenario paths, each with its value, its grade and its source. */
+/** The keys of a cause of outages are too long to share a line with their name in words. */
+const LONG_KEY = /^disruption/;
+
+function nameAssumption(what: string): Span[] {
+  const key = code(what.replace(/\w+$/, getPreferredKey));
+  if (!UNCLEAR_KEY.test(what)) return [key];
+  const name = describeDefaultName(what);
+  return LONG_KEY.test(what) ? [{ text: name }, cite(` (${key.text})`)] : [key, { text: ` (${name})` }];
+}
+
+/** Lists defaults, each on one line with its value and its grade. A report adds the source. */
 export const buildAssumptionList = (assumptions: readonly ReportedAssumption[]): Block =>
   list(
     assumptions.map(({ what, value, source, ...graded }) => [
-      code(what.replace(/\w+$/, getPreferredKey)),
-      `${UNCLEAR_KEY.test(what) ? ` (${describeDefaultName(what)})` : ""}: ${value} `,
-      muted(`(${formatGrade(graded)}${source === "" ? "" : `: ${source}`})`),
+      ...nameAssumption(what),
+      `: ${value} `,
+      muted(`(${formatGrade(graded)}`),
+      ...(source === "" ? [] : [cite(`: ${source}`)]),
+      muted(")"),
     ]),
   );
 

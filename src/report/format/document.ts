@@ -5,6 +5,8 @@ export type Tone = "pass" | "fail" | "warning" | "strong" | "muted" | "code";
 
 export interface Span extends TypedText {
   readonly tone?: Tone;
+  /** Says where a default comes from. Only an HTML report has room for that. */
+  readonly isSource?: true;
 }
 
 /** A run of text, parts of which may have a tone. It is plain text: renderers escape it. */
@@ -46,6 +48,9 @@ export const strong = withTone("strong");
 export const muted = withTone("muted");
 /** Marks a command, flag or setting that users may copy. A terminal does not wrap it if it fits on a line. */
 export const code = withTone("code");
+
+/** Marks the source of a default, in a list or a table. A terminal and Markdown leave it out. */
+export const cite = (text: Message): Span => ({ ...muted(text), isSource: true });
 
 /** Returns the symbol of a verdict: ✓ if it is met, ✗ if it is missed, and ? if it is inconclusive (null). */
 export const verdictMark = (isMet: boolean | null): Span =>

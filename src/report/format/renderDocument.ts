@@ -1,5 +1,16 @@
 import pc from "picocolors";
-import { type Block, type Inline, isEmptyBlock, type Section, type Span, type Tone, toSpans } from "./document.js";
+import {
+  type Block,
+  code,
+  type Inline,
+  isEmptyBlock,
+  muted,
+  paragraph,
+  type Section,
+  type Span,
+  type Tone,
+  toSpans,
+} from "./document.js";
 import { layOutTable } from "./layOutTable.js";
 import { renderMarkdownBlock } from "./renderMarkdown.js";
 import { type Line, measureLine, wrapInline } from "./wrapInline.js";
@@ -15,8 +26,8 @@ export interface TerminalStyle {
 
 /** Renders sections for a terminal, wrapped to its width, or as Markdown. */
 export function renderDocument(sections: readonly Section[], style: TerminalStyle): string {
-  const filled = sections
-    .map((blocks) => blocks.filter((block) => !isEmptyBlock(block)))
+  const filled = [...sections, sections.flat().some(hasSources) ? WHERE_SOURCES_ARE : []]
+    .map((blocks) => blocks.filter((block) => !isEmptyBlock(block)).map(omitSources))
     .filter(({ length }) => length);
   const texts = style.markdown
     ? filled.flat().map(renderMarkdownBlock)
@@ -34,6 +45,28 @@ export const createDocumentFormatter =
   <T>(build: (result: T) => readonly Section[]) =>
   (result: T, style: TerminalStyle): string =>
     renderDocument(build(result), style);
+
+const WHERE_SOURCES_ARE: Section = [
+  paragraph([
+    muted("Sources of the defaults: "),
+    code("hasim models"),
+    muted(", "),
+    code("--json"),
+    muted(" or "),
+    code("--report"),
+  ]),
+];
+
+const hasSources = (block: Block): boolean =>
+  (block.kind === "list" ? block.items : block.kind === "table" ? block.rows.flat() : [])
+    .flatMap(toSpans)
+    .some(({ isSource }) => isSource);
+
+function omitSources(block: Block): Block {
+  const omit = (inline: Inline): Inline => toSpans(inline).filter(({ isSource }) => !isSource);
+  if (block.kind === "list") return { ...block, items: block.items.map(omit) };
+  return block.kind === "table" ? { ...block, rows: block.rows.map((row) => row.map(omit)) } : block;
+}
 
 /** The verdict of a headline is not moved further right than this, where the eye would miss it. */
 const MAX_VERDICT_EDGE = 100;

@@ -4,7 +4,7 @@ import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { CostResult, RunResult } from "../../results/runResult.js";
 import { formatGrade } from "../format/assumptionsAndProvenance.js";
-import { code, type Inline, type Section, table, titledSection } from "../format/document.js";
+import { cite, code, type Inline, type Section, table, titledSection } from "../format/document.js";
 
 /** Builds the section on the annual cost: by item, including downtime, and in a bad year. */
 export const buildCostSection = ({ cost }: RunResult): Section =>
@@ -51,12 +51,12 @@ export function describeAnnualCost({
 /** Names a cost item, which results identify by the key of its price: "80 × staffHour" gives "80 × staff hour". */
 const formatCostItemLabel = (what: string): string => camelCaseToWords(what).replace(/\blicence\b/, "license");
 
-function infrastructureRows({ lines, infrastructure, currency }: CostResult): string[][] {
+function infrastructureRows({ lines, infrastructure, currency }: CostResult): Inline[][] {
   return [
     ...lines.map(({ what, perYear, source, grade }) => [
       formatCostItemLabel(what),
       formatMoneyAmount(perYear, currency),
-      `${formatGrade({ grade })}: ${source}`,
+      [formatGrade({ grade }), cite(`: ${source}`)],
     ]),
     ["Infrastructure cost", formatMoneyAmount(infrastructure, currency)],
   ];
