@@ -285,7 +285,9 @@ export const siteRecoverySchema = z
       })
       .describe("Everything restored from today's backups, with hosts and backups ready at the place of recovery."),
     progress,
-    runbook: z.array(runbookStep).describe("Each VM or service, in the order in which work on it begins."),
+    runbook: z
+      .array(runbookStep)
+      .describe("Each VM or service, the most urgent tier first. Restores are in the order in which they run."),
     withoutSize: stringListSchema.describe("The systems whose size is assumed."),
     withoutTier: stringListSchema.describe("The systems that no tier takes."),
     isExhaustive: z.boolean().describe("False if there were too many choices or orders to try them all."),

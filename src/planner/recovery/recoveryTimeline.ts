@@ -2,7 +2,7 @@ import { range, sumBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { RecoveryTier } from "../../study/siteLoss/tiers/recoveryTier.js";
-import { countSystems, sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
+import { countSystems, orderByUrgency, sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { SimulatedTier, TierPortion } from "../../study/siteLoss/tiers/tierSimulator.js";
 
 type GetTier = (tier: number) => SimulatedTier;
@@ -83,9 +83,12 @@ function listMeanTimes(
   return { loaded: listAll("loaded"), back: listAll("back") };
 }
 
-/** Lists each system with the mean times at which work on it begins and ends, in that order. */
+/**
+ * Lists each system with the mean times at which work on it begins and ends. The most urgent tier comes first, although the
+ * restore of a later one may begin before it. Restored tiers keep the order of their restores.
+ */
 export function listRunbookSteps(tiers: readonly RecoveryTier[], getTier: GetTier): SiteRecovery["runbook"] {
-  const steps = tiers.flatMap((tier, i) => {
+  const steps = tiers.map((tier, i) => {
     const simulated = getTier(i);
     const [rows, startTime] = [accumulate(tier), simulated.getMeanStartTime()];
     const { loaded, back } = listMeanTimes(simulated, [rows[0]!.from, ...rows.map(({ to }) => to)]);
@@ -97,5 +100,9 @@ export function listRunbookSteps(tiers: readonly RecoveryTier[], getTier: GetTie
       return { tier: tier.name, name, count, bytes, isSizeAssumed: maxBytes !== undefined, ...times, end };
     });
   });
-  return steps.sort((a, b) => a.start - b.start);
+  const restored = range(tiers.length)
+    .filter((tier) => getTier(tier).isRestored)
+    .sort((a, b) => steps[a]![0]!.start - steps[b]![0]!.start);
+  const order = orderByUrgency(tiers).flatMap((tier) => [...restored.slice(0, restored.indexOf(tier) + 1), tier]);
+  return unique(order).flatMap((tier) => steps[tier]!);
 }

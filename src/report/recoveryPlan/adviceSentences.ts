@@ -7,18 +7,27 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { HOUR } from "../../input/units/timeConstants.js";
 import type { InputToMeasure, RecoveryFix, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { describeDefaultName } from "../format/defaultLabels.js";
-import { describeRestoreRate, formatRate, nameTiers } from "./recoveryWords.js";
+import { capitalize } from "../format/labels.js";
+import { covers, describeRestoreRate, formatRate, nameTiers } from "./recoveryWords.js";
 
 const BOTTLENECK_NAMES = { restore: "restore speed", link: "the link", starts: "the rate of starts", people: "people" };
+
+const REMEDIES = { restore: "a faster restore", people: "more people", starts: "faster starts" };
+
+/** Whether a tier misses its RTO after an event however far the shared limits are raised. Those are then not the whole cause. */
+function missesAtAnyLimit({ tiers, ransomware, fixes = [] }: SiteRecovery, event: RecoveryFix["event"]): boolean {
+  const helped = fixes.flatMap((fix) => (fix.event === event ? fix.meets : []));
+  return (event === "site" ? tiers : ransomware!.tiers).some(
+    ({ name, obstacles }) =>
+      !helped.includes(name) && obstacles.some((one) => ["steps", "containment", "dependency"].includes(one)),
+  );
+}
 
 const formatPeople = (count: number): string => (count === 1 ? "1 person" : `${formatInteger(count)} people`);
 const formatStarts = (perSecond: number): string => `${formatNumber(perSecond * HOUR)} an hour`;
 
-/** Names a bottleneck with the limits that remove it, and says what they achieve. */
-export function describeFix(
-  plan: SiteRecovery,
-  { event, restoreRate, people, startRate, meets, savingPerYear }: RecoveryFix,
-): string {
+/** Names the limits that a fix raises, and their new values. */
+function nameLimits({ restoreRate, people, startRate }: RecoveryFix): Record<"names" | "values", string> {
   const names = flattenAndDropFalsy(
     !!restoreRate && BOTTLENECK_NAMES.restore,
     !!people && BOTTLENECK_NAMES.people,
@@ -29,17 +38,29 @@ export function describeFix(
     !!people && formatPeople(people),
     !!startRate && formatStarts(startRate),
   );
-  const gains = flattenAndDropFalsy(
-    meets[0] && `meet the RTO${plan.tiers[1] ? ` of ${nameTiers(meets.map((name) => ({ name })))}` : ""}`,
-    savingPerYear >= 1 && `save ${formatRoughMoney(savingPerYear, plan.currency)} a year, before its own price`,
-  );
-  const lead = plan.survive?.[1] ? `For ${event === "site" ? `the ${plan.lostPlace}` : event}, the` : "The";
-  return `${lead} bottleneck is ${joinWithAnd(names)}: ${joinWithAnd(values)} would ${gains.join(", and ")}.`;
+  return { names: joinWithAnd(names), values: joinWithAnd(values) };
 }
 
-/** Describes the fixes that meet no further target, but make the plan cheaper. */
+const describeSaving = ({ currency }: SiteRecovery, { savingPerYear }: RecoveryFix): string =>
+  `save ${formatRoughMoney(savingPerYear, currency)} a year, before its own price`;
+
+/** Names a bottleneck with the limits that remove it, and says which RTOs they meet, or else what they save. */
+export function describeFix(plan: SiteRecovery, fix: RecoveryFix): string {
+  const [{ event, meets }, { names, values }] = [fix, nameLimits(fix)];
+  const lead = plan.survive?.[1] ? `For ${event === "site" ? `the ${plan.lostPlace}` : event}, the` : "The";
+  if (!meets[0]) return `${lead} bottleneck is ${names}: ${values} would ${describeSaving(plan, fix)}.`;
+  const helped = plan.tiers[1] ? ` of ${nameTiers(meets.map((name) => ({ name })))}` : "";
+  return missesAtAnyLimit(plan, event)
+    ? `${lead} bottleneck${helped} is ${names}: ${values} would meet ${meets[1] ? "their RTOs" : "its RTO"}.`
+    : `${lead} bottleneck is ${names}: ${values} would meet the RTO${helped}.`;
+}
+
+/** Describes the fixes that make the plan cheaper. The conclusion has named those that also meet a target. */
 export const listSavings = (plan: SiteRecovery): string[] =>
-  plan.fixes?.flatMap((fix) => (fix.meets[0] ? [] : describeFix(plan, fix))) ?? [];
+  plan.fixes?.flatMap((fix) => {
+    if (!fix.meets[0]) return describeFix(plan, fix);
+    return fix.savingPerYear >= 1 ? `Having ${nameLimits(fix).values} would also ${describeSaving(plan, fix)}.` : [];
+  }) ?? [];
 
 /** Names the bottleneck of each event that no fix names. */
 export function listBottlenecks(plan: SiteRecovery, events = plan.survive ?? []): string[] {
@@ -57,7 +78,11 @@ export function listBottlenecks(plan: SiteRecovery, events = plan.survive ?? [])
       people: `${formatInteger(plan.people!)} at a time`,
       starts: formatStarts(plan.startRate!),
     }[bottleneck];
-    return `${event === "site" ? "The" : "After ransomware, the"} bottleneck is ${BOTTLENECK_NAMES[bottleneck]} (${limit}).`;
+    const finding = missesAtAnyLimit(plan, event)
+      ? `${REMEDIES[bottleneck]} (today ${limit}) would shorten the recovery, but meet no further RTO.`
+      : `the bottleneck is ${BOTTLENECK_NAMES[bottleneck]} (${limit}).`;
+    if (event === "ransomware") return `After ransomware, ${finding}`;
+    return covers(plan, "ransomware") ? `After a lost ${plan.lostPlace}, ${finding}` : capitalize(finding);
   });
 }
 

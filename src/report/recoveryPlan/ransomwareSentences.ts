@@ -17,15 +17,16 @@ function formatRange({ low, high }: RansomwareRecovery["range"]): string {
     : unique([low, high].map((time) => formatRoughDuration(time))).join(" to ");
 }
 
-/** Gives the range of a recovery from ransomware, and what it takes for granted. */
+/** Gives the range of a recovery from ransomware, the data that it loses, and what it takes for granted. */
 export function describeRansomware(plan: SiteRecovery): string | undefined {
   if (!plan.ransomware) return undefined;
-  const { range, noCleanCopy, noCleanCopyToday, changes, tiers } = plan.ransomware;
+  const { range, noCleanCopy, noCleanCopyToday, changes, tiers, dataLoss } = plan.ransomware;
   const time = `After ransomware, replicas do not help: expect ${formatRange(range)}`;
   if (tiers.every(({ bytes }) => bytes === 0)) return `${time}.`;
   const rates = plan.restoreRate.source === "assumed" ? " at plausible restore rates" : "";
   if (!covers(plan, "ransomware")) return `${time}${rates}, given a clean backup.`;
-  return `${time}${rates}. ${formatShare(noCleanCopy)} of attacks leave no clean backup${changes[0] ? ` (${formatShare(noCleanCopyToday)} today)` : ""}.`;
+  const loss = dataLoss === null ? "" : `, and up to ${formatJudgedDuration(dataLoss)} of lost data`;
+  return `${time}${rates}${loss}. ${formatShare(noCleanCopy)} of attacks ${dataLoss === null ? "lose all data, as they " : ""}leave no clean backup${changes[0] ? ` (${formatShare(noCleanCopyToday)} today)` : ""}.`;
 }
 
 /** Says how to keep a clean copy, as part of a sentence. Returns undefined if nothing changes. */

@@ -1,4 +1,4 @@
-import { toText } from "../../input/format/messages/message.js";
+import { type Message, toText } from "../../input/format/messages/message.js";
 import { formatDataSize, formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
@@ -30,19 +30,23 @@ import {
 } from "../stackPlan/stackPlanTables.js";
 import { concludeRecovery } from "./recoveryConclusion.js";
 import { listRecoveryNotes } from "./recoveryPlanText.js";
-import { describeBasis, listRecoveryFindings } from "./recoverySentences.js";
+import { describeBasis, groupRecoveryFindings, listRecoveryFindings } from "./recoverySentences.js";
 import {
   buildChanceTable,
   buildMeasurementTable,
   buildRecoveryPurchaseTable,
   buildTierTable,
 } from "./recoveryTables.js";
-import { describeEvents, listRunbooks } from "./recoveryWords.js";
+import { covers, describeEvents, listRunbooks } from "./recoveryWords.js";
 
 /** The tiers that each page has room for, and the characters of the list of limits. */
 const [FIRST_PAGE_ROWS, SECOND_PAGE_ROWS, LIMITS_ROOM] = [8, 12, 1300];
 /** The characters that the first page has room for, and those that a tier takes. If they run out, the findings move to the second. */
 const [FIRST_PAGE_ROOM, ROW_ROOM] = [1900, 100];
+/** A conclusion is never cut. If it makes the first page longer than these, that is set in smaller type, and then loses its chart. */
+const [CROWDED_PAGE_ROOM, SMALL_TYPE_ROOM] = [1500, 2300];
+/** The characters that the list of limits gains without the table of chances above it. */
+const CHANCE_TABLE_ROOM = 900;
 
 /** The tiers, and the clusters, on a page that has both. */
 const ROWS_BESIDE_HOSTS = 4;
@@ -55,11 +59,16 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
   const hosts = selectHosts(result);
   const both = toStackPlan(result);
   const conclusion = concludeRecovery(result);
+  const tierRows = hosts ? ROWS_BESIDE_HOSTS : FIRST_PAGE_ROWS;
+  const measure = (texts: readonly Message[]): number =>
+    [...conclusion, ...texts].map(toText).join(" ").length +
+    ROW_ROOM * (Math.min(tiers.length, tierRows) + (hosts ? ROWS_BESIDE_HOSTS : 0));
   const findings = listRecoveryFindings(plan);
-  const isCrowded =
-    hosts !== undefined ||
-    [...conclusion, ...findings].map(toText).join(" ").length + ROW_ROOM * Math.min(tiers.length, FIRST_PAGE_ROWS) >
-      FIRST_PAGE_ROOM;
+  const isCrowded = hosts !== undefined || measure(findings) > FIRST_PAGE_ROOM;
+  // The data that ransomware loses is in no table, so that finding never moves.
+  const attack = covers(plan, "ransomware") && groupRecoveryFindings(plan).ransomware;
+  const kept = isCrowded ? flattenAndDropFalsy(attack) : findings;
+  const hasRoomForChart = measure(kept) <= SMALL_TYPE_ROOM;
   const limits = flattenAndDropFalsy(
     hosts &&
       flattenAndDropFalsy(
@@ -67,12 +76,11 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
         noteOmittedCosts(hosts.total!.leavesOut),
         describeUncoveredFailures(hosts.failureTable).map(({ text }) => text),
       ),
-    isCrowded && findings,
+    findings.filter((finding) => !kept.includes(finding)),
     listWarningSentences(listOtherWarnings(result)),
     listRecoveryNotes(result),
     describeRelianceOnDefaults(assumptions),
   );
-  const tierRows = hosts ? ROWS_BESIDE_HOSTS : FIRST_PAGE_ROWS;
   const isLong = tiers.length > (hosts ? ROWS_BESIDE_HOSTS : SECOND_PAGE_ROWS);
   return addGlossary({
     kind: "Recovery plan",
@@ -84,11 +92,12 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
       tone: verdict === "met" ? "pass" : verdict === "missed" ? "fail" : "warning",
       sentences: groupForReport(conclusion),
     },
+    isOnePage: isCrowded && measure(kept) > CROWDED_PAGE_ROOM,
     firstPage: [
       ...(hosts ? buildPlannedHostsTable(hosts, ROWS_BESIDE_HOSTS) : []),
       ...buildTierTable(plan, tierRows),
-      chart("recovery"),
-      list([...(isCrowded ? [] : findings), `${describeBasis(plan)} Costs are estimates.`]),
+      ...(hasRoomForChart ? [chart("recovery")] : []),
+      list([...kept, `${describeBasis(plan)} Costs are estimates.`]),
     ],
     appendices: [
       printedAppendix(
@@ -96,9 +105,10 @@ export function buildRecoveryPlanReport(result: RecoveryPlanResult): ReportDocum
         isLong ? [] : buildChanceTable(plan),
         columns(
           result.total ? buildTotalBill(result.total) : buildRecoveryPurchaseTable(roundCosts(plan)),
-          buildShortList("Inputs and limits", limits, LIMITS_ROOM),
+          buildShortList("Inputs and limits", limits, isLong ? LIMITS_ROOM + CHANCE_TABLE_ROOM : LIMITS_ROOM),
         ),
       ),
+      appendix("The recovery over time", hasRoomForChart ? [] : chart("recovery")),
       appendix(
         "If a server fails",
         ...(both ? buildLocalChangeSections(both) : hosts ? buildInventorySections(hosts) : []),
@@ -152,6 +162,8 @@ function buildRunbookTable(runbook: SiteRecovery["runbook"]): Section {
     ]);
   return [
     table(rows, { header: ["Name", "Tier", "Data", "Begins", "Back"] }),
-    paragraph(`Times are means.${runbook[MAX_STEPS] ? ` These are the first ${formatInteger(MAX_STEPS)} steps.` : ""}`),
+    paragraph(
+      `The most urgent tier comes first, and the work on different tiers overlaps. Times are means.${runbook[MAX_STEPS] ? ` These are the first ${formatInteger(MAX_STEPS)} steps.` : ""}`,
+    ),
   ];
 }

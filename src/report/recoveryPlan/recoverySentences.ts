@@ -272,17 +272,27 @@ export function describeFirstCopy(plan: SiteRecovery): string {
   return `The first copy takes ${formatRoughDuration(firstCopyTime)}${shorter}.`;
 }
 
-/** Lists in full what follows the table of a plan. */
+const joinSentences = (...sentences: readonly (string | false | undefined)[]): string =>
+  flattenAndDropFalsy(...sentences).join(" ");
+
+/** States in full what follows the table of a plan: what it needs, what ransomware does, and what to improve. Each may be empty. */
+export const groupRecoveryFindings = (plan: SiteRecovery): Record<"needs" | "ransomware" | "advice", string> => ({
+  needs: joinSentences(describeNeeds(plan), describeFirstCopy(plan), describeOmittedCosts(plan)),
+  ransomware: joinSentences(
+    describeRansomware(plan),
+    describeOptionalCost(plan),
+    ...listBottlenecks(plan, ["ransomware"]),
+  ),
+  advice: joinSentences(
+    ...listSavings(plan),
+    ...(covers(plan, "site") ? listBottlenecks(plan, ["site"]) : []),
+    describeWhatToMeasure(plan),
+  ),
+});
+
+/** Lists those findings. */
 export const listRecoveryFindings = (plan: SiteRecovery): string[] =>
-  [
-    [describeNeeds(plan), describeFirstCopy(plan), describeOmittedCosts(plan)],
-    [describeRansomware(plan), describeOptionalCost(plan), ...listBottlenecks(plan, ["ransomware"])],
-    [
-      ...listSavings(plan),
-      ...(covers(plan, "site") ? listBottlenecks(plan, ["site"]) : []),
-      describeWhatToMeasure(plan),
-    ],
-  ].flatMap((sentences) => flattenAndDropFalsy(...sentences).join(" ") || []);
+  Object.values(groupRecoveryFindings(plan)).filter(Boolean);
 
 /** Says in what share of losses the times hold, and what they rest on. */
 export const describeBasis = (plan: SiteRecovery): string =>

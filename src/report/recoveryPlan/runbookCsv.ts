@@ -1,9 +1,10 @@
+import { formatRoughDuration } from "../../input/units/duration.js";
 import { HOUR } from "../../input/units/timeConstants.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { formatCsv } from "../csv.js";
 import { covers, listRunbooks } from "./recoveryWords.js";
 
-/** Formats the runbook as CSV: each system in order, with its mean times in hours after the event. A column names that, if ransomware is one. */
+/** Formats the runbook as CSV: each system in order, with its mean times after the event, in hours and in words. A column names the event, if ransomware is one. */
 export function formatRunbookCsv(plan: SiteRecovery): string {
   const ifNamed = (cell: string): string[] => (covers(plan, "ransomware") ? [cell] : []);
   const strategies = new Map(plan.tiers.map(({ name, strategy }) => [name, strategy]));
@@ -20,6 +21,8 @@ export function formatRunbookCsv(plan: SiteRecovery): string {
       "startHours",
       "restoredHours",
       "endHours",
+      "begins",
+      "back",
       ...ifNamed("event"),
     ],
     ...listRunbooks(plan).flatMap(({ event, runbook }) =>
@@ -34,6 +37,8 @@ export function formatRunbookCsv(plan: SiteRecovery): string {
           `${isSizeAssumed}`,
         ],
         ...[hours(start), loaded === null ? null : hours(loaded), hours(end)],
+        formatRoughDuration(start),
+        formatRoughDuration(end),
         ...ifNamed(event),
       ]),
     ),

@@ -35,11 +35,14 @@ export function describeTotalDataLossRisk(threats: DataThreatsResult | undefined
   return `The chance that ${names} leaves no clean backup is ${formatChance(chance)} in ${formatDuration(risks[0]![1].noCleanCopy.period)}.`;
 }
 
-/** Like `describeTotalDataLossRisk`, after the length of an outage from ransomware. */
+/** Like `describeTotalDataLossRisk`, after the outage and the data loss from ransomware. */
 export function describeDataThreats(threats: DataThreatsResult | undefined): string | undefined {
+  const { ransomware } = threats ?? {};
+  const loss = ransomware?.recoveryPoint
+    ? ` and loses ${formatRoughDuration(ransomware.recoveryPoint.mean)} of data`
+    : "";
   const outage =
-    threats?.ransomware &&
-    `Recovery from ransomware takes ${formatRoughDuration(threats.ransomware.meanDowntime)} on average.`;
+    ransomware && `Recovery from ransomware takes ${formatRoughDuration(ransomware.meanDowntime)}${loss} on average.`;
   return flattenAndDropFalsy(outage, describeTotalDataLossRisk(threats)).join(" ") || undefined;
 }
 

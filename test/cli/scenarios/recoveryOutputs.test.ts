@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parse } from "csv-parse/sync";
 import { expect, it } from "vitest";
-import { range } from "../../../src/kernel/collections.js";
+import { groupBy, range } from "../../../src/kernel/collections.js";
 import { skipBrowserTests } from "../../prerequisites.js";
 import { launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { createTempFolder, runHasim } from "../runCli.js";
@@ -62,15 +62,15 @@ const CROWDED = {
   ].join("\n"),
 };
 
+const WITH_HOSTS = ["--recovery-place", "cloud", "--platform", "proxmox", "--array-price", "$90k"];
+
 it.each([
   ["the example", { "vms.csv": readFileSync(VMS, "utf8"), "tiers.csv": readFileSync(TIERS, "utf8") }],
   ["a stretched cluster", CROWDED],
   ["a crowded plan", CROWDED, ["--recovery-place", "cloud"]],
-  [
-    "a crowded plan with hosts",
-    CROWDED,
-    ["--recovery-place", "cloud", "--platform", "proxmox", "--array-price", "$90k", "--columns", "keepEmpty=Tier"],
-  ],
+  ["a crowded plan with hosts", CROWDED, [...WITH_HOSTS, "--columns", "keepEmpty=Tier"]],
+  ["a plan with doubts about its table", CROWDED, WITH_HOSTS],
+  ["the same with ransomware", CROWDED, [...WITH_HOSTS, "--survive", "site,ransomware"]],
 ])("writes the runbook of %s, and a report of two pages", { tags: "rotating" }, async (_, files, flags = []) => {
   const folder = createTempFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
@@ -90,9 +90,16 @@ it.each([
     csv,
     ...flags,
   ]);
-  const steps = parse(readFileSync(csv), { columns: true });
-  const starts = steps.map(({ startHours }) => Number(startHours));
-  expect([steps.length, starts]).toEqual([disasterRecovery.runbook.length, starts.toSorted((a, b) => a - b)]);
+  const steps = parse(readFileSync(csv), { columns: true }).filter(({ event }) => event !== "ransomware");
+  expect(steps).toHaveLength(disasterRecovery.runbook.length);
+  // Work on different tiers overlaps, but the restores run one after another, and so do the steps of a tier.
+  for (const some of [
+    steps.filter(({ restoredHours }) => restoredHours),
+    ...groupBy(steps, ({ tier }) => tier).values(),
+  ]) {
+    const starts = some.map(({ startHours }) => Number(startHours));
+    expect(starts).toEqual(starts.toSorted((a, b) => a - b));
+  }
   expect(steps.filter(({ name, startHours, endHours }) => name.startsWith("=") || +endHours <= +startHours)).toEqual(
     [],
   );

@@ -4,9 +4,12 @@ import fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { charts, planSiteRecovery } from "../../../src/index.js";
+import { formatJudgedDuration } from "../../../src/input/units/duration.js";
 import { range } from "../../../src/kernel/collections.js";
 import { formatRecoveryAnswer } from "../../../src/report/answer/recoveryAnswer.js";
+import { buildRecoveryPlanReport } from "../../../src/report/recoveryPlan/recoveryReport.js";
 import { formatRunbookCsv } from "../../../src/report/recoveryPlan/runbookCsv.js";
+import { readFirstPage } from "../../report/html/reportHelpers.js";
 import { byName, HOUR, planSite, sites } from "./recoveryHelpers.js";
 
 const DAY = 24 * HOUR;
@@ -261,3 +264,33 @@ it.each(["site", "ransomware", "site,ransomware"])(
     expect(JSON.stringify(charts(result).recovery).includes('"Ransomware"')).toBe(survive !== "site");
   },
 );
+
+describe("a plan for a lost site and ransomware", () => {
+  const read = async (site, overrides) => {
+    const result = await planSite(listGroups(site), listTiers(site), { ...BOTH, [RATE]: "400MB/s", ...overrides });
+    return {
+      plan: result.disasterRecovery,
+      answer: formatRecoveryAnswer(result, { color: false, width: 160 }).replaceAll(/\s+/g, " "),
+      paper: await readFirstPage(buildRecoveryPlanReport(result)),
+    };
+  };
+
+  it("says in the answer and on page one how much data an attack loses", async () => {
+    const { plan, answer, paper } = await read(FOUR, { [RTO]: "{corruption: 20d}" });
+    for (const text of [answer, paper])
+      expect(text).toContain(`up to ${formatJudgedDuration(plan.ransomware.dataLoss)} of lost data`);
+  });
+
+  it.each(["1h", "10d"])("calls no limit the bottleneck of an attack whose RTO of %s no limit decides", async (rto) => {
+    const { plan, paper } = await read(FOUR, { [RTO]: `{corruption: ${rto}}`, [RATE]: "100MB/s" });
+    expect(plan.ransomware.tiers[0].obstacles).toContainEqual(expect.stringMatching(/steps|containment/));
+    expect(paper).not.toMatch(/(The|ransomware, the) bottleneck is/);
+  });
+
+  it("lists the most urgent tier first, although the restore of another begins before it", async () => {
+    const { plan } = await read(FOUR.with(1, { ...FOUR[1], rto: 4 * HOUR }), {});
+    expect(plan.runbook.map(({ tier }) => tier)).toEqual(["Core", "ERP", "Office", "Other"]);
+    expect(plan.runbook[2].start).toBeLessThan(plan.runbook[1].start);
+    expect(formatRunbookCsv(plan)).toMatch(/,begins,back,event\r?\n1,Core,.*,\d+[hm][^,]*,\d+[hm][^,]*,site/);
+  });
+});
