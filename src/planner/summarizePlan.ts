@@ -19,6 +19,7 @@ import {
   withUncheckedTargets,
 } from "../study/unusedInputs/findUnusedInputs.js";
 import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/warnings/ambiguousInputWarnings.js";
+import { buildCheckpointEfficiencyCurve } from "../study/workload/checkpoints/lostWork.js";
 import { listBillOfMaterials } from "./advice/billOfMaterials.js";
 import { listUncoveredDisruptions, type OpenGap } from "./advice/coverageGaps/uncoveredDisruptions.js";
 import { assessRecommendation } from "./advice/explanation/assessRecommendation.js";
@@ -252,6 +253,9 @@ function summarizeRecommendation(
     purchases: listBillOfMaterials(candidate, countOwnedServers(context)),
     strategy: candidate.strategy,
     checkpointEvery: findJobCheckpointSchedule(candidate)?.every ?? null,
+    ...(candidate.scenario.gpus !== undefined && {
+      checkpoints: buildCheckpointEfficiencyCurve(candidate.scenario.spec.checkpoints, candidate.design.model),
+    }),
     because: factors.map(({ decides, instead, ...factor }) => ({ decides, instead, ...toTypedText(factor) })),
     warnings: [
       ...listAmbiguousInputWarnings(context.base),

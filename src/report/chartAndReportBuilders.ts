@@ -1,3 +1,6 @@
+import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
+import type { PlanResult } from "../results/planResultSchema.js";
+import type { RunResult } from "../results/runResult.js";
 import { buildCapacityReport } from "./capacity/capacityReport.js";
 import { buildInventoryCapacityReport } from "./capacity/inventoryCapacityReport.js";
 import { buildPoolCapacityReport } from "./capacity/poolCapacityReport.js";
@@ -16,6 +19,7 @@ import {
   createSweepCharts,
 } from "./charts/chartsByCommand.js";
 import { explainResult } from "./explain/explanations.js";
+import { adaptComparisonToGpuJobs, adaptPlanReportToGpuJob, adaptRunReportToGpuJob } from "./gpuJob/gpuJobReports.js";
 import { buildComparisonReport } from "./html/comparisonReport.js";
 import { buildDrillReport } from "./html/drillReport.js";
 import type { ReportDocument, ReportHeading } from "./html/reportDocument.js";
@@ -29,10 +33,20 @@ import { buildStackPlanReport } from "./stackPlan/stackPlanReport.js";
 
 /** The chart and report builders for each kind of result. This module is loaded only when one is requested. */
 export const CHART_AND_REPORT_BUILDERS = {
-  result: { charts: createRunResultCharts, report: buildRunResultReport },
+  result: {
+    charts: createRunResultCharts,
+    report: (result: RunResult) => adaptRunReportToGpuJob(buildRunResultReport(result), result),
+  },
   stack: { charts: createServiceStackCharts, report: buildServiceStackReport },
-  comparison: { charts: createComparisonCharts, report: buildComparisonReport },
-  plan: { charts: createPlanCharts, report: buildPlanReport },
+  comparison: {
+    charts: createComparisonCharts,
+    report: (comparison: StackComparisonResult) =>
+      adaptComparisonToGpuJobs(buildComparisonReport(comparison), comparison),
+  },
+  plan: {
+    charts: createPlanCharts,
+    report: (plan: PlanResult) => adaptPlanReportToGpuJob(buildPlanReport(plan), plan),
+  },
   stackPlan: { charts: createStackPlanCharts, report: buildStackPlanReport },
   drill: { charts: createDrillCharts, report: buildDrillReport },
   sweep: { charts: createSweepCharts, report: buildSweepReport },

@@ -66,7 +66,7 @@ const WITH_FAILURE_TABLE = { since: "0.7.0", adds: "failureTable, disasterRecove
 const WITH_NEEDS = { since: "0.7.0", adds: "needs and spares in purchase" };
 const WITH_DECIDING_ROW = {
   since: "0.7.0",
-  adds: "failureTable, the downtimeTerms, serverSteps and disasterRecovery.steps of a cluster, the survival of a compared one, and in rto and rpo decidedBy and the keys storage, network and default of byClass",
+  adds: "failureTable, the downtimeTerms, serverSteps, gpuJob.inputs and disasterRecovery.steps of a cluster, the survival of a compared one, and in rto and rpo decidedBy and the keys storage, network and default of byClass",
 };
 const RESULT_1_6 = {
   ...WITH_DECIDING_ROW,
@@ -186,7 +186,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.6",
       since: "0.7.0",
-      adds: "failureTable, obstacle.platformLimits, disasterRecovery.steps, recommendation.serverSteps, disasterRecovery.replica, staffCostPerYear and cheaperWithoutStaff in recommendation, and storage and network where the class of a target is named",
+      adds: "failureTable, obstacle.platformLimits, disasterRecovery.steps, recommendation.serverSteps, recommendation.checkpoints, gpuJob.inputs, disasterRecovery.replica, staffCostPerYear and cheaperWithoutStaff in recommendation, and storage and network where the class of a target is named",
     },
   ],
   "stack-plan": [

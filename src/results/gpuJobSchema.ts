@@ -14,6 +14,24 @@ const usefulTimeSchema = z.object({
 /** What a job makes of its GPUs. */
 export interface UsefulGpuTime extends InferReadonlySchemaType<typeof usefulTimeSchema> {}
 
+const inputsSchema = z
+  .object({
+    serverPrice: numberSchema.nullable().describe("The price of one server. Null if the servers are rented."),
+    serverMtbf: numberSchema
+      .nullable()
+      .describe("Mean seconds between the failures of one server. Null if it has none."),
+    repairEvery: numberSchema
+      .nullable()
+      .describe("The same for only the failure mode that keeps servers in repair for the most time."),
+    repairTime: numberSchema.nullable().describe("The mean seconds of a repair in that mode."),
+    checkpointPause: numberSchema.describe("Seconds for which each checkpoint pauses the job."),
+    restartTime: numberSchema.describe("Mean seconds to resume from a checkpoint."),
+  })
+  .describe("The stated and the default values on which the spares and the useful time depend.");
+
+/** What the spares and the useful time of a job depend on. */
+export interface GpuJobInputs extends InferReadonlySchemaType<typeof inputsSchema> {}
+
 export const gpuJobSchema = z.object({
   gpus: numberSchema,
   gpusPerServer: numberSchema,
@@ -26,6 +44,7 @@ export const gpuJobSchema = z.object({
     .object({ spares: numberSchema, waitingShare: numberSchema })
     .describe("The number of spares that gives the most training time per server, spares included."),
   hasBadWeeks: z.boolean().exactOptional().describe("True if faults cluster in time, as those of the preset gpu do."),
+  inputs: inputsSchema.exactOptional(),
   ...usefulTimeSchema.shape,
 });
 

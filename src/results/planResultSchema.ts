@@ -378,6 +378,9 @@ export const planResultSchema = z
         checkpointEvery: numberSchema
           .nullable()
           .describe("For a job, the seconds of work between checkpoints; null without checkpoints."),
+        checkpoints: runResultSchema.shape.checkpoints
+          .exactOptional()
+          .describe("For a job on GPUs, the share of its running time that is useful at each checkpoint interval."),
         reasons: stringListSchema,
         because: z.array(decidingFactor).describe("The factors that decide the recommendation."),
         warnings: runResultSchema.shape.warnings,

@@ -68,6 +68,8 @@ export const builder = (yargs: Argv): Argv =>
     "cost",
     "forecast",
     "failures",
+    "useful",
+    "checkpoints",
   ])
     .option("explain", EXPLAIN_FLAG)
     .option("services", stringFlag("Load:", SERVICES_HELP))

@@ -54,6 +54,7 @@ export const RUN_CHART_NAMES = [
   "checkpoints",
   "services",
   "forecast",
+  "useful",
 ];
 
 export const builder = (yargs: Argv): Argv => withShardFlags(withRunCommandFlags(yargs));

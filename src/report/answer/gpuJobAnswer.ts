@@ -1,4 +1,4 @@
-import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { minBy, unique } from "../../kernel/collections.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
@@ -10,6 +10,7 @@ import { table } from "../format/document.js";
 import { findRecommendedResult } from "../plan/decision.js";
 import {
   describeBadWeeks,
+  formatHourPrice,
   formatMachines,
   formatSpares,
   formatUsefulShare,
@@ -23,9 +24,6 @@ interface SparesOption {
   readonly job: GpuJobOption;
   readonly cost: number;
 }
-
-const formatHourPrice = ({ costPerUsefulGpuHour: price }: GpuJobOption, currency: string): string =>
-  price == null ? "–" : formatMoneyAmount(price, currency, 1000);
 
 /** Says what a job makes of its GPUs: "89% of the time is useful, at $1.44 per useful GPU-hour." */
 export const describeUsefulGpuTime = (job: GpuJobOption, currency: string): string =>

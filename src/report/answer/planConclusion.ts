@@ -98,5 +98,8 @@ function describeCost(plan: PlanSummary, business: BusinessCase | undefined): st
   const stated = split ? `${cost} (${split})` : cost;
   if (business)
     return flattenAndDropFalsy(`${stated}, ${describeExtraCost(business)}.`, describeReturn(business)).join(" ");
-  return isDowntimePriced(own) ? `${stated}, or ${formatCostWithDowntime(own, currency)} with downtime.` : `${stated}.`;
+  // A job's downtime shows in its useful time, and has a price that the user may not have given.
+  return isDowntimePriced(own) && !own.gpuJob
+    ? `${stated}, or ${formatCostWithDowntime(own, currency)} with downtime.`
+    : `${stated}.`;
 }

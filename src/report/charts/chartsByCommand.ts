@@ -13,6 +13,8 @@ import type { SweepResult } from "../../results/sweepResultSchema.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
 import { withShownName } from "../comparison/shownDesigns.js";
 import { rankDesignsByForecast } from "../forecast/designComparison.js";
+import { createJobOptionCharts, createLostTimeChart } from "../gpuJob/gpuJobCharts.js";
+import { listComparedJobs, selectPlannedJobs } from "../gpuJob/jobOptions.js";
 import { createRecoveryChart } from "../recoveryPlan/recoveryChart.js";
 import { createChangeFrontChart } from "../stackPlan/changeFrontChart.js";
 import { createPlannedSystemCharts } from "../stackPlan/plannedSystemCharts.js";
@@ -57,6 +59,7 @@ export type ChartsByName = ReadonlyMap<string, Chart>;
 export function createRunResultCharts(result: RunResult): ChartsByName {
   const { insight, layout, siteFailover, checkpoints } = result;
   return collectCharts({
+    useful: result.gpuJob && createLostTimeChart(result, result.gpuJob),
     causes: createDowntimeCausesChart(result),
     ...createOutageCharts(result),
     levers: insight && insight.sensitivity.length > 0 && createSensitivityChart(insight),
@@ -84,6 +87,7 @@ const createOutageCharts = (result: RunResult | StackResult) => ({
 export function createComparisonCharts(comparison: ComparisonChartInput): ChartsByName {
   const [best] = rankDesignsByForecast(toNamedRunResults(comparison).map(withShownName));
   return collectCharts({
+    ...(isWholeComparison(comparison) && createJobOptionCharts(listComparedJobs(comparison))),
     overview: isWholeComparison(comparison) && createComparisonOverviewChart(comparison),
     downtime: createDowntimeComparisonChart(comparison),
     cost: createCostComparisonChart(comparison),
@@ -99,6 +103,7 @@ const isWholeComparison = (input: ComparisonChartInput): input is StackCompariso
 export function createPlanCharts(plan: PlanChartData): ChartsByName {
   const insight = plan.recommendation?.insight;
   return collectCharts({
+    ...createJobOptionCharts(selectPlannedJobs(plan), plan.scenario),
     front: createParetoChart(plan),
     levers: insight && insight.sensitivity.length > 0 && createSensitivityChart(insight),
     map: plan.map && createDecisionMapChart(plan.map, plan),

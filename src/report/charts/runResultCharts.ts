@@ -419,7 +419,10 @@ export function createSiteFailoverChart(
 /** Scales a job's goodput from its running time to all time, so that its own interval has the result's useful time. */
 export function toShareOfAllTime(
   { asked, best, curve }: GoodputByCheckpointInterval,
-  { figures, unavailability }: RunResult,
+  {
+    figures,
+    unavailability,
+  }: { readonly figures: Readonly<Record<string, Pick<Estimate, "mean">>>; readonly unavailability: Estimate },
 ): GoodputByCheckpointInterval {
   const useful = figures.effectiveTime?.mean;
   const running = 1 - (unavailability.mean ?? 0);
@@ -441,7 +444,7 @@ const NEAR_PEAK = 0.9;
  */
 export function createCheckpointIntervalChart({ asked, best, curve }: GoodputByCheckpointInterval): Chart {
   const points = [
-    { ...best, text: `Optimal: ${formatDuration(best.every)}, ${formatUseful(best)}`, offset: { dy: -12 } },
+    { ...best, text: `Optimal: ${formatRoughDuration(best.every)}, ${formatUseful(best)}`, offset: { dy: -12 } },
     ...(asked && asked.every !== best.every
       ? [
           {
@@ -465,7 +468,7 @@ export function createCheckpointIntervalChart({ asked, best, curve }: GoodputByC
   };
   return {
     title: createChartTitle(
-      `A checkpoint every ${formatDuration(best.every)} keeps ${formatUseful(best)} of the time useful`,
+      `A checkpoint every ${formatRoughDuration(best.every)} keeps ${formatUseful(best)} of the time useful`,
       "Frequent checkpoints pause the job more often, and rare ones lose more work in each failure",
     ),
     width: MAX_CHART_WIDTH - 80,

@@ -1,4 +1,4 @@
-import { formatInteger } from "../../input/format/numbers.js";
+import { formatInteger, formatMoneyAmount } from "../../input/format/numbers.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { GpuJob, GpuJobOption } from "../../results/gpuJobSchema.js";
 
@@ -31,6 +31,10 @@ export function describeGpuSpares(
 /** Formats the useful time of a job, in the same way for every answer and chart. */
 export const formatUsefulShare = (share: number): string =>
   share < 0.001 ? "under 0.1%" : share > 0.99 ? formatPercent(share, 2) : `${(100 * share).toFixed(1)}%`;
+
+/** Formats the price of one useful hour of one GPU. */
+export const formatHourPrice = ({ costPerUsefulGpuHour: price }: GpuJobOption, currency: string): string =>
+  price == null ? "–" : formatMoneyAmount(price, currency, 1000);
 
 /** Says what the number of spares rests on. */
 export const describeBadWeeks = (job: GpuJobOption | undefined): string | undefined =>

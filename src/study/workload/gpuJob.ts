@@ -1,16 +1,43 @@
 import { chooseSpares } from "../../cluster/training/chooseSpares.js";
 import { computeWaitingShare, measureRepairLoad } from "../../cluster/training/spareServers.js";
 import { HOUR, YEAR } from "../../input/units/timeConstants.js";
+import { maxBy, sumBy } from "../../kernel/collections.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
-import type { GpuJob, GpuJobOption, UsefulGpuTime } from "../../results/gpuJobSchema.js";
+import type { GpuJob, GpuJobInputs, GpuJobOption, UsefulGpuTime } from "../../results/gpuJobSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
+/** Sums up the price, the failures and the checkpoints of a job's servers. */
+function summarizeInputs({ spec, prices }: Scenario): GpuJobInputs {
+  const modes = spec.classes.flatMap(({ count, modes }) =>
+    modes.map((mode) => ({ mode, rate: ((count / spec.nodes) * mode.parts.count) / mode.life.mean })),
+  );
+  const slowest = modes[0] && maxBy(modes, ({ mode, rate }) => rate && rate * mode.repair.mean);
+  const finite = (seconds: number | undefined): number | null => (Number.isFinite(seconds) ? seconds! : null);
+  return {
+    serverPrice: prices.items.server?.amount ?? null,
+    serverMtbf: finite(1 / sumBy(modes, ({ rate }) => rate)),
+    repairEvery: finite(slowest && 1 / slowest.rate),
+    repairTime: finite(slowest?.rate ? slowest.mode.repair.mean : undefined),
+    checkpointPause: spec.checkpoints!.stall,
+    restartTime: spec.checkpoints!.restart.mean,
+  };
+}
+
 /** Describes the servers of a job on this many GPUs, and its wait for repairs. */
-export function describeGpuJob(gpus: number, { spec, gpusPerServer }: Scenario): GpuJobOption {
+export function describeGpuJob(gpus: number, scenario: Scenario): GpuJobOption {
+  const { spec, gpusPerServer } = scenario;
   const { nodes, spares = 0 } = spec;
   const [servers, load] = [nodes - spares, measureRepairLoad(spec)];
   const waitingShare = computeWaitingShare(servers, spares, load);
-  return { gpus, gpusPerServer: gpusPerServer!, servers, spares, waitingShare, hasBadWeeks: load.levels !== undefined };
+  return {
+    gpus,
+    gpusPerServer: gpusPerServer!,
+    servers,
+    spares,
+    waitingShare,
+    hasBadWeeks: load.levels !== undefined,
+    inputs: summarizeInputs(scenario),
+  };
 }
 
 /** Compares the spares of such a job with those that it needs. */

@@ -73,7 +73,7 @@ export const builder = (yargs: Argv): Argv =>
         withRecoveryFlags(withPlanRequirementFlags(withScenarioFlags(yargs, { without: ["sites", "storage"] }))),
       ),
     ),
-    ["front", "levers", "services", "after", "map", "recovery"],
+    ["front", "levers", "services", "after", "map", "recovery", "useful", "checkpoints"],
   )
     .option("zones", stringFlag("Requirements:", "Number of availability zones that a design may use."))
     .option("regions", stringFlag("Requirements:", "Number of regions that a design may use."))
