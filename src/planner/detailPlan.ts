@@ -13,6 +13,7 @@ import { explainDowntimePricing } from "../study/warnings/modelingAssumptionNote
 import { comparePracticesWithHardware } from "./advice/environment/practicesVersusHardware.js";
 import { listAddedHazards } from "./advice/explanation/addedHazards.js";
 import { estimateBadYear, summarizeCandidate } from "./advice/explanation/candidateResult.js";
+import { listChangesFromToday } from "./advice/explanation/changesFromToday.js";
 import { explainRecommendation } from "./advice/explanation/explainRecommendation.js";
 import { explainDataSafeguardAssumptions } from "./advice/explanation/explainSafeguards.js";
 import { addMeasure, suggestMeasurement } from "./advice/explanation/nearMiss.js";
@@ -166,7 +167,7 @@ function detailRecommendation(
   { nearMiss, disasterRecovery, ...summary }: RecommendationSummary,
   progress: ProgressCallback,
 ): NonNullable<PlanResult["recommendation"]> {
-  const { requirements, candidateSet, ranking } = basis;
+  const { requirements, candidateSet, ranking, current } = basis;
   const { candidate } = chosen;
   const sensitivity = currentTaskPool.submit(downtimeSensitivityTask(candidate.design));
   const searches = prepareSearches(basis, chosen, progress);
@@ -175,12 +176,14 @@ function detailRecommendation(
   const others = ranking.list().filter((assessment) => assessment !== chosen);
   const dataSizeBreakEvens = searches.findDataSizeBreakEvens();
   const breakEven = findRecoveryBreakEven(toSizedPlan(basis, candidate));
-  const row = basis.summary.comparison!.rows.find(({ id }) => id === candidate.id)!;
+  const { rows } = basis.summary.comparison!;
+  const row = rows.find(({ id }) => id === candidate.id)!;
   // The search has not considered designs with a risk, which are often the fast ones.
   const considered = unique([...basis.considered, ...basis.space.candidates]);
   const faster = findFasterRecoveries(toSizedPlan({ ...basis, considered }, candidate), row);
   return {
     ...summary,
+    ...(current && { changesFromToday: listChangesFromToday(current, candidate, rows) }),
     growing: searches.findPurchaseSchedule(),
     reasons: explainRecommendation(candidateSet, chosen, others, summary.because, requirements),
     wouldChangeIf,

@@ -36,6 +36,7 @@ import { describeNearMiss, findNearMiss } from "./advice/explanation/nearMiss.js
 import { listOperationalPrerequisites } from "./advice/explanation/operationalPrerequisites.js";
 import { describeNodeCountSearchLimit } from "./advice/explanation/planCaveats.js";
 import { findCheaperWithoutStaff, sumCandidateStaffCost } from "./advice/explanation/staffTime.js";
+import { findStatelessAlternative } from "./advice/explanation/statelessAlternative.js";
 import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternative.js";
 import { warnOfUnpricedLicense } from "./advice/explanation/unpricedLicense.js";
 import {
@@ -110,6 +111,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
   const obstacle = infeasibility && {
     ...infeasibility.report,
     ...findUnfencedAlternative(context, evaluator, rejected, requirements),
+    ...findStatelessAlternative(context, evaluator),
     ...(platformLimits.length > 0 && { platformLimits }),
     searchEnd: describeNodeCountSearchLimit(context, considered),
   };

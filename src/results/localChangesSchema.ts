@@ -3,6 +3,7 @@ import { LOST_PLACES } from "../cluster/siteRecovery/recoveryStrategy.js";
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
 import { planAssessmentFields } from "./assessmentSchema.js";
+import { changedSettingSchema } from "./changesFromTodaySchema.js";
 import { downtimeReductionTableSchema } from "./planEnvironmentSchemas.js";
 import { runResultSchema } from "./runResult.js";
 import { serviceStructureSchema, stackResultSchema } from "./serviceStackResult.js";
@@ -67,6 +68,10 @@ const change = z.object({
   lossAvoided: numberSchema.nullable().describe("The annual loss that it avoids if it is the only change."),
   recommended: z.boolean(),
   notes: stringListSchema,
+  settings: z
+    .array(changedSettingSchema)
+    .exactOptional()
+    .describe("The old and new values, if it changes a setting or a repair contract."),
 });
 
 export const stackPurchaseSchema = z.object({

@@ -17,6 +17,7 @@ import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js
 import { serverStepsField } from "./arithmeticSchemas.js";
 import { planAssessmentFields } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
+import { changesFromTodaySchema } from "./changesFromTodaySchema.js";
 import { backupProtectionSchema } from "./dataThreatSchemas.js";
 import { disasterRecoverySchema, siteLossCostField } from "./disasterRecoverySchema.js";
 import { releaseSchema } from "./formatVersions.js";
@@ -368,6 +369,7 @@ export const planResultSchema = z
         ),
         messages: messagesField,
         safeguards: dataSafeguardSummarySchema.exactOptional(),
+        changesFromToday: changesFromTodaySchema.exactOptional(),
         serverSteps: serverStepsField,
         purchases: z.array(purchase).describe("The bill of materials for all clusters."),
         growing: purchaseSchedule
@@ -460,6 +462,12 @@ export const planResultSchema = z
           .object({ safeguard: z.enum(DATA_SAFEGUARD_KINDS), to: stringSchema, text: stringSchema })
           .exactOptional()
           .describe("What would meet the requirements if a safeguard that a constraint rules out were waived."),
+        ifStateless: z
+          .object({ to: stringSchema, text: stringSchema, parts: partsField })
+          .exactOptional()
+          .describe(
+            "What would meet the requirements if the service, which is only assumed to be stateful, were stateless.",
+          ),
         platformLimits: z
           .array(z.string())
           .optional()

@@ -27,6 +27,7 @@ export interface RecommendationSummary
     NonNullable<PlanResult["recommendation"]>,
     | "disasterRecovery"
     | "nearMiss"
+    | "changesFromToday"
     | "growing"
     | "reasons"
     | "wouldChangeIf"

@@ -61,6 +61,11 @@ const pool = z.object({
       .describe(
         "targets: the lowest total cost among the sizes that meet the most targets. cost: the lowest total cost, as there are no targets. downtime: the fewest hosts with nearly the least downtime, as there are neither targets nor a price of downtime.",
       ),
+    cheaperHosts: numberSchema
+      .exactOptional()
+      .describe(
+        "A smaller size that meets as many targets at a lower total cost, but lacks the spares, the headroom or the room for growth that the purchase requires. Absent if there is none, or if downtime has no price.",
+      ),
   }),
   hostFailuresPerYear: hostFailuresPerYear.describe("Failures and crashes of all hosts at the recommended size."),
   meanRestart,

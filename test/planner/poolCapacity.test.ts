@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { toText } from "../../src/input/format/messages/message.js";
 import { planPoolCapacity } from "../../src/planner/sizing/capacity/planPoolCapacity.js";
+import { concludePools } from "../../src/report/capacity/poolCapacityConclusion.js";
 import { formatPoolDetails } from "../../src/report/capacity/poolCapacityText.js";
 import { poolCapacityResultSchema } from "../../src/results/poolCapacityResultSchema.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
@@ -34,6 +36,21 @@ describe("the capacity of a pool", () => {
       expect(Math.abs(cost.downtime! / (120 * 200 * ((8766 * missing) / 9 + 150 / 3600)) - 1)).toBeLessThan(0.02);
       expect(cost.hosts).toBeCloseTo(9000 * hosts, 6);
     }
+  });
+
+  it("claims no lowest cost for a size that a rule has put above a cheaper one", { tags: "deep" }, () => {
+    const text = stack("cores: 4, price: $9k/y", "pool: p, count: 8, cores: 2, downtimeCost: $0.01/h");
+    const explain = (spares?: number) => {
+      const plan = planPoolCapacity({ text, fileName: "x.yaml", catalog, overrides: {} }, { models: [], spares });
+      if ("problems" in plan) throw new Error(plan.problems[0]!.message);
+      return { ...plan.result.pools[0]!.recommendation, text: concludePools(plan.result).map(toText).join(" ") };
+    };
+    expect(explain()).toMatchObject({ spares: 0, text: expect.stringContaining("N+0 has the lowest total cost") });
+    const withSpare = explain(1);
+    expect(withSpare).toMatchObject({ spares: 1, cheaperHosts: 4 });
+    expect(withSpare.text).toContain("N+0 has a lower total cost");
+    expect(withSpare.text).not.toContain("lowest");
+    expect(explain(2).text).toContain("N+2 is the smallest size that runs everything while 2 hosts are down.");
   });
 
   const HOSTS = "cores: 4, mtbf: 1y, mttr: 2d, crews: unlimited, detection: 0s, failover: 1min, coverage: 100%";

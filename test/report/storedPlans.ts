@@ -24,7 +24,7 @@ export const PLAN_SOURCES = {
   constraints: {${FEW_DESIGNS}}`),
   "lost-site": () =>
     planWithinLimits(
-      "objectives: {rto: {node: 10min, site: 8h}, rpo: 15min}, survive: site, data: {size: 6TB}, downtimeCost: $15000/h, today: {architecture: single}",
+      "objectives: {rto: {node: 10min, site: 8h}, rpo: 15min}, survive: site, data: {size: 6TB}, downtimeCost: $12000/h, today: {architecture: single}",
     ),
   "out-of-reach": () => planWithinLimits("objectives: {availability: 99.9999%, rto: 2s}, budget: $8k/y"),
   "five-targets": () =>

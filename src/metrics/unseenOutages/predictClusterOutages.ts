@@ -70,7 +70,7 @@ export function predictOverlapOutages(cluster: CompiledCluster): PredictedOutage
 }
 
 /** Counts the nodes that may be down at peak load without an outage, given capacity and quorum. */
-function countToleratedNodes({ config, nodes, neededSlots, membership }: CompiledCluster): number {
+export function countToleratedNodes({ config, nodes, neededSlots, membership }: CompiledCluster): number {
   const slots = config.hosting === "each" ? config.slots : Math.max(...neededSlots);
   const needed = Math.max(Math.ceil(slots / (config.room ?? 1)), config.requiredNodes?.minimum ?? 1);
   // One of two sites must have all the nodes that are needed.

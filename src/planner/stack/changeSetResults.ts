@@ -94,6 +94,7 @@ export class ChangeSetResults {
       lossAvoided: this.isPriced ? today.loss - outcome.loss : null,
       recommended: best?.changes.includes(change) ?? false,
       notes: change.notes ?? [],
+      ...(change.settings?.length && { settings: change.settings }),
     };
   }
 }

@@ -1,4 +1,5 @@
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import type { ChangedSetting } from "../../results/changesFromTodaySchema.js";
 import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 
 /** Blocks of a scenario document by name, such as the services of a stack. */
@@ -39,5 +40,7 @@ export interface StackChange {
   readonly price?: number | undefined;
   /** What the label leaves out: what else the change includes, or how it is priced. Whole sentences. */
   readonly notes?: readonly string[] | undefined;
+  /** The settings that it changes, with their old and new values. */
+  readonly settings?: readonly ChangedSetting[] | undefined;
   readonly patch: StackPatch;
 }

@@ -34,6 +34,7 @@ export function listPlanConclusions(plan: PlanSummary, lookups: PlanLookups): Me
         flattenAndDropFalsy<Message>(
           describeNoOption(plan),
           !describeExcludingConstraint(plan) && plan.obstacle?.text && toTypedText(plan.obstacle),
+          plan.obstacle?.ifStateless && toTypedText(plan.obstacle.ifStateless),
         ),
       ),
     ];

@@ -52,12 +52,33 @@ const RULES: Partial<Record<PurchasePlan["basis"], Message>> = {
   zone: "runs everything after the loss of a zone",
 };
 
+/** Says why a pool is larger than a size with a lower total cost. */
+function explainCostlierSize(pool: PoolSizing, cheaper: PoolSize): Message[] {
+  const { basis, hostsForGrowth = 0 } = pool.purchase;
+  const size = getRecommendedSize(pool);
+  const best = nameSize(size);
+  const rule =
+    basis === "spare" && size.toleratedFailures > 1
+      ? `runs everything while ${size.toleratedFailures} hosts are down`
+      : RULES[basis];
+  return [
+    hostsForGrowth > 0
+      ? `${best} leaves room for growth until more hosts could arrive.`
+      : rule
+        ? say`${best} is the smallest size that ${rule}.`
+        : `${best} has the lowest total cost of the sizes with the required spares and headroom.`,
+    `${nameSize(cheaper)} has a lower total cost, but lacks that room.`,
+  ];
+}
+
 /** Says why a pool has its recommended size, or what keeps every size from meeting the targets. */
 export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, pool: PoolSizing): Message[] {
   const { recommendation } = pool;
   const best = getRecommendedSize(pool);
   const isPriced = best.cost.downtime !== null;
   const allTargets = targets > 1 ? "all targets" : "the target";
+  const cheaper = pool.sizes.find(({ hosts }) => hosts === recommendation.cheaperHosts);
+  if (cheaper && best.missed.length === 0) return explainCostlierSize(pool, cheaper);
   const rule = isPriced ? undefined : RULES[pool.purchase?.basis];
   const verdicts: Record<PoolSizing["recommendation"]["basis"], Message> = {
     targets:

@@ -18,14 +18,14 @@ const FOLDED_NOTE =
  * @param figures the HTML of each chart, by name.
  */
 export function layOutReport(
-  { kind, title, conclusion, firstPage, appendices, isOnePage }: ReportDocument,
+  { kind, title, conclusion, firstPage, appendices, isOnePage, isDense }: ReportDocument,
   figures: ReadonlyMap<string, string>,
 ): string {
   const sentences = conclusion.sentences.map((text) => `<p>${renderHtmlInline(omitInlineAdvice(text))}</p>`);
   const isCrowded =
     isOnePage && renderHtmlBlocks(firstPage, { figures: new Map(), headingTag: "h2" }).length > CROWDED_PAGE_LENGTH;
   const summary = [
-    `<section id="summary"${isOnePage ? ` class="alone${isCrowded ? " crowded" : ""}"` : ""}>`,
+    `<section id="summary"${isOnePage ? ` class="alone${isCrowded ? " crowded" : ""}"` : isDense ? ' class="dense"' : ""}>`,
     `<p class="kind">${escapeXml(kind)}</p>`,
     `<h1${title.length > LONG_TITLE_LENGTH ? ' class="long"' : ""}>${escapeXml(title)}</h1>`,
     `<div class="conclusion is-${conclusion.tone ?? "neutral"}">${sentences.join("\n")}</div>`,

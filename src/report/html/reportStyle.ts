@@ -81,6 +81,7 @@ summary h2 { display: inline; padding: 0; border: 0; font-size: 1.05em; }
   #summary ~ * :is(th, td) { padding-block: .12em; }
   #summary:not(.alone) .table { font-size: .88em; } #summary:not(.alone) :is(th, td) { padding: .15em .35em; } 
   #summary:not(.alone):has(> .columns) { font-size: 8.5pt; line-height: 1.28; } #summary .columns h2 { margin-top: .7em; }
+  #summary.dense:has(> .columns) { font-size: 7.6pt; line-height: 1.25; }
   #summary figure svg { max-height: 115mm; }
   #summary.alone { font-size: 8pt; line-height: 1.25; } #summary.crowded { font-size: 7pt; }
   .alone h1 { font-size: 1.4em; } #summary.alone h2 { margin-top: .7em; } .alone :is(th, td) { padding: .12em .35em; }

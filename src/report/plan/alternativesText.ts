@@ -3,6 +3,7 @@ import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatP99Latency } from "../../objectives/latencyP99.js";
 import { formatAddedDataSafeguards } from "../../planner/advice/explanation/explainSafeguards.js";
+import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import { describeCandidate, formatCandidate } from "../../planner/designs/candidateNames.js";
 import { describeRepairContract } from "../../planner/designs/settingLabels.js";
 import { toSentence } from "../../planner/judgment/sentences.js";
@@ -25,6 +26,8 @@ import {
 } from "../format/labels.js";
 import type { TableColumn } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
+import { findRecommendedResult } from "./decision.js";
+import { isDowntimePriced, roundCostWithDowntime, roundTotalAnnualCost } from "./planCosts.js";
 
 const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
   cheapest: "recommendation",
@@ -92,8 +95,23 @@ function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string
   const isOtherContract = repairContract && repairContract !== plan.recommendation?.candidate.repairContract;
   const contract = isOtherContract ? `, with ${describeRepairContract(repairContract)}` : "";
   if (is.length === 1 && how)
-    return `${capitalize(names)} is to ${steps} (${formatRoughMoney(option.infrastructure, plan.currency)} a year${contract}).${needs}`;
+    return `${capitalize(names)} is to ${steps} (${formatRoughMoney(option.infrastructure, plan.currency)} a year${contract}).${describeSurcharge(option, plan)}${needs}`;
   return `${capitalize(names)} is ${describeCandidate(option)}.${caveat && ` It ${caveat}`}${how}`;
+}
+
+/** Says what the fewer steps of the smallest change cost, since a reader may take "smallest" for "cheapest". */
+function describeSurcharge(option: OfferedOptionSummary, plan: PlanSummary): string {
+  const own = findRecommendedResult(plan)!;
+  const toRun = roundEstimatedCost(option.infrastructure) - roundEstimatedCost(own.infrastructure);
+  const [extra, basis] =
+    toRun > 0 || !isDowntimePriced(own)
+      ? [toRun, ""]
+      : roundCostWithDowntime(option) > roundCostWithDowntime(own)
+        ? [roundCostWithDowntime(option) - roundCostWithDowntime(own), " with downtime"]
+        : [roundTotalAnnualCost(option) - roundTotalAnnualCost(own), " with the expected loss of the site"];
+  return extra > 0
+    ? ` That takes fewer steps than the recommendation, but costs ${formatRoughMoney(extra, plan.currency)} a year more${basis}.`
+    : "";
 }
 
 /** The number of downtime causes shown per option. */

@@ -6,7 +6,6 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
-import { describeRepairContract, formatRepairContract } from "../../planner/designs/settingLabels.js";
 import { toSentence } from "../../planner/judgment/sentences.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
@@ -45,12 +44,7 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   const objections = [...groupBy(rivals, ({ objection }) => objection)].map(
     ([objection, same]) => `${joinWithAnd(same.map(({ letter }) => letter))} ${objection}.`,
   );
-  return flattenAndDropFalsy(
-    `Of ${count}, it ${rank}${basis}.`,
-    describeExpectedLosses(plan, rows),
-    objections,
-    describeNewContract(plan),
-  );
+  return flattenAndDropFalsy(`Of ${count}, it ${rank}${basis}.`, describeExpectedLosses(plan, rows), objections);
 }
 
 /** Says what the assumed rate of disasters adds to each option. */
@@ -84,15 +78,6 @@ function weighCoveringRow({ notCovered }: PlanResult, rows: readonly StrategyRow
   const extra = roundCostWithDowntime(cover!) - roundCostWithDowntime(own!);
   if (!(extra > 0 && before > after)) return undefined;
   return `Option ${toOptionLetter(index)} is prepared, and pays if that is likelier than ${formatOnceIn((before - after) / extra)}.`;
-}
-
-/** Says that the recommendation has another repair contract than the current setup, which its price relies on. */
-function describeNewContract({ options, recommendation }: PlanResult): string | undefined {
-  const before = options.find(({ is }) => is.includes("today"))?.repairContract;
-  const after = recommendation!.candidate.repairContract;
-  return before && after && before !== after
-    ? `The recommendation has ${describeRepairContract(after)} instead of today's ${formatRepairContract(before)}.`
-    : undefined;
 }
 
 /** Lists what speaks against an option, as predicates that suit one option or several. */

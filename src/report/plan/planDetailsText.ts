@@ -17,6 +17,7 @@ import { buildDataThreatsSection } from "../run/dataThreatsText.js";
 import { buildSensitivitySections } from "../run/markovAnalysisText.js";
 import { buildOfferedOptionsSection, PEAK_LOAD_COLUMNS } from "./alternativesText.js";
 import { buildBackupProtectionSection } from "./backupProtectionText.js";
+import { buildChangesFromTodaySection } from "./changesFromTodayText.js";
 import { buildComparisonSection } from "./comparisonTable.js";
 import {
   describeBreakEvenInFull,
@@ -44,6 +45,7 @@ import { buildRobustnessSection } from "./robustnessText.js";
 export const formatPlanDetails = createDocumentFormatter((plan: PlanResult): Section[] => [
   [...buildDecisionSection(plan), ...buildDecidingReasonsSection(plan)],
   buildComparisonSection(plan),
+  buildChangesFromTodaySection(plan),
   buildPlanScopeTable(plan),
   [list([...describePracticesForProduction(plan), ...describeUncoveredRisks(plan), ...describeIgnoredDesign(plan)])],
   buildWarningsSection([...listOtherWarnings(plan), ...(plan.recommendation?.warnings ?? [])]),

@@ -29,6 +29,7 @@ import { describeOfferedOptions, describePlanAlternatives } from "./alternatives
 import { buildBackupProtectionSection } from "./backupProtectionText.js";
 import { buildPurchaseScheduleSection, buildPurchaseTable } from "./billOfMaterialsText.js";
 import { computeBusinessCase, describeExtraCost, listReturnFigures } from "./businessCase.js";
+import { buildChangesFromTodaySection } from "./changesFromTodayText.js";
 import { drawCostDowntimeChart, listChartedOptions, toOptionLetter } from "./costDowntimeChart.js";
 import { sumUpFront } from "./costGroups.js";
 import {
@@ -82,6 +83,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         ]),
       ),
     },
+    isDense: recommendation?.changesFromToday !== undefined,
     firstPage: [
       buildInputsParagraph(
         plan.asked,
@@ -217,6 +219,7 @@ const DOUBTS_TITLE = "What could make this wrong";
 
 const buildFindings = (plan: PlanResult, rows: readonly StrategyRow[]): ReportBlock[] => [
   ...titledSection("Why this option", paragraph(listPlainReasons(plan, rows).join(" "))),
+  ...buildChangesFromTodaySection(plan),
   columns(
     buildShortList(DOUBTS_TITLE, listDoubts(plan), FIRST_PAGE_LIST_ROOM),
     buildShortList("What more money would buy", listUpgrades(plan, rows), FIRST_PAGE_LIST_ROOM),

@@ -35,6 +35,7 @@ import {
   listWarningSentences,
 } from "../html/sharedReportParts.js";
 import { listReturnFigures } from "../plan/businessCase.js";
+import { describeChangedSettings } from "../plan/changesFromTodayText.js";
 import { buildInputsParagraph } from "../plan/planInputs.js";
 import { buildRecoverySections } from "../recoveryPlan/recoveryPlanText.js";
 import { describeRecommendation, describeToday } from "../recoveryPlan/recoverySentences.js";
@@ -73,7 +74,8 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
   const sum = sumBy(exact.changes, ({ id, extraCost }) => (shown.changes.includes(id) ? extraCost : 0));
   const addsUp = Math.abs(sum - (exact.recommendation ?? exact.closest)!.extraCost) < 1;
   const changes = chosen.map(
-    ({ name, extraCost }) => `${name} (${formatExtraCost(extraCost, currency)}/year${addsUp ? "" : " by itself"})`,
+    ({ name, extraCost, settings }) =>
+      `${name} (${formatExtraCost(extraCost, currency)}/year${addsUp ? "" : " by itself"})${settings ? `. ${describeChangedSettings(settings)}` : ""}`,
   );
   const limits = flattenAndDropFalsy<Message>(
     COSTS_NOTE,
@@ -82,7 +84,7 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
     describeRelianceOnDefaults(assumptions),
   );
   const breakEvens = recommendation?.wouldChangeIf.map(({ text }) => text) ?? [];
-  const isNamedInDecision = recommendation !== null && changes.length === 1;
+  const isNamedInDecision = recommendation !== null && changes.length === 1 && !chosen[0]!.settings;
   const { verdict = "met" } = plan.overall ?? {};
   return addGlossary({
     kind: "Decision paper",

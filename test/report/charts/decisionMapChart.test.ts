@@ -41,6 +41,13 @@ describe("the key of a decision map", () => {
     expect(key.map(({ variant }) => variant)).toEqual(["", "", " (backups every 8h)"]);
   });
 
+  it("tells apart two designs of one name and price, of which one has a risk", () => {
+    const sync = outlineDesign({ ...designs[1]!, settings: "synchronous copy" });
+    const async = outlineDesign({ ...designs[1]!, settings: "copy that lags", risks: ["async-failover"] });
+    const variants = buildMapKey([sync, async], "USD").map(({ variant }) => variant);
+    expect(variants.sort()).toEqual([" (async replica)", " (sync replica)"]);
+  });
+
   it("joins designs that differ in their settings, but not one with a risk", () => {
     const pair = designs[1]!;
     const tuned = outlineDesign({ ...pair, settings: "backups every 8h", infrastructure: 2500 });

@@ -74,7 +74,7 @@ describe("a plan that must survive a lost site, and saves nothing without one", 
 
   it("prices a lost site by its mean outage", () => {
     for (const { disasterRecovery: loss } of plan.comparison.rows)
-      expect(loss.costPerLoss).toBeCloseTo((loss.meanTime / 3600) * 15_000);
+      expect(loss.costPerLoss).toBeCloseTo((loss.meanTime / 3600) * 12_000);
   });
 
   it("offers a much faster recovery and the cover of corruption, with their prices", async () => {

@@ -20,7 +20,7 @@ const stripTags = (html: string): string =>
 
 /** Returns the text of a report's first page. */
 export const readFirstPage = async (report: ReportDocument): Promise<string> =>
-  stripTags(/<section id="summary">.*?<\/section>/s.exec(await renderWithoutCharts(report))![0]);
+  stripTags(/<section id="summary"[^>]*>.*?<\/section>/s.exec(await renderWithoutCharts(report))![0]);
 
 /** Returns the text of a report's appendices. */
 export const readAppendices = ({ appendices }: ReportDocument): string =>

@@ -9,6 +9,7 @@ import type {
   OfferedPlanOption,
 } from "../../../results/planResultSchema.js";
 import { PRODUCTION_CAUSES } from "../../../scenario/environment/scope.js";
+import { type DesignFeature, isPlacement } from "../../designs/choices/designFeature.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { describeFeature, describeRepairContract, getFeatures, subtractFeatures } from "../../designs/settingLabels.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
@@ -208,7 +209,7 @@ function listMigrationSteps(from: DesignSummary, to: DesignSummary): MigrationSt
   const texts = [
     formatNodeChange(nodes),
     isNewDesign ? `switch to ${to.architecture}` : "",
-    formatReplacement(added, removed),
+    ...describeSettingSteps(added, removed),
     isNewContract
       ? formatReplacement([describeRepairContract(contracts[0]!)], [describeRepairContract(contracts[1]!)])
       : "",
@@ -226,9 +227,18 @@ function formatNodeChange(nodes: number): string {
   return count === 0 ? "" : `${nodes > 0 ? "add" : "remove"} ${count === 1 ? "one node" : `${count} nodes`}`;
 }
 
-/** Returns the settings that `others` lacks, for display. */
-function subtractSettings(design: DesignSummary, others: DesignSummary): string[] {
-  return subtractFeatures(getFeatures(design), getFeatures(others)).map(describeFeature);
+/** Returns the settings that `others` lacks. */
+const subtractSettings = (design: DesignSummary, others: DesignSummary): DesignFeature[] =>
+  subtractFeatures(getFeatures(design), getFeatures(others));
+
+/** Words the steps to other settings. A setting replaces only one of its own kind. */
+function describeSettingSteps(added: readonly DesignFeature[], removed: readonly DesignFeature[]): string[] {
+  const isReplaced = (old: DesignFeature): boolean =>
+    added.some((other) => other.kind === old.kind || (isPlacement(other) && isPlacement(old)));
+  return [
+    formatReplacement(added.map(describeFeature), removed.filter(isReplaced).map(describeFeature)),
+    formatReplacement([], removed.filter((old) => !isReplaced(old)).map(describeFeature)),
+  ];
 }
 
 function formatReplacement(added: readonly string[], removed: readonly string[]): string {

@@ -207,7 +207,10 @@ function planPool(
     chosen,
   );
   const { stack, sizes, targets } = viable.find(({ model }) => model.name === purchase.model)!;
-  const { hosts, spares, cost } = sizes.find((size) => size.hosts === purchase.hosts)!;
+  const { hosts, spares, cost, missed } = sizes.find((size) => size.hosts === purchase.hosts)!;
+  const cheaper = sizes.findLast(
+    (size) => size.hosts < hosts && size.missed.length <= missed.length && size.cost.total < cost.total,
+  );
   const spec = withPoolHosts(stack, index, hosts).pools![index]!;
   return {
     ...{ spec, targets, notes: rejected.problems.map(({ message }) => `Not considered: ${message}.`) },
@@ -216,7 +219,12 @@ function planPool(
       understood: `${formatCountWithNoun(listPoolMembers(stack, index).length, "service")} on hosts${describeHostSize(spec)}`,
       minimumHosts: countHostsNeeded(spec.pool),
       currentHosts: stack.pools![index]!.isSized ? present.pool.hosts : null,
-      recommendation: { hosts, spares, basis: targets > 0 ? "targets" : cost.downtime === null ? "downtime" : "cost" },
+      recommendation: {
+        hosts,
+        spares,
+        basis: targets > 0 ? "targets" : cost.downtime === null ? "downtime" : "cost",
+        ...(cheaper && cost.downtime !== null && { cheaperHosts: cheaper.hosts }),
+      },
       ...summarizeHostFailures(spec),
       ...{ tiers: listTiers(stack, index), sizes, purchase },
     },

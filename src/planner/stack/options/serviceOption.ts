@@ -6,7 +6,7 @@ import type { StackChange } from "../stackChange.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 
 /** A change to one copy of a service. It does not name the service, so identical services share it. */
-export interface ServiceOption extends Pick<StackChange, "label" | "price" | "notes"> {
+export interface ServiceOption extends Pick<StackChange, "label" | "price" | "notes" | "settings"> {
   /** The patch of the service's entry; see `StackPatch.change`. */
   readonly fields: RawScenarioFields;
 }

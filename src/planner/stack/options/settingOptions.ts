@@ -4,6 +4,7 @@ import { listRepairContractsForPriceList } from "../../../scenario/prices/priceL
 import { buildCandidate } from "../../designs/buildCandidate.js";
 import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "../../designs/choices/designChoice.js";
 import { buildRepairContractChoice } from "../../designs/choices/repairContracts.js";
+import { compareDesignNames, compareDesigns } from "../../designs/compareDesigns.js";
 import { applyTuningToCandidate } from "../../designs/deriveCandidate.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { isRefusal } from "../../designs/refusal.js";
@@ -31,6 +32,7 @@ export function listSettingOptions(service: ServiceAlone): ServiceOption[] {
     // A stated price replaces the cost lines, so the staff hours or storage that a setting takes come on top of it.
     price: statedPrice === undefined ? undefined : tuned.infrastructure - today.infrastructure,
     notes: flattenAndDropFalsy(setting.drawback),
+    settings: compareDesigns(today, tuned).settings,
   }));
 }
 
@@ -73,7 +75,9 @@ export function listRepairContractOptions(service: ServiceAlone): ServiceOption[
       if (isRefusal(other)) return [];
       const saved = sumRepairTimes(today) - sumRepairTimes(other);
       const isUseful = saved > 0 || (downgrades && other.infrastructure < today.infrastructure);
-      return isUseful ? [{ label: formatRepairContract(name), fields: { repairContract: name } }] : [];
+      if (!isUseful) return [];
+      const settings = compareDesignNames({ ...other, repairContract: contract.name }, other).settings;
+      return [{ label: formatRepairContract(name), fields: { repairContract: name }, settings }];
     });
 }
 

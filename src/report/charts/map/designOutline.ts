@@ -1,14 +1,16 @@
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatCandidate } from "../../../planner/designs/candidateNames.js";
 import { type DesignFeature, isPlacement, isRecovery } from "../../../planner/designs/choices/designFeature.js";
-import { getFeatures } from "../../../planner/designs/settingLabels.js";
+import { formatFeature, formatRepairContract, getFeatures } from "../../../planner/designs/settingLabels.js";
+import { getPracticeLabel } from "../../../planner/request/environment/operatingPractices.js";
 import type { WinningDesign } from "../../../results/planResultSchema.js";
 
 /** The name of a design in two parts. */
 export interface DesignOutline {
   /** Its cluster, placement and recovery: "2-node active-passive, in 2 racks, pilot light in a cloud". */
   readonly outline: string;
-  /** Its other settings and its repair contract. */
-  readonly details: string;
+  /** Its other settings, its repair contract and its practices. */
+  readonly details: readonly string[];
 }
 
 const isMain = (feature: DesignFeature): boolean => isPlacement(feature) || isRecovery(feature);
@@ -18,6 +20,10 @@ export function outlineDesign<Design extends WinningDesign>(design: Design): Des
   const features = getFeatures(design);
   const plain = { ...design, settings: null, features: [], practices: [] };
   const outline = formatCandidate({ ...plain, features: features.filter(isMain) }, plain);
-  const others = formatCandidate({ ...design, features: features.filter((feature) => !isMain(feature)) });
-  return { ...design, outline, details: others.slice(formatCandidate(plain, plain).length + ", ".length) };
+  const details = flattenAndDropFalsy(
+    features.filter((feature) => !isMain(feature)).map(formatFeature),
+    design.repairContract !== null && formatRepairContract(design.repairContract),
+    design.practices?.map(getPracticeLabel),
+  );
+  return { ...design, outline, details };
 }

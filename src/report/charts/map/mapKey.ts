@@ -7,7 +7,7 @@ import type { WinningDesign } from "../../../results/planResultSchema.js";
 
 interface MappedDesign extends Pick<WinningDesign, "strategy" | "infrastructure"> {
   readonly outline: string;
-  readonly details?: string;
+  readonly details?: readonly string[];
   readonly risks?: readonly DesignRisk[];
 }
 
@@ -47,10 +47,14 @@ const describeRisks = ({ risks = [] }: MappedDesign): string =>
 
 const identify = ({ strategy, outline, risks }: MappedDesign): string => JSON.stringify([strategy, outline, risks]);
 
+/** Names what all designs of an entry have, and some design of another entry with the same name lacks. */
 function describeVariant(designs: readonly MappedDesign[], all: readonly MappedDesign[]): string {
-  const hasNamesake = all.some((other) => identify(other) === identify(designs[0]!) && !designs.includes(other));
-  const [details, ...others] = unique(designs.map((design) => design.details));
-  return hasNamesake && details && others.length === 0 ? ` (${details})` : "";
+  const { strategy, outline, details = [] } = designs[0]!;
+  const namesakes = all.filter((one) => one.strategy === strategy && one.outline === outline && !designs.includes(one));
+  const isCommon = (group: readonly MappedDesign[], detail: string): boolean =>
+    group.every((design) => design.details?.includes(detail));
+  const distinctive = details.filter((detail) => isCommon(designs, detail) && !isCommon(namesakes, detail));
+  return distinctive.length > 0 ? ` (${distinctive.join(", ")})` : "";
 }
 
 /** Gives the designs of a map their numbers and colors, the cheapest first. */

@@ -133,7 +133,7 @@ function Recommendation({ design }: { design: NamedDesign | null }) {
           <p>
             About <b>{formatRoughMoney(design.infrastructure, design.currency)}</b> a year, and{" "}
             <b>{formatRoughDuration(design.downtimePerYear)}</b> of downtime.
-            {design.details && ` With ${design.details}.`}
+            {design.details.length > 0 && ` With ${design.details.join(", ")}.`}
             {design.isCloseCall && " It lies at a target, and probably meets it."}
           </p>
         ) : (

@@ -1,0 +1,42 @@
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { toSentence } from "../../planner/judgment/sentences.js";
+import type { ChangedPart, ChangedSetting } from "../../results/changesFromTodaySchema.js";
+import type { PlanResult } from "../../results/planResultSchema.js";
+import { type Inline, paragraph, type Section, strong, table, titledSection } from "../format/document.js";
+
+const TITLE = "Changes from today";
+
+const listParts = (parts: readonly ChangedPart[]): string =>
+  toSentence(joinWithAnd(parts.map(({ text }) => text)) || "nothing");
+
+/** Gives the old and the new value of each setting: "Backup interval: 24h → 6h." */
+export const describeChangedSettings = (settings: readonly ChangedSetting[]): string =>
+  settings.map(({ label, before, after }) => `${label}: ${before} → ${after}.`).join(" ");
+
+/** Lists the rows of the table. There are none if the plan has no current setup, or recommends it. */
+function listRows({ recommendation, todayUnfit }: PlanResult): (readonly [label: string, text: string])[] {
+  if (!recommendation?.changesFromToday) return [];
+  const { added, removed, settings, worse } = recommendation.changesFromToday;
+  if (todayUnfit === null && [added, removed, settings, worse].every(({ length }) => length === 0)) return [];
+  return [
+    ["Added", listParts(added)],
+    ["Removed", listParts(removed)],
+    ["Changed", describeChangedSettings(settings) || "No setting."],
+    [
+      "Gets worse",
+      todayUnfit === null
+        ? worse.map(({ text }) => text).join(" ") || "Nothing that the plan measures."
+        : "Not compared, because the current setup cannot run the workload.",
+    ],
+  ];
+}
+
+/** Builds the table of what a recommendation adds, removes, sets differently and makes worse. It is empty without a current setup. */
+export function buildChangesFromTodaySection(plan: PlanResult): Section {
+  if (!plan.recommendation?.changesFromToday) return [];
+  const rows = listRows(plan).map(([label, text]): Inline[] => [strong(label), text]);
+  return titledSection(
+    TITLE,
+    rows.length > 0 ? table(rows) : paragraph("None. The recommendation is the current setup."),
+  );
+}
