@@ -1,5 +1,5 @@
 import type { OutageHistoryOptions } from "../importers/outages/options.js";
-import { createImportedTextFile } from "../input/configFiles/configFileText.js";
+import { createDataFile } from "../input/configFiles/configFileText.js";
 import { findFixedOffsetZone } from "../input/dates/timeZone.js";
 import type { ServiceHours } from "../objectives/availability.js";
 import type { ModelVsHistoryComparison, OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
@@ -83,7 +83,7 @@ function parseHistory(
   const files = validateFileTextsArgument(typeof history === "string" ? { history } : history, "history", hint);
   if (options === null || Object.keys(options).some((key) => !OPTION_NAMES.includes(key)))
     throw createArgumentError("options", `may have only the keys ${OPTION_NAMES.join(", ")}`);
-  const sources = files.map(([file, text]) => createImportedTextFile(file, text));
+  const sources = files.map(([file, text]) => createDataFile(file, text));
   return unwrapOrThrowScenarioError(
     parseOutageHistorySources(sources, options, { findTimeZone: findFixedOffsetZone, serviceHours }),
   );

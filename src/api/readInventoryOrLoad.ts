@@ -10,7 +10,7 @@ import { decode, readSheets, TABLE_FILE } from "../importers/tables/readSheets.j
 import type { InputFile } from "../importers/tables/sheets.js";
 import { isWorkbook } from "../importers/tables/sheets.js";
 import type { TableReading } from "../importers/tables/tableReading.js";
-import { UnparsableFileError } from "../input/configFiles/configFileText.js";
+import { createImportedTextFile, UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { advice, flag, forTerminal, say } from "../input/format/messages/message.js";
 import { kubernetesImporter } from "../review/formats/kubernetes/importer.js";
 import { readKubernetesDump } from "../review/inventory/kubernetesDump.js";
@@ -34,8 +34,9 @@ export async function readInventoryOrLoad(
   const texts = files.filter(({ bytes }) => !isWorkbook(bytes)).map(decode);
   const only = files.length === 1 ? texts[0] : undefined;
   if (only && isProxmoxResources(only)) return readProxmoxResources(only);
-  if (texts.length === files.length && texts.every((text) => kubernetesImporter.recognizes(text)))
-    return options.onlyMachines ? undefined : readKubernetesDump(name, texts);
+  const manifests = texts.map(({ file, text }) => createImportedTextFile(file, text));
+  if (texts.length === files.length && manifests.every((text) => kubernetesImporter.recognizes(text)))
+    return options.onlyMachines ? undefined : readKubernetesDump(name, manifests);
   if (only && isPrometheusText(only))
     return options.onlyMachines ? undefined : readPrometheusLoad(only, options.loadUnit);
   const perFile = await Promise.all(files.map((file) => readSheets(file, reading.sheets.names)));

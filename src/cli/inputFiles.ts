@@ -2,6 +2,7 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync, type Stats, s
 import { basename, dirname, join } from "node:path";
 import { COMPILED_PRESETS_PATH, packageRootDir } from "../api/presetCatalog.js";
 import {
+  createDataFile,
   createImportedTextFile,
   type ImportedTextFile,
   normalizeLineEnds,
@@ -94,6 +95,13 @@ export const readInputText = (file: string): string =>
  */
 export const readThirdPartyFile = (file: string): ImportedTextFile =>
   createImportedTextFile(file, decodeLeniently(readInputBytes(file)));
+
+/**
+ * Reads another program's export, such as a list of outages, which is never a template.
+ * @throws InputError if it cannot be read.
+ */
+export const readDataFile = (file: string): ImportedTextFile =>
+  createDataFile(file, decodeLeniently(readInputBytes(file)));
 
 /** Reads the lines of a file as an editor shows them. Returns none if it cannot be read. */
 export function readFileLines(file: string): string[] {

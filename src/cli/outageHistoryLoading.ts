@@ -12,7 +12,7 @@ import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { addOutageHistoryComparison } from "../study/history/compareWithModel.js";
 import { type FilteredOutageHistory, parseOutageHistorySources } from "../study/history/parseOutageHistorySources.js";
 import { readOutageHistoryFlags } from "./flags/outageHistoryFlags.js";
-import { readThirdPartyFile } from "./inputFiles.js";
+import { readDataFile } from "./inputFiles.js";
 
 /**
  * Loads an outage history from its files.
@@ -40,7 +40,7 @@ export function warnIfHistoryEndsInFuture({ basis: { period } }: FilteredOutageH
  */
 export function prepareModelVsHistoryComparison(file: string, flags: Readonly<Record<string, unknown>>) {
   const options = readOutageHistoryFlags(flags, flags["history-service"]);
-  const sources = [readThirdPartyFile(file)];
+  const sources = [readDataFile(file)];
   const observed = loadOutageHistoryOrThrow(sources, options);
   warnIfHistoryEndsInFuture(observed);
   return (result: RunResult | StackResult, scenario: Scenario): RunResult | StackResult =>

@@ -98,7 +98,10 @@ export const ObserverEventKind = {
   DATA_LOST: 68,
 } as const;
 
-/** The phases that downtime is attributed to. `restart` is a repair during which the service stays on its node. */
+/**
+ * The phases that downtime is attributed to. `restart` is a repair during which the service stays on its node, and
+ * `splitBrain` is the reconciliation of what two nodes have written.
+ */
 export const DOWNTIME_PHASES = [
   "detection",
   "failover",
@@ -110,5 +113,6 @@ export const DOWNTIME_PHASES = [
   "overload",
   "planned",
   "restart",
+  "splitBrain",
 ] as const;
 export type DowntimePhase = (typeof DOWNTIME_PHASES)[number];

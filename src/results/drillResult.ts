@@ -123,6 +123,11 @@ const experimentSchema = z
     experiment: z.object({
       architecture: stringSchema,
       nodes: numberSchema,
+      services: numberSchema
+        .exactOptional()
+        .describe(
+          "The number of separate services, if there are several and availability counts only the time in which all are up.",
+        ),
       understood: stringSchema.describe("A plain-language summary of the input."),
       lasts: numberSchema.describe("Duration of the experiment, in seconds."),
       background: z.boolean().describe("True if random failures occur in addition to the injected faults."),

@@ -71,7 +71,7 @@ const WITH_DECIDING_ROW = {
 const RESULT_1_6 = {
   ...WITH_DECIDING_ROW,
   version: "1.6",
-  adds: `cost.staff, disasterRecovery.replica, ${WITH_DECIDING_ROW.adds}`,
+  adds: `cost.staff, disasterRecovery.replica, downtimeByPhase.splitBrain, ${WITH_DECIDING_ROW.adds}`,
 };
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
@@ -158,7 +158,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.6",
       since: "0.7.0",
-      adds: "failureTable, the verdict of a drill on a platform, the result of --fault all",
+      adds: "failureTable, the verdict of a drill on a platform, the result of --fault all, experiment.services",
     },
   ],
   plan: [

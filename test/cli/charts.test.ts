@@ -5,7 +5,8 @@ import { Resvg } from "@resvg/resvg-js";
 import { describe, expect, it } from "vitest";
 import { runHasim } from "./runCli.js";
 
-const drill = ["drill", "--platform", "etcd", "--fault", "kill", "--trials", "20"];
+/** Its title is short, so that the strip around it is mostly background. */
+const drill = ["drill", "--platform", "haproxy", "--trials", "20"];
 
 async function writeChart(name: string, ...flags: string[]): Promise<Buffer> {
   const file = join(mkdtempSync(join(tmpdir(), "hasim-charts-")), name);

@@ -104,6 +104,14 @@ describe("the answer of a plan", () => {
     expect(render(answer)).not.toContain("→");
   });
 
+  it("names the repair contract that a single server waits for", () => {
+    const plan = readStoredPlan("crm-rto-2d");
+    const candidate = { ...plan.recommendation.candidate, repairContract: "next-business-day" };
+    const usual = { ...plan, recommendation: { ...plan.recommendation, candidate } };
+    expect(unwrap(render(buildPlanAnswer(usual)))).toContain("assume next-business-day repairs.");
+    expect(unwrap(render(buildPlanAnswer(readStoredPlan("over-budget"))))).toContain("assume 4-hour hardware support.");
+  });
+
   it("names the changes to a stack in its first sentence", () => {
     const plan = readStoredPlan("application-budget-25k");
     const recommended = plan.changes.filter((change) => change.recommended);

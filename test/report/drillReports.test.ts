@@ -1,5 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
+import { formatDuration } from "../../src/input/units/duration.js";
+import { createRecoveryTimeHistogram } from "../../src/report/charts/drill/recoveryTimeHistogram.js";
 import { createDrillTimelineChart } from "../../src/report/charts/drill/timelineChart.js";
 import { renderChartSvg } from "../../src/report/charts/style/svg.js";
 import {
@@ -194,5 +196,25 @@ describe("the timeline chart of a drill", () => {
     const largest = Math.max(...sizes.map(([, size]) => Number(size)));
     expect(sizes.find(([, , text]) => text === "SPLIT BRAIN for 1m 55s")?.[1]).toBe(String(largest));
     expect(await texts(once)).not.toContain("active (split brain)");
+  });
+});
+
+describe("figures that count different things", () => {
+  it("say that requests go to several services, of which one is down", () => {
+    const result = runExperiment(
+      "{architecture: n+1, nodes: 6, experiment: {faults: [{at: 1min, kind: shutdown, target: node-1}]}}",
+    );
+    expect(result.experiment.services).toBe(5);
+    expect(result.errorRate.mean! * 5).toBeCloseTo(1 - result.availability.mean!, 6);
+    expect(describeDrillConclusion(result)).toMatch(/at least one of 5 services was down/i);
+    expect(once.experiment.services).toBeUndefined();
+  });
+
+  it("give the recovery of the clients beside that of the service in the chart", () => {
+    const result = runDrill("drill: {platform: patroni, fault: partition, trials: 100}");
+    const [service, clients] = [result.timeToRecover, result.timeToClients].map(({ p95 }) => formatDuration(p95.mean!));
+    expect(createRecoveryTimeHistogram(result).title.text.join(" ")).toBe(
+      `Service is restored within ${service} in 95% of trials; clients need ${clients}`,
+    );
   });
 });

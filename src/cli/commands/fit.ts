@@ -12,7 +12,7 @@ import { booleanFlag, type Flags, listRepeatedFlagValues, stringFlag } from "../
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { readOutageHistoryFlags, readServiceHoursFlags, withOutageHistoryFlags } from "../flags/outageHistoryFlags.js";
 import { withDetailsFlag } from "../flags/outputFlags.js";
-import { readThirdPartyFile } from "../inputFiles.js";
+import { readDataFile } from "../inputFiles.js";
 import { adviseOnLoadTestLog } from "../loadTestLogFile.js";
 import { loadOutageHistoryOrThrow, warnIfHistoryEndsInFuture } from "../outageHistoryLoading.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
@@ -48,7 +48,7 @@ export async function handler(flags: Flags): Promise<number> {
     ...(flags.forecast !== undefined && { forecast: String(flags.forecast) }),
   };
   const files = listRepeatedFlagValues(flags.files);
-  const observed = catchInputProblems(() => loadOutageHistoryOrThrow(files.map(readThirdPartyFile), options));
+  const observed = catchInputProblems(() => loadOutageHistoryOrThrow(files.map(readDataFile), options));
   const advice = await adviseOnLoadTestLog(files[0]!);
   if ("problems" in observed) throw new InputError(advice ? [advice] : observed.problems);
   if (advice) process.stderr.write(escapeControlChars(`warning: ${formatInputError(advice)}\n`));

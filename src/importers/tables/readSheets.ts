@@ -1,6 +1,6 @@
 import {
   catchUnparsable,
-  createImportedTextFile,
+  createDataFile,
   type ImportedTextFile,
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
@@ -20,10 +20,7 @@ const MAYBE_TABLE_FILE = /(?:^|[\\/])[^.]*$|\.(?:txt|tab|dat)$/i;
 export function decode({ name, bytes }: InputFile): ImportedTextFile {
   const text = decodeLeniently(bytes);
   const isLegacy = text.includes("\uFFFD") && detectEncoding(bytes) === "utf-8" && bytes[0] !== 0xef;
-  return createImportedTextFile(
-    name,
-    isLegacy ? new TextDecoder("windows-1252").decode(bytes).replaceAll("\x80", "€") : text,
-  );
+  return createDataFile(name, isLegacy ? new TextDecoder("windows-1252").decode(bytes).replaceAll("\x80", "€") : text);
 }
 
 /**

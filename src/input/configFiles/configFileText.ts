@@ -11,8 +11,8 @@ export interface ImportedTextFile {
   /** The path as the user gave it. */
   readonly file: string;
   /**
-   * The normalized text. Lines end in a line feed and keep their numbers; each template expression is replaced by one
-   * word, `$‹name›`.
+   * The normalized text. Lines end in a line feed and keep their numbers. In a config file, each template expression
+   * is replaced by one word, `$‹name›`.
    */
   readonly text: string;
   /** The name of the importer that reads it, if it was rendered from other files and so needs no recognizing. */
@@ -76,16 +76,24 @@ export function catchUnparsable<Result>(read: () => Result): Result | Unparsable
 const TEMPLATE_EXPRESSION = /\{\{([^{}\n]{0,200})\}\}|<%=([^%\n]{0,200})%>/g;
 const TEMPLATE_STATEMENT = /^[ \t]*(?:\{%|<%|%\{[~ ]*(?:if|for)\b|\$‹(?:if|range|with|include|template|end)[_›])/m;
 
-/** Creates a source file, normalizing what editors, shells, templates and web pages leave in a text. */
-export function createImportedTextFile(file: string, raw: string): ImportedTextFile {
+/**
+ * Creates a source file that holds data, such as a table of VMs or a list of outages. It normalizes what editors, shells
+ * and web pages leave in a text. Data is no template, so a name such as `{{x}}` stays as it is.
+ */
+export function createDataFile(file: string, raw: string): ImportedTextFile {
   const visible = raw.replace(/[\ufeff\u200b]/g, "").replace(/[\u00a0\u2000-\u200a\u202f\u3000]/g, " ");
   const plain = normalizeLineEnds(visible);
-  const text = (/^\s*(```|~~~)/.test(plain) && unwrapCodeFence(plain)) || plain;
-  return {
-    file,
-    text: text.replace(TEMPLATE_EXPRESSION, (_, a?: string, b?: string) => `$‹${toPlaceholderName(a ?? b ?? "")}›`),
-  };
+  return { file, text: (/^\s*(```|~~~)/.test(plain) && unwrapCodeFence(plain)) || plain };
 }
+
+/** Creates a source file that may be a template. It is normalized like data, and its expressions become placeholders. */
+export const createImportedTextFile = (file: string, raw: string): ImportedTextFile => ({
+  file,
+  text: createDataFile(file, raw).text.replace(
+    TEMPLATE_EXPRESSION,
+    (_, a?: string, b?: string) => `$‹${toPlaceholderName(a ?? b ?? "")}›`,
+  ),
+});
 
 /** Ends every line in LF. Repeated conversion to Windows line endings leaves CR CR LF, which is one line ending. */
 export const normalizeLineEnds = (text: string): string =>

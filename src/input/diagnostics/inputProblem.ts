@@ -1,3 +1,4 @@
+import { splitIntoCharacters } from "../format/characters.js";
 import type { MessagePart } from "../format/messages/message.js";
 
 /** An error in the user's input, with its source location, a message and possibly a suggestion. */
@@ -62,11 +63,17 @@ export function formatFieldPath(path: readonly FieldPathSegment[]): string {
     .join("");
 }
 
+/** Enough for any name. A longer value is a misplaced part of a file, which would fill the screen. */
+const MAX_QUOTED_CHARACTERS = 120;
+
 /** Quotes a value for a message, truncating long ones and escaping control characters. */
 export function quoteValueForMessage(value: unknown): string {
   if (value === null) return "nothing";
   const text = typeof value === "string" ? value : (JSON.stringify(value) ?? String(value));
-  const short = text.length > 40 ? `${text.slice(0, 37)}…` : text;
+  const start = splitIntoCharacters(text.slice(0, 8 * MAX_QUOTED_CHARACTERS))
+    .slice(0, MAX_QUOTED_CHARACTERS)
+    .join("");
+  const short = start === text ? text : `${start}…`;
   return typeof value === "string" ? JSON.stringify(short) : short;
 }
 

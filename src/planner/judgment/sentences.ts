@@ -6,9 +6,14 @@ import type { MissedObjective } from "./assessCandidate.js";
 /** Turns a clause into a sentence, with a capital and a period. A leading "p99" stays in lower case. */
 export const toSentence = (clause: string): string => toText(toMessageSentence(clause));
 
-/** Does the same to a message, and keeps its parts. */
-export function toMessageSentence(clause: Message): Message {
-  const capitalized = mapOpening(clause, (words) => words.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase()));
+/**
+ * Does the same to a message, and keeps its parts.
+ * @param beginsWithName whether its first word is the user's, and so keeps its case.
+ */
+export function toMessageSentence(clause: Message, beginsWithName = false): Message {
+  const capitalized = beginsWithName
+    ? clause
+    : mapOpening(clause, (words) => words.replace(/^[a-z](?!\d)/, (letter) => letter.toUpperCase()));
   return /[.?]$/.test(toText(clause)) ? capitalized : say`${capitalized}.`;
 }
 

@@ -34,9 +34,6 @@ export interface Answer {
 /** An answer up to the end of its tables. */
 export type AnswerOpening = Omit<Answer, "caveats">;
 
-/** Returns a title that is worth a line. A single word only repeats the name of a file or of a design. */
-export const selectTitle = (title: string): string | undefined => (title.includes(" ") ? title : undefined);
-
 type MaybeTexts = Message | readonly Message[] | false | null | undefined;
 
 const toCaveats =

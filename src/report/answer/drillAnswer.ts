@@ -5,6 +5,7 @@ import { formatPlatformName } from "../../platforms/productNames.js";
 import { formatAdjustedSetting } from "../../platforms/shared/settings/validation.js";
 import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
 import { getDrillVerdict } from "../../results/drillResult.js";
+import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { listDrillThresholds } from "../drill/auditHistoryAndJunitRecords.js";
 import { buildSummaryRows, describeScheduledFault, listUnresolvedFaults } from "../drill/chaosExperimentText.js";
 import { describeDrillConclusion } from "../drill/drillConclusion.js";
@@ -21,7 +22,7 @@ import {
 import { buildThresholdTable } from "../drill/thresholdsText.js";
 import { getFiniteSeconds } from "../drill/timeTables.js";
 import { fail, pass, type Span, table, warning } from "../format/document.js";
-import { type Answer, type Caveat, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
+import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
 type DrillResult = ChaosExperimentResult | PlatformDrillResult;
@@ -88,7 +89,7 @@ const MAX_FAULTS = 2;
 
 function buildExperimentAnswer(result: ChaosExperimentResult): Answer {
   const { measured, experiment, warnings = [] } = result;
-  const common = { title: selectTitle(result.scenario), verdict: labelThresholds(result) };
+  const common = { title: getScenarioTitle(result.scenario), verdict: labelThresholds(result) };
   const assumed = describePolicies(result) ?? "The times are simulated. Confirm them with a real drill.";
   if (measured)
     return {

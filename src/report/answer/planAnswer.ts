@@ -6,9 +6,10 @@ import { say } from "../../input/format/messages/message.js";
 import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
+import { formatPercentile } from "../../input/units/fraction.js";
 import { P99_ROW_NAME } from "../../objectives/latencyP99.js";
 import { WITNESS_LABELS } from "../../planner/designs/safeguards/summarizeDataSafeguards.js";
-import { describeFeature, getFeatures } from "../../planner/designs/settingLabels.js";
+import { describeFeature, describeRepairContract, getFeatures } from "../../planner/designs/settingLabels.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
 import type { DataSizeBreakEven } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
@@ -19,7 +20,7 @@ import { type Inline, muted, paragraph, type Section, table } from "../format/do
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
-import { isDecidedByRecovery, listCostColumns, selectMainRows } from "../plan/comparisonTable.js";
+import { findReference, isDecidedByRecovery, listCostColumns, selectMainRows } from "../plan/comparisonTable.js";
 import {
   describeExcludingConstraint,
   describeTies,
@@ -46,7 +47,7 @@ import { type Answer, type Caveat, createAnswerFormatter, essential, optional } 
 import { describeDowntimeBasis, describeWiderScope } from "./downtimeByScope.js";
 import { describeUncoveredFailures } from "./failureCaveats.js";
 import { buildPlannedSparesTable } from "./gpuJobAnswer.js";
-import { listPlanConclusions } from "./planConclusion.js";
+import { listPlanConclusions, USUAL_CONTRACT } from "./planConclusion.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { completeAnswer, type StagedAnswer } from "./stagedAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
@@ -192,6 +193,27 @@ function describeSimulatedRows({ candidates }: PlanSummary, rows: ReturnType<typ
   ];
 }
 
+/** Names the repair contract that the rows leave out, if one of them has no standby and so waits for the repair. */
+function nameAssumedContract(plan: PlanSummary, rows: ReturnType<typeof selectMainRows>): string | undefined {
+  const contract = findReference(plan)?.repairContract;
+  // The conclusion names any other contract of the recommendation.
+  if (!contract || (plan.recommendation && contract !== USUAL_CONTRACT)) return undefined;
+  const shown = plan.comparison!.rows.filter(({ id }) => rows.some(({ option }) => option.id === id));
+  if (!shown.some(({ nodes, repairContract }) => nodes === 1 && repairContract === contract)) return undefined;
+  return contract === USUAL_CONTRACT ? `${contract} repairs` : describeRepairContract(contract);
+}
+
+/** Says which percentile the times in the table are, and which repair contract they assume. */
+function describeTimes(plan: PlanSummary, rows: ReturnType<typeof selectMainRows>): string[] {
+  const contract = nameAssumedContract(plan, rows);
+  const { serverFailure, disasterRecovery } = plan.comparison!.rows[0]!;
+  const hasTimes = listRecoveryColumns(plan).length > 0;
+  const yearly = hasTimes && describeYearlyRecovery(serverFailure);
+  if (!hasTimes || yearly) return flattenAndDropFalsy(yearly, contract && `Times assume ${contract}.`);
+  const { share } = disasterRecovery!;
+  return [contract ? `Times (${formatPercentile(share)}) assume ${contract}.` : describePercentile(share)];
+}
+
 /** @param cover what would cover the loss of the site. It gets a row. */
 function buildOptionsTable(plan: PlanSummary, cover: UncoveredDisruption | undefined): Section {
   const { currency, comparison, notCovered = [] } = plan;
@@ -239,9 +261,7 @@ function buildOptionsTable(plan: PlanSummary, cover: UncoveredDisruption | undef
   const legend = flattenAndDropFalsy(
     rows.some(({ verdicts }) => verdicts.includes("undecided")) && "? is inconclusive.",
     explainOtherMisses(plan, rows, unquantified),
-    halves.length > 0 &&
-      (describeYearlyRecovery(comparison!.rows[0]!.serverFailure) ??
-        describePercentile(comparison!.rows[0]!.disasterRecovery!.share)),
+    describeTimes(plan, rows),
     !plan.recommendation?.disasterRecovery?.ifRarer && describeAssumedLossRate(plan),
     describeThreatRates(plan),
     showsDowntime && plan.assessment && describeDowntimeBasis(plan.assessment),

@@ -59,8 +59,8 @@ const OPENINGS = {
   "ha+dr": "Use HA and DR:",
 } as const;
 
-/** The repair contract that goes without saying. */
-const USUAL_CONTRACT = "next-business-day";
+/** The repair contract that the conclusion does not name. */
+export const USUAL_CONTRACT = "next-business-day";
 
 function describeRecommendedDesign(plan: PlanSummary): string {
   const { strategy, candidate } = plan.recommendation!;

@@ -3,9 +3,10 @@ import type { PoolCapacityResult } from "../../results/poolCapacityResultSchema.
 import { concludePools, getRecommendedSize } from "../capacity/poolCapacityConclusion.js";
 import { buildPoolSizesTable } from "../capacity/poolCapacityText.js";
 import { buildTable } from "../capacity/purchaseText.js";
+import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import type { Section } from "../format/document.js";
 import { verdictMark } from "../format/document.js";
-import { type Answer, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
+import { type Answer, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
 import { buildBudgetTable, describeLaterOrders } from "./purchaseParts.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
@@ -16,7 +17,7 @@ function buildPoolAnswer(result: PoolCapacityResult): Answer {
   const { pools, assessment } = result;
   const only = pools.length === 1 ? pools[0] : undefined;
   return {
-    title: selectTitle(result.scenario),
+    title: getScenarioTitle(result.scenario),
     conclusion: concludePools(result),
     tables: [only ? [buildPoolSizesTable(result, only)] : buildPoolsTable(result), buildBudgetTable(assessment)],
     caveats: [

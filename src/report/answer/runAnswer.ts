@@ -12,6 +12,7 @@ import type { RunResult } from "../../results/runResult.js";
 import { mapScopes } from "../../scenario/environment/scope.js";
 import { describeTargetVerdict } from "../assessment/assessmentText.js";
 import { nameCountedCauses, nameOwnFailures } from "../assessment/countedCauses.js";
+import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { dropWarningsCoveredByForecast, getServiceMetrics } from "../forecast/phrases.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { type Inline, table } from "../format/document.js";
@@ -31,7 +32,7 @@ import { buildStorageGroupsSection } from "../run/storageGroupsText.js";
 import { describeWhatMattersMost } from "../run/whatMattersMostText.js";
 import { buildWorkloadMetricRows } from "../run/workloadMetricRows.js";
 import { buildSloSections } from "../sloSections.js";
-import { type Answer, type Caveat, createAnswerFormatter, essential, optional, selectTitle } from "./answer.js";
+import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
 import {
   buildCausesTable,
   describeWiderScope,
@@ -53,7 +54,7 @@ export function buildRunAnswer(result: RunResult): Answer {
   const { scenario, assessment } = result;
   const showsDowntime = !isJob(result) || findAvailabilityTarget(assessment) !== undefined;
   return {
-    title: selectTitle(scenario),
+    title: getScenarioTitle(scenario),
     verdict: labelVerdict(assessment),
     conclusion: flattenAndDropFalsy(
       describeVerdict(assessment, "The cluster", nameOwnFailures([result])),

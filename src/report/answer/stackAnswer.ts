@@ -5,6 +5,7 @@ import { FIGURE_BY_OBJECTIVE } from "../../objectives/failures/failureRow.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import { formatScopeAvailability } from "../assessment/assessmentText.js";
 import { SERVICE_FAILURES } from "../assessment/countedCauses.js";
+import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
 import { table } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
@@ -14,7 +15,7 @@ import { buildSloSections } from "../sloSections.js";
 import { buildServicesSection, isPortfolio } from "../stack/servicesTable.js";
 import { listSinglePointNames } from "../stack/singlePoints.js";
 import { describeServiceVerdicts, describeWorstServices, listPortfolioConclusions } from "../stack/stackConclusions.js";
-import { type Answer, createAnswerFormatter, essential, selectTitle } from "./answer.js";
+import { type Answer, createAnswerFormatter, essential } from "./answer.js";
 import {
   describeTargetsAtRisk,
   describeWiderScope,
@@ -42,7 +43,7 @@ export function buildStackAnswer(result: StackResult): Answer {
   const unmet = assessment.targets.filter(({ verdict }) => verdict !== "met");
   const costs = assessment.annualCost > 0 ? [buildCostRow(assessment)] : [];
   return {
-    title: selectTitle(result.scenario),
+    title: getScenarioTitle(result.scenario),
     verdict: labelVerdict(assessment),
     conclusion: isSeparate ? listPortfolioConclusions(result) : listConclusions(result),
     tables: [

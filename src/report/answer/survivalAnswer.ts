@@ -1,3 +1,4 @@
+import { FAILURE_DOMAIN_KINDS } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { advice, flag, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatPercentile } from "../../input/units/fraction.js";
@@ -5,6 +6,7 @@ import { groupBy } from "../../kernel/collections.js";
 import { nameIncidents } from "../../objectives/formatRtoRpoCompliance.js";
 import { toObjectiveVerdict } from "../../results/assessmentSchema.js";
 import { isSurvived, type SurvivalResult, type SurvivalRow, type TableFault } from "../../results/survivalResult.js";
+import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { FAULT_NAMES, formatDataLost, formatOutcome, formatTimeBack } from "../drill/survivalLabels.js";
 import { quoteShellWord } from "../format/assumptionsAndProvenance.js";
 import {
@@ -22,9 +24,12 @@ import {
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
-import { type Answer, createAnswerFormatter, essential, layOutCaveat, layOutOpening, selectTitle } from "./answer.js";
+import { type Answer, createAnswerFormatter, essential, layOutCaveat, layOutOpening } from "./answer.js";
 import { describeMissedFailures } from "./failureCaveats.js";
 import { listWarningCaveats } from "./warningCaveats.js";
+
+/** The kind that precedes the name of a failure domain, as in "Zone EU-West". The name itself keeps its case. */
+const LEADING_KIND = new RegExp(`^(${FAILURE_DOMAIN_KINDS.join("|")}) `, "i");
 
 /** The faults that a conclusion names if they are survived, and those that it leaves out if they are not. */
 const NOTABLE_FAULTS: readonly TableFault[] = ["server", "witness", "heartbeat", "two-at-once", "site"];
@@ -45,7 +50,7 @@ function buildSurvivalAnswer(result: SurvivalResult): Answer {
       .filter(test)
       .map((row) =>
         row.fault === "domain"
-          ? `an outage of ${row.name[0]!.toLowerCase() + row.name.slice(1)}`
+          ? `an outage of ${row.name.replace(LEADING_KIND, (kind) => kind.toLowerCase())}`
           : row.fault === "site"
             ? `a lost ${row.cause}`
             : FAULT_NAMES[row.fault][1],
@@ -60,7 +65,7 @@ function buildSurvivalAnswer(result: SurvivalResult): Answer {
     ({ reason }) => reason,
   );
   return {
-    title: selectTitle(result.scenario),
+    title: getScenarioTitle(result.scenario),
     verdict: word,
     conclusion: flattenAndDropFalsy(
       sentence,
@@ -94,7 +99,7 @@ function buildTable(rows: readonly SurvivalRow[]): Block {
   return buildColumnTable(rows, [
     ["What fails", ({ name }) => name],
     ["Outcome", (row) => mark((row.rto ?? row.rpo) ? null : row.verdict, formatOutcome(row))],
-    ["Back in", (row) => mark(row.rto?.verdict, formatTimeBack(row))],
+    ["Back in", (row) => mark(row.rto?.verdict, formatTimeBack(row, "never"))],
     ["Loses", (row) => mark(row.rpo?.verdict, formatDataLost(row))],
     ["Why", ({ outcome, reason }) => (outcome === "not-modeled" ? "" : reason)],
   ]);

@@ -6,9 +6,9 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { maxBy } from "../../kernel/collections.js";
 import type { PoolCapacityResult, PoolSize, PoolSizing } from "../../results/poolCapacityResultSchema.js";
 import { formatPriority } from "../../study/stack/pools/poolNotes.js";
-import { selectTitle } from "../answer/answer.js";
 import { layOutConclusion } from "../answer/conclusion.js";
 import { buildScopeTable } from "../assessment/assessmentText.js";
+import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import type { Block } from "../format/document.js";
 import {
@@ -38,7 +38,7 @@ import { buildOrdersSection, buildQuotesSection, describeNewHosts, MAX_BREAK_EVE
 
 /** Formats the output of `hasim capacity --details` for a stack with pools. */
 export const formatPoolDetails = createDocumentFormatter<PoolCapacityResult>((result) => [
-  layOutConclusion({ title: selectTitle(result.scenario), conclusion: concludePools(result) }),
+  layOutConclusion({ title: getScenarioTitle(result.scenario), conclusion: concludePools(result) }),
   ...result.pools.flatMap((pool) => buildPoolSections(result, pool)),
   [
     ...buildScopeTable(result.assessment, { subject: "Whole stack", own: "service failures", decides: "the size" }),

@@ -23,13 +23,14 @@ import { explainLongRecovery } from "../comparison/suitability.js";
 import { SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { getMeanTotalCost } from "../run/costText.js";
-import { labelComparedDesigns } from "./designComparisonCharts.js";
+import { labelComparedDesigns, wrapDesignLabel } from "./designComparisonCharts.js";
 import { PRIMARY_CHART_COLOR } from "./style/theme.js";
 import {
   type Chart,
   createCategoryAxisEncoding,
   createChartTitle,
   createVegaLiteLayer,
+  fitRowHeight,
   MAX_CHART_WIDTH,
   measureWidestLabel,
   SMALL_FONT_SIZE,
@@ -41,7 +42,7 @@ const LONGEST_BAR = 0.85;
 /** Beside an unlimited value, a scale of time spans at least this range, so that a second looks small. */
 const RANGE_BESIDE_UNLIMITED = [1, YEAR];
 
-/** One figure of one design. `value` is infinite for "never" and "all data". */
+/** One figure of one design. `value` is infinite for "stays down" and "all data". */
 interface Figure {
   readonly value: number;
   /** The value for the loss of a site, or the lost traffic, which is drawn as a paler bar. */
@@ -123,7 +124,7 @@ export function createComparisonOverviewChart(comparison: StackComparisonResult)
   const chosen = findRecommendedRow(comparison);
   const rows = labelComparedDesigns(designs).map((name, i) => {
     const { copies } = designs[i]!.purchase;
-    return `${i === chosen ? "→ " : ""}${copies > 1 ? `${copies} × ` : ""}${name}`;
+    return `${i === chosen ? "→ " : ""}${copies > 1 ? `${copies} × ` : ""}${wrapDesignLabel(name)}`;
   });
   const panels = listPanels(designs).filter((panel) => designs.some((design) => panel.getFigure(design, false)));
   const width = Math.floor((MAX_CHART_WIDTH - measureWidestLabel(rows) - 10) / panels.length) - PANEL_SPACING;
@@ -199,7 +200,7 @@ function createPanel(
       frame: "group",
     },
     width,
-    height: { step: 38 },
+    height: fitRowHeight(rows, 38),
     layer: [
       createVegaLiteLayer(
         chosen < 0 ? [] : [{ row: rows[chosen], whole: 1 }],

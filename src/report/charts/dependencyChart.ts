@@ -6,7 +6,6 @@ import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
 import { isPortfolio } from "../stack/servicesTable.js";
 import { getScenarioTitle } from "./scenarioTitle.js";
-import { truncateToPixels } from "./style/textWidth.js";
 import { PRIMARY_CHART_COLOR } from "./style/theme.js";
 import { formatDowntimeLabel } from "./style/timeAxis.js";
 import { arrangeSystem } from "./system/arrangeSystem.js";
@@ -25,9 +24,10 @@ import {
   createChartRowLabelLayer,
   createChartTitle,
   createVegaLiteLayer,
+  fitRowHeight,
   MAX_CHART_WIDTH,
   measureWidestLabel,
-  SMALL_FONT_SIZE,
+  wrapLabel,
 } from "./vegaLitePrimitives.js";
 
 /** The room for the graph on a printed page. A large system takes more, up to `MAX_WIDTH`. */
@@ -133,7 +133,7 @@ function createBarChart(picture: SystemPicture, note: Note, prefix: string): Cha
   const ranked = rankPicturedServices(picture);
   const critical = new Set(picture.singlePoints.map((point) => "service" in point && point.service));
   const bars = ranked.slice(0, MAX_BARS).map(({ name, service: { count = 1 }, seconds }, i) => ({
-    row: `${i + 1}. ${truncateToPixels(name, MAX_BAR_LABEL_WIDTH, SMALL_FONT_SIZE)}${count > 1 ? ` ×${count}` : ""}`,
+    row: `${i + 1}. ${wrapLabel(name, MAX_BAR_LABEL_WIDTH)}${count > 1 ? ` ×${count}` : ""}`,
     seconds,
     text: `${formatRoughDuration(Math.max(0, seconds))}${critical.has(name) ? " (!)" : ""}`,
   }));
@@ -150,6 +150,7 @@ function createBarChart(picture: SystemPicture, note: Note, prefix: string): Cha
       getScenarioTitle(picture.scenario),
     ),
     width,
+    height: fitRowHeight(rows, 20),
     layer: [
       createVegaLiteLayer(bars, { type: "bar", color: PRIMARY_CHART_COLOR }, { y, x }),
       createChartRowLabelLayer(bars, y, width),

@@ -9,8 +9,7 @@ import { describeResultCauses } from "../assessment/countedCauses.js";
 import { nameArchitecture } from "../comparison/shownDesigns.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { listDowntimePhaseShares } from "../run/downtimeCauses.js";
-import { truncateToPixels } from "./style/textWidth.js";
-import { CHART_COLORS, createDowntimePhaseColorScale } from "./style/theme.js";
+import { CHART_COLORS, createDowntimePhaseColorScale, LABEL_LINES } from "./style/theme.js";
 import { clampErrorBarsToLogAxis, createLogTimeAxis, formatDowntimeLabel } from "./style/timeAxis.js";
 import {
   type Chart,
@@ -22,13 +21,14 @@ import {
   createErrorBars,
   createStackedBarLayers,
   createVegaLiteLayer,
+  fitRowHeight,
   MAX_CHART_WIDTH,
   measureWidestLabel,
-  SMALL_FONT_SIZE,
   type StackedBarSegment,
+  wrapLabel,
 } from "./vegaLitePrimitives.js";
 
-const ROW_HEIGHT = { step: 28 };
+const ROW_HEIGHT = 28;
 const PHASE_PANEL_WIDTH = 180;
 
 /**
@@ -38,7 +38,8 @@ const PHASE_PANEL_WIDTH = 180;
 export function createDowntimeComparisonChart(comparison: Pick<StackComparisonResult, "results">): Chart {
   const results = comparison.results.map(toComparableResult);
   const hasStack = includesStack(results);
-  const names = labelComparedDesigns(results);
+  const designs = labelComparedDesigns(results);
+  const names = designs.map(wrapDesignLabel);
   const labels = results.map((result, i) => ({
     row: names[i]!,
     text: formatDowntimeLabel(result.perService.downtimePerYear),
@@ -54,7 +55,11 @@ export function createDowntimeComparisonChart(comparison: Pick<StackComparisonRe
     title: createChartTitle(
       describeRange(
         "Annual downtime",
-        labels.map((label, i) => ({ ...label, value: getMeanOrBound(results[i]!.perService.downtimePerYear) })),
+        labels.map(({ text }, i) => ({
+          name: designs[i]!,
+          text,
+          value: getMeanOrBound(results[i]!.perService.downtimePerYear),
+        })),
       ),
       describeResultCauses(comparison.results),
       hasStack ? "End to end" : "Per service",
@@ -68,12 +73,12 @@ export function createDowntimeComparisonChart(comparison: Pick<StackComparisonRe
 const getMeanOrBound = ({ mean, high }: Estimate): number => mean ?? high;
 
 /** States the lowest and the highest value of a quantity, each with its design. */
-function describeRange(quantity: string, rows: readonly { row: string; text: string; value: number }[]): string {
+function describeRange(quantity: string, rows: readonly { name: string; text: string; value: number }[]): string {
   const sorted = rows.toSorted((a, b) => a.value - b.value);
   const [lowest, highest] = [sorted[0]!, sorted.at(-1)!];
   return lowest.text === highest.text
     ? `${quantity} is the same for all designs: ${lowest.text}`
-    : `${quantity} ranges from ${lowest.text} for ${lowest.row} to ${highest.text} for ${highest.row}`;
+    : `${quantity} ranges from ${lowest.text} (${lowest.name}) to ${highest.text} (${highest.name})`;
 }
 
 function downtimePanel(
@@ -91,7 +96,7 @@ function downtimePanel(
   const x = { type: "quantitative", title: "Downtime/year (log scale)", ...time };
   return {
     width,
-    height: ROW_HEIGHT,
+    height: fitRowHeight(names, ROW_HEIGHT),
     layer: [
       createErrorBars(
         clamped.filter(({ mean, high }) => mean !== 0 && high > domain[0]),
@@ -153,9 +158,7 @@ function servicePanel(results: readonly ComparableResult[], names: string[]) {
       to += share;
       return { row: names[i]!, name, from: to - share, to };
     };
-    const own = colored.map((name) =>
-      create(truncateToPixels(name, MAX_SERVICE_LABEL_WIDTH, SMALL_FONT_SIZE), shareByName.get(name) ?? 0),
-    );
+    const own = colored.map((name) => create(wrapLabel(name, MAX_SERVICE_LABEL_WIDTH), shareByName.get(name) ?? 0));
     const all = shareByName.size === 0 ? [] : [...own, create("other services", 1 - to)];
     return all.filter(({ from, to }) => to - from > MIN_VISIBLE_SHARE);
   });
@@ -172,10 +175,10 @@ function sharePanel(
   const y = { ...createCategoryAxisEncoding(names), axis: null };
   const axis = { format: ".0%", values: [0, 0.5, 1], grid: false };
   const x = { type: "quantitative", title, scale: { domain: [0, 1] }, axis };
-  const color = createCategoryStyleEncoding("name", domain, range);
+  const color = { ...createCategoryStyleEncoding("name", domain, range), legend: { labelExpr: LABEL_LINES } };
   return {
     width: PHASE_PANEL_WIDTH,
-    height: ROW_HEIGHT,
+    height: fitRowHeight(names, ROW_HEIGHT),
     layer: createStackedBarLayers(segments, y, x, PHASE_PANEL_WIDTH, color),
   };
 }
@@ -187,6 +190,8 @@ export type ComparisonChartInput = Pick<StackComparisonResult, "results"> &
   Partial<Pick<StackComparisonResult, "purchases" | "unit">>;
 
 interface CostRow {
+  readonly name: string;
+  /** The name, wrapped. */
   readonly row: string;
   readonly cost: DesignWithClusterCount["cost"];
 }
@@ -197,10 +202,14 @@ interface CostRow {
  */
 function listCostRows({ results: given, purchases }: ComparisonChartInput): CostRow[] {
   const results = given.map(toComparableResult);
-  if (!purchases) return labelComparedDesigns(results).map((row, i) => ({ row, cost: results[i]!.cost }));
-  const bought = purchases.filter(({ alternative }) => !alternative);
+  const bought =
+    purchases?.filter(({ alternative }) => !alternative) ??
+    results.map(({ cost }, design) => ({ design, copies: 1, cost }));
   const names = labelComparedDesigns(bought.map(({ design }) => results[design]!));
-  return bought.map(({ copies, cost }, i) => ({ row: `${copies > 1 ? `${copies} × ` : ""}${names[i]}`, cost }));
+  return bought.map(({ copies, cost }, i) => {
+    const count = copies > 1 ? `${copies} × ` : "";
+    return { name: count + names[i], row: count + wrapDesignLabel(names[i]!), cost };
+  });
 }
 
 /**
@@ -236,14 +245,17 @@ export function createCostComparisonChart(comparison: ComparisonChartInput): Cha
     title: createChartTitle(
       describeRange(
         isPriced ? "Total annual cost" : "Annual cost",
-        labels.map((label, i) => ({ ...label, value: getMeanTotalCost(costs[i]!.cost) })),
+        labels.map(({ text }, i) => ({ name: costs[i]!.name, text, value: getMeanTotalCost(costs[i]!.cost) })),
       ),
       `Estimates${services > 1 ? ` for ${services} services` : ""}`,
       isPriced ? describeResultCauses(comparison.results) : "No cost of downtime was given, so it is not included",
       totals.some(({ low, high }) => high > low) && "Lines show confidence intervals",
     ),
     width,
-    height: { step: 28 },
+    height: fitRowHeight(
+      costs.map(({ row }) => row),
+      ROW_HEIGHT,
+    ),
     layer: [
       ...(totals.length > 0
         ? createStackedBarLayers(segments, y, x, width / max, color)
@@ -272,6 +284,8 @@ function listCostSegments({ row, cost }: CostRow): StackedBarSegment[] {
 /** The maximum width of a design's label, in pixels. */
 const MAX_LABEL_WIDTH = 190;
 
+export const wrapDesignLabel = (name: string): string => wrapLabel(name, MAX_LABEL_WIDTH);
+
 /**
  * Returns a distinct label for each compared design: its architecture or, if architectures repeat, its scenario title
  * or else its node count.
@@ -281,9 +295,7 @@ export function labelComparedDesigns(results: readonly ComparableResult[]): stri
     new Set(results.map((result) => result[key])).size === results.length;
   const isTitled = includesStack(results) || (!differ("architecture") && differ("scenario"));
   const full = results.map((result, i) => (isTitled ? result.scenario : labelDesign(results, result, i)));
-  const short = full.map((name) => truncateToPixels(name, MAX_LABEL_WIDTH, SMALL_FONT_SIZE));
-  // Labels that become identical when truncated are numbered.
-  return short.map((name, i) => (short.indexOf(name) === short.lastIndexOf(name) ? name : `${i + 1}. ${name}`));
+  return full.map((name, i) => (full.indexOf(name) === full.lastIndexOf(name) ? name : `${i + 1}. ${name}`));
 }
 
 function labelDesign(results: readonly ComparableResult[], result: ComparableResult, i: number): string {

@@ -16,8 +16,10 @@ import {
   createChartTextLayer,
   createChartTitle,
   createVegaLiteLayer,
+  fitRowHeight,
   LINE_LEGEND,
   MAX_CHART_WIDTH,
+  wrapLabel,
 } from "./vegaLitePrimitives.js";
 
 const [WIDTH, HEIGHT] = [MAX_CHART_WIDTH - 100, 150];
@@ -121,6 +123,8 @@ export function createDemandChart(purchase: PurchasePlan, noun: string, subject?
 
 /** The number of clusters that a chart shows. */
 const MAX_CLUSTERS = 12;
+/** The width of a cluster's name, in pixels. */
+const MAX_NAME_WIDTH = 240;
 
 function describeClusters(clusters: readonly { readonly hasSpare: boolean }[]): string {
   const short = clusters.filter(({ hasSpare }) => !hasSpare).length;
@@ -137,7 +141,7 @@ export function createClustersChart(clusters: readonly ClusterCapacity[]): Chart
     if (!today || !share) return [];
     const verdict = today.hasSpare ? "" : hosts.count === 1 ? " of its only host" : ", not N+1";
     const text = `${formatResource(limit)} ${formatUtilization(share)}${verdict}`;
-    return { row: name, percent: 100 * share, hasSpare: today.hasSpare, text };
+    return { row: wrapLabel(name, MAX_NAME_WIDTH), percent: 100 * share, hasSpare: today.hasSpare, text };
   });
   if (known.length === 0) return undefined;
   const values = known.toSorted((a, b) => b.percent - a.percent).slice(0, MAX_CLUSTERS);
@@ -156,6 +160,10 @@ export function createClustersChart(clusters: readonly ClusterCapacity[]): Chart
       known.length > values.length && `These are the ${values.length} fullest`,
     ),
     width,
+    height: fitRowHeight(
+      values.map(({ row }) => row),
+      20,
+    ),
     layer: [
       createBars(true, { color: CHART_COLORS[0] }),
       createBars(false, { style: "alarm" }),

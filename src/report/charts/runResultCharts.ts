@@ -30,7 +30,6 @@ import {
 import { formatCauseLabel, formatWholePercent } from "../format/labels.js";
 import { type DowntimeCauseShare, listDowntimeCauseShares, listDowntimePhaseShares } from "../run/downtimeCauses.js";
 import { formatUsefulShare } from "../run/gpuJobPhrases.js";
-import { truncateToPixels } from "./style/textWidth.js";
 import { CHART_COLORS, PRIMARY_CHART_COLOR } from "./style/theme.js";
 import { chooseAxisTimeUnit, createLogTimeAxis } from "./style/timeAxis.js";
 import {
@@ -42,9 +41,10 @@ import {
   createChartTitle,
   createErrorBars,
   createVegaLiteLayer,
+  fitRowHeight,
   MAX_CHART_WIDTH,
   measureWidestLabel,
-  SMALL_FONT_SIZE,
+  wrapLabel,
 } from "./vegaLitePrimitives.js";
 
 /** The causes that are named after the part that fails. */
@@ -129,16 +129,17 @@ function drawCauses(
 ): Chart {
   if (panels.length === 0) return { title, ...placeholder("There are no causes to show.") };
   const bars = panels.flatMap(({ causes }) => causes);
-  const names = measureWidestLabel(bars.map(({ row }) => row));
+  const wrap = ({ row }: CauseBar): string => wrapLabel(row, MAX_LABEL_WIDTH);
+  const names = measureWidestLabel(bars.map(wrap));
   const width = MAX_CHART_WIDTH - names - measureWidestLabel(bars.map(({ text }) => text)) - 40;
   const unit = chooseAxisTimeUnit(Math.max(...bars.map(({ mean }) => mean)));
   const max = Math.max(...bars.map(({ mean, high }) => (Number.isFinite(high) ? high : mean))) / unit.seconds;
   const panel = ({ name, causes }: (typeof panels)[number], i: number) => {
-    const y = { ...createCategoryAxisEncoding(causes.map(({ row }) => row)), axis: { minExtent: names + 8 } };
+    const y = { ...createCategoryAxisEncoding(causes.map(wrap)), axis: { minExtent: names + 8 } };
     const title = i === panels.length - 1 ? `Downtime (${unit.name}/year)${axisNote}` : null;
     const x = { type: "quantitative", title, scale: { domain: [0, max] } };
-    const values = causes.map(({ row, mean, low, high, text }) => ({
-      row,
+    const values = causes.map(({ mean, low, high, text }, j) => ({
+      row: wrap(causes[j]!),
       text,
       mean: mean / unit.seconds,
       low: low / unit.seconds,
@@ -147,7 +148,7 @@ function drawCauses(
     return {
       title: { text: name, fontSize: 12, fontWeight: "normal", frame: "group", offset: 6 },
       width,
-      height: { step: 21 },
+      height: fitRowHeight(causes.map(wrap), 21),
       layer: [
         createVegaLiteLayer(values, { type: "bar", color: PRIMARY_CHART_COLOR }, { y, x: { ...x, field: "mean" } }),
         createErrorBars(values, y, x),
@@ -319,7 +320,8 @@ export function createSensitivityChart({ sensitivity }: MarkovSensitivityAnalysi
     .filter(({ elasticity }) => Math.abs(elasticity) >= MIN_CHANGE)
     .slice(0, MAX_BARS)
     .map(({ parameter, elasticity }) => ({
-      row: truncateToPixels(formatParameterName(parameter), MAX_LABEL_WIDTH, SMALL_FONT_SIZE),
+      name: formatParameterName(parameter),
+      row: wrapLabel(formatParameterName(parameter), MAX_LABEL_WIDTH),
       elasticity,
       text: `${elasticity > 0 ? "+" : "−"}${formatNumber(Math.abs(elasticity), 2)}%`,
     }));
@@ -334,12 +336,15 @@ export function createSensitivityChart({ sensitivity }: MarkovSensitivityAnalysi
   return {
     title: createChartTitle(
       values[0]
-        ? `Downtime is most sensitive to the ${values[0].row}`
+        ? `Downtime is most sensitive to the ${values[0].name}`
         : "No single parameter has a notable effect on downtime",
       "Each bar shows how downtime changes if that duration or probability increases by 1%",
     ),
     width,
-    height: { step: 21 },
+    height: fitRowHeight(
+      values.map(({ row }) => row),
+      21,
+    ),
     layer: [
       createVegaLiteLayer(values, { type: "bar", color: PRIMARY_CHART_COLOR }, { y, x }),
       createChartRowLabelLayer(values, y, width),

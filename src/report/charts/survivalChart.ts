@@ -3,7 +3,7 @@ import type { StackComparisonResult } from "../../results/comparisonResultSchema
 import { tieOnDowntime } from "../../results/relateDowntime.js";
 import { listShownDesigns } from "../comparison/shownDesigns.js";
 import { buildSurvivalGrid, type SurvivalCell } from "../comparison/survivalGrid.js";
-import { truncateToPixels, wrapToPixels } from "./style/textWidth.js";
+import { wrapToPixels } from "./style/textWidth.js";
 import { CHART_COLORS } from "./style/theme.js";
 import {
   type Chart,
@@ -46,7 +46,7 @@ export function createSurvivalChart(comparison: StackComparisonResult): Chart | 
   /** Centers the lines of each column in a new row, and returns its height. */
   const writeRow = (cells: readonly (readonly string[])[]): number => {
     const wrapped = cells.map((lines) =>
-      lines.filter(Boolean).flatMap((line) => wrapToPixels(line, width - 2 * GAP, SMALL_FONT_SIZE)),
+      lines.filter(Boolean).flatMap((line) => wrapToPixels(line, width - 2 * GAP, SMALL_FONT_SIZE, false, width)),
     );
     const height = LINE_HEIGHT * Math.max(2, ...wrapped.map(({ length }) => length)) + 2 * GAP;
     for (const [column, lines] of wrapped.entries())
@@ -54,7 +54,7 @@ export function createSurvivalChart(comparison: StackComparisonResult): Chart | 
         texts.push({
           x: margin + (column + 0.5) * width,
           y: top + height / 2 + (i - (lines.length - 1) / 2) * LINE_HEIGHT,
-          text: truncateToPixels(line, width, SMALL_FONT_SIZE),
+          text: line,
         });
     return height;
   };

@@ -1,4 +1,4 @@
-import { estimateTextWidth, truncateToPixels, wrapToPixels } from "./style/textWidth.js";
+import { estimateTextWidth, wrapToPixels } from "./style/textWidth.js";
 
 /**
  * An unstyled Vega-Lite specification. Marks name their role (`style: "ink"`) rather than a color, and `style/theme.ts`
@@ -20,7 +20,7 @@ export const LARGE_FONT_SIZE = 15;
 
 /**
  * Creates a chart's title, which states its finding, and a subtitle of one line.
- * @param notes in order of importance. Those that the line has no room for are left out.
+ * @param notes in order of importance. The first is wrapped if it is too long, and later ones that the line has no room for are left out.
  */
 export function createChartTitle(finding: string, ...notes: readonly (string | false | undefined)[]): ChartTitle {
   const title = { text: wrapToPixels(finding, MAX_CHART_WIDTH, LARGE_FONT_SIZE, true) };
@@ -30,7 +30,7 @@ export function createChartTitle(finding: string, ...notes: readonly (string | f
   if (first === undefined) return title;
   const fits = (text: string): boolean => estimateTextWidth(text, SMALL_FONT_SIZE) <= MAX_CHART_WIDTH;
   const line = others.reduce((shown, note) => (fits(`${shown} ${note}`) ? `${shown} ${note}` : shown), first);
-  return { ...title, subtitle: [truncateToPixels(line, MAX_CHART_WIDTH, SMALL_FONT_SIZE)] };
+  return { ...title, subtitle: wrapToPixels(line, MAX_CHART_WIDTH, SMALL_FONT_SIZE) };
 }
 
 /** Creates a Vega-Lite layer from its data, mark and encoding. */
@@ -89,7 +89,7 @@ export function createStackedBarLayers(
 ) {
   const isThin = ({ from, to }: StackedBarSegment) => (to - from) * scale < THIN_SEGMENT_PX;
   const labeled = values.filter(
-    ({ name, from, to }) => (to - from) * scale > estimateTextWidth(name, SMALL_FONT_SIZE) + 6,
+    ({ name, from, to }) => !name.includes("\n") && (to - from) * scale > estimateTextWidth(name, SMALL_FONT_SIZE) + 6,
   );
   const encoding = { y, x: { ...x, field: "from" }, x2: { field: "to" }, ...(color && { color }) };
   const quiet = color ? [] : ["quiet"];
@@ -126,9 +126,22 @@ export function createChartRowLabelLayer(
   );
 }
 
-/** Returns the width of the widest of `texts` in the small font, in pixels. */
+/** The distance between the lines of a wrapped label, in pixels. */
+export const LABEL_LINE_HEIGHT = SMALL_FONT_SIZE + 2;
+
+/** Wraps the name of a row or of a legend's entry to `width` pixels. The theme draws its lines below each other. */
+export const wrapLabel = (name: string, width: number): string => wrapToPixels(name, width, SMALL_FONT_SIZE).join("\n");
+
+/** Returns the height of a chart's rows: `step` pixels, or more if a wrapped name needs it. */
+export const fitRowHeight = (names: readonly string[], step: number): { readonly step: number } => ({
+  step: Math.max(step, ...names.map((name) => name.split("\n").length * LABEL_LINE_HEIGHT + 6)),
+});
+
+/** Returns the width of the widest line of `texts` in the small font, in pixels. */
 export const measureWidestLabel = (texts: readonly string[]): number =>
-  Math.ceil(Math.max(0, ...texts.map((text) => estimateTextWidth(text, SMALL_FONT_SIZE))));
+  Math.ceil(
+    Math.max(0, ...texts.flatMap((text) => text.split("\n")).map((line) => estimateTextWidth(line, SMALL_FONT_SIZE))),
+  );
 
 /** A rectangle in a diagram without axes. Coordinates are in pixels from the top left corner. */
 export interface DiagramBox {

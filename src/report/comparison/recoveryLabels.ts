@@ -2,9 +2,9 @@
 
 import { formatJudgedDuration } from "../../input/units/duration.js";
 
-/** Formats a failover time. Null means never, and undefined that it does not apply. */
+/** Formats a failover time. Null means that the service does not return, and undefined that it does not apply. */
 export const formatFailoverTime = (seconds: number | null | undefined): string =>
-  seconds === undefined ? "–" : seconds === null ? "never" : formatJudgedDuration(seconds);
+  seconds === undefined ? "–" : seconds === null ? "stays down" : formatJudgedDuration(seconds);
 
 /** Formats the most data that a design can lose. Null means all of it. */
 export const formatWorstDataLoss = (seconds: number | null): string =>

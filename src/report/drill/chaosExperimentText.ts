@@ -130,14 +130,18 @@ function buildRequestStatsByPhaseRows({ phases, latency }: ChaosExperimentResult
   return [["Phase", "Period", "Failed", ...(latency ? ["Mean latency", "p50", "p95", "p99"] : [])], ...rows];
 }
 
+const nameAllServices = (count: number): string =>
+  count === 2 ? "both services" : `all ${formatInteger(count)} services`;
+
 /** Builds the rows for error rate, availability, latency, split brain and data loss over all trials. */
 function buildExperimentImpactRows(result: ChaosExperimentResult): string[][] {
   const { errorRate, availability, latency } = result;
+  const { services } = result.experiment;
   const formatShare = (share: Estimate) =>
     share.mean !== null && share.low === share.high ? formatPercent(share.mean) : formatPercentEstimate(share);
   return [
     ["Failed requests", formatShare(errorRate)],
-    ["Availability", formatShare(availability)],
+    [services ? `Availability of ${nameAllServices(services)} at once` : "Availability", formatShare(availability)],
     ...(latency
       ? [
           ["Mean latency", formatDurationEstimate(latency.mean)],
@@ -167,9 +171,11 @@ export function buildSummaryRows(result: ChaosExperimentResult): string[][] {
   const requests = formatPointEstimate(errorRate, (share) => formatPercent(share, 2));
   // In an overload the nodes are up while requests fail, so their availability and recovery time would mislead.
   const isOverloaded = Boolean(result.overload?.remedies.length);
-  const uptime = isOverloaded ? "" : ` (availability ${formatPointEstimate(availability, formatAvailability)})`;
+  const share = formatPointEstimate(availability, formatAvailability);
+  const { services } = result.experiment;
+  const uptime = services ? `${nameAllServices(services)} up ${share} of the time` : `availability ${share}`;
   return [
-    ["Failed requests", requests + uptime],
+    ["Failed requests", isOverloaded ? requests : `${requests} (${uptime})`],
     ...(timeToDetect ? [["Time to detect", summarizeTimes(timeToDetect)]] : []),
     ...(timeToRecover ? [["Time to recover", describeRecovery(timeToRecover, isOverloaded)]] : []),
     ...(latency ? [["Latency", `mean ${formatTime(latency.mean)}, p99 ${formatTime(latency.p99)}`]] : []),

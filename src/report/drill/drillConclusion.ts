@@ -111,13 +111,19 @@ function describeFailedRequests({
   const share = errorRate.mean === 0 ? "no" : `${formatPointEstimate(errorRate, (x) => formatPercent(x, 2))} of`;
   const downShare = 1 - (availability.mean ?? 1);
   if (overload?.remedies.length) return `on average, ${share} all requests failed`;
+  // Requests are spread over all services, so fewer fail than the downtime suggests.
+  const subject = experiment.services
+    ? `at least one of ${formatInteger(experiment.services)} services`
+    : "the service";
   if (trials) {
-    const downtime = downShare > 0 ? `was down ${formatPercent(downShare, 2)} of the time` : "stayed up";
-    return `on average, ${share} requests failed, and the service ${downtime} in the ${formatDuration(experiment.lasts)} experiment`;
+    const downtime =
+      downShare > 0 ? `${subject} was down ${formatPercent(downShare, 2)} of the time` : "the service stayed up";
+    return `on average, ${share} requests failed, and ${downtime} in the ${formatDuration(experiment.lasts)} experiment`;
   }
   const length = phases.at(-1)?.to ?? experiment.lasts;
-  const start = downShare > 0 ? `was down for ${formatDuration(downShare * length)}, and` : "stayed up, but";
-  return `the service ${start} ${share} requests failed during the ${formatDuration(length)} experiment`;
+  const start =
+    downShare > 0 ? `${subject} was down for ${formatDuration(downShare * length)}, and` : "the service stayed up, but";
+  return `${start} ${share} requests failed during the ${formatDuration(length)} experiment`;
 }
 
 /** A smaller rise in latency is not worth a place in the conclusion. */

@@ -18,11 +18,14 @@ export function formatOutcome({ outcome, outcomeShare }: SurvivalRow): string {
   return `${labelOutcome(outcome)} in ${formatWholePercent(rounded > 0 && rounded < 1 ? rounded : outcomeShare)}`;
 }
 
-/** Formats the time until the service is back. Empty if it is not interrupted, or if the outcome says all. */
-export function formatTimeBack({ outcome, recoveryTime, unknown, rto }: SurvivalRow): string {
+/**
+ * Formats the time until the service is back. Empty if it is not interrupted, or if the outcome says all.
+ * @param never the words for a service that does not return.
+ */
+export function formatTimeBack({ outcome, recoveryTime, unknown, rto }: SurvivalRow, never = "stays down"): string {
   if (outcome === "not-modeled" || outcome === "lost" || recoveryTime === 0) return "";
   if (unknown?.includes("recoveryTime")) return "?";
-  return recoveryTime === null ? "never" : formatJudgedDuration(recoveryTime, rto?.target);
+  return recoveryTime === null ? never : formatJudgedDuration(recoveryTime, rto?.target);
 }
 
 /** Formats the data that is lost. Empty if none is. */

@@ -12,7 +12,7 @@ import { listWiderScopes, nameAddedOutages } from "../answer/downtimeByScope.js"
 import { listShownDesigns } from "../comparison/shownDesigns.js";
 import { heading, paragraph, type Section, strong, table } from "../format/document.js";
 import { capitalize, formatCauseLabel } from "../format/labels.js";
-import { describeServerSteps, formatTerm, mergeTail, shorten } from "./explainParts.js";
+import { describeServerSteps, formatTerm, mergeTail } from "./explainParts.js";
 
 const RESPONSES: Readonly<Record<NonNullable<DowntimeTerm["response"]>, string>> = {
   restart: "restarts in place",
@@ -70,11 +70,7 @@ const MAX_ROWS = { ofOne: 12, ofSeveral: 23 };
 export function explainRun(result: ClusterOrStackResult): Section[] {
   const isStack = "services" in result;
   const terms = listTerms(result, MAX_ROWS.ofOne);
-  const rows = terms.map((term) => [
-    shorten(term.cause, 22),
-    term.response ? RESPONSES[term.response] : "",
-    ...formatFigures(term),
-  ]);
+  const rows = terms.map((term) => [term.cause, term.response ? RESPONSES[term.response] : "", ...formatFigures(term)]);
   const total = [strong("Total"), "", "", "", strong(formatTerm(getTotal(result)))];
   const notes = flattenAndDropFalsy(
     MEAN_NOTE,
@@ -104,8 +100,8 @@ export function explainComparison(comparison: StackComparisonResult): Section[] 
   const rows = designs.flatMap(({ name, source }) => {
     const terms = listTerms(source, Math.floor(MAX_ROWS.ofSeveral / designs.length));
     return (terms[0] ? terms : [{ cause: "none seen", perYear: null, downtimePerYear: 0 }]).map((term, i, all) => [
-      i === 0 ? shorten(name, 18) : "",
-      shorten(term.cause, 14),
+      i === 0 ? name : "",
+      term.cause,
       ...formatFigures(term),
       i === all.length - 1 ? strong(formatTerm(getTotal(source))) : "",
     ]);

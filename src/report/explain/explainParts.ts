@@ -69,11 +69,8 @@ export function buildBill(lines: readonly BillLine[], currency: string, max: num
     arithmetic: "",
     cost: add(rest),
   }));
-  const rows = shown.map(({ label, arithmetic, cost }) => [shorten(label, 36), arithmetic, money(cost)]);
+  const rows = shown.map(({ label, arithmetic, cost }) => [label, arithmetic, money(cost)]);
   return table([...rows, [strong("Total"), "", strong(money(add(lines)))]], {
     header: ["Item", "Quantity × price", header],
   });
 }
-
-/** Cuts a name, so that its row takes one line. */
-export const shorten = (name: string, max: number): string => (name.length > max ? `${name.slice(0, max - 1)}…` : name);

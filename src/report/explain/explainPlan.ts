@@ -17,7 +17,7 @@ import { formatPurchaseLabel } from "../plan/planCosts.js";
 import { isStretched } from "../recoveryPlan/recoverySentences.js";
 import { labelRecoveryItem } from "../recoveryPlan/recoveryTables.js";
 import { covers } from "../recoveryPlan/recoveryWords.js";
-import { addSteps, type BillLine, buildBill, describeServerSteps, formatTerm, shorten } from "./explainParts.js";
+import { addSteps, type BillLine, buildBill, describeServerSteps, formatTerm } from "./explainParts.js";
 import { explainPurchase } from "./explainPurchase.js";
 
 const TITLE = heading("Where the times and the cost come from");
@@ -73,7 +73,7 @@ const MAX_TIERS = 6;
 function buildTierSteps({ tiers, lostPlace }: SiteRecovery): Section {
   const shown = tiers.filter(({ steps }) => steps).slice(-MAX_TIERS);
   const rows = shown.map(({ name, steps, recoveryTime, rto }) => [
-    shorten(name, 14),
+    name,
     ...[...steps!.map(({ seconds }) => seconds), sumBy(steps!, ({ seconds }) => seconds)].map((seconds) =>
       formatTerm(Math.round(seconds)),
     ),

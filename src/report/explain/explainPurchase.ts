@@ -13,7 +13,7 @@ import { formatResource } from "../capacity/purchaseText.js";
 import { type Block, heading, paragraph, type Section, table } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { formatPurchaseLabel } from "../plan/planCosts.js";
-import { buildBill, shorten } from "./explainParts.js";
+import { buildBill } from "./explainParts.js";
 
 const countWhole = ({ hosts }: ResourceNeed): number => Math.ceil(hosts - 1e-9);
 
@@ -131,9 +131,7 @@ export function explainPurchase(result: {
     const more =
       several.length > MAX_PURCHASES && paragraph(`${several.length - MAX_PURCHASES} more are sized in the same way.`);
     return [
-      ...several
-        .slice(0, MAX_PURCHASES)
-        .map(({ name, purchase }) => buildCount(purchase!, `The hosts of ${shorten(name, 60)}`)),
+      ...several.slice(0, MAX_PURCHASES).map(({ name, purchase }) => buildCount(purchase!, `The hosts of ${name}`)),
       flattenAndDropFalsy(note, more),
     ];
   }

@@ -40,6 +40,7 @@ export const formatPhaseLabel = createLabeler({
   capacityLost: "node recovery",
   quorumLost: "no quorum",
   storage: "storage recovery",
+  splitBrain: "split-brain recovery",
   site: "site recovery",
   planned: "maintenance",
 });

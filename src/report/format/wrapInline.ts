@@ -1,16 +1,13 @@
+import { DOUBLE_WIDTH, splitAtWideCharacters, ZERO_WIDTH } from "../../input/format/characters.js";
 import { type Inline, type Span, toSpans } from "./document.js";
 
 /** One line of output. */
 export type Line = readonly Span[];
 
-const ZERO_WIDTH = /[\p{Mn}\p{Me}\p{Cf}]/gu;
-const DOUBLE_WIDTH =
-  /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}\p{Emoji_Presentation}]/gu;
-
 /** Returns the number of terminal columns that `text` takes. East Asian characters and emoji take two. */
 function measureText(text: string): number {
   if (/^[ -~]*$/.test(text)) return text.length;
-  return [...text.replace(ZERO_WIDTH, "").replace(DOUBLE_WIDTH, "  ")].length;
+  return [...text].reduce((total, one) => total + (ZERO_WIDTH.test(one) ? 0 : DOUBLE_WIDTH.test(one) ? 2 : 1), 0);
 }
 
 export const measureLine = (line: Line): number => line.reduce((total, { text }) => total + measureText(text), 0);
@@ -22,6 +19,21 @@ const BREAK = /(\s+(?!(?<=\d[hm] )\d+[ms]\b|(?<=\d )(?:[A-Z]{3}\b|nodes?\b|− \
 interface Word {
   readonly gap: string;
   readonly spans: Span[];
+}
+
+/** A word that takes no more columns than this is never split. */
+const MAX_WHOLE_WORD = 18;
+
+/** Splits a word that is wider than a line, if it is in a script that has no spaces. */
+function splitWideWord(word: Word, width: number): Word[] {
+  if (measureLine(word.spans) <= Math.max(width, MAX_WHOLE_WORD)) return [word];
+  const words: Word[] = [{ gap: word.gap, spans: [] }];
+  for (const span of word.spans)
+    for (const [i, text] of (span.tone === "code" ? [span.text] : splitAtWideCharacters(span.text)).entries()) {
+      if (i > 0) words.push({ gap: "", spans: [] });
+      words.at(-1)!.spans.push({ ...span, text });
+    }
+  return words;
 }
 
 /** Splits text into words. A span of code is one word if it is at most `width` columns wide. */
@@ -39,12 +51,12 @@ function splitIntoWords(inline: Inline, width: number): Word[] {
       }
     }
   }
-  return words;
+  return words.flatMap((word) => splitWideWord(word, width));
 }
 
 /**
- * Wraps text at spaces. The first line has `width` columns, and later lines `hang` fewer. Nothing is ever cut: a word
- * that is too long gets a line of its own.
+ * Wraps text at spaces, and East Asian text between characters. The first line has `width` columns, and later lines
+ * `hang` fewer. Nothing is ever cut: a word that is too long gets a line of its own.
  */
 export function wrapInline(inline: Inline, width: number, hang = 0): Line[] {
   const lines: Span[][] = [[]];

@@ -3,7 +3,6 @@ import type { GpuJob } from "../../results/gpuJobSchema.js";
 import type { RunResult } from "../../results/runResult.js";
 import { createCheckpointIntervalChart, toShareOfAllTime } from "../charts/runResultCharts.js";
 import { getScenarioTitle } from "../charts/scenarioTitle.js";
-import { truncateToPixels } from "../charts/style/textWidth.js";
 import { CHART_COLORS, PRIMARY_CHART_COLOR } from "../charts/style/theme.js";
 import {
   type Chart,
@@ -13,7 +12,8 @@ import {
   createChartTitle,
   createStackedBarLayers,
   createVegaLiteLayer,
-  SMALL_FONT_SIZE,
+  fitRowHeight,
+  wrapLabel,
 } from "../charts/vegaLitePrimitives.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import {
@@ -33,7 +33,7 @@ const PART_NAMES = {
 } as const;
 const PART_COLORS = [PRIMARY_CHART_COLOR, CHART_COLORS[4], CHART_COLORS[8], CHART_COLORS[2]];
 
-const ROW_HEIGHT = { step: 26 };
+const ROW_HEIGHT = 26;
 /** In pixels. */
 const MAX_NAME_WIDTH = 260;
 
@@ -47,7 +47,7 @@ function describeUsefulTime({ job, currency }: Pick<JobOption, "job" | "currency
 function createUsefulTimeChart(all: readonly JobOption[], scenario: string): Chart | undefined {
   const options = all.filter(divideJobTime);
   if (!options[0]) return undefined;
-  const names = options.map(({ name }) => truncateToPixels(name, MAX_NAME_WIDTH, SMALL_FONT_SIZE));
+  const names = options.map(({ name }) => wrapLabel(name, MAX_NAME_WIDTH));
   const labels = options.map(({ job, currency, verdict, isChosen }, i) => ({
     row: `${isChosen ? "→ " : ""}${names[i]}${names.indexOf(names[i]!) < i ? ` #${i + 1}` : ""}`,
     text: `${formatUsefulShare(job.usefulShare!)}, ${formatHourPrice(job, currency)}${verdict ? ` ${markVerdict(verdict).text}` : ""}`,
@@ -74,7 +74,7 @@ function createUsefulTimeChart(all: readonly JobOption[], scenario: string): Cha
       getScenarioTitle(scenario),
     ),
     width,
-    height: ROW_HEIGHT,
+    height: fitRowHeight(names, ROW_HEIGHT),
     layer: [
       ...createStackedBarLayers(
         // A thinner part would be drawn a whole pixel wide.
@@ -132,7 +132,7 @@ export function createLostTimeChart(result: RunResult, job: GpuJob): Chart | und
       getScenarioTitle(scenario),
     ),
     width,
-    height: ROW_HEIGHT,
+    height: { step: ROW_HEIGHT },
     layer: [
       createVegaLiteLayer(values, { type: "bar", color: PRIMARY_CHART_COLOR }, { x, y }),
       createChartRowLabelLayer(values, y, width),

@@ -65,7 +65,10 @@ export function buildComparisonReport(comparison: StackComparisonResult): Report
       ...buildNotes(comparison),
       ...(hasRoomForChart ? [chart("overview")] : []),
       ...buildLimitsSection(
-        listWarningSentences(mergeWarnings(comparison, dropWarningsCoveredByForecast)),
+        listWarningSentences(
+          mergeWarnings(comparison, dropWarningsCoveredByForecast),
+          results.map(({ name }) => name),
+        ),
         describeRelianceOnDefaults(results.flatMap(({ assumptions }) => assumptions)),
       ),
     ],

@@ -156,7 +156,10 @@ export function buildResultLimits(
 ): readonly ReportBlock[] {
   const { assumptions, assessment } = result;
   return buildLimitsSection(
-    listWarningSentences(dropWarningsCoveredByForecast(result)),
+    listWarningSentences(
+      dropWarningsCoveredByForecast(result),
+      "services" in result ? Object.keys(result.services) : [],
+    ),
     flattenAndDropFalsy(
       assessment.infrastructureCost > 0 && COSTS_NOTE,
       describeRelianceOnDefaults(assumptions),

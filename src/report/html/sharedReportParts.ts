@@ -43,7 +43,17 @@ export function buildShortList(title: string, items: readonly Message[], room: n
 export const buildLimitsSection = (...items: readonly (Message | readonly Message[] | false | undefined)[]): Section =>
   buildShortList("Limits", flattenAndDropFalsy<Message>(...items), FULL_WIDTH_LIST_ROOM);
 
-export const listWarningSentences = (warnings: RunResult["warnings"]): Message[] => warnings.map(toMessageSentence);
+/**
+ * Turns warnings into sentences.
+ * @param names those of the user's designs or services. A sentence that begins with one keeps its case.
+ */
+export const listWarningSentences = (warnings: RunResult["warnings"], names: readonly string[] = []): Message[] =>
+  warnings.map((warning) =>
+    toMessageSentence(
+      warning,
+      names.some((name) => [":", ",", " "].some((end) => warning.text.startsWith(name + end))),
+    ),
+  );
 
 /** Returns the tone of advice: a warning unless its targets are met in every scope. */
 export const getAdviceTone = (assessment: Assessment | null | undefined): Tone =>

@@ -1,4 +1,4 @@
-import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatJudgedDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { DAY, HOUR, MINUTE } from "../../input/units/timeConstants.js";
@@ -23,6 +23,8 @@ import { countAllSystems, covers, getCoveredRansomware, nameTier } from "./recov
 const [WIDTH, HEIGHT] = [MAX_CHART_WIDTH - 80, 230];
 /** The most RTOs that are marked, and the height of a row of their labels in pixels. */
 const [MAX_MARKS, LABEL_HEIGHT] = [6, 14];
+/** A tier with a wider name, in pixels, is counted instead of named. */
+const MAX_NAME_WIDTH = WIDTH - 80;
 
 const TICKS = [
   ...[1, 10, MINUTE, 5 * MINUTE, 15 * MINUTE, 30 * MINUTE],
@@ -79,7 +81,9 @@ function labelRtos(tiers: readonly TimedTier[], toPixels: (seconds: number) => n
   return groups
     .filter((_, i) => i % Math.ceil(groups.length / MAX_MARKS) === 0)
     .map(([time, same]) => {
-      const names = same[1] ? `${same.length} tiers` : nameTier(same[0].name).replace(/(?<=^.{17}).{2,}/su, "…");
+      const name = nameTier(same[0].name);
+      const isNamed = !same[1] && estimateTextWidth(name, SMALL_FONT_SIZE) <= MAX_NAME_WIDTH;
+      const names = isNamed ? name : formatCountWithNoun(same.length, "tier");
       // A tier may be named by its targets.
       const text = ` ${names}/`.includes(` ${formatDuration(time)}/`) ? names : `${names}: ${formatDuration(time)}`;
       const half = estimateTextWidth(text, SMALL_FONT_SIZE) / 2 + 4;

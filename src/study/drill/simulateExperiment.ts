@@ -1,5 +1,7 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
+import type { ClusterConfig } from "../../cluster/clusterConfig.js";
 import { warnIfNeverWorks } from "../../cluster/disruption/neverWorksSection.js";
+import { countRequestStreams } from "../../cluster/faultInjection/servedLoadRewards.js";
 import { type ClusterTraceEvent, formatNodeName } from "../../cluster/trace/traceEvent.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { maxBy, range, unique } from "../../kernel/collections.js";
@@ -197,7 +199,7 @@ export function runChaosExperiment(
   const result: ChaosExperimentResult = {
     formatVersion: "1.0",
     scenario: scenario.title,
-    experiment: describeExperiment(scenario, design, experiment),
+    experiment: describeExperiment(scenario, design, experiment, model.cluster.config),
     seed: scenario.seed,
     passed: verdict === "met",
     verdict,
@@ -250,10 +252,23 @@ const runTrialsTask = registerTaskFunction(
 
 const toStatus = ({ subject, detail }: ClusterTraceEvent): NodeStatusEntry => ({ subject, detail });
 
-function describeExperiment({ architecture, spec }: Scenario, design: ClusterDesign, experiment: ChaosExperimentSpec) {
-  const { lasts, background, faults } = experiment;
+function describeExperiment(
+  { architecture, spec }: Scenario,
+  design: ClusterDesign,
+  { lasts, background, faults }: ChaosExperimentSpec,
+  config: ClusterConfig,
+): ChaosExperimentResult["experiment"] {
+  const services = countRequestStreams(config);
   const described = faults.map(({ at, kind, target, told }) => ({ at, kind, target, told }));
-  return { architecture, nodes: spec.nodes, understood: design.understood, lasts, background, faults: described };
+  return {
+    architecture,
+    nodes: spec.nodes,
+    ...(services > 1 && config.need === services && { services }),
+    understood: design.understood,
+    lasts,
+    background,
+    faults: described,
+  };
 }
 
 function buildFaultResult(

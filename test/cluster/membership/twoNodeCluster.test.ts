@@ -160,9 +160,9 @@ describe("a pair with neither quorum nor fencing", () => {
     expect(metrics.splitBrain.incidentsPerYear.mean! / (all.get("ST")! * RATES.take * YEAR_HOURS)).toBeCloseTo(1, 9);
   });
 
-  it("has that chain's reconciliation time, attributed to the storage phase", () => {
+  it("has that chain's reconciliation time, attributed to the split brain", () => {
     const reconciling = sum(all, ["r1", "r2", "RD"]) * YEAR_HOURS * HOUR;
-    expect(metrics.downtimeByPhase.storage.mean! / reconciling).toBeCloseTo(1, 9);
+    expect(metrics.downtimeByPhase.splitBrain.mean! / reconciling).toBeCloseTo(1, 9);
   });
 });
 

@@ -29,6 +29,13 @@ describe("the charts of a comparison", () => {
     expect(labels).toEqual(expect.arrayContaining(["53m", "2h 50m", "&lt;44s", "1m", "1h"]));
     expect(labels).toEqual(expect.arrayContaining(["failover", "manual recovery"]));
   });
+  it("do not resolve a downtime of microseconds", async () => {
+    const downtimePerYear = { mean: 2.7e-7, low: 2.7e-7, high: 2.7e-7, level: 1 };
+    const tiny = { ...exactResult, perService: { ...exactResult.perService, downtimePerYear } };
+    const svg = await renderChartSvg(compared(simulatedResult, tiny));
+    expect(texts(svg)).toContain("&lt;1ms");
+    expect(svg).not.toContain("µs");
+  });
   it("label designs with the same architecture distinctly", async () => {
     const labels = texts(
       await renderChartSvg(compared(simulatedResult, { ...simulatedResult, nodes: 8 }, exactResult)),
@@ -83,7 +90,7 @@ test("a title states the finding", () => {
   const title = ({ title }: Chart) => title.text.join(" ");
   expect(title(createDowntimeCausesChart(simulatedResult))).toMatch(/^\d+% of the downtime comes from \w+ failures$/);
   expect(title(compared(simulatedResult, missedObjectivesResult))).toBe(
-    "Annual downtime ranges from 53m for n+1 to 2h 50m for active-passive",
+    "Annual downtime ranges from 53m (n+1) to 2h 50m (active-passive)",
   );
 });
 
@@ -91,7 +98,14 @@ test.each([
   ["scenarios/crm.yaml", undefined],
   ["my plan.yml", undefined],
   ["plan", undefined],
+  ["/dev/stdin", undefined],
+  ["vms.xlsx", undefined],
+  ["patroni", undefined],
+  ["patroni, several faults", undefined],
   ["billing", "billing"],
+  ["billing, production", "billing, production"],
+  ["shop.example.com", "shop.example.com"],
+  ["订单/支付", "订单/支付"],
   ["What should the CRM run on?", "What should the CRM run on?"],
 ])("the scenario %s has the title %s", (scenario, title) => {
   expect(getScenarioTitle(scenario)).toBe(title);

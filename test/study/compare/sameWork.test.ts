@@ -111,7 +111,7 @@ describe("the failover times of a comparison", () => {
   it("are drawn with the loss of the site for every design, if one is meant to outlast it", async () => {
     const draw = async (...names: string[]) =>
       renderChartSvg(createComparisonCharts(await compare(names)).get("overview"));
-    expect(await draw("active-passive", "pilot-light")).toMatch(/site: never.*none; site: all data/s);
+    expect(await draw("active-passive", "pilot-light")).toMatch(/site: stays down.*none; site: all data/s);
     expect(await draw("active-passive", "n+1")).not.toContain("site:");
   });
 

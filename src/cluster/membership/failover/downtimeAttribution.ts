@@ -55,7 +55,7 @@ function getHolderPhase(context: PartitionAwareFailoverContext, holder: NodeId):
 
 /** Returns the downtime phase of a slot from its holder's role, if the holder is not being fenced. */
 function getRolePhase(context: PartitionAwareFailoverContext, role: number): DowntimePhase {
-  if (role === RECONCILING) return "storage";
+  if (role === RECONCILING) return "splitBrain";
   if (role === BROKEN) return context.cluster.hasSpares ? getWaitingPhase(context) : "capacityLost";
   if (role === STOPPED && context.isolation) return getPartitionPhase(context, context.isolation);
   if (role === STOPPED) return context.state.able.includes(1) ? "detection" : "quorumLost";

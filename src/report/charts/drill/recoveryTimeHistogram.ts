@@ -14,6 +14,11 @@ import {
 const [PLOT_WIDTH, PLOT_HEIGHT] = [MAX_CHART_WIDTH - 70, 200];
 /** An RTO greater than this multiple of the longest recovery is not marked, because it would squeeze the histogram. */
 const MAX_MARKER_RATIO = 3;
+/** The percentiles that a title may give, in order of preference. */
+const SHARES = [
+  ["p95", "95% of trials"],
+  ["p50", "half of the trials"],
+] as const;
 
 /** Creates a histogram of the time to recover in a platform drill's trials, with the median, p95 and RTO marked. */
 export function createRecoveryTimeHistogram(result: PlatformDrillResult): Chart {
@@ -54,16 +59,21 @@ export function createRecoveryTimeHistogram(result: PlatformDrillResult): Chart 
   };
 }
 
-function describeRecovery({
-  timeToRecover: { p50, p95 },
-  unharmed,
-  notRecovered,
-  trials,
-}: PlatformDrillResult): string {
-  const isReached = (time: number | null): time is number => time !== null && Number.isFinite(time);
+const isReached = (time: number | null): time is number => time !== null && Number.isFinite(time);
+
+/** States when the service is restored, and when its clients recover, which is what the answer gives. */
+function describeRecovery(result: PlatformDrillResult): string {
+  const { timeToRecover, timeToClients, unharmed, notRecovered, trials } = result;
   if (unharmed === trials.count) return "The service stays up in every trial";
-  if (isReached(p95.mean)) return `Service is restored within ${formatDuration(p95.mean)} in 95% of trials`;
-  if (isReached(p50.mean)) return `Service is restored within ${formatDuration(p50.mean)} in half of the trials`;
+  for (const [name, share] of SHARES) {
+    const restored = timeToRecover[name].mean;
+    if (!isReached(restored)) continue;
+    const service = `Service is restored within ${formatDuration(restored)} in ${share}`;
+    const clients = timeToClients[name].mean;
+    if (!isReached(clients)) return `${service}, but clients may not recover on their own`;
+    const isLater = formatDuration(clients) !== formatDuration(restored);
+    return isLater ? `${service}; clients need ${formatDuration(clients)}` : service;
+  }
   return notRecovered > 0 ? "Service is not restored in every trial" : "Service is restored in every trial";
 }
 

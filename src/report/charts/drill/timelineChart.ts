@@ -5,7 +5,6 @@ import { formatFaultKind, formatFaultTarget } from "../../drill/drillLabels.js";
 import { describeMeasuredErrors } from "../../drill/measuredDrillText.js";
 import { formatRunCount } from "../../drill/overloadText.js";
 import { getScenarioTitle } from "../scenarioTitle.js";
-import { truncateToPixels } from "../style/textWidth.js";
 import { CHART_COLORS } from "../style/theme.js";
 import { chooseAxisTimeUnit } from "../style/timeAxis.js";
 import {
@@ -14,10 +13,11 @@ import {
   createCategoryStyleEncoding,
   createChartTitle,
   createStackedBarLayers,
+  fitRowHeight,
   MAX_CHART_WIDTH,
   measureWidestLabel,
-  SMALL_FONT_SIZE,
   type StackedBarSegment,
+  wrapLabel,
 } from "../vegaLitePrimitives.js";
 import { createMeasuredPanels } from "./measuredPanels.js";
 import { createLatencyPanel, createRequestOutcomePanel } from "./requestPanels.js";
@@ -72,7 +72,7 @@ export function createDrillTimelineChart(result: ChaosExperimentResult): Chart {
   const [from, to] = measured ? [0, experiment.lasts] : chooseTimeRange(result);
   const splitBrains = result.lanes.flatMap(({ spans }) => spans.filter(({ state }) => state === "two at once"));
   const lanes = [...faultLanes(result, to), ...selectLanes(result.lanes)].map(({ name, spans }) => ({
-    name: truncateToPixels(name, MAX_LABEL_WIDTH, SMALL_FONT_SIZE),
+    name: wrapLabel(name, MAX_LABEL_WIDTH),
     spans: spans.map((period) => ({ ...period, from: Math.max(from, period.from), to: Math.min(to, period.to) })),
   }));
   const labelWidth = Math.max(60, measureWidestLabel(lanes.map(({ name }) => name)));
@@ -208,7 +208,7 @@ function lanesPanel(lanes: readonly TimelineRow[], window: TimelinePanelLayout) 
   const color = createCategoryStyleEncoding("name", states, range);
   return {
     width,
-    height: { step: 24 },
+    height: fitRowHeight(order, 24),
     layer: [
       ...createStackedBarLayers(
         segments.filter(({ name }) => !COLORS_BY_LABEL.has(name)),

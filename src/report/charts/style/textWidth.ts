@@ -1,3 +1,10 @@
+import {
+  DOUBLE_WIDTH,
+  splitAtWideCharacters,
+  splitIntoCharacters,
+  ZERO_WIDTH,
+} from "../../../input/format/characters.js";
+
 /**
  * The advance widths of the characters from space to tilde, in thousandths of the font size. Source: the hmtx table of
  * DejaVu Sans 2.37.
@@ -11,8 +18,14 @@ const ADVANCES = [
 ];
 /** The advance width assumed for any other character. Few letters are wider. */
 const DEFAULT_ADVANCE = 838;
+/** The advance width of an East Asian character. */
+const WIDE_ADVANCE = 1000;
 /** The average ratio of bold to regular character width. */
 const BOLD_FACTOR = 1.13;
+
+const getAdvance = (char: string): number =>
+  ADVANCES[char.codePointAt(0)! - 32] ??
+  (ZERO_WIDTH.test(char) ? 0 : DOUBLE_WIDTH.test(char) ? WIDE_ADVANCE : DEFAULT_ADVANCE);
 
 /**
  * Estimates the width of `text` in the chart font, in pixels. It uses a table of character widths, because no font is
@@ -20,25 +33,33 @@ const BOLD_FACTOR = 1.13;
  */
 export function estimateTextWidth(text: string, size: number, isBold = false): number {
   let width = 0;
-  for (const char of text) width += ADVANCES[char.codePointAt(0)! - 32] ?? DEFAULT_ADVANCE;
+  for (const char of text) width += getAdvance(char);
   return (width * size * (isBold ? BOLD_FACTOR : 1)) / 1000;
 }
 
-/** Wraps `text` at spaces into lines at most `width` pixels wide. */
-export function wrapToPixels(text: string, width: number, size: number, isBold = false): string[] {
+/**
+ * Wraps `text` into lines at most `width` pixels wide, and omits nothing. A word that is wider than `maxWordWidth` is
+ * split after its punctuation, between East Asian characters or, failing that, anywhere.
+ */
+export function wrapToPixels(
+  text: string,
+  width: number,
+  size: number,
+  isBold = false,
+  maxWordWidth = width,
+): string[] {
+  const fits = (part: string, room = maxWordWidth): boolean => estimateTextWidth(part, size, isBold) <= room;
+  const splitIfWide = (split: (part: string) => string[]) => (part: string) => (fits(part) ? [part] : split(part));
   const lines: string[] = [];
   for (const word of text.split(/\s+/).filter((part) => part !== "")) {
-    const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && estimateTextWidth(longer, size, isBold) <= width) lines[lines.length - 1] = longer;
-    else lines.push(word);
+    const pieces = [word]
+      .flatMap(splitIfWide((part) => part.split(/(?<=[-_./:])/).flatMap(splitAtWideCharacters)))
+      .flatMap(splitIfWide(splitIntoCharacters));
+    for (const [i, piece] of pieces.entries()) {
+      const longer = `${lines.at(-1)}${i === 0 ? " " : ""}${piece}`;
+      if (lines.length > 0 && fits(longer, i === 0 ? width : maxWordWidth)) lines[lines.length - 1] = longer;
+      else lines.push(piece);
+    }
   }
   return lines;
-}
-
-/** Truncates `text` with an ellipsis so that it is at most `width` pixels wide. */
-export function truncateToPixels(text: string, width: number, size: number, isBold = false): string {
-  if (estimateTextWidth(text, size, isBold) <= width) return text;
-  let end = text.length - 1;
-  while (end > 0 && estimateTextWidth(`${text.slice(0, end)}…`, size, isBold) > width) end--;
-  return `${text.slice(0, end).trimEnd()}…`;
 }

@@ -1,7 +1,7 @@
 import type { TopLevelSpec } from "vega-lite";
 import { DOWNTIME_PHASES } from "../../../cluster/nodeRolesAndEventKinds.js";
 import { formatPhaseLabel } from "../../format/labels.js";
-import { type Chart, LARGE_FONT_SIZE, SMALL_FONT_SIZE } from "../vegaLitePrimitives.js";
+import { type Chart, LABEL_LINE_HEIGHT, LARGE_FONT_SIZE, SMALL_FONT_SIZE } from "../vegaLitePrimitives.js";
 
 /** The color scheme of a chart, for a light or a dark page. */
 export type ChartTheme = "light" | "dark";
@@ -39,6 +39,9 @@ const THEMES: Readonly<Record<ChartTheme, Palette>> = {
 
 /** These fonts are no wider than DejaVu Sans, so text fits wherever a chart is shown. */
 const FONT = "DejaVu Sans, Verdana, Arial, sans-serif";
+
+/** The lines of a label that `wrapLabel` has wrapped, as a Vega expression. */
+export const LABEL_LINES = "split(datum.label, '\\n')";
 
 /** Adds a theme's styling to a chart, producing a complete Vega-Lite specification that other programs can render. */
 export function applyChartTheme(chart: Chart, theme: ChartTheme): TopLevelSpec {
@@ -82,6 +85,10 @@ export function applyChartTheme(chart: Chart, theme: ChartTheme): TopLevelSpec {
         labelFlush: false,
       },
       axisY: { grid: false, domain: false, ticks: false, labelPadding: 8 },
+      axisYDiscrete: {
+        labelExpr: LABEL_LINES,
+        labelOffset: { expr: `(1 - length(${LABEL_LINES})) * ${LABEL_LINE_HEIGHT / 2}` },
+      },
       legend: { ...fonts, ...labels, orient: "bottom", direction: "horizontal", columns: 4, symbolLimit: 0 },
       header: { ...fonts, ...labels },
       view: { stroke: null },
@@ -122,6 +129,9 @@ export const CHART_COLORS = [
 /** The color of single-series charts. */
 export const PRIMARY_CHART_COLOR = CHART_COLORS[0];
 
+/** There is one more phase than there are `CHART_COLORS`. */
+const SPLIT_BRAIN_PHASE_COLOR = "#d765c1";
+
 /**
  * Creates the color scale for the downtime phases that occur, in their standard order. Each phase has the same color in
  * every chart.
@@ -129,7 +139,7 @@ export const PRIMARY_CHART_COLOR = CHART_COLORS[0];
 export function createDowntimePhaseColorScale(occurring: readonly string[]): { domain: string[]; range: string[] } {
   const known = DOWNTIME_PHASES.map((phase, i) => ({
     name: formatPhaseLabel(phase),
-    color: CHART_COLORS[i % CHART_COLORS.length]!,
+    color: CHART_COLORS[i] ?? SPLIT_BRAIN_PHASE_COLOR,
   }));
   const used = known.filter(({ name }) => occurring.includes(name));
   return { domain: used.map(({ name }) => name), range: used.map(({ color }) => color) };

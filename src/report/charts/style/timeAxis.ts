@@ -3,9 +3,12 @@ import { chooseTimeUnit, formatDuration, formatRoughDuration } from "../../../in
 import { DAY, HOUR, MINUTE, YEAR } from "../../../input/units/timeConstants.js";
 import type { Estimate } from "../../../results/runResult.js";
 
+/** A downtime of less than this in a year means nothing in practice, so no axis or label resolves it. */
+const SHORTEST_TIME = 1e-3;
+
 /** Familiar durations for axis ticks, each several times the previous one. */
 const TICK_DURATIONS = [
-  ...[1e-6, 1e-5, 1e-4, 1e-3, 0.01, 0.1, 1, 10],
+  ...[SHORTEST_TIME, 0.01, 0.1, 1, 10],
   ...[MINUTE, 10 * MINUTE, HOUR, 8 * HOUR, 3 * DAY, 30 * DAY, YEAR, 10 * YEAR, 100 * YEAR],
 ];
 
@@ -41,14 +44,19 @@ export function createLogTimeAxis(seconds: readonly number[]) {
 }
 
 /**
- * Clamps confidence intervals to the domain of a logarithmic axis. An interval that includes zero extends to the edge.
+ * Clamps estimates to the domain of a logarithmic axis. An interval that includes zero extends to the edge.
  */
 export function clampErrorBarsToLogAxis<T extends Estimate>(
   [from, to]: readonly [number, number],
   estimates: readonly T[],
 ): T[] {
   const clamp = (seconds: number) => Math.min(to, Math.max(from, seconds));
-  return estimates.map((estimate) => ({ ...estimate, low: clamp(estimate.low), high: clamp(estimate.high) }));
+  return estimates.map((estimate) => ({
+    ...estimate,
+    mean: estimate.mean && clamp(estimate.mean),
+    low: clamp(estimate.low),
+    high: clamp(estimate.high),
+  }));
 }
 
 const UNIT_NAMES: Readonly<Record<string, string>> = {
@@ -69,4 +77,8 @@ export function chooseAxisTimeUnit(largest: number): { readonly name: string; re
 
 /** Formats a downtime as a chart label, without its confidence interval. An upper bound is labeled as such. */
 export const formatDowntimeLabel = (downtime: Estimate): string =>
-  downtime.mean === 0 ? "none" : formatPointEstimate(downtime, formatRoughDuration);
+  downtime.mean === 0
+    ? "none"
+    : (downtime.mean ?? downtime.high) < SHORTEST_TIME
+      ? "<1ms"
+      : formatPointEstimate(downtime, formatRoughDuration);

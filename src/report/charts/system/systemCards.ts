@@ -49,20 +49,12 @@ const [WRAP_WIDTH, MAX_WORD_WIDTH] = [126, 156];
 
 const measureLine = ({ text, role }: CardLine): number => estimateTextWidth(text, SMALL_FONT_SIZE, role === "name");
 
-/** Wraps a line without omitting anything. A long word is split after its punctuation or, failing that, anywhere. */
 function wrapLine({ text, role }: CardLine): CardLine[] {
-  const fits = (part: string): boolean => measureLine({ text: part, role }) <= MAX_WORD_WIDTH;
-  const split = (line: string): string[] => {
-    const parts: string[] = [];
-    for (const piece of line.split(/(?<=[-_./:])/).flatMap((piece) => (fits(piece) ? [piece] : [...piece])))
-      if (parts.length > 0 && fits(parts.at(-1) + piece)) parts[parts.length - 1] += piece;
-      else parts.push(piece);
-    return parts;
-  };
   const width = role === "name" || role === "detail" ? WRAP_WIDTH : MAX_WORD_WIDTH;
-  return wrapToPixels(text, width, SMALL_FONT_SIZE, role === "name")
-    .flatMap(split)
-    .map((part) => ({ text: part, role }));
+  return wrapToPixels(text, width, SMALL_FONT_SIZE, role === "name", MAX_WORD_WIDTH).map((part) => ({
+    text: part,
+    role,
+  }));
 }
 
 export function measureCard({ kind, lines, share }: Card): Size {
