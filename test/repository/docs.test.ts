@@ -66,6 +66,27 @@ describe("the docs", () => {
     },
   );
 
+  it("keep the pages that the messages and presets of released versions name", () => {
+    const named = [
+      "background/managed-services.md",
+      "background/validation.md",
+      "guides/history.md",
+      "guides/pull-requests.md",
+      "reference/hasim-yaml.md",
+      "reference/inventories.md",
+      "reference/rules.md",
+    ];
+    expect(named.filter((page) => !pages.includes(`docs/${page}`))).toEqual([]);
+  });
+
+  it("list every page in the index of the manual, of the review or of the scenario reference", () => {
+    const indexes = ["docs/README.md", "docs/review.md", "docs/reference/scenario.md"];
+    const listed = indexes.flatMap((index) =>
+      [...readProse(join(root, index)).matchAll(/\]\(([^)#]+\.md)/g)].map(([, link]) => join(dirname(index), link!)),
+    );
+    expect(pages.filter((page) => page.startsWith("docs/") && !listed.includes(page))).toEqual([]);
+  });
+
   it.each(pages)("%s has no broken relative links", (page) => {
     const links = [...readFileSync(join(root, page), "utf8").matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(
       ([, link]) => link!,

@@ -20,7 +20,7 @@ interface Walkthrough {
   readonly tested?: readonly string[];
 }
 
-/** The start of each row of the plan guide's table of RTOs and RPOs, and the recovery that it describes. */
+/** The start of each row of the recovery guide's table of RTOs and RPOs, and the recovery that it describes. */
 export const RECOVERY_STRATEGY_ROWS: [string, object][] = [
   ["12h or more | 15m or more | Restore a backup in a cloud", { strategy: "restore", place: "cloud" }],
   ["4h | 1m | Pilot light", { strategy: "pilot-light" }],
@@ -49,7 +49,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
     codes: [1, 1, 1, 0, 0, 1, 0, 0, 0],
     start: "scenarios/tutorial",
     writes: { "decision.html": "Remaining risks", "shop.yaml": "downtimeCost: $6000/h\nprices:\n  server: $14k" },
-    constants: ["In about 15 minutes", "costs you $6,000, and a server $14,000"],
+    constants: ["In about 15 minutes", "90th percentile", "costs you $6,000, and a server $14,000"],
   },
   "docs/guides/ai-clusters.md": { codes: [0] },
   "docs/guides/inference-pool.md": { codes: [0] },
@@ -59,14 +59,19 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
     constants: ["120 VMs", "60 storage groups", "after 3 hours, its dependents after 14"],
   },
   "docs/guides/application-budget.md": { codes: [0], constants: ["$25k a year to spend"] },
-  "docs/guides/capacity.md": { codes: [0, 0, 0, 0], constants: ["100% keeps no headroom"] },
-  "docs/guides/compare.md": { codes: [0, 0, 0] },
+  "docs/guides/capacity.md": { codes: [0], pictures: ["purchase"] },
+  "docs/guides/spares.md": { codes: [0, 0] },
+  "docs/guides/order.md": { codes: [0], writes: { "bill.csv": "2027-01-15", "purchase.html": "Buy " } },
+  "docs/guides/request-load.md": { codes: [0] },
+  "docs/guides/compare.md": { codes: [0] },
+  "docs/guides/sweep.md": { codes: [0] },
   "docs/guides/drill.md": { codes: [0], constants: ["1,000 trials", "40 seconds in 99% of trials"] },
   "docs/guides/all-faults.md": { codes: [0] },
   "docs/guides/experiment.md": { codes: [0] },
   "docs/guides/site-drill.md": { codes: [0, 0] },
   "docs/guides/measured-drill.md": { constants: ["95% of single simulated"] },
-  "docs/guides/simulate.md": { codes: [0, 0, 0, 0, 0, 0] },
+  "docs/guides/simulate.md": { codes: [0, 0], constants: ["90th percentile"] },
+  "docs/guides/witness.md": { codes: [0, 0, 0, 0] },
   "docs/guides/files.md": { codes: [1] },
   "docs/guides/history.md": { codes: [0] },
   "docs/guides/calibrate.md": { codes: [1] },
@@ -78,10 +83,12 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/guides/ransomware-recovery.md": { codes: [1] },
   "docs/guides/one-file.md": { codes: [0, 0, 0], writes: { "company.yaml": "purchase:\n  growth: 10%" } },
   "docs/guides/overload.md": { codes: [1] },
-  "docs/guides/plan.md": {
-    codes: [0, 0, 0, 0],
-    pictures: ["map"],
-    constants: ["met in 90%", "Default: 1 TB and 5%"],
+  "docs/guides/plan.md": { codes: [0] },
+  "docs/guides/decision-map.md": { codes: [0], pictures: ["map"] },
+  "docs/guides/decision-paper.md": { codes: [0], writes: { "plan.html": "Billing" } },
+  "docs/guides/recovery-strategies.md": {
+    codes: [0, 0],
+    constants: ["Default: 1 TB and 5%"],
     tested: RECOVERY_STRATEGY_ROWS.map(([row]) => row),
   },
   "docs/guides/prism.md": { constants: ["/ 8766", "/ 3600", ...[..."123456789"].map((property) => `| ${property} |`)] },

@@ -38,7 +38,7 @@ export const DESIGN_VARIABLE_DOC_ROWS: readonly DesignVariableDocRow[] = [
   {
     varies:
       "the team's practices, if the plan includes an environment: canary releases, faster rollback, on-call, overload protection, dependency fallbacks",
-    costs: "`staffHour`; see [practices](#practices-against-hardware)",
+    costs: "`staffHour`; see [practices](practices.md)",
     fixedBy: "`constraints.newPractices: false`",
   },
   ...TUNABLE_SETTINGS.map(({ varies, costs }) => ({ varies, costs, fixedBy: "`constraints.settings: false`" })),

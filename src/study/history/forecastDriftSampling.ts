@@ -23,7 +23,7 @@ export interface OutageDriftMultipliers {
 /**
  * Draws the factors by which a service's outage rate and outage durations differ from one period to the next. Both have
  * median 1. The rate's factor is gamma distributed, so a quiet period stays likely even after a busy one. The spreads
- * were chosen on public outage records: see docs/guides/history.md.
+ * were chosen on public outage records: see docs/background/validation.md.
  */
 export const sampleOutageDriftMultipliers = (stream: RandomStream): OutageDriftMultipliers => ({
   rate: RATE_DRIFT.sample(stream),

@@ -17,7 +17,7 @@ import { computeRoundTrip, estimateSiteDistance } from "./siteDistance.js";
 
 export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
   varies:
-    "how data reaches the standby: shared storage, storage on the nodes or a replica, as far as [the platform has them](platforms.md#how-a-platform-keeps-data)",
+    "how data reaches the standby: shared storage, storage on the nodes or a replica, as far as [the platform has them](platform-data.md)",
   costs: "`dataStorage`, `crossZoneTraffic`, `crossRegionTraffic`",
   fixedBy: "`sites.writeWithin`",
 };

@@ -18,7 +18,7 @@ import { allowsDatabaseReplica, findRemoteReplicaRules } from "./platforms.js";
 export const RECOVERY_CHOICE_DOC_ROW: DesignVariableDocRow = {
   varies:
     "recovery from a lost site, if the targets cover that: a restore, a pilot light, or a warm or hot standby, in a cloud or at a second site",
-  costs: "see [disaster recovery](disaster-recovery.md#what-a-place-costs)",
+  costs: "see [the cost of a place of recovery](recovery-costs.md)",
   fixedBy: "`survive`, `constraints.cloud`; `recovery` at the top level",
 };
 
