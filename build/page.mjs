@@ -15,7 +15,9 @@ const browserModules = {
     handler(id) {
       // The page's Content Security Policy forbids compiling WebAssembly.
       if (id.endsWith("compiled.js")) return 'export const ENGINE_WASM_BASE64 = "";';
-      return `const presets = JSON.parse(${JSON.stringify(readFileSync("dist/presets.json", "utf8"))});
+      // Only `hasim models` shows the notes.
+      const presets = JSON.parse(readFileSync("dist/presets.json", "utf8")).map(({ note: _, ...preset }) => preset);
+      return `const presets = ${JSON.stringify(presets)};
         const catalog = { presets: new Map(presets.map((preset) => [preset.id, preset])) };
         export const loadPresetCatalog = () => catalog;`;
     },
@@ -58,6 +60,15 @@ const withoutMaps = {
   load: {
     filter: { id: /noMaps$/ },
     handler: () => "export let projection, geoArea, geoBounds, geoCentroid, feature, mesh;",
+  },
+};
+
+/** fast-xml-parser screens entities only for HTML and XML, so the patterns that is-unsafe has for SQL, shells and others are left out. */
+const withoutUnusedPatterns = {
+  name: "without unused patterns",
+  load: {
+    filter: { id: /node_modules.is-unsafe.src.contexts.(?!html\.js|xml\.js)/ },
+    handler: () => "export default [];",
   },
 };
 
@@ -134,7 +145,11 @@ export async function buildPage() {
   const define = { FIRST_SCREEN: toLiteral(computeFirstScreen()) };
   const [view, engine, chartLibraries] = await Promise.all([
     bundleScript("dist/web/main.js", define, packages),
-    bundleScript("dist/web/engine/worker.js", define, packages, [sharedChartLibraries, withoutSchemaDescriptions]),
+    bundleScript("dist/web/engine/worker.js", define, packages, [
+      sharedChartLibraries,
+      withoutSchemaDescriptions,
+      withoutUnusedPatterns,
+    ]),
     bundleScript("dist/web/engine/charts/chartLibraries.js", define, packages, [withoutUnusedTransforms, withoutMaps]),
   ]);
   const style = bundleStyles();
