@@ -62,7 +62,10 @@ const SITE_RECOVERY_KEYS_0_6_0 =
   "in disasterRecovery survive, ransomware, today, startRate, people, bottleneck, fixes, toMeasure, notVaried, costPerYearAtSecondSite, movesToCloud, costLeavesOut, link.faster, ifRunTwice and tiers.runsTwice";
 const WITH_BUDGET = { since: "0.6.0", adds: "budget, warnings.parts" };
 const RESULT_1_5 = { ...WITH_APPROXIMATION, version: "1.5" };
-const WITH_FAILURE_TABLE = { since: "0.7.0", adds: "failureTable, disasterRecovery.tiers.steps" };
+const WITH_FAILURE_TABLE = {
+  since: "0.7.0",
+  adds: "failureTable, disasterRecovery.tiers.steps",
+};
 const WITH_NEEDS = { since: "0.7.0", adds: "needs and spares in purchase" };
 const WITH_DECIDING_ROW = {
   since: "0.7.0",
@@ -186,7 +189,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.6",
       since: "0.7.0",
-      adds: "failureTable, obstacle.platformLimits, disasterRecovery.steps, recommendation.serverSteps, recommendation.checkpoints, gpuJob.inputs, disasterRecovery.replica, staffCostPerYear and cheaperWithoutStaff in recommendation, and storage and network where the class of a target is named",
+      adds: "failureTable, obstacle.platformLimits, obstacle.ifStateless, recommendation.changesFromToday, disasterRecovery.steps, recommendation.serverSteps, recommendation.checkpoints, gpuJob.inputs, disasterRecovery.replica, staffCostPerYear and cheaperWithoutStaff in recommendation, and storage and network where the class of a target is named",
     },
   ],
   "stack-plan": [
@@ -202,7 +205,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       since: "0.6.0",
       adds: `warnings.parts, messages, overall, isSimulated, and ${SITE_RECOVERY_KEYS_0_6_0}`,
     },
-    { ...WITH_FAILURE_TABLE, version: "1.4", adds: "failureTable, and for an inventory purchase, hosts and total" },
+    {
+      ...WITH_FAILURE_TABLE,
+      version: "1.4",
+      adds: "failureTable, changes.settings, the priority of each step of a runbook, and for an inventory purchase, hosts and total",
+    },
   ],
   "recovery-plan": [
     { ...INITIAL_VERSION, since: "0.5.0" },
@@ -214,7 +221,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       ...WITH_FAILURE_TABLE,
       version: "1.2",
-      adds: "failureTable, purchase, hosts, total, staffCostPerYear, restoreRate.overLink, and replica, restoredCopy, newLogInterval and movesBackupOffSite in tiers",
+      adds: "failureTable, purchase, hosts, total, staffCostPerYear, restoreRate.overLink, the priority of each step of a runbook, and replica, restoredCopy, newLogInterval and movesBackupOffSite in tiers",
     },
   ],
   "stack-compare": [
@@ -251,7 +258,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     },
     { ...WITH_WARNING_FIELD, version: "1.2", adds: `${WITH_WARNING_FIELD.adds}, ${PURCHASE_KEYS_0_5_0}` },
     { ...WITH_BUDGET, version: "1.3" },
-    { ...WITH_NEEDS, version: "1.4" },
+    { ...WITH_NEEDS, version: "1.4", adds: `${WITH_NEEDS.adds}, pools.recommendation.cheaperHosts` },
   ],
   "inventory-capacity": [
     { ...INITIAL_VERSION, since: "0.4.0" },

@@ -80,6 +80,9 @@ const runbookStep = z.object({
   start: seconds.describe("The mean time from the loss until its restore begins or, without one, until it is started."),
   loaded: seconds.nullable().describe("Until its restore ends. Null without one."),
   end: seconds.describe("Until it is back."),
+  priority: numberSchema
+    .exactOptional()
+    .describe("Its row in the runbook for people, which starts at 1 with the most urgent tier. Absent before 0.7.0."),
 });
 
 const event = z.enum(["site", "ransomware"]);
@@ -285,9 +288,7 @@ export const siteRecoverySchema = z
       })
       .describe("Everything restored from today's backups, with hosts and backups ready at the place of recovery."),
     progress,
-    runbook: z
-      .array(runbookStep)
-      .describe("Each VM or service, the most urgent tier first. Restores are in the order in which they run."),
+    runbook: z.array(runbookStep).describe("Each VM or service, in the order in which work on it begins."),
     withoutSize: stringListSchema.describe("The systems whose size is assumed."),
     withoutTier: stringListSchema.describe("The systems that no tier takes."),
     isExhaustive: z.boolean().describe("False if there were too many choices or orders to try them all."),

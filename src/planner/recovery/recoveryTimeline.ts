@@ -84,8 +84,8 @@ function listMeanTimes(
 }
 
 /**
- * Lists each system with the mean times at which work on it begins and ends. The most urgent tier comes first, although the
- * restore of a later one may begin before it. Restored tiers keep the order of their restores.
+ * Lists each system with the mean times at which work on it begins and ends, in that order. Its `priority` puts the most urgent tier
+ * first, although the restore of a later one may begin before it. Restored tiers keep the order of their restores.
  */
 export function listRunbookSteps(tiers: readonly RecoveryTier[], getTier: GetTier): SiteRecovery["runbook"] {
   const steps = tiers.map((tier, i) => {
@@ -104,5 +104,8 @@ export function listRunbookSteps(tiers: readonly RecoveryTier[], getTier: GetTie
     .filter((tier) => getTier(tier).isRestored)
     .sort((a, b) => steps[a]![0]!.start - steps[b]![0]!.start);
   const order = orderByUrgency(tiers).flatMap((tier) => [...restored.slice(0, restored.indexOf(tier) + 1), tier]);
-  return unique(order).flatMap((tier) => steps[tier]!);
+  return unique(order)
+    .flatMap((tier) => steps[tier]!)
+    .map((step, i) => ({ ...step, priority: i + 1 }))
+    .sort((a, b) => a.start - b.start);
 }

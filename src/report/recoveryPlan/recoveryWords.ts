@@ -41,13 +41,18 @@ export const nameEvents = (plan: SiteRecovery): string[] =>
 export const describeEvents = (plan: SiteRecovery): string =>
   `the ${plan.lostPlace} is ${flattenAndDropFalsy(covers(plan, "site") && "lost", covers(plan, "ransomware") && "encrypted").join(" or ")}`;
 
-/** Lists the runbook of each event that the targets cover. */
+/** Lists the runbook of each event that the targets cover, with its most urgent tier first. */
 export const listRunbooks = ({
   survive = ["site"],
   runbook,
   ransomware,
 }: SiteRecovery): { event: string; runbook: SiteRecovery["runbook"] }[] =>
-  survive.map((event) => ({ event, runbook: event === "site" ? runbook : ransomware!.runbook! }));
+  survive.map((event) => ({
+    event,
+    runbook: [...(event === "site" ? runbook : ransomware!.runbook!)].sort(
+      (a, b) => (a.priority ?? 0) - (b.priority ?? 0),
+    ),
+  }));
 
 /** Gives the rate at which a plan's restores run, with what limits it or is added to it. */
 export const describeRestoreRate = ({ bytesPerSecond, overLink, source }: SiteRecovery["restoreRate"]): string =>

@@ -21,9 +21,9 @@ export function formatRunbookCsv(plan: SiteRecovery): string {
       "startHours",
       "restoredHours",
       "endHours",
+      ...ifNamed("event"),
       "begins",
       "back",
-      ...ifNamed("event"),
     ],
     ...listRunbooks(plan).flatMap(({ event, runbook }) =>
       runbook.map(({ tier, name, count, bytes, isSizeAssumed, start, loaded, end }, i) => [
@@ -37,9 +37,9 @@ export function formatRunbookCsv(plan: SiteRecovery): string {
           `${isSizeAssumed}`,
         ],
         ...[hours(start), loaded === null ? null : hours(loaded), hours(end)],
+        ...ifNamed(event),
         formatRoughDuration(start),
         formatRoughDuration(end),
-        ...ifNamed(event),
       ]),
     ),
   ]);

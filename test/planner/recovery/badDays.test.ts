@@ -260,7 +260,7 @@ it.each(["site", "ransomware", "site,ransomware"])(
     expect(text).toContain("bottleneck is restore speed");
     const rows = formatRunbookCsv(result.disasterRecovery).trim().split(/\r?\n/).slice(1);
     expect(rows).toHaveLength(4 * survive.split(",").length);
-    expect(rows.at(-1).endsWith("ransomware")).toBe(survive !== "site");
+    expect(rows.at(-1).includes(",ransomware,")).toBe(survive !== "site");
     expect(JSON.stringify(charts(result).recovery).includes('"Ransomware"')).toBe(survive !== "site");
   },
 );
@@ -289,8 +289,11 @@ describe("a plan for a lost site and ransomware", () => {
 
   it("lists the most urgent tier first, although the restore of another begins before it", async () => {
     const { plan } = await read(FOUR.with(1, { ...FOUR[1], rto: 4 * HOUR }), {});
-    expect(plan.runbook.map(({ tier }) => tier)).toEqual(["Core", "ERP", "Office", "Other"]);
-    expect(plan.runbook[2].start).toBeLessThan(plan.runbook[1].start);
-    expect(formatRunbookCsv(plan)).toMatch(/,begins,back,event\r?\n1,Core,.*,\d+[hm][^,]*,\d+[hm][^,]*,site/);
+    const steps = plan.runbook.toSorted((a, b) => a.priority - b.priority);
+    expect(steps.map(({ tier }) => tier)).toEqual(["Core", "ERP", "Office", "Other"]);
+    expect(steps[2].start).toBeLessThan(steps[1].start);
+    expect(formatRunbookCsv(plan)).toMatch(/,event,begins,back\r?\n1,Core,.*,site,\d+[hm][^,]*,\d+[hm].*\r?\n2,ERP,/);
+    // Released programs read the JSON in the order of time.
+    expect(plan.runbook).toEqual(steps.toSorted((a, b) => a.start - b.start));
   });
 });
