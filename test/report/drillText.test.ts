@@ -84,7 +84,7 @@ describe("the text output of a platform drill", () => {
     expect(lines).toContain("  ✗ ttr p99 < 2s  time to recover   never");
     expect(lines).toContain("  00:01.250  detected  etcd detects the failure");
     expect(lines).toContain("  The service is not restored in this trial.");
-    expect(lines.at(-2)).toContain("To reproduce, add --seed 1 --trials 100");
+    expect(lines.at(-4)).toContain("To reproduce, add --seed 1 --trials 100");
   });
 
   it("scales the histogram to its fullest bin and gives every nonempty bin a bar", () => {

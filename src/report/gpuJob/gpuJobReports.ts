@@ -25,6 +25,7 @@ import {
   listWarningSentences,
 } from "../html/sharedReportParts.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
+import { buildChangesFromTodaySection } from "../plan/changesFromTodayText.js";
 import { buildCostSection } from "../plan/costGroups.js";
 import { buildInputsParagraph } from "../plan/planInputs.js";
 import { describeConstraintRelaxations, describeWaivers } from "../plan/safeguardsText.js";
@@ -169,6 +170,7 @@ export function adaptPlanReportToGpuJob(usual: ReportDocument, plan: PlanResult)
     ],
     printedAppendix(
       "Costs, checkpoints and limits",
+      buildChangesFromTodaySection(plan),
       recommendation ? buildCostSection(recommendation, currency) : [],
       titledSection("Other options", list(describeOfferedOptions(plan, true))),
       chart("checkpoints"),
