@@ -12,6 +12,8 @@ import {
 } from "../vegaLitePrimitives.js";
 
 const [PLOT_WIDTH, PLOT_HEIGHT] = [MAX_CHART_WIDTH - 70, 200];
+/** The height of a marker's label, in pixels. */
+const LABEL_HEIGHT = 16;
 /** An RTO greater than this multiple of the longest recovery is not marked, because it would squeeze the histogram. */
 const MAX_MARKER_RATIO = 3;
 /** The percentiles that a title may give, in order of preference. */
@@ -35,6 +37,9 @@ export function createRecoveryTimeHistogram(result: PlatformDrillResult): Chart 
   const max = Math.max(longest, ...marks.map(({ at }) => at));
   const title = "Time from the fault until service is restored (seconds)";
   const x = { type: "quantitative", title, scale: { domain: [0, max], nice: false } };
+  // The bars end below the labels of the markers.
+  const domainMax =
+    (Math.max(1, ...bins.map(({ count }) => count)) * PLOT_HEIGHT) / (PLOT_HEIGHT - LABEL_HEIGHT * marks.length);
   return {
     title: createChartTitle(
       describeRecovery(result),
@@ -51,7 +56,7 @@ export function createRecoveryTimeHistogram(result: PlatformDrillResult): Chart 
         {
           x: { ...x, field: "from", bin: "binned" },
           x2: { field: "to" },
-          y: { field: "count", type: "quantitative", title: "Trials", axis: { grid: true } },
+          y: { field: "count", type: "quantitative", title: "Trials", scale: { domainMax }, axis: { grid: true } },
         },
       ),
       ...marks.flatMap((mark, row) => createMarker(mark, row, x, mark.at > max / 2)),
@@ -80,7 +85,7 @@ function describeRecovery(result: PlatformDrillResult): string {
 /** Creates a vertical line with a label at its top. Each begins one row lower than the last, to avoid overlaps. */
 function createMarker(mark: { readonly at: number; readonly text: string }, row: number, x: object, isRight: boolean) {
   const position = { ...x, field: "at" };
-  const top = 2 + 16 * row;
+  const top = 2 + LABEL_HEIGHT * row;
   const side = isRight ? { align: "right", dx: -4 } : { align: "left", dx: 4 };
   return [
     createVegaLiteLayer(
