@@ -81,7 +81,7 @@ summary h2 { display: inline; padding: 0; border: 0; font-size: 1.05em; }
   #summary ~ * :is(th, td) { padding-block: .12em; }
   #summary:not(.alone) .table { font-size: .88em; } #summary:not(.alone) :is(th, td) { padding: .15em .35em; } 
   #summary:not(.alone):has(> .columns) { font-size: 8.5pt; line-height: 1.28; } #summary .columns h2 { margin-top: .7em; }
-  #summary.dense:has(> .columns) { font-size: 7.6pt; line-height: 1.25; }
+  #summary.dense:has(> .columns) { font-size: 7.6pt; line-height: 1.25; } .dense ul { padding-left: 1.5em; }
   #summary figure svg { max-height: 115mm; }
   #summary.alone { font-size: 8pt; line-height: 1.25; } #summary.crowded { font-size: 7pt; }
   .alone h1 { font-size: 1.4em; } #summary.alone h2 { margin-top: .7em; } .alone :is(th, td) { padding: .12em .35em; }
@@ -91,6 +91,9 @@ summary h2 { display: inline; padding: 0; border: 0; font-size: 1.05em; }
   figure svg { max-width: 90%; }
   :is(#services, #after) svg { max-width: 100%; max-height: 225mm; }
   :is(#after, #map) { margin: .8em 0 0; text-align: center; } :is(#after, #map) svg { max-height: 96mm; }
+  /* The map shrinks to the room that the text leaves on its page. */
+  section:has(> #map) { display: flex; flex-direction: column; max-height: calc(100vh - 7mm); } section:has(> #map) > * { flex: none; }
+  section > #map:last-child { display: flex; flex: 0 1 auto; flex-direction: column; align-items: center; min-height: 60mm; } section > #map svg { min-height: 0; }
   tr, figure, li, .conclusion, .diagram, .figures { break-inside: avoid; }
   h2, h3, thead, p:has(+ .table, + ul, + pre) { break-after: avoid; }
 }`;

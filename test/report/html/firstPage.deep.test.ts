@@ -71,6 +71,9 @@ describe("a plan's report, printed", { tags: "chromium" }, () => {
       await page.addStyleTag({ content: `${WIDE_FONT_CSS} body { font-family: Wide; }` });
       await page.evaluate("document.fonts.ready");
       expect({ A4: await countPages("A4"), Letter: await countPages("Letter") }).toEqual({ A4: 2, Letter: 2 });
+      // The map gives way to a few more lines of text.
+      await page.addStyleTag({ content: "section:has(> #map) > h2 { padding-top: 25mm; }" });
+      expect(await countPages("Letter")).toBe(2);
     },
   );
 });
