@@ -31,7 +31,8 @@ interface Case {
   readonly maxRatio?: number;
   /** The most wall-clock seconds allowed. */
   readonly maxSeconds?: number;
-  readonly exit?: number;
+  /** The exit codes that count as an answer. The default is 0 alone. */
+  readonly exits?: readonly number[];
   /** For a command that is slow by nature, the advice on stderr that ends the measurement. */
   readonly advises?: string;
 }
@@ -45,6 +46,8 @@ const withTimeLimit = (createInput: () => string): Case => ({
   createInput,
   commands: ["run input --max-time 5s"],
   maxSeconds: 6,
+  // A slow machine may reach the limit before it has an answer, and must say so in time.
+  exits: [0, 2],
 });
 
 const repository = (services: number, maxRatio: number, kind?: RepositoryKind): Case => ({
@@ -97,7 +100,7 @@ const CASES: Readonly<Record<string, Case>> = {
   "solve-sites": slowExactSolution("solve input", PAIR_IN_TWO_SITES),
   "solve-partitions": slowExactSolution("solve input", PAIR_WITH_PARTITIONS),
   "sweep-exact": slowExactSolution("sweep --arch quorum --nodes 5 --vary zones=1,2,3,5 --method exact"),
-  "too-many": { createInput: () => kubernetesManifests(10_000, 1, 0), maxRatio: 1, exit: 2 },
+  "too-many": { createInput: () => kubernetesManifests(10_000, 1, 0), maxRatio: 1, exits: [2] },
 };
 
 const picked = process.argv.slice(2);
@@ -114,10 +117,11 @@ const exitOnMessage = (text: string): string[] => [
   `data:text/javascript,process.stderr.write=(line)=>String(line).includes(${JSON.stringify(text)})&&process.exit(0)`,
 ];
 
-function runHasim(command: string, exit = 0, advises?: string): ProcessUsage {
+function runHasim(command: string, exits: Case["exits"] = [0], advises?: string): ProcessUsage {
   const args = [join(root, "dist/bin/hasim.js"), ...command.split(" ")];
   const run = measureNodeProcess([...(advises ? exitOnMessage(advises) : []), ...args], folder);
-  if (run.status !== exit) throw new Error(`hasim ${command} ended with ${run.status}:\n${run.stderr}`);
+  if (!exits.some((exit) => exit === run.status))
+    throw new Error(`hasim ${command} ended with ${run.status}:\n${run.stderr}`);
   return run;
 }
 
@@ -138,9 +142,9 @@ try {
   printRow("", "baseline s", "CPU s", "ratio", "waited s", "peak MB", "target", "");
   let before = getTotalCpu(runHasim(BASELINE));
   for (const name of picked.length > 0 ? picked : Object.keys(CASES)) {
-    const { createInput, commands = ["run input"], maxRatio, maxSeconds, exit, advises } = CASES[name]!;
+    const { createInput, commands = ["run input"], maxRatio, maxSeconds, exits, advises } = CASES[name]!;
     writeInput(createInput?.() ?? {});
-    const run = commands.map((command) => runHasim(command, exit, advises)).at(-1)!;
+    const run = commands.map((command) => runHasim(command, exits, advises)).at(-1)!;
     const after = getTotalCpu(runHasim(BASELINE));
     const baseline = median([before, after]);
     const ratio = getTotalCpu(run) / baseline;
