@@ -57,7 +57,7 @@ describe("a user's text", () => {
 
   it("is quoted whole in a message, unless it would fill the screen", () => {
     expect(quoteValueForMessage("𠮷".repeat(80))).toBe(`"${"𠮷".repeat(80)}"`);
-    expect(quoteValueForMessage(`a${"𠮷".repeat(5000)}`)).toMatch(/^"a𠮷{119}…"$/u);
+    expect(quoteValueForMessage(`a${"𠮷".repeat(5000)}`)).toMatch(/^"a𠮷{36}…"$/u);
   });
 });
 

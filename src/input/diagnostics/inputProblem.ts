@@ -63,17 +63,16 @@ export function formatFieldPath(path: readonly FieldPathSegment[]): string {
     .join("");
 }
 
-/** Enough for any name. A longer value is a misplaced part of a file, which would fill the screen. */
-const MAX_QUOTED_CHARACTERS = 120;
+/** Enough for any name. A longer value is a misplaced part of a file, and only its start is quoted. */
+const [MAX_QUOTED_CHARACTERS, START_CHARACTERS] = [120, 37];
 
 /** Quotes a value for a message, truncating long ones and escaping control characters. */
 export function quoteValueForMessage(value: unknown): string {
   if (value === null) return "nothing";
   const text = typeof value === "string" ? value : (JSON.stringify(value) ?? String(value));
-  const start = splitIntoCharacters(text.slice(0, 8 * MAX_QUOTED_CHARACTERS))
-    .slice(0, MAX_QUOTED_CHARACTERS)
-    .join("");
-  const short = start === text ? text : `${start}…`;
+  const characters = splitIntoCharacters(text.slice(0, 8 * MAX_QUOTED_CHARACTERS));
+  const isWhole = characters.slice(0, MAX_QUOTED_CHARACTERS).join("") === text;
+  const short = isWhole ? text : `${characters.slice(0, START_CHARACTERS).join("")}…`;
   return typeof value === "string" ? JSON.stringify(short) : short;
 }
 
