@@ -37,6 +37,7 @@ import {
   downtimeSensitivityTask,
 } from "./advice/sensitivity/clusterAloneSensitivity.js";
 import { formatBestCandidateProgress } from "./designs/candidateNames.js";
+import { listTunedTimeouts } from "./designs/compareDesigns.js";
 import { listPracticesForProduction } from "./designs/environment/practicesForProduction.js";
 import {
   listExternalOutageAssumptions,
@@ -181,9 +182,11 @@ function detailRecommendation(
   // The search has not considered designs with a risk, which are often the fast ones.
   const considered = unique([...basis.considered, ...basis.space.candidates]);
   const faster = findFasterRecoveries(toSizedPlan({ ...basis, considered }, candidate), row);
+  const tunedTimeouts = listTunedTimeouts(candidate);
   return {
     ...summary,
     ...(current && { changesFromToday: listChangesFromToday(current, candidate, rows) }),
+    ...(tunedTimeouts.length > 0 && { tunedTimeouts }),
     growing: searches.findPurchaseSchedule(),
     reasons: explainRecommendation(candidateSet, chosen, others, summary.because, requirements),
     wouldChangeIf,

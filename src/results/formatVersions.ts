@@ -189,7 +189,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     {
       version: "1.6",
       since: "0.7.0",
-      adds: "failureTable, obstacle.platformLimits, obstacle.ifStateless, recommendation.changesFromToday, disasterRecovery.steps, recommendation.serverSteps, recommendation.checkpoints, gpuJob.inputs, disasterRecovery.replica, staffCostPerYear and cheaperWithoutStaff in recommendation, and storage and network where the class of a target is named",
+      adds: "failureTable, obstacle.platformLimits, obstacle.ifStateless, recommendation.changesFromToday, recommendation.tunedTimeouts, disasterRecovery.steps, recommendation.serverSteps, recommendation.checkpoints, gpuJob.inputs, disasterRecovery.replica, staffCostPerYear and cheaperWithoutStaff in recommendation, and storage and network where the class of a target is named",
     },
   ],
   "stack-plan": [

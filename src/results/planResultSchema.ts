@@ -17,7 +17,7 @@ import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js
 import { serverStepsField } from "./arithmeticSchemas.js";
 import { planAssessmentFields } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
-import { changesFromTodaySchema } from "./changesFromTodaySchema.js";
+import { changedSettingSchema, changesFromTodaySchema } from "./changesFromTodaySchema.js";
 import { backupProtectionSchema } from "./dataThreatSchemas.js";
 import { disasterRecoverySchema, siteLossCostField } from "./disasterRecoverySchema.js";
 import { releaseSchema } from "./formatVersions.js";
@@ -370,6 +370,10 @@ export const planResultSchema = z
         messages: messagesField,
         safeguards: dataSafeguardSummarySchema.exactOptional(),
         changesFromToday: changesFromTodaySchema.exactOptional(),
+        tunedTimeouts: z
+          .array(changedSettingSchema)
+          .exactOptional()
+          .describe("The platform's timeouts that it shortens."),
         serverSteps: serverStepsField,
         purchases: z.array(purchase).describe("The bill of materials for all clusters."),
         growing: purchaseSchedule

@@ -28,6 +28,7 @@ export interface RecommendationSummary
     | "disasterRecovery"
     | "nearMiss"
     | "changesFromToday"
+    | "tunedTimeouts"
     | "growing"
     | "reasons"
     | "wouldChangeIf"

@@ -18,6 +18,10 @@ export function compareDesigns(from: PlanCandidate, to: PlanCandidate): DesignDi
   return { ...parts, settings: [...settings, ...comparePlatformSettings(from, to)] };
 }
 
+/** Lists the timeouts of a platform that a candidate shortens, with their values before and after. */
+export const listTunedTimeouts = (candidate: PlanCandidate): ChangedSetting[] =>
+  candidate.untuned ? comparePlatformSettings(candidate.untuned, candidate) : [];
+
 /** Compares two designs by their names alone, for a setup that could not be built. */
 export const compareDesignNames = (from: DesignName, to: DesignName): DesignDifferences =>
   compareProperties(from, to, listNamedProperties);

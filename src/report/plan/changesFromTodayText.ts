@@ -13,6 +13,13 @@ const listParts = (parts: readonly ChangedPart[]): string =>
 export const describeChangedSettings = (settings: readonly ChangedSetting[]): string =>
   settings.map(({ label, before, after }) => `${label}: ${before} → ${after}.`).join(" ");
 
+/** Gives the timeouts that a recommendation shortens, except those that its changes from today list. */
+export function describeTunedTimeouts({ recommendation }: PlanResult): string[] {
+  const { tunedTimeouts = [], changesFromToday } = recommendation ?? {};
+  const unlisted = tunedTimeouts.filter(({ key }) => !changesFromToday?.settings.some((other) => other.key === key));
+  return unlisted.length > 0 ? [`Shorten these timeouts. ${describeChangedSettings(unlisted)}`] : [];
+}
+
 /** Lists the rows of the table. There are none if the plan has no current setup, or recommends it. */
 function listRows({ recommendation, todayUnfit }: PlanResult): (readonly [label: string, text: string])[] {
   if (!recommendation?.changesFromToday) return [];

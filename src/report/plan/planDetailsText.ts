@@ -17,7 +17,7 @@ import { buildDataThreatsSection } from "../run/dataThreatsText.js";
 import { buildSensitivitySections } from "../run/markovAnalysisText.js";
 import { buildOfferedOptionsSection, PEAK_LOAD_COLUMNS } from "./alternativesText.js";
 import { buildBackupProtectionSection } from "./backupProtectionText.js";
-import { buildChangesFromTodaySection } from "./changesFromTodayText.js";
+import { buildChangesFromTodaySection, describeTunedTimeouts } from "./changesFromTodayText.js";
 import { buildComparisonSection } from "./comparisonTable.js";
 import {
   describeBreakEvenInFull,
@@ -46,6 +46,7 @@ export const formatPlanDetails = createDocumentFormatter((plan: PlanResult): Sec
   [...buildDecisionSection(plan), ...buildDecidingReasonsSection(plan)],
   buildComparisonSection(plan),
   buildChangesFromTodaySection(plan),
+  describeTunedTimeouts(plan).map((text) => paragraph(text)),
   buildPlanScopeTable(plan),
   [list([...describePracticesForProduction(plan), ...describeUncoveredRisks(plan), ...describeIgnoredDesign(plan)])],
   buildWarningsSection([...listOtherWarnings(plan), ...(plan.recommendation?.warnings ?? [])]),

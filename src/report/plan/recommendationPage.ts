@@ -11,6 +11,7 @@ import { describeRecoveryLink } from "../format/recoveryPhrases.js";
 import { columns, type ReportBlock } from "../html/reportDocument.js";
 import { buildShortList, listWarningSentences } from "../html/sharedReportParts.js";
 import { describeAssumedSafeguards, describeOfferedOptions } from "./alternativesText.js";
+import { describeTunedTimeouts } from "./changesFromTodayText.js";
 import { buildCostSection } from "./costGroups.js";
 import { buildDesignDiagram } from "./designDiagram.js";
 import { buildUncoveredRisksSection, listTechnicalWarnings } from "./planRisks.js";
@@ -49,7 +50,7 @@ export function buildRecommendationPage(
       [
         heading(`Recommended design${copies > 1 ? ` (one of ${copies} copies)` : ""}`),
         buildDesignDiagram(recommendation, services),
-        ...describeDesign(recommendation).map((text) => paragraph(text)),
+        ...[...describeDesign(recommendation), ...describeTunedTimeouts(plan)].map((text) => paragraph(text)),
       ],
       buildCostSection(recommendation, currency),
     ),

@@ -40,6 +40,18 @@ describe("the changes from today", () => {
     expect(formatPlanDetails(planPatroni(), { color: false, width: 100 })).toContain("Changes from today");
   });
 
+  it("give way to the shortened timeouts alone, without a current setup", () => {
+    const format = (plan) => formatPlanDetails(plan, { color: false, width: 160 });
+    const plan = cachedPlan(`platform: patroni\nneeds: {objectives: {rto: 33s}, constraints: {${PAIRS}}}`);
+    const { tunedTimeouts, scenario } = planResultSchema.parse(plan).recommendation!;
+    expect(Object.fromEntries(tunedTimeouts!.map(({ key, after }) => [key.split(".").at(-1), after]))).toEqual(
+      scenario.platform.settings,
+    );
+    expect(format(plan)).toContain("Patroni ttl: 30s → 20s");
+    expect(JSON.stringify(buildPlanReport(plan).appendices[0])).toContain("Patroni ttl: 30s → 20s");
+    expect(format(planPatroni()).match(/Patroni ttl/g)).toHaveLength(1);
+  });
+
   it("name the server that is added, and its cost", () => {
     const plan = cachedPlan(
       `${SIMPLE}\nneeds: {today: {architecture: single}, objectives: {rto: 5min}, constraints: {${PAIRS}}}`,
