@@ -1,15 +1,13 @@
 import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { formatNumber } from "../../input/format/numbers.js";
-import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { YEAR } from "../../input/units/timeConstants.js";
+import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
-import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
-import { concludeCapacity, isQuotedPurchase, ROUNDING } from "../capacity/capacityConclusion.js";
+import type { PurchasePlan } from "../../results/purchaseSchema.js";
+import { concludeCapacity, isQuotedPurchase } from "../capacity/capacityConclusion.js";
 import { describeGrowth, describeZoneLossOptions, LOAD_SHARING_EXPLANATIONS } from "../capacity/capacityText.js";
-import { formatUtilization } from "../capacity/purchaseText.js";
-import type { Inline, Section } from "../format/document.js";
-import { table, verdictMark } from "../format/document.js";
-import { markVerdict } from "../format/verdictBlocks.js";
+import { createSizeCells } from "../capacity/sizeCells.js";
+import type { Section } from "../format/document.js";
+import { table } from "../format/document.js";
 import { type Answer, createAnswerFormatter, essential, optional } from "./answer.js";
 import { buildCausesTable, describeWiderScope, findAvailabilityTarget } from "./downtimeByScope.js";
 import { buildBestQuotesTable, buildNearbySizesTable } from "./purchaseParts.js";
@@ -56,33 +54,16 @@ const contrastWithPlan = ({ nodesWithoutSpare: nodes }: CapacityPlanResult): str
   nodes !== undefined &&
   `plan may take ${formatCountWithNoun(nodes, "node")}: it requires no spare, and counts no patching.`;
 
-function buildQuotesOrSizes(
-  { spread, steps, capacityPerNode, zoneLoss, headroom, availability }: CapacityPlanResult,
-  purchase: PurchasePlan,
-): Section {
+function buildQuotesOrSizes(result: CapacityPlanResult, purchase: PurchasePlan): Section {
   if (purchase.quotes.length > 1) return buildBestQuotesTable(purchase);
-  const fullNodes = steps[0]!.demand / capacityPerNode!;
-  const countLeft = ({ hosts }: PurchaseSize): number => hosts - (zoneLoss ? Math.ceil(hosts / zoneLoss.zones) : 1);
-  const isTooBusy = (size: PurchaseSize): boolean =>
-    spread === "shared" &&
-    size.hosts < purchase.hosts &&
-    fullNodes / countLeft(size) > (headroom?.maxUtilization ?? 1) * ROUNDING;
-  const formatBusy = (size: PurchaseSize): Inline =>
-    countLeft(size) <= 0
-      ? "–"
-      : [...(isTooBusy(size) ? [verdictMark(false), " "] : []), formatUtilization(fullNodes / countLeft(size))];
-  const formatVerdict = (size: PurchaseSize): Inline => {
-    const isDownTooLong = size.meetsTarget === false && size.downtimePerYear > (1 - availability) * YEAR;
-    const missed = flattenAndDropFalsy(isTooBusy(size) && "headroom", isDownTooLong && "downtime");
-    if (missed.length > 0) return [verdictMark(false), ` ${missed.join(", ")}`];
-    return size.meetsTarget === false
-      ? [markVerdict("undecided"), " downtime uncertain"]
-      : verdictMark(size.meetsTarget);
-  };
+  const { formatBusy, judge } = createSizeCells(result, purchase);
   return buildNearbySizesTable(
     purchase,
     "Nodes",
-    [spread === "shared" && [`Busy, ${zoneLoss ? "a zone" : "a node"} down`, formatBusy]],
-    formatVerdict,
+    [result.spread === "shared" && [`Busy, ${result.zoneLoss ? "a zone" : "a node"} down`, formatBusy]],
+    (size) => {
+      const { mark, reasons } = judge(size);
+      return reasons.length > 0 ? [mark, ` ${reasons.join(", ")}`] : mark;
+    },
   );
 }

@@ -19,18 +19,12 @@ import { layOutConclusion } from "../answer/conclusion.js";
 import { describeTargetsAtRisk } from "../answer/downtimeByScope.js";
 import { describeLaterOrders } from "../answer/purchaseParts.js";
 import { buildAssessedTargetTable, buildScopeTable } from "../assessment/assessmentText.js";
-import { list, muted, paragraph, type Section, titledSection, verdictMark } from "../format/document.js";
+import { list, muted, paragraph, type Section, titledSection } from "../format/document.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { concludeCapacity, countNodes, formatLoad, formatNodes, isQuotedPurchase } from "./capacityConclusion.js";
-import {
-  buildBreakEvenColumn,
-  buildOrdersSection,
-  buildPriceColumn,
-  buildTable,
-  type Column,
-  formatUtilization,
-} from "./purchaseText.js";
+import { buildBreakEvenColumn, buildOrdersSection, buildPriceColumn, buildTable, type Column } from "./purchaseText.js";
+import { createSizeCells } from "./sizeCells.js";
 
 /** Formats a capacity plan in full: how many nodes and why, what to order when, and what a spare more or less would change. */
 export const formatCapacityDetails = createDocumentFormatter((result: CapacityPlanResult): Section[] => {
@@ -60,17 +54,18 @@ export const formatCapacityDetails = createDocumentFormatter((result: CapacityPl
 });
 
 /** Builds the table of N+0, N+1, N+2…, with the cost of downtime at which each pays. */
-export function buildSpareCountSection({ purchase, spread, steps, capacityPerNode }: CapacityPlanResult): Section {
+export function buildSpareCountSection(result: CapacityPlanResult): Section {
+  const { purchase, spread, zoneLoss } = result;
   if (!purchase || purchase.sizes.length < 2) return [];
   const { sizes, hosts, minimumHosts } = purchase;
-  const fullNodes = steps[0]!.demand / capacityPerNode!;
+  const { formatBusy, judge } = createSizeCells(result, purchase);
   const columns: (Column<PurchaseSize> | false)[] = [
     ["Size", ({ spares }) => `N+${spares}`],
     ["Nodes", (size) => formatInteger(size.hosts)],
     (purchase.isRented || sizes.some(({ price }) => price > 0)) && buildPriceColumn(purchase),
-    spread === "shared" && ["Busy, 1 down", (size) => formatUtilization(fullNodes / (size.hosts - 1))],
+    spread === "shared" && [zoneLoss ? "Busy, a zone down" : "Busy, 1 down", formatBusy],
     ["Downtime/yr", ({ downtimePerYear }) => formatRoughDuration(downtimePerYear)],
-    ["Target", ({ meetsTarget }) => verdictMark(meetsTarget)],
+    ["Target", (size) => judge(size).mark],
     buildBreakEvenColumn(purchase),
   ];
   const patching = sizes[0]!.maintenanceDowntimePerYear > 0 ? " Downtime includes patching, but not overload." : "";

@@ -1,0 +1,17 @@
+// @module-tag deep
+import { expect, it } from "vitest";
+import { runHasim } from "../cli/runCli.js";
+
+/** Reads the nodes, the percentage of utilization and the verdict of each row in the table of sizes. */
+async function readSizes(flags: string) {
+  const { stdout } = await runHasim(`capacity --demand 3600/s --capacity-per-node 500/s ${flags}`.split(" "));
+  const rows = stdout.matchAll(/^[→ ] (?:N\+\d+ +)?(\d+) .*\$[\d,]+ +(?:✗ )?(\d+)% .*([✓✗?])/gm);
+  return [...rows].map(([, nodes, busy, mark]) => ({ nodes: Number(nodes), busy: Number(busy), mark }));
+}
+
+it.each(["--spares 1", "--zones 3"])("with %s, no table passes a size that lacks the headroom", async (flags) => {
+  const [short, detailed] = [await readSizes(flags), await readSizes(`${flags} --details`)];
+  expect(short).toHaveLength(3);
+  expect(detailed).toEqual(expect.arrayContaining(short));
+  for (const { busy, mark } of detailed) expect(mark).toBe(busy > 80 ? "✗" : "✓");
+});
