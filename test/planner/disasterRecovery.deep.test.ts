@@ -46,6 +46,12 @@ describe("the strategy follows the targets for a lost site", () => {
     expect(choose(needs, { recovery: { strategy, place } })).toMatchObject({ strategy, place });
   });
 
+  test("a stated strategy gets the same place, whether or not the targets cover the site", () => {
+    const ask = (more) => choose({ objectives: { rto: "4h" }, ...more }, { recovery: { strategy: "pilot-light" } });
+    for (const chosen of [ask({}), ask({ survive: "site" })])
+      expect(chosen).toMatchObject({ strategy: "pilot-light", place: "cloud", nodes: 1 });
+  });
+
   test("at a second site, if a cloud is ruled out", () => {
     const needs = { survive: "site", objectives: { rto: { node: "1min", site: "4h" }, rpo: "5min" } };
     const [rented, own] = [true, false].map((cloud) => choose({ ...needs, constraints: { cloud } }));

@@ -115,7 +115,7 @@ const WITHOUT_RECOVERY: DesignChoice = { features: [], changes: { recovery: unde
 
 /**
  * Lists a local design with each way to recover elsewhere, the unprepared one first. A place of recovery is an option if
- * the targets cover the loss of the site, and for a single server, which it replaces.
+ * the targets cover the loss of the site, if the request states one, and for a single server, which it replaces.
  * @param rebuild builds a variant in full. A strategy changes the model of any cluster whose site has described outages.
  */
 export function listRecoveryVariants(
@@ -127,7 +127,7 @@ export function listRecoveryVariants(
   const traits = findArchitecture(local.architecture)!;
   const [lostPlace] = context.base.objectives.lostPlaces ?? [];
   const isStated = isPlacePrepared(scenario.siteLoss.recovery);
-  if (!lostPlace && (isStated || !mayReplaceServerElsewhere(context, local))) return [local];
+  if (!lostPlace && !isStated && !mayReplaceServerElsewhere(context, local)) return [local];
   const choices = listRecoveryChoices(context, traits, local, lostPlace ?? findWidestLostPlace(scenario));
   if (choices.length === 0) return [local];
   const [bare] = isStated ? dropRefusals([rebuild(WITHOUT_RECOVERY)]) : [local];
