@@ -15,6 +15,7 @@ import {
   formatSpares,
   formatUsefulShare,
   formatWaitingShare,
+  listNearbySpares,
 } from "../run/gpuJobPhrases.js";
 import type { Answer } from "./answer.js";
 import { essential } from "./answer.js";
@@ -56,9 +57,6 @@ export function describeGpuJobPlan({ recommendation }: PlanSummary, { gpus, serv
   return `For ${formatMachines(gpus, "GPU")}, use ${formatMachines(servers, "server")} and ${formatSpares(spares)}, with ${checkpoints}.`;
 }
 
-/** The rows beside the recommendation have about these multiples of its spares. */
-const SHOWN_MULTIPLES = [0, 0.5, 1.5];
-
 /** Builds a plan's table of spares. Undefined unless the price of useful time explains the choice. */
 export function buildPlannedSparesTable(plan: PlanSummary): Block | undefined {
   const chosen = findRecommendedResult(plan);
@@ -74,10 +72,7 @@ export function buildPlannedSparesTable(plan: PlanSummary): Block | undefined {
   );
   if (options.some((other) => (other.job.costPerUsefulGpuHour ?? Number.POSITIVE_INFINITY) < job.costPerUsefulGpuHour!))
     return undefined;
-  const wanted = [
-    job.spares,
-    ...SHOWN_MULTIPLES.map((times) => (times > 1 ? Math.max(job.spares + 1, times * job.spares) : times * job.spares)),
-  ];
+  const wanted = [job.spares, ...listNearbySpares(job.spares)];
   const shown = wanted.map((spares) => minBy(options, (other) => Math.abs(other.job.spares - spares)));
   return buildSparesTable(unique(shown), job, plan.currency);
 }

@@ -27,6 +27,7 @@ import {
 import { describeOfferedOptions } from "../plan/alternativesText.js";
 import { buildChangesFromTodaySection } from "../plan/changesFromTodayText.js";
 import { buildCostSection } from "../plan/costGroups.js";
+import { describeExposure } from "../plan/paperFindings.js";
 import { buildInputsParagraph } from "../plan/planInputs.js";
 import { describeConstraintRelaxations, describeWaivers } from "../plan/safeguardsText.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
@@ -175,7 +176,11 @@ export function adaptPlanReportToGpuJob(usual: ReportDocument, plan: PlanResult)
       titledSection("Other options", list(describeOfferedOptions(plan, true))),
       chart("checkpoints"),
       buildLimitsSection(
-        flattenAndDropFalsy(describeWaivers(recommendation), describeDataThreats(plan.backupProtection?.threats)),
+        flattenAndDropFalsy(
+          describeWaivers(recommendation),
+          describeDataThreats(plan.backupProtection?.threats),
+          describeExposure(plan, []),
+        ),
         listWarningSentences([...listOtherWarnings(plan), ...(recommendation?.warnings ?? [])]),
         listJobLimits(job, assumptions),
       ),

@@ -97,7 +97,9 @@ export function buildJobInputsParagraph(
   const sentences = flattenAndDropFalsy(
     `${formatMachines(gpus, "GPU")} on ${formatMachines(servers, "server")}, with ${gpusPerServer} in each.`,
     !!serverPrice && `A server costs ${formatMoneyAmount(serverPrice, currency)}${mark("prices.server")}.`,
-    !!serverMtbf && serverMtbf !== repairEvery && `Each server fails every ${formatInterval(serverMtbf)}${markRate}.`,
+    !!serverMtbf &&
+      serverMtbf !== repairEvery &&
+      `Each server fails every ${formatInterval(serverMtbf)}${markRate}, and a restart cures some failures.`,
     !!repairEvery && `Each server needs a repair every ${formatInterval(repairEvery)}${markRate}.`,
     !!repairTime &&
       `A repair takes ${formatRoughDuration(repairTime)} on average${mark("failures.gpu.repair", "failures.hardware.repair", "repair")}.`,

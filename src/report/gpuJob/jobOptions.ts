@@ -17,7 +17,7 @@ import { capitalize } from "../format/labels.js";
 import { findRecommendedResult } from "../plan/decision.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
 import { roundCostWithDowntime } from "../plan/planCosts.js";
-import { formatMachines, formatSpares } from "../run/gpuJobPhrases.js";
+import { formatMachines, formatSpares, listNearbySpares } from "../run/gpuJobPhrases.js";
 
 /** One way to run a job on GPUs. */
 export interface JobOption {
@@ -58,8 +58,13 @@ export function hasCheapestUsefulTime(plan: PlanResult): boolean {
   );
 }
 
-/** The options beside the recommendation have about these multiples of its spares, or one more or fewer. */
-const SHOWN_MULTIPLES = [0, 0.5, 1.5];
+/** Lists what tells an option from the others, besides its spares. */
+const listTraits = (option: CandidateResult): string[] =>
+  flattenAndDropFalsy(
+    getFeatures(option).flatMap((feature) => (feature.kind === "spares" ? [] : formatFeature(feature))),
+    option.repairContract && formatRepairContract(option.repairContract),
+  );
+
 const MAX_PLANNED_OPTIONS = 7;
 
 /** Selects the options that a plan offers, and those around its choice, by their spares. Empty unless it is for a job on GPUs. */
@@ -69,11 +74,9 @@ export function selectPlannedJobs(plan: PlanResult): JobOption[] {
   const getSpares = ({ gpuJob }: CandidateResult): number => gpuJob!.spares;
   const chosen = findRecommendedResult(plan);
   const center = chosen ?? minBy(candidates, ({ gpuJob }) => gpuJob!.costPerUsefulGpuHour ?? Number.MAX_VALUE);
-  const alike = candidates.filter(
-    ({ settings, repairContract }) => settings === center.settings && repairContract === center.repairContract,
-  );
+  const alike = candidates.filter((one) => listTraits(one).join() === listTraits(center).join());
   const spares = getSpares(center);
-  const around = [...SHOWN_MULTIPLES.map((times) => times * spares), spares + 1, spares - 1].map((wanted) =>
+  const around = [...listNearbySpares(spares), spares + 1, spares - 1].map((wanted) =>
     minBy(alike, (one) => Math.abs(getSpares(one) - wanted)),
   );
   const find = (listed: readonly { readonly id: string }[]): CandidateResult[] =>
@@ -86,11 +89,7 @@ export function selectPlannedJobs(plan: PlanResult): JobOption[] {
   const names = nameOptions(
     shown.map((one) => ({
       job: one.gpuJob!,
-      traits: flattenAndDropFalsy(
-        getFeatures(one).flatMap((feature) => (feature.kind === "spares" ? [] : formatFeature(feature))),
-        one.repairContract && formatRepairContract(one.repairContract),
-        one.id === findTodayId(plan) && "as today",
-      ),
+      traits: flattenAndDropFalsy(listTraits(one), one.id === findTodayId(plan) && "as today"),
     })),
   );
   const judge = ({ feasible, unclear }: CandidateResult): ObjectiveVerdict =>

@@ -79,7 +79,8 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
         joinMessages([
           ...describeInconclusive(plan, getNearMissMeasure(recommendation)).slice(0, MAX_DOUBTS),
           ...(assessment ? describeTargetsAtRisk(assessment) : []),
-          ...describeExposure(plan, rows),
+          // The paper of a training job has this among its limits.
+          ...(chosen?.gpuJob ? [] : describeExposure(plan, rows)),
         ]),
       ),
     },

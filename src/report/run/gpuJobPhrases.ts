@@ -39,3 +39,6 @@ export const formatHourPrice = ({ costPerUsefulGpuHour: price }: GpuJobOption, c
 /** Says what the number of spares rests on. */
 export const describeBadWeeks = (job: GpuJobOption | undefined): string | undefined =>
   job?.hasBadWeeks ? "Spares allow for bad weeks, as in one operator's year with 400 servers." : undefined;
+
+/** Lists the numbers of spares to show beside a recommended number: none, half as many, and half as many again. */
+export const listNearbySpares = (spares: number): number[] => [0, 0.5 * spares, Math.max(spares + 1, 1.5 * spares)];

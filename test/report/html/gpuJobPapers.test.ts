@@ -40,6 +40,11 @@ it.each(["plan", "run --runs 2", "capacity --runs 2", "compare --runs 2 --spares
   },
 );
 
+it("shows fewer and more spares than the plan recommends", async () => {
+  const { result } = await print(`plan ${JOB}`);
+  expect(selectPlannedJobs(result).map(({ job }) => job.spares)).toEqual([0, 1, 2, 3]);
+});
+
 it("prints the stated repairs, checkpoints and downtime cost, and none of them as a default", async () => {
   const flags = "--mttr 20h --checkpoint-every 75m --checkpoint-takes 1m --restart-time 10m --downtime-cost $900/h";
   const { paper } = await print(`plan ${JOB} ${flags}`);
