@@ -1,11 +1,12 @@
 import { isClusterModel } from "../../../cluster/clusterModel.js";
-import { formatRoughMoney } from "../../../input/format/numbers.js";
+import { isPlacePrepared } from "../../../cluster/siteRecovery/recoveryStrategy.js";
+import { formatLinkSpeed, formatRoughMoney } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatJudgedDuration, formatRoughDuration } from "../../../input/units/duration.js";
 import { formatPercent } from "../../../input/units/fraction.js";
 import { meanOrUpperBound } from "../../../kernel/statistics/estimateArithmetic.js";
 import { countToleratedNodes } from "../../../metrics/unseenOutages/predictClusterOutages.js";
-import type { ChangesFromToday, Drawback } from "../../../results/changesFromTodaySchema.js";
+import type { ChangedPart, ChangesFromToday, Drawback } from "../../../results/changesFromTodaySchema.js";
 import type { ComparedOption } from "../../../results/planResultSchema.js";
 import { compareDesignNames, compareDesigns } from "../../designs/compareDesigns.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -34,10 +35,22 @@ export function listChangesFromToday(
     candidate,
     row: rows.find(({ id }) => id === candidate.id)!,
   });
+  const [today, recommended] = [judge(current.candidate), judge(chosen)];
+  const { added, removed, settings } = compareDesigns(current.candidate, chosen);
   return {
-    ...compareDesigns(current.candidate, chosen),
-    worse: listDrawbacks(judge(current.candidate), judge(chosen)),
+    added: [...added, ...listExtraLink(recommended, today)],
+    removed: [...removed, ...listExtraLink(today, recommended)],
+    settings,
+    worse: listDrawbacks(today, recommended),
   };
+}
+
+/** Lists the link to a design's place of recovery, unless the other design has the same. */
+function listExtraLink(own: JudgedDesign, other: JudgedDesign): ChangedPart[] {
+  const [speed, otherSpeed] = [own, other].map(({ candidate, row }) =>
+    isPlacePrepared(candidate.scenario.siteLoss.recovery) ? row.disasterRecovery?.link?.bitsPerSecond : undefined,
+  );
+  return speed && speed !== otherSpeed ? [{ key: "link", text: `a ${formatLinkSpeed(speed)} link` }] : [];
 }
 
 /** A figure of a design, of which less is better unless it says otherwise. */
