@@ -114,7 +114,7 @@ it("holds a dependency to the tighter RTO of a tier that waits for it, and says 
 it.each([
   ["Core,5m,,", {}, {}, "steps"],
   ["Core,3h,,ERP", {}, {}, "dependency"],
-  ["Core,,0,", { "recovery.strategy": "pilot-light" }, {}, "lag"],
+  ["Core,,0,", { "recovery.place": "cloud" }, {}, "lag"],
   ["Core,,24h,", {}, { link: "100Mbit/s" }, "link"],
   ["Core,,5m,", {}, { link: "200Mbit/s" }, "link"],
   ["Core,4h,,", { "recovery.strategy": "restore" }, {}, "restore"],
