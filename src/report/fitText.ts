@@ -154,7 +154,11 @@ function buildDistributionsSection({ life, repair }: OutageHistoryFitResult, max
     laws.slice(0, max).map(({ written, distance, fits }, i) => {
       const samples = formatCountWithNoun(ended, "sample");
       const quality = `${fits ? "good" : "poor"} (${samples}${max > 1 ? `, Kolmogorov-Smirnov distance ${formatNumber(distance, 2)}` : ""})`;
-      return [i === 0 ? name : "", code(written), fits === null ? `unknown (only ${samples})` : quality];
+      return [
+        i === 0 ? name : "",
+        fits === null && max === 1 ? "–" : code(written),
+        fits === null ? `unknown (only ${samples})` : quality,
+      ];
     });
   return [
     table([...listRows("Time between outages", life), ...listRows("Outage duration", repair)], {

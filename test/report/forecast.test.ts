@@ -72,7 +72,7 @@ describe("the forecast of a cluster", () => {
     expect(text).toMatch(/^ {2}Infrastructure +2h 10m +99\.97\d*% +zone$/m);
     expect(text).toMatch(/^ {2}Production +~8h 50m +99\.8997% +releases, dependencies$/m);
     expect(unwrap(text)).toContain(
-      "a typical server room (--environment); real services in production range from 53m to 88h",
+      "a typical server room (--environment); in production, real services are down for 53m to 88h a year",
     );
     expect(formatRunResultDetails(result, STYLE)).toMatch(
       /releases +50%.*dependencies +25%.*zone outages +15%.*the cluster +10%/s,

@@ -60,7 +60,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   },
   "docs/guides/application-budget.md": { codes: [0], constants: ["$25k a year to spend"] },
   "docs/guides/capacity.md": { codes: [0], pictures: ["purchase"] },
-  "docs/guides/spares.md": { codes: [0, 0] },
+  "docs/guides/spares.md": { codes: [0, 0, 0] },
   "docs/guides/order.md": { codes: [0], writes: { "bill.csv": "2027-01-15", "purchase.html": "Buy " } },
   "docs/guides/request-load.md": { codes: [0] },
   "docs/guides/compare.md": { codes: [0] },

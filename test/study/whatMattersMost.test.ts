@@ -112,7 +112,7 @@ describe("what matters most", { tags: "deep" }, () => {
 describe("a default screen", { tags: "deep" }, () => {
   it("says why an option of a plan misses a target that its cell seems to meet", { tags: "rotating" }, async () =>
     expect(unwrap(await print("plan --rto node=15m,application=5s --prices cloud"))).toMatch(
-      /\ds; others ✗\* .*\* .*pplication failures take \d+s, over the RTO of 5s/,
+      /\ds; other causes ✗\* .*\* .*pplication failures take \d+s, over the RTO of 5s/,
     ),
   );
 

@@ -169,7 +169,7 @@ export function explainScopes(assessment: Assessment, range: string | undefined,
     assessment.targets.filter(({ clusterOnlyIn }) => clusterOnlyIn).map(({ name }) => name.slice(0, 3).toUpperCase()),
   );
   return flattenAndDropFalsy(
-    `Wider scopes assume a typical ${formatEnvironmentName(assessment)}${flag}${range ? `; real services in production range from ${range}` : ""}.`,
+    `Wider scopes assume a typical ${formatEnvironmentName(assessment)}${flag}${range ? `; in production, real services are down for ${range} a year` : ""}.`,
     partial.length > 0 &&
       `* The ${joinWithAnd(partial)} ${partial.length > 1 ? "count" : "counts"} only the cluster scope's failures.`,
   ).join(" ");
@@ -202,7 +202,7 @@ export function buildScopeTable(assessment: Assessment, labels: ScopeTableLabels
     ];
   const legend = isReport
     ? `The ${deciding} scope decides ${decides}. ${explainScopes(assessment, range)}`
-    : `→ decides ${decides} (--scope). ${explainScopes(assessment, range, " (--environment)")}`;
+    : `The marked row decides ${decides} (--scope). ${explainScopes(assessment, range, " (--environment)")}`;
   return [table(rows, { header, highlight: SCOPES.indexOf(deciding) }), paragraph(muted(legend), { indent: 2 })];
 }
 

@@ -126,7 +126,7 @@ export function describeLoadHistory(history: LoadHistory): string[] {
   const { samples, values, interval, start, end, peak, peakTime, p95, mean, growthPerYear } = history;
   const leftOut = describeSkippedRows(history.skippedRows);
   return flattenAndDropFalsy(
-    `Read ${formatInteger(samples)} ${values}, ${formatInterval(interval)} apart, from ${formatIsoDate(start)} to ${formatIsoDate(end)}${history.series ? `, as the sum of ${history.series} series` : ""}.`,
+    `The history has ${formatInteger(samples)} ${values}, ${formatInterval(interval)} apart, from ${formatIsoDate(start)} to ${formatIsoDate(end)}${history.series ? `, as the sum of ${history.series} series` : ""}.`,
     leftOut.length > 0 && `Left out: ${joinWithAnd(leftOut)}.`,
     `The peak was ${formatNumber(peak)}/s on ${formatIsoDate(peakTime)}; p95 was ${formatNumber(p95)}/s and the mean ${formatNumber(mean)}/s.`,
     growthPerYear !== undefined &&

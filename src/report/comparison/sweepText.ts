@@ -213,7 +213,7 @@ function explainCostlyDomains({ points }: SweepResult): string[] {
     ? `With ${formatPoint(safe.at)}, enough nodes are left.`
     : `Add nodes until it survives the loss of a ${kind}.`;
   return [
-    `More ${kind}s add downtime while the loss of one leaves too few nodes, because each is one more way to fail: with ${formatPoint(at)}, it leaves ${nodesLeft} of ${nodes}, and ${nodesNeeded} must be up. ${remedy}`,
+    `More ${kind}s add downtime as long as the cluster cannot lose a ${kind}. With ${formatPoint(at)}, a lost ${kind} leaves ${nodesLeft} of ${nodes} nodes, and ${nodesNeeded} must be up. ${remedy}`,
   ];
 }
 

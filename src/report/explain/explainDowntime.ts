@@ -64,7 +64,7 @@ const formatFigures = ({ perYear, downtimePerYear }: DowntimeTerm): string[] => 
 
 const FIGURE_HEADERS = ["A year", "Each time", "Downtime/yr"];
 const MEAN_NOTE =
-  '"Each time" is a mean, over failures that cause no outage and those that overlap with others too. Percentiles cannot be added.';
+  '"Each time" is the mean of all failures, even those that overlap or cause no outage. Percentiles cannot be added.';
 const MAX_ROWS = { ofOne: 12, ofSeveral: 23 };
 
 export function explainRun(result: ClusterOrStackResult): Section[] {

@@ -32,7 +32,7 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   const basis = counted.length > 0 ? `, counting ${joinWithAnd(counted)}` : "";
   const { cheaperWithRisk, ties } = plan.recommendation!;
   const rank = flattenAndDropFalsy(
-    ties.length > 0 ? "ties for the cheapest" : "is the cheapest",
+    ties.length > 0 ? "there is none cheaper" : "it is the cheapest",
     plan.comparison!.targets.length > 0 && "that meets your targets",
     cheaperWithRisk && "without a new risk",
   ).join(" ");
@@ -44,7 +44,7 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   const objections = [...groupBy(rivals, ({ objection }) => objection)].map(
     ([objection, same]) => `${joinWithAnd(same.map(({ letter }) => letter))} ${objection}.`,
   );
-  return flattenAndDropFalsy(`Of ${count}, it ${rank}${basis}.`, describeExpectedLosses(plan, rows), objections);
+  return flattenAndDropFalsy(`Of ${count}, ${rank}${basis}.`, describeExpectedLosses(plan, rows), objections);
 }
 
 /** Says what the assumed rate of disasters adds to each option. */
@@ -53,9 +53,9 @@ function describeExpectedLosses({ currency }: PlanResult, rows: readonly Strateg
     siteLossCost ? { amount: formatRoughMoney(Math.ceil(siteLossCost), currency), letter: toOptionLetter(i) } : [],
   );
   const parts = [...groupBy(losses, ({ amount }) => amount)].map(
-    ([amount, same]) => `${amount} to ${joinWithAnd(same.map(({ letter }) => letter))}`,
+    ([amount, same]) => `${amount} for ${joinWithAnd(same.map(({ letter }) => letter))}`,
   );
-  return parts.length > 0 && `That rate is a guess. Each year it adds ${parts.join("; ")}.`;
+  return parts.length > 0 && `That rate is a guess. At that rate, the expected loss per year is ${parts.join("; ")}.`;
 }
 
 /** Warns that the recommendation has no place of recovery, and says when one would pay. */
@@ -63,7 +63,7 @@ export function describeExposure(plan: PlanResult, rows: readonly StrategyRow[])
   const recovery = plan.recommendation?.disasterRecovery;
   if (recovery?.place !== "new-hardware" || recovery.isRequired) return [];
   return flattenAndDropFalsy(
-    `It is not prepared for a lost ${recovery.lostPlace} (${describeRecoveryOutcome(recovery)}), which your targets do not ask for.`,
+    `The design is not prepared for a lost ${recovery.lostPlace} (${describeRecoveryOutcome(recovery)}), and no target asks for that.`,
     weighCoveringRow(plan, rows) ?? recovery.breakEven?.text,
   );
 }

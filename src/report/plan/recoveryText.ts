@@ -49,7 +49,7 @@ const isWithin = (seconds: number | null, limit: number | null): boolean =>
 function formatHalf(half: Half | undefined, limits: RecoveryTargets["serverFailure"]): Inline {
   if (!half) return muted("–");
   if (half.verdict === "missed" && isWithin(half.recoveryTime, limits.rto) && isWithin(half.dataLoss, limits.rpo))
-    return [`${formatRecovery(half, undefined, limits)}; others `, markVerdict("missed"), "*"];
+    return [`${formatRecovery(half, undefined, limits)}; other causes `, markVerdict("missed"), "*"];
   // A share of years can be met by a server whose disk is rarely lost.
   if (half.verdict === "met" && half.dataLoss === null)
     return [markVerdict("met"), ` ${formatRecovery({ ...half, dataLoss: 0 }, undefined, limits)}, may lose all data`];

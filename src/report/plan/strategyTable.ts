@@ -93,7 +93,7 @@ export function buildStrategyComparison(plan: PlanResult, rows: readonly Strateg
       ? [
           { text: "\n" },
           muted(
-            `average\u00a0${formatRoughDuration(disasterRecovery.meanTime!).replace(" ", "\u00a0")}: ${formatRoughMoney(disasterRecovery.costPerLoss, currency)}`,
+            `average\u00a0${formatRoughDuration(disasterRecovery.meanTime!).replace(" ", "\u00a0")}, costs\u00a0${formatRoughMoney(disasterRecovery.costPerLoss, currency)}`,
           ),
         ]
       : [];

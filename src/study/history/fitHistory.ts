@@ -150,4 +150,4 @@ function formatDistribution({ kind, mean, shape }: Pick<FittedDistribution, "kin
 }
 
 const formatFailureSection = (life: string, repair: string): string =>
-  `node:\n  failures:\n    observed:\n      mtbf: ${life}\n      mttr: ${repair}\n# The MTTR includes detection and failover. For a cluster, omit the detection and failover lines.\ndetection: immediate\nfailover: immediate\n# The history already includes outages caused by the environment.\nenvironment: none\n`;
+  `node:\n  failures:\n    observed:\n      mtbf: ${life}\n      mttr: ${repair}\n# The MTTR includes detection and failover. If it is the time to repair one node of a cluster, omit the next two lines.\ndetection: immediate\nfailover: immediate\n# The history already includes outages caused by the environment.\nenvironment: none\n`;

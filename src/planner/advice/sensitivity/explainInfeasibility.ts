@@ -160,7 +160,7 @@ function explainDowntimeFloor({ candidates, evaluator }: CandidatesWithEvaluator
   return `Even for the best option, ${formatPercent(share, 2)} of the downtime has one cause: ${camelCaseToWords(max.name)}.`;
 }
 
-/** Says in a sentence how many candidates one objective excludes: "The RTO alone rules out 7 options." */
+/** Says in a sentence how many candidates one objective excludes: "The RTO rules out 7 options." */
 export function describeExclusionCount(
   { objective, candidates, unclear }: InfeasibilityReport["excludes"][number],
   total: number,
@@ -169,9 +169,7 @@ export function describeExclusionCount(
   const label = getObjectiveLabel(objective);
   if (candidates === 0 && unclear > 0)
     return toSentence(`${label} is inconclusive for ${formatCountWithNoun(unclear, "option")}`);
-  return toSentence(
-    `${label} alone rules out ${count}${unclear > 0 ? `, and is inconclusive for ${unclear} more` : ""}`,
-  );
+  return toSentence(`${label} rules out ${count}${unclear > 0 ? `, and is inconclusive for ${unclear} more` : ""}`);
 }
 
 /** Counts the candidates that one objective excludes alone. */

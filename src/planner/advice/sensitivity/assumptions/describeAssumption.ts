@@ -43,7 +43,11 @@ const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measur
   [/^failures\.(\w+)\.detection$/, "the mean time to detect $1 failures", "Check the health check's settings."],
   [/^failures\.(\w+)\.life$/, "a node's mean time between $1 failures", HISTORY],
   [/^failures\.(\w+)\.repair$/, "the mean $1 repair time", HISTORY],
-  [/^replication\..*\.stall$/, "the mean wait for a failed standby", "Stop the replica and time how long writes wait."],
+  [
+    /^replication\..*\.stall$/,
+    "the mean time that writes wait for a failed standby",
+    "Stop the replica and time how long writes wait.",
+  ],
   [/.*\.lag$/, "the mean replication lag", "Monitor it at peak load."],
   [/^site\.(\w+)\.life$/, "the mean time between $1 outages", HISTORY],
   [/^site\.(\w+)\.repair$/, "the mean length of $1 outages", HISTORY],
