@@ -63,7 +63,7 @@ const NAMES_BY_PATH = new Map(
     "changes.deploys": "deploy frequency",
     "changes.failureRate": "change failure rate",
     "fencing.success": "fencing success rate",
-    "replication.sync.stall": "time that writes wait for a failed standby",
+    "replication.sync.stall": "wait of a write for a failed standby",
     "calibration.outageRate": "rate of data center outages, relative to the typical one",
     "replication.lag": "replication lag",
     "recovery.lag": "replication lag between sites",

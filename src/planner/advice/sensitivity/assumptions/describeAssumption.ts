@@ -45,7 +45,7 @@ const DESCRIPTIONS: readonly (readonly [pattern: RegExp, subject: string, measur
   [/^failures\.(\w+)\.repair$/, "the mean $1 repair time", HISTORY],
   [
     /^replication\..*\.stall$/,
-    "the mean time that writes wait for a failed standby",
+    "a write's wait for a failed standby",
     "Stop the replica and time how long writes wait.",
   ],
   [/.*\.lag$/, "the mean replication lag", "Monitor it at peak load."],
