@@ -92,8 +92,9 @@ summary h2 { display: inline; padding: 0; border: 0; font-size: 1.05em; }
   :is(#services, #after) svg { max-width: 100%; max-height: 225mm; }
   :is(#after, #map) { margin: .8em 0 0; text-align: center; } :is(#after, #map) svg { max-height: 96mm; }
   /* The map shrinks to the room that the text leaves on its page. */
-  section:has(> #map) { display: flex; flex-direction: column; max-height: calc(100vh - 7mm); } section:has(> #map) > * { flex: none; }
-  section > #map:last-child { display: flex; flex: 0 1 auto; flex-direction: column; align-items: center; min-height: 60mm; } section > #map svg { min-height: 0; }
+  section:has(> #map) { display: flex; flex-direction: column; height: calc(100vh - 7mm); } section:has(> #map) > * { flex: none; }
+  section > #map:last-child { display: flex; flex: 0 1 auto; flex-direction: column; align-items: center; min-height: 60mm; }
+  section > #map .light { display: contents; } section > #map svg { min-height: 0; }
   tr, figure, li, .conclusion, .diagram, .figures { break-inside: avoid; }
   h2, h3, thead, p:has(+ .table, + ul, + pre) { break-after: avoid; }
 }`;
