@@ -179,7 +179,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     repair: {
       field: "repair",
       describe:
-        "Time to repair a node: a fixed 4h, or '{exponential: 4h}' for a mean. Without --mtbf, it applies only to failures that need a technician.",
+        "Time to repair a node, such as 4h. If that is a mean, write '{exponential: 4h}'. Without --mtbf, it applies only to failures that need a technician.",
     },
     "repair-contract": {
       field: "repairContract",
