@@ -128,7 +128,7 @@ it("a sweep explains why more zones add downtime, and only then", async () => {
     return stdout.replace(/\s+/g, " ");
   };
   expect(await sweep("3")).toMatch(
-    /More zones add downtime .* zones=2, it leaves 2 of 4, and 3 must be up\. With zones=4,/,
+    /More zones add downtime .* zones=2, a lost zone leaves 2 of 4 nodes, and 3 must be up\. With zones=4,/,
   );
   expect(await sweep("2")).not.toContain("More zones");
 });
