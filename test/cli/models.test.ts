@@ -21,8 +21,11 @@ describe("hasim models", () => {
     expect(unwrap(await run("models", "failures.hardware.life"))).toMatch(/derived 1 .* Source \(derived\)/);
     expect(JSON.parse(await run("models", "failures.hardware.life", "--json"))).toMatchObject([graded]);
     expect(JSON.parse(await run("models", "failures.gpu.life", "--json"))[0]).not.toHaveProperty("derived");
-    expect(unwrap(await run(...solve, "--details"))).toContain("(derived: more than 5 of 64,000 servers");
+    expect(unwrap(await run(...solve, "--details"))).toContain("mean 34.5 years (derived)");
     const { assumptions, forecast } = JSON.parse(await run(...solve, "--json"));
+    expect(assumptions).toContainEqual(
+      expect.objectContaining({ ...graded, source: expect.stringContaining("more than 5 of 64,000 servers") }),
+    );
     for (const used of [assumptions, forecast.assumptions])
       expect(used).toContainEqual(expect.objectContaining(graded));
   });
