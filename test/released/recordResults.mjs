@@ -30,6 +30,10 @@ const COMMANDS = [
   // Since 0.6.0.
   "plan --gpus 64",
   "plan bad-days.yaml --data-size 1TB",
+  // Since 0.7.0.
+  "capacity saved-capacity.yaml",
+  "plan vms.csv --cluster prod --quotes quotes.csv --array-price $45k --rto 1h --growth 30%",
+  "plan vms.csv --cluster prod --quotes quotes.csv --survive site --rto 1h --rpo 0s",
 ];
 
 const lines = COMMANDS.flatMap((typed) => {

@@ -1,6 +1,7 @@
 // @module-tag deep
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { keepDistinct } from "../../src/kernel/collections.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
@@ -19,6 +20,9 @@ const links = RELEASES.flatMap((release) =>
     .map(([name, text]) => ({ name: `${release}/${name}`, ...JSON.parse(text) })),
 );
 
+/** The fields that are not named after their flags. */
+const FLAGS_OF_FIELDS: Readonly<Record<string, string>> = { "host-rto": "rto", "host-rpo": "rpo", models: "host" };
+
 const open = (link: string) => decodeShareLink(link.slice(link.indexOf("#")));
 
 /** Answers the form in a link, with the example files of its tab. */
@@ -36,12 +40,18 @@ it.each(links)("$name opens with all its content", async ({ link, sent }) => {
   expect(await open(link)).toEqual(sent);
 });
 
-it.each(links.filter(({ sent }) => sent.tab === "simulate"))("the faults of $name play", async ({ link, sent }) => {
-  const { faults } = simulateExperimentPlayback((await open(link)).setting!)!;
-  expect(faults.map(({ fault }) => fault)).toEqual(sent.setting.faults);
-});
+/** One link for each state. Links that open with the same state get the same answer. */
+const distinctLinks = keepDistinct(links, ({ sent }) => JSON.stringify(sent));
 
-it.each(links.filter(({ sent }) => sent.tab !== "simulate"))(
+it.each(distinctLinks.filter(({ sent }) => sent.tab === "simulate"))(
+  "the faults of $name play",
+  async ({ link, sent }) => {
+    const { faults } = simulateExperimentPlayback((await open(link)).setting!)!;
+    expect(faults.map(({ fault }) => fault)).toEqual(sent.setting.faults);
+  },
+);
+
+it.each(distinctLinks.filter(({ sent }) => sent.tab !== "simulate"))(
   "$name gets an answer that uses every field",
   async ({ link, sent }) => {
     const { command, files } = await answerForm(await open(link));
@@ -51,9 +61,10 @@ it.each(links.filter(({ sent }) => sent.tab !== "simulate"))(
     const typed = command
       .join(" ")
       .replace(/--(r[tp]o) node=(\w+),site=/g, "$1 $2 site-$1 ")
+      .replace(/--(r[tp]o) node=/g, "$1 ")
       .replaceAll("--set ", "set:")
       .replaceAll("=", " ");
-    for (const [name, value] of Object.entries(form ?? service ?? site ?? inventory ?? load))
-      expect(typed).toContain(`${name} ${value}`);
+    for (const [name, value] of Object.entries<string>(form ?? service ?? site ?? inventory ?? load))
+      expect(typed).toContain(`${FLAGS_OF_FIELDS[name] ?? name} ${value.replaceAll("=", " ")}`);
   },
 );
