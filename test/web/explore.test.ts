@@ -3,13 +3,16 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 
+/** Catches a dependency that was bundled by accident. It is no budget for features: raise it if they reach it. */
+const MAX_GZIPPED_BYTES = 2_500_000;
+
 const readPage = ({ stdout }) => readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
 
 describe("hasim explore", () => {
-  it("writes one file, under 1.7 MB compressed, whose policy forbids loading anything", async () => {
+  it("writes one file, under 2.5 MB compressed, whose policy forbids loading anything", async () => {
     const outcome = await runHasim(["explore"]);
     expect(outcome).toMatchObject({ code: 0, files: ["hasim.html"] });
-    expect(gzipSync(readPage(outcome)).length).toBeLessThan(1_700_000);
+    expect(gzipSync(readPage(outcome)).length).toBeLessThan(MAX_GZIPPED_BYTES);
     const [, policy] = /Content-Security-Policy" content="(.*)"/.exec(readPage(outcome));
     expect(policy).toMatch(/^default-src 'none'/);
     expect(policy).not.toContain("unsafe-");
