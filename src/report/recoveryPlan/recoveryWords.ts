@@ -41,17 +41,20 @@ export const nameEvents = (plan: SiteRecovery): string[] =>
 export const describeEvents = (plan: SiteRecovery): string =>
   `the ${plan.lostPlace} is ${flattenAndDropFalsy(covers(plan, "site") && "lost", covers(plan, "ransomware") && "encrypted").join(" or ")}`;
 
+/** A step of a runbook, with its place in the order in which work begins, counted from 1. */
+type OrderedStep = SiteRecovery["runbook"][number] & { readonly order: number };
+
 /** Lists the runbook of each event that the targets cover, with its most urgent tier first. */
 export const listRunbooks = ({
   survive = ["site"],
   runbook,
   ransomware,
-}: SiteRecovery): { event: string; runbook: SiteRecovery["runbook"] }[] =>
+}: SiteRecovery): { event: string; runbook: OrderedStep[] }[] =>
   survive.map((event) => ({
     event,
-    runbook: [...(event === "site" ? runbook : ransomware!.runbook!)].sort(
-      (a, b) => (a.priority ?? 0) - (b.priority ?? 0),
-    ),
+    runbook: (event === "site" ? runbook : ransomware!.runbook!)
+      .map((step, i): OrderedStep => ({ ...step, order: i + 1 }))
+      .sort((a, b) => (a.priority ?? 0) - (b.priority ?? 0)),
   }));
 
 /** Gives the rate at which a plan's restores run, with what limits it or is added to it. */

@@ -4,7 +4,10 @@ import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { formatCsv } from "../csv.js";
 import { covers, listRunbooks } from "./recoveryWords.js";
 
-/** Formats the runbook as CSV: each system in order, with its mean times after the event, in hours and in words. A column names the event, if ransomware is one. */
+/**
+ * Formats the runbook as CSV: each system with its mean times after the event, in hours and in words. A column names the event, if ransomware is one.
+ * The most urgent tier comes first. `priority` numbers the rows of an event, and `order` counts them as work on them begins.
+ */
 export function formatRunbookCsv(plan: SiteRecovery): string {
   const ifNamed = (cell: string): string[] => (covers(plan, "ransomware") ? [cell] : []);
   const strategies = new Map(plan.tiers.map(({ name, strategy }) => [name, strategy]));
@@ -24,11 +27,12 @@ export function formatRunbookCsv(plan: SiteRecovery): string {
       ...ifNamed("event"),
       "begins",
       "back",
+      "priority",
     ],
     ...listRunbooks(plan).flatMap(({ event, runbook }) =>
-      runbook.map(({ tier, name, count, bytes, isSizeAssumed, start, loaded, end }, i) => [
+      runbook.map(({ order, tier, name, count, bytes, isSizeAssumed, start, loaded, end }, i) => [
         ...[
-          i + 1,
+          order,
           tier,
           name,
           count,
@@ -40,6 +44,7 @@ export function formatRunbookCsv(plan: SiteRecovery): string {
         ...ifNamed(event),
         formatRoughDuration(start),
         formatRoughDuration(end),
+        i + 1,
       ]),
     ),
   ]);

@@ -18,6 +18,26 @@ async function ask(args: string[], files = {}) {
   return { code, ...JSON.parse(stdout) };
 }
 
+it("sorts each runbook by urgency, and counts its order as work begins", { tags: "rotating" }, async () => {
+  const folder = createTempFolder();
+  const files = {
+    "vms.csv": "Name,vCPUs,Memory (GB),Disk (GB),RTO,RPO\nurgent,4,16,100,8h,48h\nledger,4,16,100,48h,15m",
+  };
+  await runHasim("plan vms.csv --survive site,ransomware --csv runbook.csv".split(" "), files, folder);
+  const rows = parse(readFileSync(join(folder, "runbook.csv")), { columns: true, cast: true });
+  // The replica of the ledger starts while the urgent VM waits for its restore. After ransomware, both are restored.
+  expect(rows).toMatchObject([
+    { event: "site", name: "urgent", priority: 1, order: 2 },
+    { event: "site", name: "ledger", priority: 2, order: 1 },
+    { event: "ransomware", priority: 1, order: 1 },
+    { event: "ransomware", priority: 2, order: 2 },
+  ]);
+  expect(rows[1].startHours).toBeLessThan(rows[0].startHours);
+  expect(Object.keys(rows[0]).join()).toBe(
+    "order,tier,name,count,strategy,gigabytes,isSizeAssumed,startHours,restoredHours,endHours,event,begins,back,priority",
+  );
+});
+
 it("buys the hosts that capacity does", { tags: "rotating" }, async () => {
   const hosts = ["--quotes", inScenarios("inventory/quotes.csv"), "--overcommit", "3", "--spares", "2"];
   const { disasterRecovery, code } = await ask(["plan", VMS, "--tiers", TIERS, "--restores", RESTORES, ...hosts]);

@@ -292,7 +292,12 @@ describe("a plan for a lost site and ransomware", () => {
     const steps = plan.runbook.toSorted((a, b) => a.priority - b.priority);
     expect(steps.map(({ tier }) => tier)).toEqual(["Core", "ERP", "Office", "Other"]);
     expect(steps[2].start).toBeLessThan(steps[1].start);
-    expect(formatRunbookCsv(plan)).toMatch(/,event,begins,back\r?\n1,Core,.*,site,\d+[hm][^,]*,\d+[hm].*\r?\n2,ERP,/);
+    const [core, erp] = steps.map((step) => plan.runbook.indexOf(step) + 1);
+    expect(formatRunbookCsv(plan)).toMatch(
+      new RegExp(
+        String.raw`,event,begins,back,priority\r?\n${core},Core,.*,site,\d+[hm][^,]*,\d+[hm][^,]*,1\r?\n${erp},ERP,`,
+      ),
+    );
     // Released programs read the JSON in the order of time.
     expect(plan.runbook).toEqual(steps.toSorted((a, b) => a.start - b.start));
   });
