@@ -192,7 +192,7 @@ export const siteRecoverySchema = z
     host: z
       .object({ name: stringSchema, cores: numberSchema, memoryBytes: numberSchema, isAssumed: z.boolean() })
       .exactOptional()
-      .describe("Their model. Absent for a stack."),
+      .describe("Their model; of several stretched clusters, that of the one with the most hosts. Absent for a stack."),
     storageBytes: numberSchema.describe("The data of all tiers. The place needs as much again for their backups."),
     link: z.object({
       averageBitsPerSecond: numberSchema.describe("The changes of all tiers."),

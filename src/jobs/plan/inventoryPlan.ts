@@ -8,9 +8,9 @@ import { flag, flagAside, say, toTypedText } from "../../input/format/messages/m
 import { getProblemMessage } from "../../input/format/messages/problemText.js";
 import { formatLinkSpeed } from "../../input/format/numbers.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
-import { keepDistinct, sumBy } from "../../kernel/collections.js";
+import { keepDistinct, maxBy, sumBy } from "../../kernel/collections.js";
 import { findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
-import { findLeastStretchedSpeed } from "../../planner/recovery/stretchProtection.js";
+import { findLeastStretchedSpeed, type StretchedCluster } from "../../planner/recovery/stretchProtection.js";
 import { listHostPurchases, type PlannedHosts, totalPlan } from "../../planner/recovery/totalPlan.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
@@ -112,10 +112,14 @@ function stretch(
   const hosts = planHosts({ ...request.hosts, terms: { ...request.hosts.terms, zones: 2 } }, request.platforms);
   if (!hosts.zoneFailover)
     throw createInputError(inventory.file, "the stated storage or spares do not survive a lost site");
-  const designs = listHostPurchases(hosts.result).map((purchase) => purchase.designs![0]!);
-  const stretched = {
+  const purchases = listHostPurchases(hosts.result);
+  const designs = purchases.map((purchase) => purchase.designs![0]!);
+  // Clusters that are sized apart may each have their own model.
+  const { model, host, isHostAssumed = false } = maxBy(purchases, (purchase) => purchase.hosts);
+  const stretched: StretchedCluster = {
     failover: hosts.zoneFailover,
     hostsPerSite: sumBy(designs, (design) => Math.floor(design.hosts / 2)),
+    model: { name: model, cores: host!.cores, memoryBytes: host!.memoryBytes, isAssumed: isHostAssumed },
     dataLoss: hosts.result.failureTable!.find(({ cause }) => cause === "node")!.dataLoss!,
   };
   if (stretched.dataLoss > 0 && request.hosts.terms.zones !== 2)

@@ -3,6 +3,7 @@ import type { PresetDefaultsTracker } from "../../input/presets/defaultsTracker.
 import { range, sumBy } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
+import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { annualize } from "../../study/cost/annualCost.js";
 import { findCheapestLink } from "../../study/siteLoss/recoveryLink.js";
 import { countSystems, type RecoveryTier } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -15,6 +16,7 @@ export interface StretchedCluster {
   /** The time until the VMs of a lost site run at the other. */
   readonly failover: Distribution;
   readonly hostsPerSite: number;
+  readonly model: NonNullable<SiteRecovery["host"]>;
   readonly dataLoss: number;
 }
 
@@ -27,7 +29,7 @@ export const findLeastStretchedSpeed = (defaults: PresetDefaultsTracker): number
 /** Replaces the protection at a second site by a stretched cluster. What is left to buy is the links, the site and the backups. */
 export function stretchProtection(
   protection: Protection,
-  { failover, hostsPerSite, dataLoss }: StretchedCluster,
+  { failover, hostsPerSite, model, dataLoss }: StretchedCluster,
   defaults: PresetDefaultsTracker,
 ): Protection {
   const { link, tiers: separate } = protection.pricing;
@@ -38,7 +40,7 @@ export function stretchProtection(
   const { bitsPerSecond, priceFactor } = findCheapestLink(
     Math.max(findSpeedForWrites(link), link.stated ?? findLeastStretchedSpeed(defaults)),
   );
-  const hosts = { count: hostsPerSite, purchases: [], storeData: true, areOff: false };
+  const hosts = { count: hostsPerSite, model, purchases: [], storeData: true, areOff: false };
   const pricing = { ...protection.pricing, hosts, decisionHours: 0, isAutomatic: false };
   const purchases = listSharedPurchases(
     pricing,

@@ -57,6 +57,27 @@ it("stretches a cluster that may lose nothing with its site", () => {
   }
 });
 
+it.each([
+  ["a quote", [{ workloads: SIXTY }], { host: HOST }, false],
+  ["an assumed host", [{ workloads: TEN }], {}, true],
+])("names the purchased model of a stretched cluster: %s", (_, clusters, options, isAssumed) => {
+  const overrides = { ...targets("30m", "0s"), "needs.survive": "site" };
+  const { purchase, disasterRecovery } = planAll(toInventory(...clusters), overrides, options).result;
+  const { cores, memoryBytes } = purchase.host;
+  expect(disasterRecovery.tiers).toMatchObject([{ strategy: "stretched" }]);
+  expect(disasterRecovery.host).toEqual({ name: purchase.model, cores, memoryBytes, isAssumed });
+});
+
+it("names the model of the largest of several stretched clusters", () => {
+  const inventory = toInventory(
+    { workloads: TEN, hosts: listHosts(2, 48, 768, 0) },
+    { workloads: SIXTY, hosts: listHosts(3, 32, 384, 0) },
+  );
+  const { disasterRecovery } = planAll(inventory, { ...targets("30m", "0s"), "needs.survive": "site" }).result;
+  expect(disasterRecovery.tiers).toMatchObject([{ strategy: "stretched" }]);
+  expect(disasterRecovery.host).toMatchObject({ cores: 32, memoryBytes: 384 * 2 ** 30, isAssumed: false });
+});
+
 it("restores the data that the VMs have", () => {
   const inventory = toInventory({ workloads: [vms(1, 16, 128, 9000), vms(1, 2, 8, 60)] });
   const { restoreOnly, tiers } = planAll(inventory, { ...BOTH, "needs.data.restoreRate": "200MB/s" }).result
