@@ -99,7 +99,7 @@ export const toPlanRequest = (
   overrides: ScenarioOverrides,
   job: Job = "plan",
   takes?: (key: StatedKey) => boolean,
-): PlanRequest => ({
+): PlanRequest & AppliedQuestion => ({
   ...selectForJob(expandPlanShorthand(scenario), overrides, job, takes),
   fileName: "scenario",
   catalog: loadPresetCatalog(),

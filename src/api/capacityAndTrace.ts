@@ -69,7 +69,7 @@ export function capacity(
 ): CapacityPlanResult | PoolCapacityResult {
   const isStack = isStackPlanRequest({ ...toPlanRequest({}, {}), text: toScenarioText(scenario) });
   const stated: Record<string, unknown> = {};
-  const request = toPlanRequest(scenario, overrides, "capacity", ({ path, values }) => {
+  const { unjudgedTargets, ...request } = toPlanRequest(scenario, overrides, "capacity", ({ path, values }) => {
     const name = path.replace(/^purchase\./, "");
     const isOption = (isStack ? PURCHASE_OPTION_NAMES : [...LOAD_PURCHASE_OPTIONS, "zones", "from"]).includes(name);
     if (isOption) stated[name] = name === "host" ? values : name === "zones" ? Number(values[0]) : values[0];
@@ -77,7 +77,8 @@ export function capacity(
   });
   if (isStack) {
     const purchase = { ...stated, ...validateOptions(options, PURCHASE_VALIDATORS) };
-    return throwAsScenarioError(() => sizeJob({ kind: "poolCapacity", scenario: request, purchase })).result;
+    return throwAsScenarioError(() => sizeJob({ kind: "poolCapacity", scenario: request, purchase, unjudgedTargets }))
+      .result;
   }
   const validators = Object.fromEntries(LOAD_PURCHASE_OPTIONS.map((name) => [name, PURCHASE_VALIDATORS[name]]));
   const all = {
@@ -90,8 +91,9 @@ export function capacity(
     ...validateOptions(options as CapacityOptions, all),
   };
   const dateAfter = from === undefined ? undefined : throwAsScenarioError(() => parseStartDate(from, "options.from"));
-  return throwAsScenarioError(() => sizeJob({ kind: "capacity", scenario: request, zones, dateAfter, purchase }))
-    .result;
+  return throwAsScenarioError(() =>
+    sizeJob({ kind: "capacity", scenario: request, zones, dateAfter, purchase, unjudgedTargets }),
+  ).result;
 }
 
 const isScalar = (value: unknown): boolean => typeof value === "string" || typeof value === "number";

@@ -1,8 +1,11 @@
 // Plans what to buy: `hasim capacity`, the library's `capacity` and `planPurchase`, and the page's Buy tab.
 
+import type { ScenarioWarning } from "../cluster/scenarioSection.js";
 import type { Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import { unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
+import { forTerminal, say, toTypedText } from "../input/format/messages/message.js";
 import { restoreMessages, storeMessages } from "../input/format/messages/storedMessages.js";
+import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
 import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
 import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
@@ -15,6 +18,8 @@ import { meetsTargets } from "../results/assessmentSchema.js";
 import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
 import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
+import { UNJUDGED_TARGET_CODE } from "../results/unusedInputWarnings.js";
+import type { UnjudgedTarget } from "../scenario/question/unjudgedTargets.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import { judgeOtherReading, selectChosenQuotes } from "./otherReading/judgeOtherReading.js";
 import { shareGpuHosts } from "./requests/gpuHosts.js";
@@ -55,7 +60,12 @@ interface InventoryRequest {
   readonly account?: TableAccount;
 }
 
-type SizeRequest = LoadRequest | PoolRequest | InventoryRequest;
+type SubjectRequest = LoadRequest | PoolRequest | InventoryRequest;
+
+type SizeRequest = SubjectRequest & {
+  /** The targets of the question that are not in `scenario`. The result warns of each. */
+  readonly unjudgedTargets?: readonly UnjudgedTarget[] | undefined;
+};
 
 type SizeOutcome = (
   | JobOutcome<"capacity", CapacityPlanResult>
@@ -71,9 +81,27 @@ type SizeOutcome = (
  * @throws InputError
  */
 export function sizeJob<Request extends SizeRequest>(request: Request): Extract<SizeOutcome, Pick<Request, "kind">>;
-export function sizeJob(given: SizeRequest): SizeOutcome {
+export function sizeJob({ unjudgedTargets = [], ...request }: SizeRequest): SizeOutcome {
+  const outcome = sizeAndCheckInputs(request);
+  const warnings = [...(outcome.result.warnings ?? []), ...unjudgedTargets.map(warnOfUnjudgedTarget)];
+  return { ...outcome, result: { ...outcome.result, warnings } } as SizeOutcome;
+}
+
+function warnOfUnjudgedTarget({ field, name, disasters }: UnjudgedTarget): ScenarioWarning {
+  const statement = disasters
+    ? `${name} (${joinWithAnd(disasters)}) was not judged, nor any RTO or RPO for a disaster`
+    : `${name} was not judged`;
+  return {
+    code: UNJUDGED_TARGET_CODE,
+    ...toTypedText(say`${statement}, because a purchase includes no recovery${forTerminal(" (see hasim plan)")}`),
+    field,
+  };
+}
+
+/** Sizes the subject, and warns of the stated values that have no effect and of the tables that are in doubt. */
+function sizeAndCheckInputs(given: SubjectRequest): SizeOutcome {
   const resolved = unwrapOrThrowInputError(resolveRequestKeys(given.scenario));
-  const outcome = answerAndReportDroppedValues(resolved, (scenario) => size({ ...given, scenario } as SizeRequest));
+  const outcome = answerAndReportDroppedValues(resolved, (scenario) => size({ ...given, scenario } as SubjectRequest));
   if (given.kind !== "inventoryCapacity" || outcome.kind !== "inventoryCapacity") return outcome;
   const purchase = { ...given.purchase, quotes: selectChosenQuotes(given.purchase.quotes, outcome.result) };
   return judgeOtherReading(outcome, given, ({ inventory }) =>
@@ -81,7 +109,7 @@ export function sizeJob(given: SizeRequest): SizeOutcome {
   );
 }
 
-function size(request: SizeRequest): SizeOutcome {
+function size(request: SubjectRequest): SizeOutcome {
   switch (request.kind) {
     case "capacity":
       return sizeLoad(request);

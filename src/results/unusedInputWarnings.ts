@@ -4,6 +4,9 @@ import { runResultSchema } from "./runResult.js";
 /** The code of the warning that a stated requirement could not be judged. The result is then inconclusive. */
 export const UNCHECKED_REQUIREMENT_CODE = "requirement-not-checked";
 
+/** The code of the warning that `capacity` has left a target to `plan`. The verdict is that of the other targets. */
+export const UNJUDGED_TARGET_CODE = "target-left-to-plan";
+
 /** The code of the warning that a file may have been misread. */
 export const DOUBTFUL_INPUT_CODE = "check-input";
 

@@ -112,6 +112,20 @@ describe("hasim mcp, called by the official MCP client", () => {
     },
   );
 
+  it("warns of the targets that capacity leaves to a plan", async () => {
+    const text = "needs: {survive: site}";
+    const { structuredContent } = await call("capacity", {
+      text,
+      demand: "900/s",
+      "capacity-per-node": "500/s",
+      availability: "99%",
+    });
+    expect(structuredContent).toMatchObject({
+      passed: true,
+      warnings: [{ code: "target-left-to-plan", field: "needs.survive" }],
+    });
+  });
+
   it("reports invalid input as the command does, and never writes a file", async () => {
     const named = await call("run", { arch: "single", files: ["--csv=out.csv"] });
     expect(named).toMatchObject({

@@ -146,7 +146,7 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
       zones: scalarArg("Spread the nodes over this many zones, and work out how many survive the loss of one."),
     }),
     output: capacityPlanResultSchema
-      .pick({ steps: true, zoneLoss: true, outOfReach: true })
+      .pick({ steps: true, zoneLoss: true, outOfReach: true, warnings: true })
       .extend({ assessment: assessmentSchema, pools: poolCapacityResultSchema.shape.pools })
       .partial(),
   },

@@ -11,6 +11,7 @@ import { isWithin } from "../../scenario/question/flagsOfKeys.js";
 import type { Job } from "../../scenario/question/keyUses.js";
 import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import type { StatedKey } from "../../scenario/question/statedKeys.js";
+import { TIERS_FIELD, type UnjudgedTarget } from "../../scenario/question/unjudgedTargets.js";
 import { findSubjectKind } from "../capacityFiles.js";
 import { type Command, takesOneScenario } from "../commandRegistry.js";
 import { isFlagGiven, isSameFlag } from "../flags/flagAliases.js";
@@ -27,7 +28,7 @@ import { describeNonTable, findNamedTables, hideOtherFiles, namesTables, resolve
 export interface OpenQuestion extends CommandInput {
   /** The keys of the scenario that are flags of the command. */
   readonly args: readonly string[];
-  /** The files, if they are not those on the command line. */
+  /** The files, if they are not those on the command line, and the targets that `capacity` leaves to `plan`. */
   readonly flags: Flags;
   /** One line that names what the command does not use. */
   readonly note?: string | undefined;
@@ -48,7 +49,19 @@ export async function openQuestion(
     const unused = [...keys, ...unusedTables.map(({ file }) => file)];
     return unused.length > 0 ? `Not used by hasim ${name}: ${joinWithAnd(unused)}.` : undefined;
   };
-  const empty = { typed, unusedTables, args: [], flags: {}, note: describeUnused([]), explainProblems: keepProblems };
+  const unusedTiers = unusedTables
+    .filter(({ flag }) => flag === "tiers")
+    .map(({ file }): UnjudgedTarget => ({ field: TIERS_FIELD, name: file }));
+  const passTargets = (stated: readonly UnjudgedTarget[]): Flags =>
+    job === "capacity" ? { unjudgedTargets: [...stated, ...unusedTiers] } : {};
+  const empty = {
+    typed,
+    unusedTables,
+    args: [],
+    flags: passTargets([]),
+    note: describeUnused([]),
+    explainProblems: keepProblems,
+  };
   if (command.readsWholeQuestion) return { ...empty, flags: { subject, typed } };
   const files = takesOneScenario(command) || job === "compare" ? await listScenarios(typed) : [];
   if (files.length === 0) return empty;
@@ -91,6 +104,7 @@ export async function openQuestion(
     args: converted.flatMap(({ args }) => args ?? []),
     flags: {
       ...(first !== undefined && { scenario: first, files: others }),
+      ...passTargets(split.unjudgedTargets),
       questionFiles: [file, ...split.keys.filter(namesTables).flatMap(resolve)],
       ...(split.keys.some((key) => namesTables(key) && !taken.includes(key)) &&
         taken.some(({ path }) => /^tables\.(columns|sheet)$/.test(path)) && { hasOtherTables: true }),

@@ -5,11 +5,14 @@ import { findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
 import type { Job } from "./keyUses.js";
 import { splitQuestion } from "./splitQuestion.js";
 import type { StatedKey } from "./statedKeys.js";
+import type { UnjudgedTarget } from "./unjudgedTargets.js";
 
 /** The part of a scenario that one job uses. */
 export interface AppliedQuestion {
   readonly text: string;
   readonly overrides: ScenarioOverrides;
+  /** Present if `capacity` leaves targets to `plan`. */
+  readonly unjudgedTargets?: readonly UnjudgedTarget[];
 }
 
 /** The keys of a question whose flags are overrides for one cluster. */
@@ -49,7 +52,12 @@ export function applyQuestion(
     findOverrideOfKey(key),
     /^purchase\.(host|license)$/.test(key.path) ? JSON.stringify(key.values[0]) : key.yaml,
   ]);
-  return { text: split.text, overrides: { ...Object.fromEntries(stated), ...given } };
+  const { unjudgedTargets } = split;
+  return {
+    text: split.text,
+    overrides: { ...Object.fromEntries(stated), ...given },
+    ...(unjudgedTargets.length > 0 && { unjudgedTargets }),
+  };
 }
 
 /** Checks whether a key says only how to compute a result, or what to compare it with. */

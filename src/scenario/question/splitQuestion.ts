@@ -8,6 +8,7 @@ import { parseScenarioYaml } from "../parseYamlWithinLimits.js";
 import { findPathInNeeds, findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
 import { chooseSubject, findKeyUses, type KeyUse, type Request, type Subject } from "./keyUses.js";
 import { checkQuestionKeys, findUnknownKeys, listStatedKeys, type StatedKey } from "./statedKeys.js";
+import { listUnjudgedTargets, type UnjudgedTarget } from "./unjudgedTargets.js";
 
 /** A scenario, divided for one job. */
 export interface SplitQuestion {
@@ -22,6 +23,8 @@ export interface SplitQuestion {
   readonly flagged: readonly StatedKey[];
   /** The keys and blocks that it does not use. */
   readonly unused: readonly string[];
+  /** For `capacity`, the targets among them. */
+  readonly unjudgedTargets: readonly UnjudgedTarget[];
   /** The keys in whose place a flag asks another question. */
   readonly replaced: readonly StatedKey[];
   /** Moves a problem to the place of a key. */
@@ -68,6 +71,7 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
       removed.filter((key) => !flagged.includes(key) && !SILENT_KEYS.test(key.path)),
       stated,
     ),
+    unjudgedTargets: request.job === "capacity" ? listUnjudgedTargets(select("unused")) : [],
     replaced: select("replaced"),
     locate: ({ source }, { message, suggestion }) => yaml.locate({ path: source, message, suggestion }),
   };

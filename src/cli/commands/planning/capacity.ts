@@ -13,7 +13,6 @@ import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../..
 import { formatCapacityAnswer } from "../../../report/answer/capacityAnswer.js";
 import { formatBillOfMaterialsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
 import { formatCapacityDetails } from "../../../report/capacity/capacityText.js";
-import { formatJson } from "../../../results/json.js";
 import { statesLoad } from "../../../scenario/gpuJob/gpuServers.js";
 import { omitSpreadOverrides } from "../../../scenario/spreadOverFailureDomains.js";
 import type { CommandTables } from "../../capacityFiles.js";
@@ -34,11 +33,11 @@ import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
 import { readInputText } from "../../inputFiles.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
-import { formatCommandOutput, printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
+import { printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { peekDocument, printScenarioInputWarnings } from "../../scenarioLoading.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
-import { withColumns } from "./columnDetails.js";
+import { formatCapacityOutput, getUnjudgedTargets } from "./capacityOutput.js";
 import { writeSizedScenario } from "./sizedScenario.js";
 
 export const command = "capacity [scenario]";
@@ -175,6 +174,7 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
     scenario: request,
     history,
     account,
+    unjudgedTargets: getUnjudgedTargets(flags),
     zones: flags.zones === undefined ? undefined : parseIntegerFlag("--zones", flags.zones, 2),
     dateAfter: parseStartDateFlag(flags),
     progress: createProgressLine("sizes"),
@@ -189,13 +189,7 @@ export async function handler(flags: Flags, tables: CommandTables): Promise<numb
       csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: history ? [] : [file] }),
     ],
-    () =>
-      formatCommandOutput(
-        flags,
-        result,
-        formatJson,
-        withColumns(flags, flags.details ? formatCapacityDetails : formatCapacityAnswer),
-      ),
+    () => formatCapacityOutput(flags, result, formatCapacityAnswer, formatCapacityDetails),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);

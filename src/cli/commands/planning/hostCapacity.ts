@@ -10,7 +10,6 @@ import { formatPoolAnswer } from "../../../report/answer/poolAnswer.js";
 import { formatBillOfMaterialsCsv, formatPoolBillsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
 import { formatInventoryDetails } from "../../../report/capacity/inventoryCapacityText.js";
 import { formatPoolDetails } from "../../../report/capacity/poolCapacityText.js";
-import { formatJson } from "../../../results/json.js";
 import { filterOverrides } from "../../../scenario/commandLineOverrides.js";
 import { MAX_STACK_SERVICES } from "../../../scenario/stack/stackSchema.js";
 import type { CommandTables } from "../../capacityFiles.js";
@@ -19,9 +18,9 @@ import type { Flags } from "../../flags/flagHelpers.js";
 import { readPurchaseFlags } from "../../flags/purchaseFlags.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
-import { formatCommandOutput, printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
+import { printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
-import { withColumns } from "./columnDetails.js";
+import { formatCapacityOutput, getUnjudgedTargets } from "./capacityOutput.js";
 import { writeSizedScenario } from "./sizedScenario.js";
 
 /** The fields whose flags are options of the purchase here. */
@@ -55,6 +54,7 @@ export async function printInventoryCapacity(
     scenario: omitPurchaseFields(request, "quorum.witness"),
     purchase: { ...readPurchaseFlags(flags, tables), cluster: flags.cluster as string | undefined },
     account: tables.account,
+    unjudgedTargets: getUnjudgedTargets(flags),
   });
   const { kind, result, document } = outcome;
   if (out && !document) throw createInputError("--out", "writes the scenario of one cluster; choose it with --cluster");
@@ -75,13 +75,7 @@ export async function printInventoryCapacity(
       csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: [] }),
     ],
-    () =>
-      formatCommandOutput(
-        flags,
-        result,
-        formatJson,
-        withColumns(flags, flags.details ? formatInventoryDetails : formatInventoryAnswer),
-      ),
+    () => formatCapacityOutput(flags, result, formatInventoryAnswer, formatInventoryDetails),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);
@@ -102,6 +96,7 @@ export async function printPoolCapacity(
     scenario: omitPurchaseFields(request),
     purchase: readPurchaseFlags(flags, tables),
     account: tables.account,
+    unjudgedTargets: getUnjudgedTargets(flags),
   });
   const { kind, result, document } = outcome;
   const origin = { scenarios: [flags.scenario as string | undefined] };
@@ -111,13 +106,7 @@ export async function printPoolCapacity(
       csv && (() => writeFileAtomically(csv, formatPoolBillsCsv(result.pools))),
       () => writeChartAndReportFiles(visuals, kind, result, origin),
     ],
-    () =>
-      formatCommandOutput(
-        flags,
-        result,
-        formatJson,
-        withColumns(flags, flags.details ? formatPoolDetails : formatPoolAnswer),
-      ),
+    () => formatCapacityOutput(flags, result, formatPoolAnswer, formatPoolDetails),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);
