@@ -285,6 +285,8 @@ export interface ResolvedPlatform {
   readonly assumptions: readonly AssumedDefault[];
   /** Notes on which parts of the scenario the platform's distributions replaced. Set once they have been applied. */
   readonly notes?: readonly string[] | undefined;
+  /** The scenario's defaults that those distributions replaced. Applying the platform again starts from them. */
+  readonly replacedAssumptions?: readonly AssumedDefault[] | undefined;
 }
 
 /** When an outage on a platform counts as over: when the server is back, or when its clients are served again. */

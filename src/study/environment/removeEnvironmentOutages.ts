@@ -11,6 +11,7 @@ export const replaceSpecAndReapplyPlatform = (scenario: Scenario, spec: ClusterS
     applyPlatformFailoverTiming({
       ...scenario,
       spec,
+      assumptions: [...scenario.assumptions, ...(scenario.platform?.replacedAssumptions ?? [])],
       platform: scenario.platform && { ...scenario.platform, notes: undefined },
     }),
   );

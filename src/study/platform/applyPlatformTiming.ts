@@ -102,6 +102,7 @@ function applyPlatformDistributions(given: Scenario): Scenario {
     ...groupNotes(platform.name, replacements),
     ...general.map((note) => `Platform ${formatPlatformName(platform.name)}: ${note}.`),
   ];
+  const replaced = listReplacedAssumptions(scenario, protocol, replacements);
   return {
     ...scenario,
     spec: {
@@ -118,8 +119,8 @@ function applyPlatformDistributions(given: Scenario): Scenario {
       takeover: { ...spec.takeover, law: getStartupTime(scenario, platform) },
       classes: spec.classes.map((kind) => ({ ...kind, modes: kind.modes.map((mode) => replace(mode).mode) })),
     },
-    platform: { ...platform, notes },
-    assumptions: [...platform.assumptions, ...filterAssumptions(scenario, protocol, replacements)],
+    platform: { ...platform, notes, replacedAssumptions: replaced },
+    assumptions: [...platform.assumptions, ...scenario.assumptions.filter((one) => !replaced.includes(one))],
     general: updateGeneralUsage(scenario, replacements),
   };
 }
@@ -374,8 +375,8 @@ function describeUnchanged(protocol: PlatformFailoverModel<object>, { takeover }
   ];
 }
 
-/** Returns the scenario's defaults that the platform has not replaced. */
-function filterAssumptions(
+/** Lists the scenario's defaults that the platform replaces. */
+function listReplacedAssumptions(
   scenario: Scenario,
   protocol: PlatformFailoverModel<object>,
   replacements: readonly ModeReplacement[],
@@ -385,7 +386,7 @@ function filterAssumptions(
   );
   if (replacements.every(({ fields }) => fields.includes("detection"))) superseded.add("detection");
   if (protocol.startsAsAfter && movesOnStop(protocol)) superseded.add("takeover");
-  return scenario.assumptions.filter(({ what }) => !superseded.has(what));
+  return scenario.assumptions.filter(({ what }) => superseded.has(what));
 }
 
 /** Checks whether a field of a failure mode was left at its default, in which case the platform decides. */

@@ -6,6 +6,7 @@ import type { RunResult } from "../../../src/results/runResult.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import type { Scenario } from "../../../src/scenario/resolvedScenarioTypes.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { withoutHostingEnvironment } from "../../../src/study/environment/removeEnvironmentOutages.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { simulatePlatformClients } from "../../platforms/shared/clients/clientIncidents.js";
@@ -33,6 +34,17 @@ function simulated(text: string): RunResult {
 }
 
 const findMode = ({ spec }: Scenario, name: string) => spec.classes[0]!.modes.find((mode) => mode.name === name)!;
+
+it.each([
+  ["", "failover"],
+  ["node: {failures: {application: {recovery: in-place}}}", "in-place"],
+])("the scope does not change how a platform recovers a crash, with %j", (failures, recovery) => {
+  const text = `architecture: active-passive\nplatform: patroni\nenvironment: datacenter\n${failures}\nscope:`;
+  const [cluster, wider] = ["cluster", "infrastructure"].map((scope) => toQuery(`${text} ${scope}`).scenario);
+  expect(wider.environment.otherSpec).toBeDefined();
+  expect(findMode(cluster, "application").recovery).toBe(recovery);
+  expect(findMode(withoutHostingEnvironment(wider), "application").recovery).toBe(recovery);
+});
 
 describe("long-run simulation on a platform", () => {
   const faults: [PlatformName, FaultKind][] = [
