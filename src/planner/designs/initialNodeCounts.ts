@@ -34,7 +34,11 @@ export function listInitialNodeCounts(
   const { likely, max } = estimateSpareNodeCount(underContract, architecture, pool);
   const wanted = isTwoSitePair(context, architecture)
     ? 0
-    : Math.max(max, estimateSpareNodeCount(base, architecture, pool).max);
+    : Math.max(
+        max,
+        estimateSpareNodeCount(base, architecture, pool).max,
+        countStandbysForQuorum(underContract, architecture, pool),
+      );
   const forLatency = allNodesServeOneService(architecture, base)
     ? Math.max(minNodes, countNodesForLatency(context))
     : minNodes;
@@ -55,6 +59,12 @@ export function listInitialNodeCounts(
       ({ nodes }) => !sizes.has(nodes),
     ),
   ];
+}
+
+/** A service with data gets a quorum, so it stops without a majority although a standby is left. A witness is one of the voters. */
+function countStandbysForQuorum(scenario: Scenario, architecture: Architecture, pool: SpareSizingNodePool): number {
+  if (!architecture.standbysFollow || scenario.state !== "stateful") return 0;
+  return estimateSpareNodeCount(scenario, architecture, { ...pool, needed: undefined }).likely - 1;
 }
 
 /** A stretched pair redirects its clients in every failover. If a failed server has an RTO of its own, each site may need a pair. */
