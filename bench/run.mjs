@@ -18,7 +18,6 @@ const BENCHMARKS = {
   queue: ["queue.mjs", "Overhead of a queue"],
   page: ["page.mjs", "Response times of the web page"],
   coverage: ["coverage.ts", "How often confidence intervals contain the true value"],
-  questions: ["questions.ts", "Consistency of the advice on ordinary questions"],
   backtest: ["backtest/main.ts", "Forecasts against real outage records"],
   applications: ["applications/main.ts", "Inferred dependencies against the true ones"],
   recoveries: ["recoveries.ts", "Recovery from ransomware against public cases"],

@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { stringify } from "yaml";
 import { maxBy } from "../src/kernel/collections.js";
-import { RECOVERY_QUESTIONS, sampleQuestions, toScenario } from "../test/planner/properties/ordinaryQuestions.js";
+import { splitCommand } from "../test/corpus/questions.js";
+import { samplePlanCommands } from "../test/corpus/systems.js";
 import { measureNodeProcess, median } from "./measure.js";
 
 /*
@@ -12,13 +12,13 @@ import { measureNodeProcess, median } from "./measure.js";
  * process, between two runs of the main job.
  *
  *   --baseline FILE   the bin/hasim.js of another build, whose main job is the unit. Each command then runs in both builds
- *   --count N         the number of ordinary questions, and of recovery questions. Default: 12
+ *   --count N         the number of plans from the corpus. Default: 16
  *   --rounds N        the runs of each named command. Default: 3
  */
 const { values: flags } = parseArgs({
   options: {
     baseline: { type: "string" },
-    count: { type: "string", default: "12" },
+    count: { type: "string", default: "16" },
     rounds: { type: "string", default: "3" },
   },
 });
@@ -45,7 +45,7 @@ const baseline = resolve(flags.baseline ?? hasim);
 const scratch = mkdtempSync(join(tmpdir(), "hasim-speed-"));
 
 function run(program: string, command: string) {
-  const usage = measureNodeProcess([program, ...command.split(" ")], scratch);
+  const usage = measureNodeProcess([program, ...splitCommand(command)], scratch);
   if (usage.status !== 0 && usage.status !== 1)
     throw new Error(`${command} ended with ${usage.status}:\n${usage.stderr}`);
   return { ...usage, total: usage.cpu + usage.systemCpu };
@@ -79,15 +79,12 @@ for (const command of COMMANDS)
     median,
   );
 
-const count = Number(flags.count);
-const questions = [...sampleQuestions(count, "grid"), ...sampleQuestions(count, "grid", RECOVERY_QUESTIONS)];
-const plans = questions.map((question) => {
-  writeFileSync(join(scratch, "question.yaml"), stringify(toScenario(question)));
-  const measurement = measure("plan question.yaml");
-  console.error(`${measurement.table.toFixed(1)} ${measurement.screen.toFixed(1)} ${JSON.stringify(question)}`);
+const plans = samplePlanCommands(Number(flags.count)).map((command) => {
+  const measurement = measure(command);
+  console.error(`${measurement.table.toFixed(1)} ${measurement.screen.toFixed(1)} ${command}`);
   return measurement;
 });
-printRow(`The median of ${plans.length} ordinary and recovery questions`, plans, median);
+printRow(`The median of ${plans.length} plans of the corpus`, plans, median);
 printRow("The slowest", [maxBy(plans, ({ screen }) => screen)], median);
 console.log(`\nNo question takes more than ${Math.max(...plans.map((one) => one.peakMegabytes)).toFixed(0)} MB.`);
 console.log(

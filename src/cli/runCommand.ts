@@ -47,7 +47,11 @@ const addFlags = (argv: readonly string[], flags: readonly string[]): string[] =
   argv.toSpliced([...argv, "--"].indexOf("--"), 0, ...flags);
 
 /** Parses the arguments, and gives each flag its one name and meaning. */
-async function readFlags(name: CommandName, command: Command, argv: readonly string[]): Promise<ParsedArguments> {
+export async function readFlags(
+  name: CommandName,
+  command: Command,
+  argv: readonly string[],
+): Promise<ParsedArguments> {
   const files = takesOneScenario(command) ? await findCompanionConfigFiles(argv.slice(1)) : [];
   const parsed = await parseArguments(name, command, argv.toSpliced(2, files.length));
   const { flags, known, problems, argv: parsedArgv } = parsed;

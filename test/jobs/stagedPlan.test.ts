@@ -9,7 +9,8 @@ import { answerService, findServiceCaveats, planService } from "../../src/web/en
 import { displayAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
 import { SERVICE_FIELDS } from "../../src/web/forms/jobFields.js";
 import { runHasim } from "../cli/runCli.js";
-import { QUESTIONS, RECOVERY_QUESTIONS, sampleQuestions, toScenario } from "../planner/properties/ordinaryQuestions.js";
+import { readPlanCommand } from "../corpus/answerPlan.js";
+import { samplePlanCommands } from "../corpus/systems.js";
 import { selectCount } from "../releaseRun.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
@@ -21,12 +22,12 @@ const toRequest = (scenario: object) => ({
   catalog: shippedCatalog,
 });
 
-function expectSameScreen(scenario: object) {
-  const brief = summarizePlanJob(toRequest(scenario));
+function expectSameScreen(request) {
+  const brief = summarizePlanJob(request);
   const parts = [false, true].map((markdown) => [
     ...renderStagedAnswer(stagePlanAnswer(brief), { ...detectTerminalStyle(), markdown }),
   ]);
-  const { result, areTargetsMet } = planJob({ kind: "plan", scenario: toRequest(scenario) });
+  const { result, areTargetsMet } = planJob({ kind: "plan", scenario: request });
   for (const [i, markdown] of [false, true].entries())
     expect(parts[i].join("")).toBe(formatPlanAnswer(result, { ...detectTerminalStyle(), markdown }));
   expect(brief.areTargetsMet).toBe(areTargetsMet);
@@ -40,19 +41,19 @@ const PAIR = { architectures: ["single", "active-passive"], maxNodes: 2 };
 
 describe("the screen from a plan's summary is that from its whole result", () => {
   it("for a small question", { tags: ["deep", "rotating"] }, () => {
-    expectSameScreen({ state: "stateless", needs: { objectives: { rto: { node: "2m" } }, constraints: PAIR } });
+    expectSameScreen(
+      toRequest({ state: "stateless", needs: { objectives: { rto: { node: "2m" } }, constraints: PAIR } }),
+    );
   });
 
-  // The test of ordinary questions plans the same ones, so the two share the results of their tasks.
-  const generated = [QUESTIONS, RECOVERY_QUESTIONS].flatMap((grid) =>
-    sampleQuestions(selectCount(4, 40), "ordinary", grid),
-  );
-  it.each(generated)("for %j", { tags: ["deep", "rotating"] }, (question) => {
-    expectSameScreen(toScenario(question));
+  it.each(samplePlanCommands(selectCount(8, 80)))("for %s", { tags: ["deep", "rotating"] }, async (command) => {
+    expectSameScreen(await readPlanCommand(command));
   });
 
   it("with a row that covers the site, and an assumed size of data", { tags: ["deep", "rotating"] }, () => {
-    const { notCovered, recommendation } = expectSameScreen({ needs: { objectives: { rto: "4h", rpo: "1h" } } });
+    const { notCovered, recommendation } = expectSameScreen(
+      toRequest({ needs: { objectives: { rto: "4h", rpo: "1h" } } }),
+    );
     expect(notCovered[0].design).toBeDefined();
     expect(recommendation.disasterRecovery.dataSizeBreakEvens).not.toHaveLength(0);
   });
@@ -66,7 +67,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
       constraints: { architectures: ["active-active"] },
       budget: "$40k/y",
     };
-    expect(expectSameScreen({ state: "stateless", needs }).recommendation.growing).toBeTruthy();
+    expect(expectSameScreen(toRequest({ state: "stateless", needs })).recommendation.growing).toBeTruthy();
   });
 
   it("on the page", { tags: ["deep", "rotating"] }, () => {

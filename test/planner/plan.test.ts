@@ -1,7 +1,6 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { plan } from "../../src/api/libraryCommands.js";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
-import { selectCount } from "../releaseRun.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import { computeAfresh } from "../taskCache.js";
 import { cachedPlan, chooseCandidate, createPlan, describeRecommendation, freshPlan } from "./planHelpers.js";
@@ -171,8 +170,8 @@ describe("candidates", () => {
   });
 
   test("a scenario's own repair times leave no contract to choose", () => {
-    const result = cachedPlan("repair: 8h\ncrews: 1\nneeds: {}");
-    expect(new Set(result.candidates.map(({ repairContract }) => repairContract))).toEqual(new Set([null]));
+    const { candidates } = listExportedCandidates("repair: 8h\ncrews: 1\nneeds: {}", { environment: "none" });
+    expect(new Set(candidates.map(({ repairContract }) => repairContract))).toEqual(new Set([null]));
   });
 
   test("considers active-active for a stateful service only if the constraints name it", {
@@ -236,29 +235,21 @@ describe("the interface", () => {
   });
 });
 
-describe("properties", () => {
-  // Own repair times and one failure mode: four candidates, each quick to solve.
-  const small = "repair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\n";
-  const planFor = (rto: string, perHour: number) =>
-    cachedPlan(`${small}needs: {objectives: {rto: ${rto}}, downtimeCost: $${perHour}/h}`);
-  const totalCost = (result: ReturnType<typeof cachedPlan>) =>
-    result.candidates.find(({ id }) => id === result.recommendation?.candidate.id)?.total.mean ??
-    Number.POSITIVE_INFINITY;
-  const unavailability = (result: ReturnType<typeof cachedPlan>) =>
-    result.candidates.find(({ id }) => id === result.recommendation?.candidate.id)?.unavailability.mean ?? 0;
-
-  test("a longer RTO never raises the recommended cost", { tags: ["deep", "rotating"] }, () => {
-    const totals = ["40s", "2min", "12h", "48h"].map((rto) => totalCost(planFor(rto, 50)));
-    for (const [i, total] of totals.entries()) expect(total).toBeLessThanOrEqual(totals[Math.max(0, i - 1)] ?? 0);
+describe("a question with a second site gets an answer", { tags: ["deep", "rotating"] }, () => {
+  test("that says that it covers the loss of a site", () => {
+    const objectives = { rto: "4h", rpo: "15min", availability: "99.9%" };
+    const result = plan({ needs: { objectives, sites: { max: 2 } } });
+    expect(result.hazards.join()).toContain("cover the loss of a site");
+    const chosen = result.candidates.find(({ id }) => id === result.recommendation.candidate.id);
+    expect(result.candidates.filter(({ unclear, total }) => unclear && total.mean < chosen.total.mean)).toEqual([]);
+    expect(result.recommendation.disasterRecovery).toMatchObject({ strategy: "pilot-light", isRequired: true });
   });
 
-  test("a higher downtime cost never raises the recommended downtime", { tags: ["deep", "rotating"] }, () => {
-    const bare = (perHour: number) =>
-      cachedPlan(`${small}state: stateless\nneeds: {objectives: {availability: 99%}, downtimeCost: $${perHour}/h}`);
-    const price = fc.integer({ min: 0, max: 100_000 });
-    fc.assert(
-      fc.property(price, price, (a, b) => unavailability(bare(Math.max(a, b))) <= unavailability(bare(Math.min(a, b)))),
-      { seed: 1, numRuns: selectCount(2, 4) },
-    );
+  test("or a relaxation, if no design meets the targets for a region", () => {
+    const { obstacle } = plan({ needs: { objectives: { rto: { region: "60s" }, rpo: { region: "0s" } } } });
+
+    expect(obstacle.relaxations).toMatchObject([
+      { objective: "rto", to: expect.stringContaining("2-sites-synchronous") },
+    ]);
   });
 });

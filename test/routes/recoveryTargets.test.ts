@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatJudgedDuration } from "../../src/input/units/duration.js";
 import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { choosePlan } from "../corpus/answerPlan.js";
 import { selectCount } from "../releaseRun.js";
 
 skipVariedDefaults();
@@ -71,12 +72,12 @@ it.each(systems)("%j with an MTBF of %s, an RTO of %s and an RPO of %s", async (
 });
 
 it("the times that a plan prints get the same plan", async () => {
-  const plan = (rto) => ask(`plan --survive site --rpo 5m --data-size 4TB --rto ${rto}`);
+  const plan = (rto) => choosePlan(`plan --survive site --rpo 5m --data-size 4TB --rto ${rto}`);
   const first = await plan("node=1m,site=4h");
   const print = (cause) =>
     formatJudgedDuration(first.failureTable.find((row) => row.cause === cause).recoveryTime).replace(" ", "");
   const again = await plan(`node=${print("node")},site=${print("site")}`);
-  expect(again.recommendation.candidate.id).toBe(first.recommendation.candidate.id);
+  expect(again.outcome.chosen.candidate.id).toBe(first.outcome.chosen.candidate.id);
 });
 
 it("a plan accepts a single server for a share of years, as a run does", async () => {

@@ -108,7 +108,7 @@ async function ask(args, files = {}, folder = undefined) {
 const ESTIMATE_ERROR = 0.3;
 
 /** Returns by how much a route's downtime may be off: its 95% interval doubled, which is four standard errors. */
-function getTolerance({ downtimePerYear, intervals, causes }, scope, isEstimate) {
+export function getTolerance({ downtimePerYear, intervals, causes }, scope, isEstimate) {
   const { low, high } = intervals[scope];
   const partitions = scope === "cluster" ? undefined : causes.find(({ cause }) => cause === "partition");
   const estimated = (isEstimate ? downtimePerYear.cluster : 0) + (partitions?.downtimePerYear ?? 0);

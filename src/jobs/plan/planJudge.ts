@@ -8,6 +8,7 @@ import { conservativeTotalCost } from "../../planner/judgment/assessCandidate.js
 import type { PlanRequest } from "../../planner/request/planRequest.js";
 import { buildPlanProblem, resolvePlanRequest } from "../../planner/search/planProblem.js";
 import { describeCandidateInputs, recommendRetargeted } from "../../planner/search/retarget.js";
+import type { SearchOutcome } from "../../planner/summarizePlan.js";
 import type { WinningDesign } from "../../results/planResultSchema.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 
@@ -39,15 +40,31 @@ export type PlanJudge = (changes: ScenarioOverrides) => JudgedDesign | null;
 /** Each price list has its own candidates, and a caller may try any number of them. */
 const MAX_KEPT_PROBLEMS = 16;
 
-/** Creates a judge that solves each model once, when an answer first depends on it. */
-export function createPlanJudge(request: PlanRequest, cache: DesignCache): PlanJudge {
+/**
+ * Creates a function that searches one request again under other targets and prices, as `planJob` would. It builds each
+ * candidate once, and solves each model when an outcome first depends on it.
+ */
+export function createPlanSearch(
+  request: PlanRequest,
+  cache: DesignCache,
+): (changes: ScenarioOverrides) => SearchOutcome {
   const problems = new BoundedCache<ReturnType<typeof buildPlanProblem>>(MAX_KEPT_PROBLEMS);
   return (changes) => {
     const context = unwrapOrThrowInputError(
       resolvePlanRequest({ ...request, overrides: { ...request.overrides, ...changes } }),
     );
-    const problem = getOrCompute(problems, describeCandidateInputs(context), () => buildPlanProblem(context, cache));
-    const { chosen, requirements } = recommendRetargeted(unwrapOrThrowInputError(problem), context);
+    const problem = unwrapOrThrowInputError(
+      getOrCompute(problems, describeCandidateInputs(context), () => buildPlanProblem(context, cache)),
+    );
+    return { ...problem, context, ...recommendRetargeted(problem, context) };
+  };
+}
+
+/** Creates a judge that solves each model once, when an answer first depends on it. */
+export function createPlanJudge(request: PlanRequest, cache: DesignCache): PlanJudge {
+  const search = createPlanSearch(request, cache);
+  return (changes) => {
+    const { context, chosen, requirements } = search(changes);
     if (!chosen) return null;
     return {
       ...toWinningDesign(chosen.candidate, requirements),

@@ -14,11 +14,12 @@ import type { PlanProblem } from "./planProblem.js";
 export function recommendRetargeted(
   { context, current, space }: PlanProblem,
   changed: Pick<ParsedPlanRequest, "base" | "needs">,
-): ReturnType<typeof recommend> {
+): ReturnType<typeof recommend> & Pick<PlanProblem, "space"> {
   const retargeted = { ...context, base: changed.base, needs: changed.needs };
   const sized = generateCandidates(context, retargeted).candidates;
   const candidates = current ? addCurrentDeploymentCandidates(sized, current) : sized;
-  return recommend({ ...space, candidates }, extractPlanRequirements(retargeted));
+  const resized = { ...space, candidates };
+  return { ...recommend(resized, extractPlanRequirements(retargeted)), space: resized };
 }
 
 /**

@@ -4,8 +4,11 @@ import { expect, it } from "vitest";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { getPlatform, PLATFORM_REGISTRY } from "../../../src/platforms/registry.js";
 import { listInfrastructureItems } from "../../../src/study/cost/annualCost.js";
-import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { choosePlan } from "../../corpus/answerPlan.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
+
+skipVariedDefaults();
 
 async function ask(command, files = {}) {
   const { code, stdout, stderr } = await runHasim(`${command} --json`.split(" "), files);
@@ -141,14 +144,11 @@ it.each(Object.keys(PLATFORM_REGISTRY).filter((name) => getPlatform(name).runs.l
     const data = runs.includes("sharesLoad") && !writtenEverywhere ? "--state stateless" : "--rpo 20m";
     // A plan considers Cassandra only if fencing is waived, and its default level confirms no RPO.
     const settings = name === "cassandra" ? " --platform cassandra --set consistency=quorum --waive fencing" : "";
-    const folder = createTempFolder();
-    const planned = await runHasim(
-      `plan --platforms ${name} --rto 30m,storage=any ${data}${settings} --out plan.yaml`.split(" "),
-      {},
-      folder,
+    const { assessment, scenario } = await choosePlan(
+      `plan --platforms ${name} --rto 30m,storage=any ${data}${settings}`,
     );
-    expect(planned.code, planned.stdout + planned.stderr).toBe(0);
-    const { code, stdout } = await runHasim(["run", "plan.yaml", "--json"], {}, folder);
+    expect(assessment.targets.filter(({ verdict }) => verdict !== "met")).toEqual([]);
+    const { code, stdout } = await runHasim(["run", "plan.yaml", "--json"], { "plan.yaml": JSON.stringify(scenario) });
     expect([
       code,
       listCodes(JSON.parse(stdout)).filter((warning) =>

@@ -5,11 +5,14 @@ import { expect, it } from "vitest";
 import { planSiteRecovery } from "../../../src/index.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../../src/study/siteLoss/summarizeRecovery.js";
-import { runHasim } from "../../cli/runCli.js";
+import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { choosePlan } from "../../corpus/answerPlan.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { assessLoss } from "../../study/siteLoss/siteLossHelpers.js";
 
 import { planSite } from "./recoveryHelpers.js";
+
+skipVariedDefaults();
 
 const RPOS = ["1m", "1h", "7h", "24h", "30h", "9d"];
 const RTOS = ["4h", "12h", "2d", "14d"];
@@ -74,7 +77,7 @@ const askAsInventory = async (question) =>
     ),
   );
 
-it("one server gets the same recovery as flags, as a stack and as an inventory", async () => {
+it("one server gets the same recovery as flags, as a stack and as an inventory", { tags: "rotating" }, async () => {
   await fc.assert(
     fc.asyncProperty(questions, async (question) => {
       const expected = askAsFlags(question);
@@ -88,7 +91,7 @@ it("one server gets the same recovery as flags, as a stack and as an inventory",
   );
 });
 
-it.each([askAsFlags, askAsInventory])("a laxer target never costs more: %o", async (ask) => {
+it.each([askAsFlags, askAsInventory])("a laxer target never costs more: %o", { tags: "rotating" }, async (ask) => {
   await fc.assert(
     fc.asyncProperty(questions, fc.constantFrom("rto", "rpo"), async (question, target) => {
       const findCost = async (asked) => (await ask(asked))?.cost ?? Number.POSITIVE_INFINITY;
@@ -132,9 +135,9 @@ it.each([
 });
 
 it("a waived backup is neither billed nor restored", async () => {
-  const { recommendation } = await ask("plan --rto 7d --waive backup");
-  expect(recommendation.purchases.filter(({ what }) => what.startsWith("backup"))).toEqual([]);
-  expect(assessLoss(recommendation.scenario).dataLoss).toBeNull();
+  const { purchases, scenario } = await choosePlan("plan --rto 7d --waive backup");
+  expect(purchases.filter(({ what }) => what.startsWith("backup"))).toEqual([]);
+  expect(assessLoss(scenario).dataLoss).toBeNull();
 });
 
 it("bills only the owned hosts that the recovery needs", async () => {
@@ -153,8 +156,9 @@ it("bills only the owned hosts that the recovery needs", async () => {
 it.each(["--rto 4d --rpo 1h", "--rto 4d --rpo 2d", "--survive site --rto 4d"])(
   "a waived backup is still bought if %s needs it",
   async (targets) => {
-    const [usual, waived] = [await ask(`plan ${targets}`), await ask(`plan ${targets} --waive backup`)];
-    expect(waived.recommendation.purchases).toEqual(usual.recommendation.purchases);
+    const [usual, waived] = [await choosePlan(`plan ${targets}`), await choosePlan(`plan ${targets} --waive backup`)];
+    expect(usual.purchases).toContainEqual(expect.objectContaining({ what: "backupStorage" }));
+    expect(waived.purchases).toEqual(usual.purchases);
   },
 );
 

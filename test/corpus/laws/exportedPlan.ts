@@ -1,0 +1,77 @@
+import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
+import { groupBy, minBy, sumBy } from "../../../src/kernel/collections.js";
+import { SHARED_SITE_PURCHASES } from "../../../src/study/cost/siteCosts.js";
+import { getTolerance } from "../../routes/routes.js";
+import { type Answer, runCommand } from "../answerSystem.js";
+import { isClusterPlan } from "../questions.js";
+import { checkEach, type Law, type Violation } from "./law.js";
+
+const FILE = "exported.yaml";
+/** The times of recovery are solved, so only the downtime gets a wider interval. */
+const RUN = `run ${FILE} --precision 25%`;
+
+const readExport = ({ question, result }: Answer) =>
+  isClusterPlan(question) ? result.scenario : result.recommendation?.scenario;
+
+/** Designs that differ only in their repair contract get the same name. */
+function nameDesign({ question, result }: Answer): string {
+  if (!isClusterPlan(question)) return `${question.subject} ${result.recommendation.changes}`;
+  const { id, repairContract } = result.outcome.chosen.candidate;
+  return `${question.subject} ${id.replace(repairContract, "")}`;
+}
+
+const sumRtos = ({ question: { targets } }: Answer): number =>
+  targets.rto ?? (targets.serverRto ?? Number.MAX_VALUE) + (targets.siteRto ?? 0);
+
+/** Returns what the plan's copies of the exported cluster cost. They share what is bought for a site. */
+function sumCopies({ cost, assessment }, copies: number): number {
+  if (copies === 1) return assessment.infrastructureCost;
+  const forSites = cost.lines.filter(({ what }) => SHARED_SITE_PURCHASES.some((name) => what.endsWith(name)));
+  const shared = sumBy(forSites, ({ perYear }) => perYear);
+  return shared + copies * (cost.infrastructure - shared);
+}
+
+/** Two solutions of one quantile, which may differ in their resolution. */
+const TIME_ERROR = 1.05;
+
+/** Lists the causes that take longer or lose more in the run. Without an RTO, a run only samples their times. */
+function listWorseCauses(planned, simulated): string[] {
+  return planned
+    .filter(({ rto }) => rto)
+    .flatMap((row) => {
+      const other = simulated.find(({ cause }) => cause === row.cause);
+      return ["recoveryTime", "dataLoss"]
+        .filter((key) => other && row[key] !== null && !(other[key] !== null && other[key] <= TIME_ERROR * row[key]))
+        .map((key) => `The ${key} of the cause ${row.cause} is ${row[key]} in the plan, and ${other[key]} in the run.`);
+    });
+}
+
+async function runExport(plan: Answer): Promise<Violation[]> {
+  const { result: run } = await runCommand(RUN, { [FILE]: JSON.stringify(readExport(plan)) });
+  const { assessment, outcome, failureTable = [] } = plan.result;
+  const { scope } = assessment;
+  const cost = sumCopies(run, outcome?.chosen.candidate.copies ?? 1);
+  const [planned, simulated] = [assessment, run.assessment].map(({ downtimePerYear }) => downtimePerYear[scope]);
+  const tolerance = getTolerance(assessment, scope, true) + getTolerance(run.assessment, scope, false);
+  const missed = run.assessment.targets.filter(({ verdict }) => verdict === "missed");
+  return flattenAndDropFalsy(
+    missed.map(({ name }) => `The plan meets ${name}, and the run misses it.`),
+    listWorseCauses(failureTable, run.failureTable ?? []),
+    !(Math.abs(cost - assessment.infrastructureCost) < 1) &&
+      `The plan costs ${assessment.infrastructureCost} a year, and the run ${cost}.`,
+    !(Math.abs(planned - simulated) <= tolerance) &&
+      `The plan is down for ${planned}s a year, and the run for ${simulated}s.`,
+  ).map((problem) => ({ problem, commands: [`${plan.command} --out ${FILE}`, RUN] }));
+}
+
+/**
+ * The scenario that a plan exports misses no target in `run`, and has the plan's cost, downtime and recoveries there. Each
+ * design is run once, with the shortest RTO that it is recommended for.
+ */
+export const checkExportedPlan: Law = ({ answers }) => {
+  const plans = answers.filter((answer) => answer.isMet && readExport(answer));
+  return checkEach(
+    [...groupBy(plans, nameDesign).values()].map((group) => minBy(group, sumRtos)),
+    runExport,
+  );
+};

@@ -1,0 +1,23 @@
+import { checkBillTotal } from "./billTotal.js";
+import { checkDowntimePrice } from "./downtimePrice.js";
+import { checkExportedPlan } from "./exportedPlan.js";
+import type { Law } from "./law.js";
+import { checkLaxerTarget } from "./laxerTarget.js";
+import { checkRelaxations, checkSeed, checkSharedSearch, checkTicks } from "./planScreen.js";
+import { checkContainedDesigns, checkDeadServer, checkIdleStandbys, checkSiteLoss } from "./recovery.js";
+
+/** The laws that every system of the corpus is held to, by what they say. */
+export const LAWS: Readonly<Record<string, Law>> = {
+  "a laxer target never costs more": checkLaxerTarget,
+  "a total is the sum of its bill": checkBillTotal,
+  "run confirms an exported plan": checkExportedPlan,
+  "a higher price of downtime never buys more downtime": checkDowntimePrice,
+  "the shared search chooses what the command does": checkSharedSearch,
+  "what a plan says to relax works": checkRelaxations,
+  "another seed gets the same plan": checkSeed,
+  "run confirms each tick in a plan's table": checkTicks,
+  "a drill confirms the time for a dead server": checkDeadServer,
+  "a drill confirms the time and the loss for a lost site": checkSiteLoss,
+  "a dead server can use the place of recovery": checkIdleStandbys,
+  "a design costs no less than one that it contains": checkContainedDesigns,
+};
