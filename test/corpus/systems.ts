@@ -46,7 +46,7 @@ const planLocally = (work: string, prices = ["", perHour(5000)]): Series => ({
     ...cross({ unavailability: [0.001, 0.0001] }),
   ],
   prices,
-  edges: { rto: 4, rpo: 2, unavailability: 2 },
+  edges: { rto: 5, rpo: 3, unavailability: 3 },
 });
 
 /** Plans for a failed server and a lost site. */
@@ -81,7 +81,7 @@ const WEB = "--demand 3800/s --capacity-per-node 600/s";
 const ESTATE = "plan scenarios/recovery/vms.csv";
 const TIERS = "--tiers scenarios/recovery/tiers.csv";
 
-/** `npm test` asks the first question about each system. */
+/** `npm test` asks the first question about each system, so a quick one comes first. */
 export const SYSTEMS: readonly System[] = [
   {
     name: "one-server",
@@ -105,6 +105,10 @@ export const SYSTEMS: readonly System[] = [
     series: [
       ...simulate("--arch n+1 --nodes 6", { rto: 2, unavailability: 1 }),
       compare("--arch active-active,active-passive,n+1 --nodes 6"),
+      {
+        subject: "compare scenarios/five-services-one-spare.yaml scenarios/one-server.yaml --services 7",
+        targets: [{}],
+      },
       planLocally("--set 'needs.services=[{count: 5}]'"),
     ],
   },
@@ -132,6 +136,8 @@ export const SYSTEMS: readonly System[] = [
       ...simulate("--arch active-passive --standby cold --storage san --witness disk --fencing success=95%", {
         rto: 3,
       }),
+      ...vary("drill", [`${FILES}/two-faults.yaml`]),
+      ...vary("run --arch active-passive", ["--survive site", "--set 'volume={kind: san, detach: 20s, attach: 10s}'"]),
       compare("--arch single,backup-and-restore,active-passive,quorum", ""),
       planLocally("--license '$350/core/y,cores=16' --server-price '$22k'"),
     ],
@@ -139,9 +145,9 @@ export const SYSTEMS: readonly System[] = [
   {
     name: "stretched-pair",
     series: [
+      ...vary("plan", ["--max-sites 2", "--max-sites 3"], cross({ rto: [4 * HOUR, MINUTE], rpo: [15 * MINUTE, 0] })),
       ...simulate("--arch active-passive --sites 2 --witness cloud --set replication.mode=sync --partitions 1/y,10m"),
       planForSite("--data-size 3TB"),
-      ...vary("plan", ["--max-sites 2", "--max-sites 3"], cross({ rto: [4 * HOUR, MINUTE], rpo: [15 * MINUTE, 0] })),
     ],
   },
   {
@@ -165,7 +171,9 @@ export const SYSTEMS: readonly System[] = [
   {
     name: "dynamic-quorum",
     series: [
-      ...simulate("--arch n+m --nodes 4 --spares 2 --zones 2 --quorum dynamic --witness cloud --mtbf 90d --mttr 5d"),
+      ...simulate(
+        "--arch n+m --nodes 4 --spares 2 --zones 2 --quorum dynamic --witness cloud --mtbf 90d --mttr 5d",
+      ).reverse(),
       ...vary("run --arch active-passive --nodes 5 --mtbf 30d --mttr 5d --partitions 6/y,1h", [
         "--quorum dynamic",
         "--quorum majority --clients majority",
@@ -196,9 +204,12 @@ export const SYSTEMS: readonly System[] = [
       planForSite("--platforms sql-server --distances 400km", [""]),
     ],
   },
-  { name: "etcd", series: simulate("--platform etcd --nodes 4 --zones 2 --partitions 2/y,10m") },
-  { name: "sentinel", series: simulate("--platform sentinel --stalls 40s/month") },
-  { name: "kubernetes", series: simulate("--platform kubernetes --nodes 3") },
+  { name: "etcd", series: simulate("--platform etcd --nodes 4 --zones 2 --partitions 2/y,10m").reverse() },
+  { name: "sentinel", series: simulate("--platform sentinel --stalls 40s/month").reverse() },
+  {
+    name: "cassandra",
+    series: simulate("--platform cassandra --nodes 5 --set replicationFactor=4 --set consistency=quorum"),
+  },
   {
     name: "managed-database",
     series: [...simulate("--platform rds --zones 2"), planForSite("--prices cloud --data-size 100GB")],
@@ -236,6 +247,11 @@ export const SYSTEMS: readonly System[] = [
   {
     name: "two-regions",
     series: [
+      ...vary(
+        "run --prices cloud --survive region --recovery-strategy",
+        ["restore --arch single", "pilot-light --arch single"],
+        [{ rto: DAY }],
+      ),
       ...simulate("--arch warm-standby --nodes 4 --regions 2 --prices cloud"),
       compare("--arch pilot-light,hot-standby --prices cloud"),
     ],
@@ -274,6 +290,7 @@ export const SYSTEMS: readonly System[] = [
   {
     name: "load",
     series: [
+      ...vary("capacity --demand 2500/s --capacity-per-node 1000/s", ["--max-utilization 100% --spares 0"]),
       {
         subject: "capacity --demand 2000/s --capacity-per-node 1000/s",
         targets: cross({ unavailability: [0.01, 0.0001] }),
@@ -284,7 +301,6 @@ export const SYSTEMS: readonly System[] = [
         "capacity --demand 2500/s --capacity-per-node 1000/s",
         [
           "--max-utilization 100%",
-          "--max-utilization 100% --spares 0",
           "--max-utilization 60% --prices cloud",
           "--minimum 75%",
           "--spares 2",
@@ -364,6 +380,7 @@ export const SYSTEMS: readonly System[] = [
   {
     name: "tiers",
     series: [
+      { subject: `plan ${VMS} ${QUOTES}`, targets: [{ rto: 15 * MINUTE }], prices: ["", perHour(9000)] },
       { subject: `${ESTATE} ${TIERS}`, targets: [{}], prices: ["", QUOTES] },
       ...vary(`${ESTATE} ${TIERS}`, [
         "--restores scenarios/recovery/restores.csv",
@@ -371,6 +388,7 @@ export const SYSTEMS: readonly System[] = [
         "--recovery-place second-site --growth 10%",
         "--link 100Mbit/s --daily-change 10%",
         "--survive site,ransomware",
+        "--prices cloud",
       ]),
       {
         subject: "plan scenarios/inventory/office.csv --survive site",
@@ -378,7 +396,6 @@ export const SYSTEMS: readonly System[] = [
         prices: ["", perHour(9000)],
         edges: { rto: 3, rpo: 2 },
       },
-      { subject: `plan ${VMS} ${QUOTES}`, targets: cross({ rto: [15 * MINUTE] }), prices: ["", perHour(9000)] },
       {
         subject: `plan ${VMS} ${QUOTES} --survive site`,
         targets: cross({ serverRto: [15 * MINUTE], siteRto: [2 * DAY, 4 * HOUR], budget: [undefined, 100_000] }),

@@ -12,7 +12,7 @@ const FEW =
 const needs = (...fields: string[]) => `needs: {${[...fields, FEW].join(", ")}}`;
 
 describe("the recommendations of the essay", () => {
-  test("an RTO of 48 h gets backup and restore", () => {
+  test("an RTO of 48 h gets backup and restore", { tags: "deep" }, () => {
     const result = cachedPlan(needs("objectives: {rto: 48h}"));
     expect(describeRecommendation(result)).toBe("dr: backup-and-restore of 1");
     expect(result.candidates.find(({ architecture }) => architecture === "single")?.why[0]).toContain(
@@ -184,7 +184,7 @@ describe("candidates", () => {
     expect(cachedPlan("needs: {}").candidates.map(({ architecture }) => architecture)).not.toContain("active-active");
   });
 
-  test("no candidate on the Pareto front is dominated in cost and downtime", () => {
+  test("no candidate on the Pareto front is dominated in cost and downtime", { tags: "deep" }, () => {
     const { candidates, pareto } = cachedPlan("needs: {}");
     const front = candidates.filter(({ id }) => pareto.includes(id));
     for (const one of front) {
@@ -227,7 +227,7 @@ describe("the interface", () => {
     expect(flagged).toMatchObject({ problems: [{ file: "--rto" }] });
   });
 
-  test("the text starts with the recommendation", () => {
+  test("the text starts with the recommendation", { tags: "deep" }, () => {
     const [first] = formatPlanDetails(cachedPlan(needs("objectives: {rto: 48h}")), { color: false, width: 120 }).split(
       "\n",
     );

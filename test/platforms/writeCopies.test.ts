@@ -23,6 +23,9 @@ it.each([
   ["kafka", { replicationFactor: 1, minInSyncReplicas: 2, version: 4 }, 3, 3],
   ["kafka", { offsetsReplicationFactor: 3 }, 2, 3],
   ["cassandra", { consistency: "all" }, 6, 6],
+  ["cassandra", { consistency: "quorum", replicationFactor: 2 }, 2, 2],
+  ["cassandra", { consistency: "quorum", replicationFactor: 3 }, 3, 2],
+  ["cassandra", { consistency: "quorum", replicationFactor: 4 }, 4, 3],
 ] as const)("%s with %j on %i nodes needs %i", (name, given, nodes, needed) => {
   expect(countNeeded(name, given, nodes)).toBe(needed);
 });

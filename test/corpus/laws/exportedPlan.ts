@@ -7,8 +7,8 @@ import { isClusterPlan } from "../questions.js";
 import { checkEach, type Law, type Violation } from "./law.js";
 
 const FILE = "exported.yaml";
-/** The times of recovery are solved, so only the downtime gets a wider interval. */
-const RUN = `run ${FILE} --precision 25%`;
+const PRECISION = 0.25;
+const RUN = `run ${FILE} --precision ${100 * PRECISION}%`;
 
 const readExport = ({ question, result }: Answer) =>
   isClusterPlan(question) ? result.scenario : result.recommendation?.scenario;
@@ -31,8 +31,8 @@ function sumCopies({ cost, assessment }, copies: number): number {
   return shared + copies * (cost.infrastructure - shared);
 }
 
-/** Two solutions of one quantile, which may differ in their resolution. */
-const TIME_ERROR = 1.05;
+/** A time is solved in both, perhaps at another resolution. A loss rests on the run's sample of incidents, and has its precision. */
+const ERRORS = { recoveryTime: 0.05, dataLoss: PRECISION };
 
 /** Lists the causes that take longer or lose more in the run. Without an RTO, a run only samples their times. */
 function listWorseCauses(planned, simulated): string[] {
@@ -40,8 +40,10 @@ function listWorseCauses(planned, simulated): string[] {
     .filter(({ rto }) => rto)
     .flatMap((row) => {
       const other = simulated.find(({ cause }) => cause === row.cause);
-      return ["recoveryTime", "dataLoss"]
-        .filter((key) => other && row[key] !== null && !(other[key] !== null && other[key] <= TIME_ERROR * row[key]))
+      return Object.keys(ERRORS)
+        .filter(
+          (key) => other && row[key] !== null && !(other[key] !== null && other[key] <= (1 + ERRORS[key]) * row[key]),
+        )
         .map((key) => `The ${key} of the cause ${row.cause} is ${row[key]} in the plan, and ${other[key]} in the run.`);
     });
 }
