@@ -2,10 +2,12 @@ import type { RunnerTask } from "vitest";
 import { MinimalReporter, type Reporter, type TestCase, type TestModule } from "vitest/node";
 import type { Prerequisite } from "./prerequisites.js";
 
-/** Returns false for a test that Vitest calls skipped only because it belongs to the other group, or to another part. */
+/** Returns false for a test that Vitest calls skipped only because it belongs to the other group or to another part, or because `-t` does not name it. */
 function isInThisRun(test: TestCase): boolean {
   const excludingFilter = test.tags.includes("deep") ? "!deep" : "deep";
-  return !test.project.globalConfig.tagsFilter?.includes(excludingFilter) && !test.meta().isInOtherPart;
+  const { tagsFilter, testNamePattern } = test.project.globalConfig;
+  if (testNamePattern && !testNamePattern.test(test.fullName.replaceAll(" > ", " "))) return false;
+  return !tagsFilter?.includes(excludingFilter) && !test.meta().isInOtherPart;
 }
 
 type SummaryArguments = Parameters<MinimalReporter["reportTestSummary"]>;
