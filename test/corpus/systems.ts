@@ -30,6 +30,11 @@ const simulate = (design: string, edges: Series["edges"] = { rto: 1 }): Series[]
   { subject: `drill ${design} --fault all`, targets: [{ rto: STRICT.rto, rpo: STRICT.rpo }] },
 ];
 
+const killProcess = (platform: string): Series => ({
+  subject: `drill --platform ${platform} --fault kill`,
+  targets: [{ rto: MINUTE }],
+});
+
 const compare = (designs: string, price = perHour(50_000)): Series => ({
   subject: `compare ${designs}`,
   targets: [{}, { rto: 2 * MINUTE, rpo: MINUTE }],
@@ -171,15 +176,13 @@ export const SYSTEMS: readonly System[] = [
   {
     name: "dynamic-quorum",
     series: [
-      ...simulate(
-        "--arch n+m --nodes 4 --spares 2 --zones 2 --quorum dynamic --witness cloud --mtbf 90d --mttr 5d",
-      ).reverse(),
+      ...vary("run --arch quorum --nodes 5 --mtbf 30d --mttr 5d", ["--quorum autopilot"]),
+      ...simulate("--arch n+m --nodes 4 --spares 2 --zones 2 --quorum dynamic --witness cloud --mtbf 90d --mttr 5d"),
       ...vary("run --arch active-passive --nodes 5 --mtbf 30d --mttr 5d --partitions 6/y,1h", [
         "--quorum dynamic",
         "--quorum majority --clients majority",
         "--set 'quorum={policy: votequorum, lastManStanding: true, waitForAll: true, autoTieBreaker: node-1}'",
       ]),
-      ...vary("run --arch quorum --nodes 5 --mtbf 30d --mttr 5d", ["--quorum autopilot"]),
     ],
   },
   {
@@ -204,8 +207,11 @@ export const SYSTEMS: readonly System[] = [
       planForSite("--platforms sql-server --distances 400km", [""]),
     ],
   },
-  { name: "etcd", series: simulate("--platform etcd --nodes 4 --zones 2 --partitions 2/y,10m").reverse() },
-  { name: "sentinel", series: simulate("--platform sentinel --stalls 40s/month").reverse() },
+  {
+    name: "etcd",
+    series: [killProcess("etcd"), ...simulate("--platform etcd --nodes 4 --zones 2 --partitions 2/y,10m")],
+  },
+  { name: "sentinel", series: [killProcess("sentinel"), ...simulate("--platform sentinel --stalls 40s/month")] },
   {
     name: "cassandra",
     series: simulate("--platform cassandra --nodes 5 --set replicationFactor=4 --set consistency=quorum"),
