@@ -1,5 +1,6 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { isMultiSiteArchitecture, runsSingleJob, servesFromAllSites } from "../../cluster/architectureTraits.js";
+import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../request/planRequest.js";
 import { countDomainsToSpreadOver, USUAL_SPREAD_DOMAIN_COUNT } from "./choices/nodePlacement.js";
@@ -7,6 +8,7 @@ import { isTwoSitePair } from "./designExclusionRules.js";
 import { estimateSpareNodeCount, type SpareNodeCountRange, type SpareSizingNodePool } from "./estimateSpareNodes.js";
 import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
 import { countNodesForLatency } from "./peakLoadLatency.js";
+import { findRequiredDataSafeguards } from "./safeguards/requiredSafeguards.js";
 import { countSurvivorsToPlanFor } from "./safeSizes.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 
@@ -37,7 +39,7 @@ export function listInitialNodeCounts(
     : Math.max(
         max,
         estimateSpareNodeCount(base, architecture, pool).max,
-        countStandbysForQuorum(underContract, architecture, pool),
+        getsQuorum(context, architecture) ? countStandbysForMajority(underContract, architecture, pool) : 0,
       );
   const forLatency = allNodesServeOneService(architecture, base)
     ? Math.max(minNodes, countNodesForLatency(context))
@@ -61,9 +63,12 @@ export function listInitialNodeCounts(
   ];
 }
 
-/** A service with data gets a quorum, so it stops without a majority although a standby is left. A witness is one of the voters. */
-function countStandbysForQuorum(scenario: Scenario, architecture: Architecture, pool: SpareSizingNodePool): number {
-  if (!architecture.standbysFollow || scenario.state !== "stateful") return 0;
+/** Whether the safeguards give a design with standbys a quorum. It then stops without a majority, although a standby is left. */
+const getsQuorum = (context: ParsedPlanRequest, { standbysFollow }: Architecture): boolean =>
+  standbysFollow === true && requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
+
+/** Estimates the standbys that keep a majority up. A witness is one of the voters. */
+function countStandbysForMajority(scenario: Scenario, architecture: Architecture, pool: SpareSizingNodePool): number {
   return estimateSpareNodeCount(scenario, architecture, { ...pool, needed: undefined }).likely - 1;
 }
 

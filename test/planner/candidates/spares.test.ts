@@ -20,8 +20,10 @@ const buildRequest = (text: string, availability: string) => ({
   overrides: { environment: "none", "objectives.availability": availability },
 });
 
-function maxNodes(architecture: string, availability: string): number {
-  const context = parsePlanRequest(buildRequest(`architecture: ${architecture}\n${FREQUENT_FAILURES}`, availability));
+function maxNodes(architecture: string, availability: string, more = ""): number {
+  const context = parsePlanRequest(
+    buildRequest(`architecture: ${architecture}\n${FREQUENT_FAILURES}${more}`, availability),
+  );
   if ("problems" in context) throw new Error(JSON.stringify(context.problems));
   const matching = generateCandidates(context).candidates.filter(
     (candidate) => candidate.architecture === architecture,
@@ -42,6 +44,9 @@ describe("the largest size that a plan considers", () => {
   ])("%s at %s: the size that the formula requires, plus one step", (architecture, availability, nodes) =>
     expect(maxNodes(architecture, availability)).toBe(nodes),
   );
+
+  it("keeps a majority if the safeguards add a quorum: 13 voters for 99%, of which one is the witness", () =>
+    expect(maxNodes("active-passive", "99%", "needs: {safeguards: {required: true}}")).toBe(12));
 
   it("is reported if nothing is feasible", { tags: "rotating" }, () => {
     const result = createPlan(
