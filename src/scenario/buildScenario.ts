@@ -23,7 +23,7 @@ import {
   withStorageKind,
 } from "./prices/priceLists.js";
 import { resolveRepairPrices, withoutCharge } from "./prices/repairPrices.js";
-import type { Scenario } from "./resolvedScenarioTypes.js";
+import type { Scenario, ServiceStackSpec } from "./resolvedScenarioTypes.js";
 import type { RawScenario } from "./schema.js";
 import {
   countTotalNodes,
@@ -43,6 +43,12 @@ export interface StackContext {
   readonly usesManagedServices: boolean;
 }
 
+/** Whether each cluster of a stack implies a cloud, by its repair contract or its platform, and there are no other machines. */
+function rentsAllMachines({ members, pools }: ServiceStackSpec): boolean {
+  const lists = members.flatMap(({ own }) => (own?.kind === "cluster" ? own.scenario.prices.name : []));
+  return !pools && lists.length > 0 && lists.every((name) => name === "cloud");
+}
+
 /** Builds the scenario of a validated document, filling in defaults. */
 export function buildScenario(
   raw: RawScenario,
@@ -60,9 +66,11 @@ export function buildScenario(
   const getContract = () => (contract ??= defaults.word("repairContract", `operations.repairContract.${list}`));
   const nodes = countTotalNodes(raw) ?? 1;
   const isStateful = (raw.state ?? defaults.rawValue("operations.state")) !== "stateless";
+  const resolvedStack = raw.stack && stack?.resolve(raw.stack);
+  const isRented = list === "cloud" || (resolvedStack !== undefined && rentsAllMachines(resolvedStack));
   const expansion = expandEnvironmentToSections(
     raw,
-    { nodes, isStateful, isRented: list === "cloud", usesManagedServices: stack?.usesManagedServices },
+    { nodes, isStateful, isRented, usesManagedServices: stack?.usesManagedServices },
     catalog,
   );
   const { scope, modeledOutages, simulatedCauses } = expansion.environment;
@@ -146,7 +154,7 @@ export function buildScenario(
     experiment: resolveChaosExperimentSpec(withDefaultSites(raw, spec.nodes), () =>
       resolveDefaultDetectionTime(raw, defaults),
     ),
-    stack: raw.stack && stack?.resolve(raw.stack),
+    stack: resolvedStack,
     expect: (raw.expect ?? []).map(resolveMetricExpectation),
     assumptions: [...defaults.assumptions, ...expansion.assumptions],
     general: {

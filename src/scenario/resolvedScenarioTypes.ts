@@ -148,8 +148,8 @@ export interface ClusterService {
    * True if its failure domains are the stack's, so that a domain with the same name fails for all services at once.
    */
   readonly sharesSites: boolean;
-  /** The same cluster with the network partitions of a typical environment. Absent if they cannot matter. */
-  readonly withPartitions?: Scenario | undefined;
+  /** The same cluster with the `simulatedCauses` of its environment, such as partitions. Absent if it has none. */
+  readonly inEnvironment?: Scenario | undefined;
   /** The index in `ServiceStackSpec.pools` of the pool on which its nodes take room. They fail independently of the hosts. */
   readonly pool?: number | undefined;
 }

@@ -8,7 +8,8 @@ import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenario
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
+import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 
 /** Hints for scenarios that have no design because they are meant for another command. */
 const OTHER_COMMAND_HINTS = {

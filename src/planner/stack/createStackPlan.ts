@@ -7,6 +7,7 @@ import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { createStackEstimator, readStackEstimate } from "../../study/stack/estimateStack.js";
 import { tabulateStackFailures } from "../../study/stack/stackFailureTable.js";
+import { addStackStandbys } from "../../study/stack/stackStandbys.js";
 import { warnOfUnusedInputs, withUncheckedTargets } from "../../study/unusedInputs/findUnusedInputs.js";
 import { listPracticesForProduction } from "../designs/environment/practicesForProduction.js";
 import { parseExportedScenario } from "../designs/exportScenario.js";
@@ -132,7 +133,7 @@ export function planStackChanges(
   const planned = evaluator.estimate(shown.changes)!;
   const document = variations.toDocument(shown.changes);
   // A variation keeps today's environment unless the scope counts it, but the wider scopes depend on the changes too.
-  const exported = parseExportedScenario(request, document);
+  const exported = addStackStandbys({ ...planned.query, scenario: parseExportedScenario(request, document) });
   const assessed = readStackEstimate({ ...planned.query, scenario: exported }, planned.estimate.diagram);
   // In the cluster scope, the user's own figures are taken as complete.
   const practices =

@@ -6,7 +6,8 @@ import { buildFromDocument, parseAndCompleteScenario, parseScenario } from "../.
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
 import type { Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize } from "../../study/cost/annualCost.js";
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
+import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listStackCosts } from "../../study/stack/stackCost.js";
 import { hasTargetForSiteLoss } from "../../study/stack/stackSiteLoss.js";
 import { FACILITY_DOMAIN_KINDS } from "../designs/choices/nodePlacement.js";

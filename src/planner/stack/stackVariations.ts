@@ -10,7 +10,8 @@ import {
   stackServiceSchema,
 } from "../../scenario/stack/stackSchema.js";
 import { createScenarioVocabulary } from "../../scenario/vocabulary.js";
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
+import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { applyStackPatches, changesDependencies, getServiceFields } from "./applyStackPatches.js";
 import { listEditedServices } from "./changeConflicts.js";

@@ -3,7 +3,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
 import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { buildStackClusterDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
 import { buildEstimatedDiagram } from "../../study/stack/estimateStack.js";
 import type { ImportedService } from "../model/importedService.js";
 import { isImportedWorkload } from "../scenario/pooledServices.js";

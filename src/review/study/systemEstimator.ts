@@ -9,7 +9,8 @@ import { parseScenario } from "../../scenario/parseScenario.js";
 import type { ClusterService, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize } from "../../study/cost/annualCost.js";
 import { withRoughPlatformTiming } from "../../study/platform/platformFaultTiming.js";
-import { buildStackClusterDesigns, type ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
+import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
+import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../../study/stack/estimateStack.js";
 import { buildPoolResults } from "../../study/stack/pools/poolResult.js";
 import { findSinglePointsOfFailure } from "../../study/stack/singlePointsOfFailure.js";
@@ -58,14 +59,14 @@ export type SystemEstimator = (system: EstimatedSystem) => SystemEstimate | { re
  */
 export function createSystemEstimator(catalog: PresetCatalog): SystemEstimator {
   const estimateStack = createStackEstimator();
-  const clusters = new Map<string, Pick<ClusterService, "scenario" | "withPartitions">>();
+  const clusters = new Map<string, Pick<ClusterService, "scenario" | "inEnvironment">>();
   /** Gives equal clusters of all systems the same scenario, so that each is simulated once. */
   function shareCluster(member: StackServiceSpec): StackServiceSpec {
     const { own } = member;
     if (own?.kind !== "cluster") return member;
     const shared = getOrCompute(clusters, own.definition, () => ({
       scenario: withRoughPlatformTiming(own.scenario),
-      withPartitions: own.withPartitions && withRoughPlatformTiming(own.withPartitions),
+      inEnvironment: own.inEnvironment && withRoughPlatformTiming(own.inEnvironment),
     }));
     return { ...member, own: { ...own, ...shared } };
   }

@@ -4,11 +4,18 @@ import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
+import { unique } from "../../kernel/collections.js";
 import { outlastsLostRack } from "../gpuJob/gpuServers.js";
 import { addDefaultZones, DEFAULT_REGION } from "../managed/defaultZones.js";
 import type { RawScenario } from "../schema.js";
+import { countTotalNodes } from "../semanticChecks.js";
 import type { RawStackService } from "../stack/stackSchema.js";
-import { findNeededServices, isPoolWorkload, serviceDefinesCluster } from "../stack/stackSpec.js";
+import {
+  extractServiceScenario,
+  findNeededServices,
+  isPoolWorkload,
+  serviceDefinesCluster,
+} from "../stack/stackSpec.js";
 import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./failureDomainPlacement.js";
 import { changeScope, type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./hostingEnvironment.js";
 import { scaleOutageRateAndDuration } from "./outageCalibration.js";
@@ -39,6 +46,10 @@ interface ClusterFacts {
   readonly usesManagedServices?: boolean | undefined;
 }
 
+/** Returns the environment that a scenario names, or else the one that its machines imply. */
+export const nameEnvironment = ({ environment }: RawScenario, isRented: boolean): HostingEnvironment["name"] =>
+  environment ?? (isRented ? "cloud" : "datacenter");
+
 /**
  * Expands `environment:`, `changes:` and `practices:`. Whatever the scenario describes itself replaces the preset of
  * the same kind.
@@ -48,7 +59,7 @@ export function expandEnvironmentToSections(
   facts: ClusterFacts,
   catalog: PresetCatalog,
 ): EnvironmentAsScenarioSections {
-  const name = raw.environment ?? (facts.isRented ? "cloud" : "datacenter");
+  const name = nameEnvironment(raw, facts.isRented);
   const scope = resolveScope(raw);
   const [modeled, other] = [createPresetDefaultsTracker(catalog), createPresetDefaultsTracker(catalog)];
   const getDefaults = (of: DowntimeScope) => (isWithinScope(of, scope) ? modeled : other);
@@ -58,7 +69,9 @@ export function expandEnvironmentToSections(
     const environment = { ...NO_HOSTING_ENVIRONMENT, scope, modeledOutages: releases };
     return { environment, sections: {}, assumptions: modeled.assumptions };
   }
-  const { kinds, enclosures, sections, simulatedCauses } = listAdditions(raw, facts, name);
+  const { kinds, enclosures } = listOutages(raw, facts, name);
+  // A stack has no nodes of its own, so it gets none of these. Its clusters do.
+  const { sections, simulatedCauses } = listSimulatedAdditions(raw, facts, name);
   const outages = [
     ...kinds.map((kind) => buildPresetEnvironmentOutage(kind, raw, getDefaults(getScopeOfCause(kind)))),
     ...enclosures.map((enclosure) => buildEnclosingDomainOutage(enclosure, getDefaults("infrastructure"))),
@@ -82,14 +95,18 @@ type Cluster = Pick<
   "architecture" | "state" | "sites" | "network" | "storage" | "replication" | "disruptions" | "platform"
 >;
 
-function listAdditions(raw: RawScenario, facts: ClusterFacts, name: EnvironmentNameExceptNone) {
+const listDescribedKinds = (...clusters: Cluster[]): string[] =>
+  clusters.flatMap(({ disruptions = [] }) => disruptions.map(({ kind }) => kind));
+
+/** Lists the environment's outages of the whole service. A stack has those that any of its needed services has. */
+function listOutages(raw: RawScenario, facts: ClusterFacts, name: EnvironmentNameExceptNone) {
   const { stack } = raw;
   const { design } = createArchitectureTraitsLookup(raw.architecture);
   const services = Object.values(stack?.services ?? {});
   const clusters: readonly Cluster[] = stack ? services.filter(serviceDefinesCluster) : [raw];
-  const described = [raw, ...clusters].flatMap(({ disruptions = [] }) => disruptions.map(({ kind }): string => kind));
-  const sites = stack ? listStackSites(raw, clusters, facts, name) : listClusterSites(raw, design, facts.nodes, name);
-  const placement = placeNodesInEnvironment(name, sites, described);
+  const described = listDescribedKinds(raw, ...clusters);
+  const layouts = stack ? listStackLayouts(raw, facts, name) : [listClusterSites(raw, design, facts.nodes, name)];
+  const placements = layouts.map((sites) => placeNodesInEnvironment(name, sites, described));
   const takesRequests = !runsSingleJob(design);
   const applies: Readonly<Record<TypicalOutageKind, boolean>> = {
     release: takesRequests && !raw.changes,
@@ -98,52 +115,68 @@ function listAdditions(raw: RawScenario, facts: ClusterFacts, name: EnvironmentN
     dependency:
       takesRequests && !facts.usesManagedServices && !services.some(({ availability }) => availability !== undefined),
     network:
-      !placement.isSpread &&
+      placements.some(({ isSpread }) => !isSpread) &&
       !clusters.some(({ network }) => network?.switch) &&
       !described.some((kind) => kind === "first-year" || kind === "router-failure"),
-    // The replica at a standby site does not keep the storage of the primary site running.
-    storage: design.secondSite
-      ? facts.isStateful && raw.storage === undefined
-      : clusters.some((cluster) => hasUndescribedStorage(cluster, facts.isStateful)),
+    storage: clusters.some((cluster) => hasUndescribedStorage(cluster, facts.isStateful)),
   };
-  const network = stack ? undefined : addTypicalPartitions(raw, facts);
-  const nested = stack ? undefined : placement.sites;
+  const enclosures = unique(placements.flatMap((placement) => placement.enclosures));
   return {
     kinds: TYPICAL_OUTAGE_KINDS.filter((kind) => applies[kind] && !described.includes(kind)),
-    enclosures: placement.enclosures.filter(({ kind }) => kind !== "rack" || !outlastsLostRack(raw, facts.nodes)),
+    enclosures: enclosures.filter(({ kind }) => kind !== "rack" || !outlastsLostRack(raw, facts.nodes)),
+  };
+}
+
+/** Returns the sites and partitions that an environment adds to one cluster. Their effect has to be simulated. */
+export function listSimulatedAdditions(
+  raw: RawScenario,
+  facts: Pick<ClusterFacts, "nodes" | "isStateful">,
+  name: EnvironmentNameExceptNone,
+): Pick<EnvironmentAsScenarioSections, "sections"> & Pick<HostingEnvironment, "simulatedCauses"> {
+  const { design } = createArchitectureTraitsLookup(raw.architecture);
+  const own = listClusterSites(raw, design, facts.nodes, name);
+  const { sites } = placeNodesInEnvironment(name, own, listDescribedKinds(raw));
+  const hasPartitions = facts.isStateful && isExposedToPartitions(raw, facts.nodes);
+  return {
     sections: {
-      ...(nested && { sites: [...nested] }),
-      ...(network && { network }),
+      ...(sites && { sites: [...sites] }),
+      ...(hasPartitions && { network: { ...raw.network, partitions: [{ kind: "one" }] } }),
     },
     simulatedCauses: [
-      ...(nested ? [name === "server-room" ? "room" : "zone"] : []),
-      ...(nested && !raw.sites && name === "cloud" ? ["region"] : []),
-      ...(network ? ["partition"] : []),
+      ...(sites ? [name === "server-room" ? "room" : "zone"] : []),
+      ...(sites && !raw.sites && name === "cloud" ? ["region"] : []),
+      ...(hasPartitions ? ["partition"] : []),
     ],
   };
 }
 
 /**
- * Lists a stack's failure domains: the shared ones, or else those of the service that has the most. Without shared ones,
- * a needed cluster or pool that is not placed is in one rack or zone, however widely the others are spread.
+ * Lists the failure domains that each needed cluster or pool of a stack serves from. Services that share `stack.sites`
+ * count as spread over them all, apart from a cluster that serves from only its primary site.
  */
-function listStackSites(
-  { stack }: RawScenario,
-  clusters: readonly Cluster[],
+function listStackLayouts(
+  raw: RawScenario,
   { usesManagedServices }: ClusterFacts,
   name: EnvironmentNameExceptNone,
-): readonly RawFailureDomain[] {
-  if (stack?.sites && usesManagedServices && name === "cloud") return addDefaultZones(stack.sites);
+): (readonly RawFailureDomain[])[] {
+  const { sites = [], services } = raw.stack!;
+  const needed = [...findNeededServices(raw.stack!)].flatMap((key) => services[key] ?? []);
+  const listOwnSites = (service: RawStackService): RawFailureDomain[] => {
+    const cluster = extractServiceScenario(raw, "", service);
+    const { design } = createArchitectureTraitsLookup(cluster.architecture);
+    return listClusterSites(cluster, design, countTotalNodes(cluster) ?? 1, name);
+  };
+  if (raw.stack!.sites && usesManagedServices && name === "cloud") return [addDefaultZones(sites)];
   // The default region of managed services says nothing about the building that one's own servers are in.
-  const shared = stack?.sites?.filter((site) => !usesManagedServices || site.name !== DEFAULT_REGION.name);
-  if (shared?.length) return shared;
-  const isUnplaced = (service: RawStackService | undefined): boolean =>
-    service !== undefined &&
-    (serviceDefinesCluster(service) || isPoolWorkload(service)) &&
-    !service.sites &&
-    !service.in;
-  if ([...findNeededServices(stack!)].some((name) => isUnplaced(stack!.services[name]))) return [];
-  return clusters.map(({ sites = [] }) => sites).reduce((max, sites) => (sites.length > max.length ? sites : max), []);
+  const shared = sites.filter((site) => !usesManagedServices || site.name !== DEFAULT_REGION.name);
+  if (shared.length === 0) {
+    const hosted = needed.filter((service) => serviceDefinesCluster(service) || isPoolWorkload(service));
+    return hosted.length > 0 ? hosted.map(listOwnSites) : [[]];
+  }
+  const isAlone = Object.keys(services).length === 1;
+  const standsApart = ({ architecture }: RawStackService) =>
+    isAlone || createArchitectureTraitsLookup(architecture).design.secondSite;
+  return [shared, ...needed.filter(serviceDefinesCluster).filter(standsApart).map(listOwnSites)];
 }
 
 /** Checks whether a cluster keeps its data on one volume or array that the scenario does not describe. */
@@ -151,7 +184,8 @@ function hasUndescribedStorage(cluster: Cluster, isStatefulByDefault: boolean): 
   const { design } = createArchitectureTraitsLookup(cluster.architecture);
   const isStateful = cluster.state === undefined ? isStatefulByDefault : cluster.state === "stateful";
   const hasReplicas = cluster.replication !== undefined || design.majorityDecides || isMultiSiteArchitecture(design);
-  return isStateful && !hasReplicas && cluster.storage === undefined;
+  // The replica at a standby site does not keep the storage of the primary site running.
+  return isStateful && (!hasReplicas || design.secondSite !== undefined) && cluster.storage === undefined;
 }
 
 /**
@@ -164,14 +198,4 @@ function isExposedToPartitions({ architecture, network, quorum, fencing }: RawSc
   if (nodes < 2 || isMultiSiteArchitecture(design) || design.placesPods || runsSingleJob(design)) return false;
   if (network?.partitions || network?.nic || (network?.racks?.length ?? 1) > 1) return false;
   return (nodes === 2 && design.failsOver === true) || (network ?? quorum ?? fencing) !== undefined;
-}
-
-/** Returns a cluster's `network:` with the partitions of a typical environment; undefined if they cannot matter. */
-export function addTypicalPartitions(
-  raw: RawScenario,
-  { nodes, isStateful }: Pick<ClusterFacts, "nodes" | "isStateful">,
-): RawScenario["network"] {
-  return isStateful && isExposedToPartitions(raw, nodes)
-    ? { ...raw.network, partitions: [{ kind: "one" }] }
-    : undefined;
 }

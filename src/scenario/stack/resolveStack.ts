@@ -9,7 +9,7 @@ import { range } from "../../kernel/collections.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
-import { addTypicalPartitions } from "../environment/expandIntoSections.js";
+import { listSimulatedAdditions, nameEnvironment } from "../environment/expandIntoSections.js";
 import { createManagedServiceResolver } from "../managed/resolveManagedService.js";
 import type {
   ClusterService,
@@ -53,6 +53,16 @@ export function createStackResolver(
     const definition = getOrCompute(definitions, JSON.stringify(unnamed), () => JSON.stringify(unnamed, sortKeys));
     return { definition, scenario: getOrCompute(built, definition, () => buildScenario(part)) };
   };
+  const exposed = new Map<Scenario, Scenario | null>();
+  const addEnvironment = (part: RawScenario, bare: Scenario): Scenario | null =>
+    getOrCompute(exposed, bare, () => {
+      const name = nameEnvironment(raw, bare.prices.name === "cloud");
+      if (name === "none") return null;
+      const facts = { nodes: bare.spec.nodes, isStateful: bare.state === "stateful" };
+      const { sections, simulatedCauses } = listSimulatedAdditions(part, facts, name);
+      if (simulatedCauses.length === 0) return null;
+      return { ...build({ ...part, ...sections }).scenario, environment: { ...bare.environment, simulatedCauses } };
+    });
   const resolvePools = createPoolResolver(raw, build, catalog);
   const resolveManaged = createManagedServiceResolver(raw.prices ?? "cloud", catalog);
   return (stack) => {
@@ -79,17 +89,14 @@ export function createStackResolver(
       }
       if (isPoolWorkload(service)) return withDeploys(pooled.get(name)!, service);
       if (!serviceDefinesCluster(service)) return resolveExternalService(name, service, sites, defaults);
-      const part = extractServiceScenario({ ...raw, stack }, name, service);
+      const part = withLossToSurvive(extractServiceScenario({ ...raw, stack }, name, service), raw);
       const cluster = build(part);
-      const { spec, state } = cluster.scenario;
-      const isExposed = raw.environment !== "none" && service.pool === undefined;
-      const network = isExposed && addTypicalPartitions(part, { nodes: spec.nodes, isStateful: state === "stateful" });
-      const partitioned = network && { withPartitions: build({ ...part, network }).scenario };
+      const inEnvironment = service.pool === undefined && addEnvironment(part, cluster.scenario);
       const pool = pools.findIndex((other) => other.name === service.pool);
       return {
         kind: "cluster",
         ...cluster,
-        ...partitioned,
+        ...(inEnvironment && { inEnvironment }),
         sharesSites: service.in !== undefined,
         ...(pool >= 0 && { pool }),
       };
@@ -138,6 +145,12 @@ export function createStackResolver(
       ],
     };
   };
+}
+
+/** Tells a cluster which loss its stack must survive. That decides where its place of recovery is, and what it costs. */
+function withLossToSurvive(cluster: RawScenario, { needs }: RawScenario): RawScenario {
+  const survive = needs?.survive ?? "none";
+  return survive === "none" ? cluster : { ...cluster, needs: { ...cluster.needs, survive } };
 }
 
 /** A `JSON.stringify` replacer that makes the text independent of the order of keys. */

@@ -10,7 +10,7 @@ import type { StatedValue } from "../../scenario/statedValues.js";
 import type { ComparedScenario } from "../compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import { withRoughPlatformTiming } from "../platform/platformFaultTiming.js";
-import { buildStackClusterDesigns } from "../stack/clusterDesignsAndDomains.js";
+import { buildStackClusterDesigns } from "../stack/buildStackClusterDesigns.js";
 import { isServerOutageTime } from "./explainDroppedValues.js";
 import { leadToSameResult } from "./leadToSameResult.js";
 

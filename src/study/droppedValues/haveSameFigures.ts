@@ -3,7 +3,7 @@ import { isObject, unique } from "../../kernel/collections.js";
 /** The keys that repeat or describe the input, and so change with it whether it is used or not. */
 const ECHOES: ReadonlySet<string> = new Set([
   ...["notes", "warnings", "assumptions", "defaultCounts", "notModelled", "understood", "settingChanges", "layout"],
-  ...["scenario", "otherSpec", "withPartitions", "definition", "asked", "runsTwice", "replacedAssumptions"],
+  ...["scenario", "otherSpec", "inEnvironment", "definition", "asked", "runsTwice", "replacedAssumptions"],
 ]);
 
 /** A platform's distribution holds thousands of samples, so distributions are compared by these. */

@@ -13,7 +13,7 @@ import { replaceSpecAndReapplyPlatform } from "../environment/removeEnvironmentO
 import { buildRunResult } from "../evaluateDesign.js";
 import { type Measurement, measureDesign } from "../measureDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
-import { findPartitionedCluster, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
+import { findClusterInEnvironment, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { getPoolFailures, listWorkloadFailures } from "../stack/pools/poolAnalysis.js";
 import { listStackCosts } from "../stack/stackCost.js";
 import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
@@ -121,7 +121,7 @@ function areStacksAlike(base: ServiceStackWithDesigns, other: ServiceStackWithDe
     if (own?.kind !== "cluster" || changed?.kind !== "cluster" || own.definition === changed.definition) return true;
     if (base.clusters.indexOf(cluster) < member && other.clusters.indexOf(other.clusters[member]!) < member)
       return true;
-    const [before, after] = [base, other].map((query) => findPartitionedCluster(query, member)?.design.model);
+    const [before, after] = [base, other].map((query) => findClusterInEnvironment(query, member)?.design.model);
     return areClustersAlike(cluster!, other.clusters[member]!, false) && behaveAlike(before, after);
   });
 }

@@ -46,7 +46,7 @@ export function splitClusterDowntime(scenario: Scenario, metrics: ModelMetrics):
  * services at once. The metrics break down the whole cluster's downtime, so the other causes are scaled to the remainder
  * of one service's.
  */
-function listCauses(
+export function listCauses(
   { downtimeByOrigin, perService }: ModelMetrics,
   shared: readonly string[] = [],
 ): UnavailabilityByCause[] {

@@ -1,5 +1,5 @@
 import { YEAR } from "../../input/units/timeConstants.js";
-import { sumBy } from "../../kernel/collections.js";
+import { groupBy, sumBy } from "../../kernel/collections.js";
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import { memoize } from "../../kernel/memoize.js";
@@ -14,7 +14,7 @@ import type { EvaluatedSystem } from "../assessment/evaluatedSystem.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
 import { combineOutageUnavailability, listModeledEnvironmentOutages } from "../environment/environmentOutages.js";
-import { simulateWithoutNodeFailures } from "./clusterForecast.js";
+import { listCauses, simulateWithoutNodeFailures } from "./clusterForecast.js";
 import { forecastProductionDowntime } from "./productionForecast.js";
 
 /**
@@ -22,7 +22,7 @@ import { forecastProductionDowntime } from "./productionForecast.js";
  * as does every service with its own targets or downtime cost, except for `listTargetsWithoutEnvironment`.
  */
 export function addEnvironmentOutagesToStack(scenario: Scenario, given: ServiceStackSpec): ServiceStackSpec {
-  const stack = scenario.environment.scope === "cluster" ? given : addPartitions(given);
+  const stack = scenario.environment.scope === "cluster" ? given : addSimulatedCauses(given);
   const outages = listModeledEnvironmentOutages(scenario);
   if (outages.length === 0) return stack;
   let name = outages.length === 1 ? outages[0]!.cause : "environment";
@@ -44,55 +44,58 @@ export function addEnvironmentOutagesToStack(scenario: Scenario, given: ServiceS
   };
 }
 
-const isAssessed = ({ objectives, downtimeCost }: StackServiceSpec): boolean =>
+/** Whether the outages of a service are judged or priced by themselves. */
+export const isAssessed = ({ objectives, downtimeCost }: StackServiceSpec): boolean =>
   (objectives?.availability ?? objectives?.rto ?? downtimeCost) !== undefined;
 
 export const isEnvironmentService = ({ own }: StackServiceSpec): boolean =>
   own?.kind === "external" && own.isEnvironment === true;
 
-/** Estimates a cluster's outages from network partitions, with the same short simulation as for a cluster by itself. */
-const estimatePartitions = memoize((withPartitions: Scenario): ExternalService | null => {
-  const built = buildDesignFromScenario(withPartitions);
-  if ("validationErrors" in built) return null;
-  const { downtimeByOrigin, perService } = simulateWithoutNodeFailures(built.scenario);
-  const total = sumBy(Object.values(downtimeByOrigin), ({ mean }) => mean ?? 0);
-  const [down, perYear] = [perService.unavailability.mean ?? 0, perService.outagesPerYear.mean ?? 0];
-  const unavailability = (down * (downtimeByOrigin.partition?.mean ?? 0)) / total;
-  if (!(unavailability * perYear > 0)) return null;
-  return {
-    kind: "external",
-    unavailability,
-    outage: exponential({ mean: (down * YEAR) / perYear }),
-    isEnvironment: true,
-  };
+/** One of the environment's causes whose effect depends on a cluster's design, as a service that the cluster needs. */
+interface SimulatedCause {
+  readonly cause: string;
+  readonly own: ExternalService;
+}
+
+/** Estimates a cluster's outages from those causes, with the same short simulation as for a cluster by itself. */
+const estimateSimulatedCauses = memoize((inEnvironment: Scenario): SimulatedCause[] => {
+  const built = buildDesignFromScenario(inEnvironment);
+  if ("validationErrors" in built) return [];
+  const metrics = simulateWithoutNodeFailures(built.scenario);
+  const { unavailability: down, outagesPerYear } = metrics.perService;
+  return listCauses(metrics).flatMap(({ cause, unavailability }) => {
+    if (!inEnvironment.environment.simulatedCauses.includes(cause) || !outagesPerYear.mean) return [];
+    const outage = exponential({ mean: (down.mean! * YEAR) / outagesPerYear.mean });
+    return { cause, own: { kind: "external", unavailability, outage, isEnvironment: true } };
+  });
 }, new WeakMap());
 
-const findPartitions = ({ own }: StackServiceSpec): ExternalService | null =>
-  own?.kind === "cluster" && own.withPartitions ? estimatePartitions(own.withPartitions) : null;
+const findSimulatedCauses = ({ own }: StackServiceSpec): SimulatedCause[] =>
+  own?.kind === "cluster" && own.inEnvironment ? estimateSimulatedCauses(own.inEnvironment) : [];
 
-/** Makes each cluster that a network partition can stop depend on a service that stands for those outages. */
-function addPartitions(stack: ServiceStackSpec): ServiceStackSpec {
+/** Makes each cluster depend on a service for each of its simulated causes. */
+function addSimulatedCauses(stack: ServiceStackSpec): ServiceStackSpec {
   const [members, services] = [[...stack.members], [...stack.services]];
-  for (const [i, member] of stack.members.entries()) {
-    const own = findPartitions(member);
-    if (!own) continue;
-    services[i] = [...services[i]!, { of: [members.length], need: 1, hard: true, takesDown: 0 }];
-    members.push({ name: `(partitions of ${member.name})`, own });
-    services.push([]);
-  }
+  for (const [i, member] of stack.members.entries())
+    for (const { cause, own } of findSimulatedCauses(member)) {
+      services[i] = [...services[i]!, { of: [members.length], need: 1, hard: true, takesDown: 0 }];
+      members.push({ name: `(${cause}s of ${member.name})`, own });
+      services.push([]);
+    }
   return { ...stack, members, services };
 }
 
-/** Returns the share of time in which network partitions inside clusters make a condition hold, in any scope. */
-export function listStackPartitions(
+/** Returns the share of time in which each simulated cause of the clusters makes a condition hold, in any scope. */
+export function listSimulatedStackCauses(
   { members }: ServiceStackSpec,
   getImportance: (member: number) => number,
 ): UnavailabilityByCause[] {
-  const unavailability = sumBy(members, (member, i) => {
-    const own = findPartitions(member);
-    return own ? own.unavailability * getImportance(i) : 0;
-  });
-  return unavailability > 0 ? [{ cause: "partition", unavailability }] : [];
+  const parts = members.flatMap((member, i) =>
+    findSimulatedCauses(member).map(({ cause, own }) => ({ cause, share: own.unavailability * getImportance(i) })),
+  );
+  return [...groupBy(parts, ({ cause }) => cause)]
+    .map(([cause, alike]) => ({ cause, unavailability: sumBy(alike, ({ share }) => share) }))
+    .filter(({ unavailability }) => unavailability > 0);
 }
 
 /**

@@ -41,28 +41,36 @@ export function addStandby(local: SiteLossSubject): SiteLossSubject {
   const standby = findStandby(subject);
   if (!standby) return subject;
   const { scenario: given } = subject;
-  const { environment, objectives } = given;
-  const shorten = <Outage extends DisruptionSpec>(outages: readonly Outage[]) =>
-    outages.map((outage) => shortenOutage(outage, standby));
-  const modeledOutages = shorten(environment.modeledOutages);
-  const movesInOutages = modeledOutages.some((outage, i) => outage !== environment.modeledOutages[i]);
   const sites = endDescribedOutages(given, standby);
   const changes: Partial<ClusterSpec> = {
     ...(stopsWithOneServer(subject) && isWorthStarting(subject, standby) && replaceDeadServer(subject, standby)),
     ...(sites && { sites }),
-    ...(movesInOutages && given.spec.disruptions && { disruptions: shorten(given.spec.disruptions) }),
   };
-  // A move loses data. If the targets cover the outages that cause one, they also cover the loss of that place.
-  const isCovered = sites !== undefined || (movesInOutages && coversEnvironment(objectives, environment.scope));
-  const isImplied = isCovered && !objectives.lostPlaces?.length && !given.spec.recovery;
-  const scenario: Scenario = {
-    ...given,
-    spec: { ...given.spec, ...changes },
-    environment: { ...environment, modeledOutages, otherOutages: shorten(environment.otherOutages) },
-    objectives: isImplied ? { ...objectives, lostPlaces: [findWidestLostPlace(given)] } : objectives,
-  };
-  const isChanged = Object.keys(changes).length > 0;
+  const changed = { ...given, spec: { ...given.spec, ...changes } };
+  const scenario = moveInLongOutages(sites ? coverLostPlace(changed) : changed, [standby]);
+  const isChanged = Object.keys(changes).length > 0 || scenario.spec !== changed.spec;
   return { scenario, design: isChanged ? buildClusterDesign(given.architecture, scenario.spec) : subject.design };
+}
+
+/** Lets the standbys of all services that have to move end the long outages of the environment of a cluster or a stack. */
+export function moveInLongOutages(given: Scenario, standbys: readonly Standby[]): Scenario {
+  const { environment, objectives, spec } = given;
+  const shorten = <Outage extends DisruptionSpec>(outages: readonly Outage[]) =>
+    outages.map((outage) => shortenOutage(outage, ...standbys));
+  const modeledOutages = shorten(environment.modeledOutages);
+  const movesInOutages = modeledOutages.some((outage, i) => outage !== environment.modeledOutages[i]);
+  return {
+    ...(movesInOutages && coversEnvironment(objectives, environment.scope) ? coverLostPlace(given) : given),
+    ...(movesInOutages && spec.disruptions && { spec: { ...spec, disruptions: shorten(spec.disruptions) } }),
+    environment: { ...environment, modeledOutages, otherOutages: shorten(environment.otherOutages) },
+  };
+}
+
+/** A move loses data. So targets that cover the outages that cause one also cover the loss of that place. */
+export function coverLostPlace(scenario: Scenario): Scenario {
+  const { objectives, spec } = scenario;
+  if (objectives.lostPlaces?.length || spec.recovery) return scenario;
+  return { ...scenario, objectives: { ...objectives, lostPlaces: [findWidestLostPlace(scenario)] } };
 }
 
 /** Gives an architecture with a second site the steps that the same strategy has. */

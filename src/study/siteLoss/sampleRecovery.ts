@@ -95,6 +95,20 @@ export function sampleRecovery(phases: RecoveryPhases): RecoverySample {
   });
 }
 
+/** Samples the recovery of services that move side by side: one decision starts them all, and the last one to run ends it. */
+export function sampleJointRecovery(services: readonly RecoveryPhases[]): Float64Array {
+  if (services.length === 1) return sampleRecovery(services[0]).outages;
+  return getOrCompute(columns, JSON.stringify(services), () => {
+    const slowest = new Float64Array(RECOVERIES);
+    for (const [offset, phases] of services.entries()) {
+      // Steps with the same name get the same draws, so each service reads them from another offset.
+      const steps = sampleSteps(phases).map((_, i, drawn) => drawn[(i + offset) % RECOVERIES]);
+      for (const [i, time] of addDecision(phases, steps).entries()) slowest[i] = Math.max(slowest[i], time);
+    }
+    return slowest.sort();
+  });
+}
+
 /**
  * Counts the recoveries of a sample that must end in time to show that `share` of all do. That is two standard errors
  * more than the share itself, so that sampling error does not make a design pass.

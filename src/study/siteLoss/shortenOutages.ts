@@ -5,14 +5,7 @@ import { immediate } from "../../kernel/distributions/immediate.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
 import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import { isOutageConfinedTo } from "../../scenario/environment/failureDomainPlacement.js";
-import {
-  drawShares,
-  drawTimes,
-  RECOVERIES,
-  type RecoverySample,
-  sampleRecovery,
-  toDistribution,
-} from "./sampleRecovery.js";
+import { drawShares, drawTimes, RECOVERIES, sampleJointRecovery, toDistribution } from "./sampleRecovery.js";
 import type { Standby } from "./standby.js";
 
 /** The outages of one cause, if a standby ends the long ones. */
@@ -29,24 +22,26 @@ const drawStratified = (time: Distribution): Float64Array =>
     drawShares("outage").map((share) => time.inverseHazard(-log1p(-share))),
   );
 
-const results = memoize((_: RecoverySample) => new Map<string, ShortenedOutage | undefined>(), new WeakMap());
+const results = memoize((_: Float64Array) => new Map<string, ShortenedOutage | undefined>(), new WeakMap());
 
 /**
  * Lets a standby end those outages of the environment that it does not share. The recovery starts with the outage, and
  * is abandoned if the site returns first. Otherwise the service moves, loses its last writes, and has to move back,
  * which counts as part of the same outage. Returns any other outage as it is.
+ * @param standbys one for each service that has to move.
  */
-export function shortenOutage<Outage extends DisruptionSpec>(outage: Outage, standby: Standby): Outage {
+export function shortenOutage<Outage extends DisruptionSpec>(outage: Outage, ...standbys: Standby[]): Outage {
   const { isOfEnvironment, origin, found, mended, failovers } = outage;
-  if (!isOfEnvironment || failovers || !isOutageConfinedTo(origin, standby.separatedBy)) return outage;
-  const shortened = raceStandby({ found, mended }, standby);
+  const isShared = standbys.some(({ separatedBy }) => !isOutageConfinedTo(origin, separatedBy));
+  if (!isOfEnvironment || failovers || isShared) return outage;
+  const shortened = raceStandbys({ found, mended }, standbys);
   if (!shortened) return outage;
   const { duration, movedShare } = shortened;
   return {
     ...outage,
     found: immediate(),
     mended: duration,
-    failovers: { share: movedShare, meanDataLoss: standby.meanDataLoss },
+    failovers: { share: movedShare, meanDataLoss: Math.max(...standbys.map((one) => one.meanDataLoss)) },
   };
 }
 
@@ -58,7 +53,7 @@ export function shortenDomainOutages(domain: FailureDomainSpec, standby: Standby
   const fails = domain.fails!;
   const phases = { ...standby.phases, steps: standby.phases.steps.slice(0, -1) };
   const wait = { found: fails.restart, mended: fails.repair, destroys: fails.destroys };
-  const shortened = raceStandby(wait, { ...standby, phases });
+  const shortened = raceStandbys(wait, [{ ...standby, phases }]);
   if (!shortened) return domain;
   return { ...domain, fails: { ...fails, repair: shortened.duration, restart: immediate(), destroys: false } };
 }
@@ -66,9 +61,9 @@ export function shortenDomainOutages(domain: FailureDomainSpec, standby: Standby
 /** The two parts of an outage that nothing shortens. If it destroys the data, its end does not spare the recovery. */
 type Wait = Pick<DisruptionSpec, "found" | "mended"> & { readonly destroys?: boolean };
 
-function raceStandby(wait: Wait, standby: Standby): ShortenedOutage | undefined {
-  const recoveries = sampleRecovery(standby.phases);
-  const failback = standby.failback?.takes.mean ?? 0;
+function raceStandbys(wait: Wait, standbys: readonly Standby[]): ShortenedOutage | undefined {
+  const recoveries = sampleJointRecovery(standbys.map(({ phases }) => phases));
+  const failback = Math.max(...standbys.map((standby) => standby.failback?.takes.mean ?? 0));
   return getOrCompute(results(recoveries), JSON.stringify([wait, failback]), () =>
     raceRecoveries(wait, recoveries, failback),
   );
@@ -77,7 +72,7 @@ function raceStandby(wait: Wait, standby: Standby): ShortenedOutage | undefined 
 /** Returns undefined if moving saves no time on average. */
 function raceRecoveries(
   { found, mended, destroys }: Wait,
-  { outages: recoveries }: RecoverySample,
+  recoveries: Float64Array,
   failback: number,
 ): ShortenedOutage | undefined {
   const detections = drawTimes("outage found", found);

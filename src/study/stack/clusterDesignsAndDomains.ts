@@ -1,4 +1,3 @@
-import type { DesignValidationError } from "../../architectures/architecture.js";
 import { buildClusterDesign } from "../../architectures/registry.js";
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { ServiceFailureDomainRef } from "../../cluster/stack/crossServiceFailureDomains.js";
@@ -17,7 +16,6 @@ import type { Scenario, ServiceStackSpec, StackServiceSpec } from "../../scenari
 import { listPoolMembers } from "../../scenario/stack/resolvePools.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
 import { getPoolFailures, listWorkloadFailures } from "./pools/poolAnalysis.js";
 
 /** A stack's scenario, with the scenario and design of each cluster in it. */
@@ -30,33 +28,18 @@ export interface ServiceStackWithDesigns {
   readonly isCompared?: true;
 }
 
-const getDesign = memoize(buildDesignFromScenario, new WeakMap());
+/** Builds the design of a service, once for all that share its scenario. */
+export const getServiceDesign = memoize(buildDesignFromScenario, new WeakMap());
 
-/** Returns a cluster with the network partitions of its environment; undefined unless the stack's scope counts any. */
-export function findPartitionedCluster(
+/** Returns a cluster with the partitions and zones of its environment; undefined unless the stack's scope counts any. */
+export function findClusterInEnvironment(
   { scenario, stack }: ServiceStackWithDesigns,
   member: number,
 ): ScenarioWithDesign | undefined {
   const own = stack.members[member]?.own;
-  if (scenario.environment.scope === "cluster" || own?.kind !== "cluster" || !own.withPartitions) return undefined;
-  const built = getDesign(own.withPartitions);
+  if (scenario.environment.scope === "cluster" || own?.kind !== "cluster" || !own.inEnvironment) return undefined;
+  const built = getServiceDesign(own.inEnvironment);
   return "design" in built ? built : undefined;
-}
-
-/** Resolves the designs of a stack's clusters, or returns the validation errors, each with its service. */
-export function buildStackClusterDesigns(
-  scenario: Scenario,
-  given: ServiceStackSpec,
-): ServiceStackWithDesigns | { validationErrors: DesignValidationError[] } {
-  const stack = addEnvironmentOutagesToStack(scenario, given);
-  const resolved = stack.members.map(({ own }) => (own?.kind === "cluster" ? getDesign(own.scenario) : null));
-  const validationErrors = resolved.flatMap((entry, member) => {
-    if (!entry || !("validationErrors" in entry)) return [];
-    const { name } = stack.members[member]!;
-    return entry.validationErrors.map((error) => ({ ...error, service: name }));
-  });
-  if (validationErrors.length > 0) return { validationErrors };
-  return { scenario, stack, clusters: resolved.map((entry) => (entry && "design" in entry ? entry : null)) };
 }
 
 /**
@@ -106,13 +89,17 @@ export function getExternalHosting(
 
 type Domains = ReadonlyMap<string, readonly ServiceFailureDomainRef[]>;
 
-/** Returns the stack's failure domains that can fail, by name, with the services in each: clusters come first. */
+/**
+ * Returns the stack's failure domains that can fail, by name, with the services in each. The outages of the first service
+ * apply to all. A standby shortens them for its own cluster, so the service with the longest comes first, and else a cluster.
+ */
 export const getStackFailureDomains: (query: ServiceStackWithDesigns) => Domains = memoize(
   collectDomains,
   new WeakMap(),
 );
 
-function collectDomains({ stack, clusters }: ServiceStackWithDesigns): Domains {
+function collectDomains(query: ServiceStackWithDesigns): Domains {
+  const { stack, clusters } = query;
   const known = new Map<string, ServiceFailureDomainRef[]>();
   for (const [service, { own }] of stack.members.entries()) {
     if (own?.kind !== "cluster" || !own.sharesSites) continue;
@@ -129,6 +116,8 @@ function collectDomains({ stack, clusters }: ServiceStackWithDesigns): Domains {
     for (const domain of hosting ? listFailingHostDomains(hosting) : [])
       getOrCompute(known, stack.sites[domain]!.name, () => []).push({ service, domain });
   }
+  const getMeanOutage = (ref: ServiceFailureDomainRef) => getServiceFailureDomainSpec(query, ref).fails!.repair.mean;
+  for (const services of known.values()) services.sort((a, b) => getMeanOutage(b) - getMeanOutage(a));
   return known;
 }
 

@@ -72,7 +72,7 @@ function usesFaultTreeForSites(query: ServiceStackWithDesigns, { method }: Solve
   );
 }
 
-const hasClustersInSharedSites = (query: ServiceStackWithDesigns): boolean =>
+export const hasClustersInSharedSites = (query: ServiceStackWithDesigns): boolean =>
   [...listServicesInSharedSites(query)].some((service) => query.clusters[service]);
 
 /** Whether each site is an event of the analysis' diagram, rather than a part of the metrics of the clusters in it. */

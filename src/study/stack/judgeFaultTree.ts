@@ -10,7 +10,7 @@ import { listObjectiveRows } from "../../objectives/registry.js";
 import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import { getRequiredComplianceShare } from "../../objectives/verdict.js";
 import { coversEnvironment } from "../../scenario/environment/scope.js";
-import { listStackPartitions } from "../forecast/stackForecast.js";
+import { listSimulatedStackCauses } from "../forecast/stackForecast.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import type { OutageMixture } from "./faultTree/outageMixture.js";
@@ -46,7 +46,7 @@ export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives
     exactEstimate(degraded),
   );
   const metrics = { ...steady, mttf: null, outageDuration: null, longestInTenYears: null, inputs: stack.members };
-  const rtoLoss = objectives.rto === undefined ? undefined : judgeRtoAfterSiteLoss(query, of.down.service);
+  const rtoLoss = judgeRtoAfterSiteLoss(query, of.down.service, objectives);
   const listRows = (rto: RtoResult | null): ObjectiveRow[] =>
     withRtoAfterSiteLoss(
       listObjectiveRows(
@@ -74,7 +74,7 @@ export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives
     rows,
     unavailability: steady.unavailability,
     get simulatedCauses() {
-      return listStackPartitions(stack, (member) => diagram.getImportance(of.down, member));
+      return listSimulatedStackCauses(stack, (member) => diagram.getImportance(of.down, member));
     },
     inputs: stack.members,
     rto,

@@ -16,11 +16,11 @@ import { listAmbiguousInputWarnings } from "../warnings/ambiguousInputWarnings.j
 import { listScenarioSectionWarnings, OVERRIDDEN_SETTING_WARNING_CODE } from "../warnings/resultWarnings.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import {
-  findPartitionedCluster,
+  findClusterInEnvironment,
   listCrossServiceFailureDomains,
   type ServiceStackWithDesigns,
 } from "./clusterDesignsAndDomains.js";
-import type { StackDecompositionResult } from "./endToEndMetrics.js";
+import { hasClustersInSharedSites, type StackDecompositionResult } from "./endToEndMetrics.js";
 import type { IsolatedServiceResult } from "./isolatedServiceResult.js";
 import {
   describeDefaultRegion,
@@ -91,7 +91,7 @@ export function getStackSolverMethod(
 ): StackResult["method"] {
   if (steady === null) return whole.method;
   const isSolved = isolated.every((isolated) => !isolated?.result || isolated.result.method === "exact");
-  const isSimulated = listCrossServiceFailureDomains(query).some((domain) => query.clusters[domain[0]!.service]);
+  const isSimulated = hasClustersInSharedSites(query);
   return isSolved && !query.stack.pools && !isSimulated ? "exact" : "combined";
 }
 
@@ -230,7 +230,7 @@ export function listStackWarnings(
     groupByText(query, isolated, (result, member) =>
       result.warnings.flatMap((warning) => {
         if (warning.code === OVERRIDDEN_SETTING_WARNING_CODE && !isUnused) return [];
-        const partitioned = warning.code === "pair-partition-not-modelled" && findPartitionedCluster(query, member);
+        const partitioned = warning.code === "pair-partition-not-modelled" && findClusterInEnvironment(query, member);
         return partitioned
           ? listScenarioSectionWarnings(partitioned.scenario, result).filter(({ code }) => code === "two-nodes-alone")
           : warning;

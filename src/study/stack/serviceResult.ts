@@ -12,7 +12,8 @@ import type { Estimate } from "../../results/runResult.js";
 import type { ServiceOutageMetrics, StackServiceResult } from "../../results/serviceStackResult.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import { MAX_REEVALUATED_SERVICES } from "./bddAvailabilityEvaluator.js";
-import { listCrossServiceFailureDomains, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import { hasClustersInSharedSites } from "./endToEndMetrics.js";
 import { buildEstimatedDiagram } from "./estimateStack.js";
 import type { IsolatedAndCombinedResults } from "./evaluateServicesInIsolation.js";
 import { averageEstimates, groupInterchangeableServices } from "./interchangeableServices.js";
@@ -87,7 +88,7 @@ class ServiceMetricsReader {
     private readonly analysis: IsolatedAndCombinedResults,
     private readonly metrics: ModelMetrics,
   ) {
-    this.isShared = listCrossServiceFailureDomains(query).some((domain) => query.clusters[domain[0]!.service]);
+    this.isShared = hasClustersInSharedSites(query);
     this.isMeasured = this.isShared && serviceDownRewardName(0) in metrics.figures;
     const isTimed = query.stack.services.some((list) => list.some((entry) => entry.failover || entry.recoveryTime));
     if (this.isMeasured) this.counterfactual = isTimed ? buildEstimatedDiagram(query) : null;

@@ -9,7 +9,7 @@ import type { StackServiceResult } from "../../results/serviceStackResult.js";
 import type { StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
 import { addFailedRequests, computeOutageCosts } from "../cost/outageCost.js";
-import { listStackPartitions } from "../forecast/stackForecast.js";
+import { listSimulatedStackCauses } from "../forecast/stackForecast.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { computeEndToEndMetrics, type StackDecompositionResult } from "./endToEndMetrics.js";
@@ -123,7 +123,7 @@ export function judgeSimulatedStack(
         { ...metrics, rto, rpo: null, inputs: stack.members },
         { objectives: { ...objectives, rpo: undefined }, spec: scenario.spec },
       ),
-      judgeRtoAfterSiteLoss(query, service),
+      judgeRtoAfterSiteLoss(query, service, objectives),
     ),
     ...rows,
   ];
@@ -135,7 +135,7 @@ export function judgeSimulatedStack(
     objectives,
     rows: listRows(rto, stored),
     unavailability: metrics.unavailability,
-    simulatedCauses: listStackPartitions(stack, (member) => analysis.diagram.getImportance(of, member)),
+    simulatedCauses: listSimulatedStackCauses(stack, (member) => analysis.diagram.getImportance(of, member)),
     inputs: stack.members,
     rto,
     judgeClusterAlone: lazily(() => {
@@ -173,7 +173,7 @@ function focusOnService(
   for (const member of needed)
     for (const { of } of stack.services[member]!) for (const target of of) needed.add(target);
   const { objectives, downtimeCost } = stack.members[service]!;
-  const { rtoFrom, rtoAt, compliance, covers } = scenario.objectives;
+  const { rtoFrom, rtoAt, compliance, covers, lostPlaces } = scenario.objectives;
   const members = stack.members.map((member, s) =>
     needed.has(s) || (member.own?.kind !== "cluster" && member.own?.kind !== "external")
       ? member
@@ -182,7 +182,7 @@ function focusOnService(
   return {
     scenario: {
       ...scenario,
-      objectives: { rtoFrom, rtoAt, compliance, covers, ...objectives },
+      objectives: { rtoFrom, rtoAt, compliance, covers, lostPlaces, ...objectives },
       downtimeCost,
       slaCredit: undefined,
     },

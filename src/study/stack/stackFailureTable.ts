@@ -44,7 +44,7 @@ export function tabulateStackFailures(
   service = -1,
 ): FailureTableRow[] {
   const { scenario, stack } = query;
-  const lostSite = scenario.objectives.rto === undefined ? undefined : judgeRtoAfterSiteLoss(query, service)?.row;
+  const lostSite = judgeRtoAfterSiteLoss(query, service, scenario.objectives)?.row;
   const recoveries = tabulateRecoveries(
     { ...failures, rows: [...failures.rows, ...(lostSite ? [lostSite] : [])] },
     scenario.objectives,

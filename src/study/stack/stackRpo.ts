@@ -32,7 +32,7 @@ import type { StoredData } from "../../scenario/resolvedScenarioTypes.js";
 import { isRecoveryTarget } from "../assessment/judgeInScope.js";
 import { collectLossRates, evaluateRpo } from "../dataLoss/evaluateRpo.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { findPartitionedCluster, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import { findClusterInEnvironment, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { estimateClusterMetrics } from "./clusterEstimate.js";
 import {
   findPlaceToSurvive,
@@ -74,7 +74,7 @@ export function judgeStackRpo(
   if (cluster) {
     const key = JSON.stringify([objectives.rpo, objectives.compliance, onlyVerdict]);
     const local = getOrCompute(getKnownVerdicts(cluster), key, () => judgeCluster(cluster, objectives, onlyVerdict));
-    return addSiteLoss(local, objectives, (time) => judgeRpoAfterSiteLoss(query, member, time));
+    return addSiteLoss(local, objectives, (time) => judgeRpoAfterSiteLoss(query, member, time, objectives));
   }
   const store = stack.members[member]?.store;
   if (store) {
@@ -99,13 +99,13 @@ export function judgeStackRpo(
   );
 }
 
-/** Returns the cluster of a service, with its network partitions if the targets cover the environment. */
+/** Returns the cluster of a service, with the partitions and zones of its environment if the targets cover them. */
 const findJudgedCluster = (
   query: ServiceStackWithDesigns,
   member: number,
   objectives: Objectives,
 ): ScenarioWithDesign | null =>
-  (coversEnvironment(objectives, query.scenario.environment.scope) && findPartitionedCluster(query, member)) ||
+  (coversEnvironment(objectives, query.scenario.environment.scope) && findClusterInEnvironment(query, member)) ||
   query.clusters[member];
 
 /** Adds the verdicts for the loss of a place. A target of its class has no other incidents to be inconclusive about. */
@@ -216,7 +216,7 @@ export function listServiceDataLosses(
       estimateClusterMetrics(cluster, Number.POSITIVE_INFINITY),
     );
     const failures = listClusterFailures(cluster, { ...objectives, rates, estimate: () => UNKNOWN_FRACTION_INTERVAL });
-    const lost = targets.flatMap((time) => judgeRpoAfterSiteLoss(query, member, time)?.row ?? []);
+    const lost = targets.flatMap((time) => judgeRpoAfterSiteLoss(query, member, time, objectives)?.row ?? []);
     return {
       ...failures,
       rows: [...failures.rows, ...lost].map((row) => ({ ...row, subject, recoveryTime: undefined })),

@@ -1,26 +1,27 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
-import type { BackupPlace } from "../../cluster/backupPlace.js";
-import { findSurvivingCopy, maxBackupAge } from "../../cluster/backupSchedule.js";
 import {
   DISRUPTION_CLASS_BY_DOMAIN_KIND,
-  domainHoldsAllData,
   type FailureDomainKind,
   type FailureDomainSpec,
   listEnclosingDomains,
 } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { propagateServiceHealth } from "../../cluster/stack/serviceDependencies.js";
-import { formatDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/timeConstants.js";
+import { formatDuration, formatJudgedDuration } from "../../input/units/duration.js";
 import { unique } from "../../kernel/collections.js";
 import type { BooleanAlgebra } from "../../kernel/decisionDiagram/booleanAlgebra.js";
+import { memoize } from "../../kernel/memoize.js";
 import { type FailureRow, measureFixedTime, UNMEASURED } from "../../objectives/failures/failureRow.js";
 import { judgeCertainFailure } from "../../objectives/failures/judgeFailures.js";
 import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
-import { listRtoRpoTargets, type RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
+import type { Objectives } from "../../objectives/objectivesSchema.js";
+import { getPlainTarget, listRtoRpoTargets, type RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import { identifyLostPlace } from "../../objectives/siteLoss/judgeSiteLoss.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { isEnvironmentService } from "../forecast/stackForecast.js";
+import { assessSiteLoss } from "../siteLoss/assessSiteLoss.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
 /** The verdict on an RTO or RPO if a place is gone for good. */
@@ -45,6 +46,10 @@ export function findPlaceToSurvive({ scenario }: ServiceStackWithDesigns): LostP
   const { survive } = scenario.needs ?? {};
   return survive === "none" ? undefined : survive;
 }
+
+/** Returns that place or, without one, the place that the stack leaves in outages that its targets cover. */
+const findCoveredPlace = (query: ServiceStackWithDesigns): LostPlace | undefined =>
+  findPlaceToSurvive(query) ?? query.scenario.objectives.lostPlaces?.[0];
 
 /** Checks whether a stack or one of its services has an RTO or RPO that can apply to the loss of a place. */
 export const hasTargetForSiteLoss = ({ scenario, stack }: ServiceStackWithDesigns): boolean =>
@@ -96,62 +101,89 @@ const BOOLEANS: BooleanAlgebra<boolean> = {
   without: (a, b) => a && !b,
 };
 
+/** Finds what the loss of a place does to a cluster by itself, at the share of losses that its targets ask for. */
+const assessClusterLoss = (cluster: ScenarioWithDesign, place: LostPlace, { compliance }: Objectives) =>
+  assessSiteLoss({ ...cluster, scenario: withCompliance(cluster.scenario)(compliance) }, place);
+
+const withCompliance = memoize(
+  (scenario: Scenario) =>
+    memoize((compliance: Objectives["compliance"]) => ({
+      ...scenario,
+      objectives: { ...scenario.objectives, compliance },
+    })),
+  new WeakMap(),
+);
+
 /**
- * Judges the RTO of a stack, or of one service, for the loss of the place in `needs.survive`. It is missed if a needed
- * service has nowhere else to run. Otherwise it is inconclusive, since the recovery of a stack is not modeled.
+ * Judges the RTO of a stack, or of one service, for the loss of a place. A stack of one cluster has the verdict of that
+ * cluster. Any other misses the RTO if a needed service does by itself, and is otherwise inconclusive, since its services
+ * wait for each other. A loss that is only implied has no verdict then.
  * @param member the index of the service, or a negative number for the whole stack.
  */
-export function judgeRtoAfterSiteLoss(query: ServiceStackWithDesigns, member: number): SiteLossVerdict | undefined {
-  const place = findPlaceToSurvive(query);
-  if (!place) return undefined;
+export function judgeRtoAfterSiteLoss(
+  query: ServiceStackWithDesigns,
+  member: number,
+  objectives: Objectives,
+): SiteLossVerdict | undefined {
+  const place = findCoveredPlace(query);
+  const seconds = getPlainTarget(objectives.rto);
+  if (!place || seconds === undefined) return undefined;
   const { stack, clusters } = query;
-  // A server that is rebuilt from its backup may be rebuilt elsewhere.
-  const held = stack.members.map((_, s) =>
-    clusters[s]?.design.recoveryPoint === "backup" ? [] : listPlacesHolding(query, s, place),
-  );
-  const isFatal = (lost: string): boolean => {
-    const own = (s: number) => ({ down: held[s]!.includes(lost), short: false });
-    const health = propagateServiceHealth(stack, BOOLEANS, { own, cascades: () => false });
-    return (member < 0 ? stack.seen : [member]).some((s) => health[s]!.down);
-  };
-  const isLost = unique(held.flat()).some(isFatal);
-  const recoveryTime = isLost ? measureFixedTime(null) : UNMEASURED;
+  const findTime = (s: number): number =>
+    (clusters[s] && assessClusterLoss(clusters[s], place, objectives).recoveryTime) ?? Number.POSITIVE_INFINITY;
+  const isAlone = clusters[0] && !stack.pools && stack.members.slice(1).every(isEnvironmentService);
+  const time = isAlone ? findTime(0) : boundRecoveryTime(query, member, place, findTime);
+  const recoveryTime = isAlone || time > seconds ? measureFixedTime(time) : UNMEASURED;
+  const verdict = judgeCertainFailure(recoveryTime, seconds);
+  if (verdict === "undecided" && !findPlaceToSurvive(query)) return undefined;
+  const got = Number.isFinite(time)
+    ? `recovery from a lost ${place} takes ${isAlone ? "" : "at least "}${formatJudgedDuration(time, seconds)}`
+    : `not back after a lost ${place}`;
   return {
     place,
     row: { ...identifyLostPlace(place), recoveryTime },
-    // Neither outcome depends on the length of the RTO.
-    verdict: judgeCertainFailure(recoveryTime, YEAR),
-    got: isLost ? `not back after a lost ${place}` : `recovery from a lost ${place} is not modeled`,
+    verdict,
+    got: verdict === "undecided" ? `recovery from a lost ${place} is not modeled` : got,
   };
 }
 
+/** Returns the time for which the loss of one place keeps a stack or a service down, if no recovery waits for another. */
+function boundRecoveryTime(
+  query: ServiceStackWithDesigns,
+  member: number,
+  place: LostPlace,
+  findTime: (service: number) => number,
+): number {
+  const { stack } = query;
+  const held = stack.members.map((_, s) => listPlacesHolding(query, s, place));
+  const times = held.map((places, s) => (places.length > 0 ? findTime(s) : 0));
+  const isDownUntil = (time: number, lost: string): boolean => {
+    const own = (s: number) => ({ down: times[s] >= time && held[s].includes(lost), short: false });
+    const health = propagateServiceHealth(stack, BOOLEANS, { own, cascades: () => false });
+    return (member < 0 ? stack.seen : [member]).some((s) => health[s].down);
+  };
+  const places = unique(held.flat());
+  return Math.max(0, ...unique(times).filter((time) => places.some((lost) => isDownUntil(time, lost))));
+}
+
 /**
- * Judges a cluster's RPO for the loss of a place: the one in `needs.survive`, or that of a class of target for which
- * the cluster describes no failure domain. Returns undefined if the target covers no such loss.
+ * Judges a cluster's RPO for the loss of a place: the one that the stack's targets cover, or that of a class of target for
+ * which the cluster describes no failure domain. Returns undefined if the target covers no such loss.
  */
 export function judgeRpoAfterSiteLoss(
   query: ServiceStackWithDesigns,
   member: number,
   { of, seconds }: RtoRpoTarget,
+  objectives: Objectives,
 ): SiteLossVerdict | undefined {
-  const { scenario, design } = query.clusters[member]!;
-  const { spec, state } = scenario;
-  const place = findLostPlace(query, scenario, of);
-  if (!place || state === "stateless") return undefined;
-  const { backup, nodes } = spec;
-  const survives = ({ side, domain }: BackupPlace): boolean =>
-    domain === undefined
-      ? side !== "on-site"
-      : !listEnclosingDomains(spec.sites!, domain).some(
-          (one) =>
-            SEPARATING_KINDS[place].includes(one.kind) && domainHoldsAllData(spec, nodes, spec.sites!.indexOf(one)),
-        );
-  const copy = backup.isKept || design.recoveryPoint === "backup" ? findSurvivingCopy(backup, survives) : undefined;
-  const age = copy ? maxBackupAge(copy) : Number.POSITIVE_INFINITY;
-  const got = `a lost ${place} loses ${copy ? `up to ${formatDuration(age)}` : "all data"}`;
-  // A backup in a described domain may share a wider place with the data, and a replica elsewhere may be newer.
-  const isKnown = age > seconds ? listPlacesHolding(query, member, place).length > 0 : copy?.domain === undefined;
-  const dataLoss = isKnown ? measureFixedTime(age) : UNMEASURED;
+  const cluster = query.clusters[member]!;
+  const place = findLostPlace(query, cluster.scenario, of);
+  if (!place || cluster.scenario.state === "stateless") return undefined;
+  const lost = assessClusterLoss(cluster, place, objectives).dataLoss ?? Number.POSITIVE_INFINITY;
+  // The model of a cluster does not know that its pool has hosts in several places.
+  const isKnown = lost <= seconds || cluster.scenario.spec.sites || listPlacesHolding(query, member, place).length > 0;
+  const dataLoss = isKnown ? measureFixedTime(lost) : UNMEASURED;
+  const got = `a lost ${place} loses ${Number.isFinite(lost) ? `up to ${formatDuration(lost)}` : "all data"}`;
   return {
     place,
     row: { ...identifyLostPlace(place), dataLoss },
@@ -162,14 +194,13 @@ export function judgeRpoAfterSiteLoss(
 
 function findLostPlace(
   query: ServiceStackWithDesigns,
-  { spec: { sites = [] } }: ScenarioWithDesign["scenario"],
+  { spec: { sites = [] }, objectives }: Scenario,
   of: RtoRpoTarget["of"],
 ): LostPlace | undefined {
-  const stated = findPlaceToSurvive(query);
-  if (of === undefined) return stated;
+  if (of === undefined) return findCoveredPlace(query) ?? objectives.lostPlaces?.[0];
   if ((of !== "zone" && of !== "region") || query.scenario.needs?.survive === "none") return undefined;
   const isDescribed = sites.some(({ kind }) => DISRUPTION_CLASS_BY_DOMAIN_KIND[kind] === of);
-  return stated || !isDescribed ? of : undefined;
+  return findPlaceToSurvive(query) || !isDescribed ? of : undefined;
 }
 
 /** Returns a target's row with the verdict for a lost place, unless the row's own is worse or both are met. */

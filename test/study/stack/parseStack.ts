@@ -1,7 +1,5 @@
-import {
-  buildStackClusterDesigns,
-  type ServiceStackWithDesigns,
-} from "../../../src/study/stack/clusterDesignsAndDomains.js";
+import { buildStackClusterDesigns } from "../../../src/study/stack/buildStackClusterDesigns.js";
+import type { ServiceStackWithDesigns } from "../../../src/study/stack/clusterDesignsAndDomains.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Parses the text of a valid stack scenario into its query. */

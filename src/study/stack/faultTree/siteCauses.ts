@@ -8,7 +8,11 @@ import { getOrCompute } from "../../../kernel/memoize.js";
 import type { ExternalService } from "../../../scenario/resolvedScenarioTypes.js";
 import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
 import type { ScenarioWithDesign } from "../../design/scenarioWithDesign.js";
-import type { ServiceStackWithDesigns } from "../clusterDesignsAndDomains.js";
+import {
+  getServiceFailureDomainSpec,
+  getStackFailureDomains,
+  type ServiceStackWithDesigns,
+} from "../clusterDesignsAndDomains.js";
 import { listPoolSiteLosses } from "../pools/poolCauses.js";
 import { getDomainLossResponses } from "./domainLossResponses.js";
 import { discretize } from "./outageLengths.js";
@@ -31,15 +35,17 @@ interface SiteCause extends SharedCause {
  * @param lossTrials how many losses of its sites to simulate for each distinct cluster, if not the default.
  */
 export function listSiteFailures(
-  { stack, clusters }: ServiceStackWithDesigns,
+  query: ServiceStackWithDesigns,
   baselines: ServiceStackWithDesigns["clusters"],
   lossTrials?: number,
 ): SharedFailures {
+  const { stack, clusters } = query;
   const causes = new Map<string, SiteCause>();
   const jointLosses: JointLoss[] = [];
   const getCause = ({ name, kind, fails }: FailureDomainSpec): SiteCause =>
     getOrCompute(causes, name, () => {
-      const { life, repair } = fails!;
+      const [slowest] = getStackFailureDomains(query).get(name) ?? [];
+      const { life, repair } = (slowest ? getServiceFailureDomainSpec(query, slowest).fails : fails)!;
       const unavailability = repair.mean / (life.mean + repair.mean);
       return {
         ...createOutageSource(unavailability, repair, getCauseOfDomain(kind)),
