@@ -84,7 +84,7 @@ export function compareJob(
     contenders.some(({ scenario: { objectives } }) => (objectives.rto ?? objectives.rpo) !== undefined);
   const compared = compareDesigns(contenders, { ...solver, tabulatesFailures }, work, {
     extent,
-    measureServerFailure: (cluster) => (isOutOfTime(solver) ? undefined : measureServerFailure(cluster)),
+    measureServerFailure: (cluster, run) => (isOutOfTime(solver) ? undefined : measureServerFailure(cluster, run)),
   });
   const results = reportDroppedValues(contenders, compared.results);
   const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results }) };

@@ -97,7 +97,7 @@ function runCluster(
   currentTaskPool.runShard?.([]);
   const evaluated = suggestFinerMethod(reportDroppedValues([subject], [measured])[0]!, subject, [subject]);
   const hasServerRto = getRecoveryTargetForDisruption(subject.scenario.objectives.rto, "node") !== undefined;
-  const serverFailure = !skipSlo && hasServerRto && !isOutOfTime(solver) && measureServerFailure(subject);
+  const serverFailure = !skipSlo && hasServerRto && !isOutOfTime(solver) && measureServerFailure(subject, evaluated);
   const result = {
     ...(assessesSlo ? addSloAssessment(evaluated, subject, leaveTimeIf(varyDefaults)) : evaluated),
     ...(serverFailure && { serverFailure }),

@@ -42,7 +42,7 @@ export function surviveJob(subject: ScenarioWithDesign): JobOutcome<"drill", Sur
     : undefined;
   const targets = run?.assessment.targets ?? [];
   const verdict = findWorstRowVerdict(targets.filter(concernsFailure).map((target) => target.verdict));
-  const faults = tabulateSurvival(subject, measureServerFailure(subject)?.recoveryTime);
+  const faults = tabulateSurvival(subject, measureServerFailure(subject, run)?.recoveryTime);
   const table = applyVerdicts(scenario, faults, run?.failureTable ?? []);
   const isShown = [...table.failureTable, ...table.otherFailures].some((row) => row.verdict === "missed");
   const result: SurvivalResult = {

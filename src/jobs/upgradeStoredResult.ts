@@ -10,6 +10,7 @@ import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import type { DowntimeScope } from "../scenario/environment/scope.js";
 import { getScopeOfCause, isWithinScope, mapScopes } from "../scenario/environment/scope.js";
 import { withRecommendation } from "../study/compare/recommendDesign.js";
+import { restoreOptionVerdicts } from "./plan/restoreOptionVerdicts.js";
 
 type Stored<Result> = Omit<Result, "assessment"> & { readonly assessment?: Assessment };
 
@@ -18,7 +19,7 @@ type Stored<Result> = Omit<Result, "assessment"> & { readonly assessment?: Asses
  * are upgraded result by result. Anything else is returned as it is.
  */
 export function upgradeStoredResult<Result>(stored: Result): Result {
-  const result = restoreApproximation(stored);
+  const result = restoreOptionVerdicts(restoreApproximation(stored));
   if (!isObject(result) || "assessment" in result) return result;
   if ("results" in result && Array.isArray(result.results)) {
     const upgraded = { ...result, results: result.results.map(upgradeStoredResult) };

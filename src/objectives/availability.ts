@@ -3,7 +3,7 @@ import { availabilitySchema, dailyTimeRangeSchema } from "../input/document/quan
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { type DailyTimeRange, formatDailyTimeRange } from "../input/units/dailyTimeRange.js";
 import { formatAvailability, formatPercent } from "../input/units/fraction.js";
-import { DAY } from "../input/units/timeConstants.js";
+import { DAY, YEAR } from "../input/units/timeConstants.js";
 import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import { complementEstimate } from "../kernel/statistics/estimateArithmetic.js";
 import { NEEDS_SIMULATION_TEXT } from "./formatRtoRpoCompliance.js";
@@ -36,6 +36,10 @@ const UNAVAILABILITY_LIMIT = defineMetricLimitObjective({
   },
   describeRelaxed: (up) => `an availability of ${formatAchievableAvailability(up)}`,
 });
+
+/** Returns the key `allowedDowntimePerYear` of a result; empty without an availability target. */
+export const describeAllowedDowntime = ({ availability }: { readonly availability?: number | undefined }) =>
+  availability === undefined ? {} : { allowedDowntimePerYear: (1 - availability) * YEAR };
 
 /** The availability objective: the minimum fraction of time up, over all hours or within service hours. */
 export const availabilityObjective = {

@@ -23,6 +23,7 @@ import {
   listSensitivityNotes,
   summarizeSearch,
 } from "./advice/explanation/planCaveats.js";
+import { doubtOption } from "./advice/explanation/unusedPlanInputs.js";
 import { buildOfferedOptionDetails } from "./advice/options/selectOfferedOptions.js";
 import { scheduleNodePurchases } from "./advice/purchaseSchedule.js";
 import { findDataSizeBreakEvens } from "./advice/recovery/dataSizeBreakEvens.js";
@@ -139,7 +140,7 @@ export function detailPlan(basis: PlanBasis, progress: ProgressCallback): PlanRe
       ...buildOfferedOptionDetails(candidateSet.evaluator, offered[i]!, requirements),
     })),
     candidates: assessments.map((one) =>
-      addBadYear(summarizeCandidate(candidateSet, one, chosen, requirements), one.candidate),
+      addBadYear(doubtOption(summarizeCandidate(candidateSet, one, chosen, requirements), summary), one.candidate),
     ),
     search: summarizeSearch(considered.length, skipped, assessments),
     pareto: findParetoFront({

@@ -41,6 +41,7 @@ import { findUnfencedAlternative } from "./advice/explanation/unfencedAlternativ
 import { warnOfUnpricedLicense } from "./advice/explanation/unpricedLicense.js";
 import {
   doubtComparedOptions,
+  doubtOption,
   listUnusedPlanInputs,
   selectDistinctDesigns,
 } from "./advice/explanation/unusedPlanInputs.js";
@@ -145,8 +146,6 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     mentioned,
     cheapest,
   });
-  const summarize = (assessment: CandidateAssessment) =>
-    summarizeCandidate(candidateSet, assessment, chosen, requirements);
   const shown = ranking.list(
     (cluster) => mayQualify(cluster) || comparison.rows.some(({ id }) => hasVariant(cluster, id)),
   );
@@ -171,6 +170,9 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     ...(recommendation?.warnings ?? []),
   ]);
   const unused = [...explained, ...keepDoubtsOfMetTargets(dropped, assessment)];
+  const warnings = warnOfUnusedInputs(unused);
+  const summarize = (assessment: CandidateAssessment) =>
+    doubtOption(summarizeCandidate(candidateSet, assessment, chosen, requirements), { warnings });
   // Without a target, only the details need the rows.
   const { rto, rpo } = requirements.objectives;
   const table =
@@ -201,7 +203,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     obstacle,
     candidates: shown.map(summarize),
     warnings: [
-      ...warnOfUnusedInputs(unused),
+      ...warnings,
       ...warnOfUnpricedLicense(context, candidateSet.candidates),
       ...(recommendation?.warnings.some(({ code }) => code === "link-too-slow")
         ? []

@@ -23,6 +23,11 @@ const target = objectiveRowSchema.extend({
     ),
 });
 
+/** The key `allowedDowntimePerYear`, which stands beside a downtime that is judged. */
+export const allowedDowntimeField = numberSchema
+  .exactOptional()
+  .describe("What the availability target allows, in seconds.");
+
 /** The schema of `assessment`, the answer that all commands give in the same form. */
 export const assessmentSchema = z
   .object({
@@ -36,6 +41,7 @@ export const assessmentSchema = z
     intervals: byScope(z.object({ low: numberSchema, high: numberSchema })).describe(
       "The sampling error of downtimePerYear, without the uncertainty of the defaults. For a stack, plan, capacity and check give none; they estimate each cluster to about 10%.",
     ),
+    allowedDowntimePerYear: allowedDowntimeField,
     causes: z
       .array(z.object({ cause: stringSchema, scope, downtimePerYear: numberSchema }))
       .describe("The causes from the environment and from changes, largest first, with the narrowest scope of each."),

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { messagesField } from "../metrics/messageSchemas.js";
-import { optionRecoveryFields } from "./planRecoverySchemas.js";
+import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
+import { optionRecoveryFields, optionVerdictField } from "./planRecoverySchemas.js";
 
 /** The environment that a plan assumed, or what a typical one would add. */
 export const hostingEnvironmentSummarySchema = z.object({
@@ -74,6 +75,11 @@ export const uncoveredDisruptionSchema = z.object({
       title: stringSchema.exactOptional().describe("Its name in a table of options."),
       strategy: z.enum(["none", "dr", "ha", "ha+dr"]).exactOptional(),
       ...optionRecoveryFields,
+      verdict: optionVerdictField,
+      verdicts: z
+        .record(stringSchema, verdictSchema.nullable())
+        .exactOptional()
+        .describe("By objective, with that loss."),
       takesForGranted: z.array(stringSchema).describe("The conditions on which it relies."),
       messages: messagesField,
     })

@@ -6,6 +6,11 @@ import { serverFailureSchema } from "./serverFailureSchema.js";
 
 const verdict = verdictSchema.nullable().describe("On the RTO and RPO together; null if neither covers it.");
 
+/** The key `verdict` of an option. `upgradeStoredResult` adds it to a plan that an earlier release saved. */
+export const optionVerdictField = verdictSchema
+  .exactOptional()
+  .describe("On all targets together. It is undecided for a close call, and if a requirement was not checked.");
+
 const missReason = stringSchema.exactOptional().describe("Why the verdict is missed, as a clause.");
 
 const optionRecoveries = z.object({

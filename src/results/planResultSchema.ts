@@ -15,7 +15,7 @@ import { OBJECTIVE_NAMES } from "../objectives/registry.js";
 import { TARGET_KEYS } from "../objectives/rtoRpoTargets.js";
 import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js";
 import { serverStepsField } from "./arithmeticSchemas.js";
-import { planAssessmentFields } from "./assessmentSchema.js";
+import { allowedDowntimeField, planAssessmentFields } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { changedSettingSchema, changesFromTodaySchema } from "./changesFromTodaySchema.js";
 import { backupProtectionSchema } from "./dataThreatSchemas.js";
@@ -27,7 +27,12 @@ import {
   hostingEnvironmentSummarySchema,
   uncoveredDisruptionSchema,
 } from "./planEnvironmentSchemas.js";
-import { optionRecoveryFields, recommendedRecoverySchema, recoveryTargetsSchema } from "./planRecoverySchemas.js";
+import {
+  optionRecoveryFields,
+  optionVerdictField,
+  recommendedRecoverySchema,
+  recoveryTargetsSchema,
+} from "./planRecoverySchemas.js";
 import { planRobustnessSchema } from "./planRobustnessSchema.js";
 import { dataSafeguardSummarySchema } from "./planSafeguardsSchema.js";
 import { runResultSchema } from "./runResult.js";
@@ -246,7 +251,8 @@ const loadMetrics = z.object({
 const candidateResult = z.object({
   ...candidateSummary,
   strategy,
-  feasible: z.boolean(),
+  verdict: optionVerdictField,
+  feasible: z.boolean().describe("True if it can be recommended: it meets the targets, or is an accepted close call."),
   unclear: z.boolean().describe("True if it is not feasible only because a verdict is inconclusive."),
   why: stringListSchema.describe("Why it was rejected; empty for the recommendation."),
   fewObservations: stringSchema.exactOptional().describe("The reason in `why` that only more measurements can settle."),
@@ -306,6 +312,7 @@ const option = candidateResult.extend({
 const comparedOption = candidateResult
   .pick({
     strategy: true,
+    verdict: true,
     infrastructure: true,
     outageCost: true,
     credits: true,
@@ -335,6 +342,7 @@ const comparedOption = candidateResult
 
 const comparison = z.object({
   targets: z.array(z.object({ objective, label: stringSchema.describe("A column header, such as RTO 15m.") })),
+  allowedDowntimePerYear: allowedDowntimeField,
   recoveryTargets: recoveryTargetsSchema.exactOptional(),
   rows: z.array(comparedOption).describe("Ordered by strategy, then by infrastructure cost."),
 });

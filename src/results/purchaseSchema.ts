@@ -5,7 +5,9 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { resourceNeedsField } from "./arithmeticSchemas.js";
+import { allowedDowntimeField } from "./assessmentSchema.js";
 import { hostDesignSchema } from "./hostDesignSchema.js";
 
 const COST_KINDS = ["hardware", "licenses", "support", "power", "other"] as const;
@@ -45,6 +47,8 @@ const size = z.object({
   maintenanceDowntimePerYear: numberSchema.describe("The part of that while a host is patched, which run leaves out."),
   downtimeCostPerYear,
   meetsTarget: z.boolean().nullable().describe("Null without a target, or if a doubt about a table leaves it open."),
+  verdict: verdictSchema.exactOptional().describe("On the availability target, for the nodes of a load."),
+  allowedDowntimePerYear: allowedDowntimeField,
   paysAbovePerMinute: numberSchema
     .nullable()
     .describe(

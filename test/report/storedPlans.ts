@@ -1,8 +1,10 @@
 // Tests of reports and charts render stored plans, because computing a plan takes seconds. To rewrite the files:
 //   npm run test:release -- test/report/storedPlans --update
+
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { plan, planStack } from "../../src/index.js";
+import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
 import { cachedPlan } from "../planner/planHelpers.js";
 
 const readDecision = (name: string) => readFileSync(`scenarios/decisions/${name}.yaml`, "utf8");
@@ -44,4 +46,4 @@ export const getStoredPlanPath = (name: StoredPlanName): string =>
 
 /** Reads a plan in the format of `--json`. */
 export const readStoredPlan = <Name extends StoredPlanName>(name: Name): ReturnType<(typeof PLAN_SOURCES)[Name]> =>
-  JSON.parse(readFileSync(getStoredPlanPath(name), "utf8"));
+  upgradeStoredResult(JSON.parse(readFileSync(getStoredPlanPath(name), "utf8")));

@@ -111,6 +111,12 @@ export const formatDuration = (seconds: number): string => formatDurationWithDig
 /** Formats an estimate in seconds, with about two significant digits: `18s`, `1m 28s`, `17m`, `8h 50m`, `14h`, `5.6d`. */
 export const formatRoughDuration = (seconds: number): string => formatDurationWithDigits(seconds, 2);
 
+/** Formats an estimate like `formatRoughDuration`, but with another digit if rounding could take it past a limit that it meets. */
+export const formatDurationWithin = (seconds: number, limit = 0): string =>
+  seconds <= limit && formatRoughDuration(seconds) === formatRoughDuration(limit)
+    ? formatDuration(seconds)
+    : formatRoughDuration(seconds);
+
 /**
  * Formats a recovery time or a data loss like an estimate, but rounded up, so that the text is a target that it meets.
  * @param target a limit that the text must not seem to miss if the time meets it.

@@ -15,7 +15,7 @@ import {
   FIGURE_BY_OBJECTIVE,
   RECOVERY_OBJECTIVES,
 } from "./failureRow.js";
-import { findShortestTarget, type JudgingRule, judgeFailures } from "./judgeFailures.js";
+import { findShortestTarget, type JudgingRule, judgeAndTimeFailures } from "./judgeFailures.js";
 
 const rowVerdictSchema = z.enum(["met", "missed", "inconclusive"]);
 const judgedSchema = z
@@ -93,40 +93,26 @@ export function tabulateRow(
     const measure = row[FIGURE_BY_OBJECTIVE[name]];
     if (!measure) return { name, time: 0 };
     const target = findCoveringTarget(targets[name], row);
+    const judgment = target && judgeAndTimeFailures(isAlone ? { rows: [row] } : failures, name, target, rule, effort);
+    const timing = { compliance: share, effort, isSure: targets[name] !== undefined && effort !== "first" };
     const search = () =>
-      findShortestTarget(
-        { rows: [row] },
-        name,
-        {},
-        { compliance: share, effort, isSure: targets[name] !== undefined && effort !== "first" },
-      );
+      judgment && isAlone ? judgment.findTime() : findShortestTarget({ rows: [row] }, name, {}, timing);
     const { worstCase = 0 } = measure;
     const reachesShare = Number.isFinite(worstCase) && measure.shareWithin(worstCase, effort).low >= share;
     const time =
       reachesShare || !Number.isFinite(worstCase)
         ? worstCase
         : Math.max(worstCase, search() ?? Number.POSITIVE_INFINITY);
-    if (!target) {
+    const isUnknown = isUnmeasured(measure, time, share, effort);
+    if (!judgment) {
       const stated = listRtoRpoTargets(targets[name]);
-      const isUnknown = isUnmeasured(measure, time, share, effort);
-      return {
-        name,
-        time,
-        isUnknown,
-        wouldMiss: !isUnknown && stated.length > 0 && stated.every(({ seconds }) => time > seconds),
-      };
+      const wouldMiss = !isUnknown && stated.length > 0 && stated.every(({ seconds }) => time > seconds);
+      return { name, time, isUnknown, wouldMiss };
     }
-    const { verdict, deciding } = judgeFailures(isAlone ? { rows: [row] } : failures, name, target, rule);
+    const { verdict, deciding } = judgment;
     const own: RowVerdict =
       deciding !== row && time <= target.seconds ? "met" : verdict === "undecided" ? "inconclusive" : verdict;
-    // A finer estimate may have met a target that lies within the error of the time.
-    const shown = isAlone && verdict === "met" ? Math.min(time, target.seconds) : time;
-    return {
-      name,
-      time: shown,
-      isUnknown: isUnmeasured(measure, shown, share, effort),
-      judged: { target: target.seconds, verdict: own },
-    };
+    return { name, time, isUnknown, judged: { target: target.seconds, verdict: own } };
   });
   const unknown = [rto, rpo].flatMap(({ name, isUnknown }) => (isUnknown ? FIGURE_BY_OBJECTIVE[name] : []));
   const wouldMiss = [rto, rpo].flatMap(({ name, wouldMiss }) => (wouldMiss ? name : []));

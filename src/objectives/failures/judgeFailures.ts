@@ -24,6 +24,7 @@ import {
   type Failures,
   FIGURE_BY_OBJECTIVE,
   guessShare,
+  measureFixedTime,
   multiplyShares,
   type RecoveryObjectiveName,
 } from "./failureRow.js";
@@ -46,6 +47,8 @@ export interface TargetJudgment {
   readonly fewObservations?: SmallSampleCaveat;
   /** The worst row that the target covers; absent if it covers none. */
   readonly deciding?: FailureRow;
+  /** The effort of `share`, if the first one left the verdict open and this one gave a finer estimate. */
+  readonly effort?: Effort;
 }
 
 /**
@@ -68,7 +71,8 @@ export function judgeFailures(
   for (const [i, trial] of trials.entries()) {
     if (judgments[i].verdict !== "undecided") continue;
     if (judgments.some(({ verdict }) => verdict === "missed")) break;
-    judgments[i] = judge(trial, narrowShare(trial, shares[i], further, rule));
+    const { share, ...finer } = narrowShare(trial, shares[i], further, rule);
+    judgments[i] = { ...judge(trial, share), ...finer };
   }
   return findWorstJudgment(judgments);
 }
@@ -93,6 +97,10 @@ export function judgeCertainFailure(
   const row = { cause: "", class: "node", perYear: null, recoveryTime: measure } as const;
   return judgeFailures({ rows: [row] }, "rto", { seconds }, { compliance }).verdict;
 }
+
+/** Whether a time that is certain, or is already the percentile that counts, meets a target. Null stands for never. */
+export const meetsTarget = (time: number | null, seconds: number | undefined): boolean =>
+  judgeCertainFailure(measureFixedTime(time), seconds) === "met";
 
 /** Returns the judgment that decides several: of those with the worst verdict, the one with the lowest share. */
 export function findWorstJudgment(judgments: readonly TargetJudgment[]): TargetJudgment {
@@ -140,15 +148,24 @@ function listTrials(
   return [years, ...alone.filter(({ row }) => row.perYear === null)];
 }
 
-function narrowShare(trial: Trial, first: Estimate, efforts: readonly Effort[], rule: JudgingRule): Estimate {
+type NarrowedShare = Pick<TargetJudgment, "share" | "effort">;
+
+function narrowShare(trial: Trial, first: Estimate, efforts: readonly Effort[], rule: JudgingRule): NarrowedShare {
   const required = getRequiredComplianceShare(rule.compliance);
   const isOpen = (share: Estimate): boolean => judgeAgainstLowerLimit(share, required) === "undecided";
-  return efforts.reduce((share, effort) => {
-    // Episodes are too coarse for a share such as 99.9%, but at most others only a thorough simulation is finer.
-    if (!isOpen(share) || (effort === "simulated" && !rule.isThorough && isSharePrecise(share, required))) return share;
-    const next = trial.estimate(effort);
-    return (effort === "solved" && !isOpen(next)) || next.high - next.low < share.high - share.low ? next : share;
-  }, first);
+  return efforts.reduce(
+    (best: NarrowedShare, effort) => {
+      const { share } = best;
+      // Episodes are too coarse for a share such as 99.9%, but at most others only a thorough simulation is finer.
+      if (!isOpen(share) || (effort === "simulated" && !rule.isThorough && isSharePrecise(share, required)))
+        return best;
+      const next = trial.estimate(effort);
+      return (effort === "solved" && !isOpen(next)) || next.high - next.low < share.high - share.low
+        ? { share: next, effort }
+        : best;
+    },
+    { share: first },
+  );
 }
 
 function judgeShare(
@@ -207,4 +224,26 @@ export function findShortestTarget(
     (isSure ? search(({ low }) => low) : null) ??
     search((share) => (share.high - share.low < 1 ? guessShare(share) : 0))
   );
+}
+
+/**
+ * Judges a target, and finds the shortest one that the same rows reach. If the verdict took the finest episodes, so
+ * does the time. A time never exceeds a target that is met, whichever estimate has shown that.
+ */
+export function judgeAndTimeFailures(
+  failures: Failures,
+  objective: RecoveryObjectiveName,
+  target: RtoRpoTarget,
+  rule: JudgingRule,
+  effort: Effort = "solved",
+): TargetJudgment & { findTime(): number | null } {
+  const judgment = judgeFailures(failures, objective, target, rule);
+  const timing = { ...rule, effort: judgment.effort === "fine" ? judgment.effort : effort, isSure: effort !== "first" };
+  return {
+    ...judgment,
+    findTime() {
+      const time = findShortestTarget(failures, objective, target, timing);
+      return judgment.verdict === "met" ? Math.min(time ?? target.seconds, target.seconds) : time;
+    },
+  };
 }

@@ -5,13 +5,17 @@ import { BoundedCache, getOrCompute, lazily, memoize } from "../../kernel/memoiz
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { complementEstimate, meanOrUpperBound } from "../../kernel/statistics/estimateArithmetic.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
-import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
-import type { RecoveryQuery } from "../../objectives/failures/clusterFailures.js";
+import type { RecoveryEstimator, RecoveryQuery } from "../../objectives/failures/clusterFailures.js";
 import { withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
 import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
 import type { EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
-import { ClusterEvaluation, isSolvedAsJob, readCompliance } from "../../study/clusterEvaluation/clusterEvaluation.js";
+import {
+  ClusterEvaluation,
+  isSolvedAsJob,
+  readCompliance,
+  readRecoveries,
+} from "../../study/clusterEvaluation/clusterEvaluation.js";
 import type { P95AnnualDowntimeAndCost } from "../../study/clusterEvaluation/simulatedYears.js";
 import { PLAN_CONFIDENCE, SimulatedYears } from "../../study/clusterEvaluation/simulatedYears.js";
 import type { ObservedYears } from "../../study/clusterEvaluation/simulateYears.js";
@@ -43,20 +47,13 @@ export interface CandidateEvaluator {
   /**
    * Estimates how often one service meets a recovery time, as a fraction of disruptions or of years, depending on
    * `compliance`. Without a cause, it is that of the worst one.
-   * @param bySimulation true to simulate it even if it is solved.
    */
-  rtoCompliance(
+  rtoCompliance(candidate: PlanCandidate, ...query: Parameters<RecoveryEstimator>): Estimate;
+  /** Sketches the same at a coarse resolution, which is quicker; null if only a simulation can tell. */
+  sketchRtoCompliance(
     candidate: PlanCandidate,
     time: RecoveryQuery,
     compliance: RtoRpoComplianceTarget,
-    bySimulation?: boolean,
-  ): Estimate;
-  /** Solves the same at another resolution; null if only a simulation can tell. */
-  solveRtoCompliance(
-    candidate: PlanCandidate,
-    time: RecoveryQuery,
-    compliance: RtoRpoComplianceTarget,
-    resolution: RecoveryResolution,
   ): Estimate | null;
   /** Simulates the workload metrics, such as the fraction of years in which a deadline is met. */
   workloadMetrics(candidate: PlanCandidate): Readonly<Record<string, Estimate>>;
@@ -103,10 +100,18 @@ export function createCandidateEvaluator(): CandidateEvaluator {
   }
 
   const recoveries = memoize((_: RecoveryResolution) => new Map<unknown, EpisodeSolution | null>());
+  const solveRecoveryTimes = ({ design }: PlanCandidate, resolution: RecoveryResolution) =>
+    getOrCompute(recoveries(resolution), describeModel(design), () =>
+      currentTaskPool.submit(RECOVERY_TASKS[resolution](design.model)).result(),
+    );
   const runs = new BoundedCache<ObservedYears>(16);
   const evaluations = new WeakMap<ClusterDesign, ClusterEvaluation>();
   const evaluate = (cluster: PlanCandidate) =>
-    getOrCompute(evaluations, cluster.design, () => new ClusterEvaluation(cluster, startSolving(cluster)(), runs));
+    getOrCompute(
+      evaluations,
+      cluster.design,
+      () => new ClusterEvaluation(cluster, startSolving(cluster)(), () => solveRecoveryTimes(cluster, "fine"), runs),
+    );
 
   const clusterMetrics = new WeakMap<ClusterDesign, CandidateMetrics>();
   const measureCluster = (cluster: PlanCandidate): CandidateMetrics =>
@@ -130,25 +135,12 @@ export function createCandidateEvaluator(): CandidateEvaluator {
       if (next && !clusterMetrics.has(candidate.design)) solveAhead(candidate, next);
       return measure(candidate);
     },
-    rtoCompliance(candidate, time, compliance, bySimulation) {
-      const evaluation = evaluate(toClusterFor(candidate, time, compliance));
-      return bySimulation
-        ? evaluation.simulateCompliance(time, compliance)
-        : evaluation.estimateCompliance(time, compliance);
-    },
-    solveRtoCompliance(candidate, time, compliance, resolution) {
-      const { scenario, design } = toClusterFor(candidate, time, compliance);
-      const solution = getOrCompute(recoveries(resolution), describeModel(design), () =>
-        currentTaskPool.submit(RECOVERY_TASKS[resolution](design.model)).result(),
-      );
-      return (
-        solution &&
-        readCompliance(
-          new EpisodeRecoveries(solution, design.model.services.count, scenario.objectives.rtoFrom),
-          time,
-          compliance,
-        )
-      );
+    rtoCompliance: (candidate, time, compliance, effort) =>
+      evaluate(toClusterFor(candidate, time, compliance)).estimateCompliance(time, compliance, effort),
+    sketchRtoCompliance(candidate, time, compliance) {
+      const cluster = toClusterFor(candidate, time, compliance);
+      const sketch = readRecoveries(cluster, solveRecoveryTimes(cluster, "sketch"));
+      return sketch && readCompliance(sketch, time, compliance);
     },
     workloadMetrics(candidate) {
       const outages = candidate.outageProfile?.adopted;

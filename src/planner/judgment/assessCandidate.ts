@@ -5,9 +5,10 @@ import type { ConfidenceInterval } from "../../kernel/statistics/confidenceInter
 import { exactEstimate, meanOrUpperBound, scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { explainNoStandbyReplica } from "../../objectives/dataLoss/lossModes.js";
 import type { ObjectiveAssessment } from "../../objectives/objectiveDefinition.js";
+import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import { getObjectiveDefinition, type ObjectiveName } from "../../objectives/registry.js";
 import { withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
-import type { ObjectiveShortfall } from "../../objectives/verdict.js";
+import { combineVerdicts, type ObjectiveShortfall } from "../../objectives/verdict.js";
 import { sumAnnualCost } from "../../results/assessmentSchema.js";
 import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
@@ -32,9 +33,10 @@ export interface MissedObjective extends ObjectiveShortfall {
 export interface CandidateAssessment {
   readonly candidate: PlanCandidate;
   readonly metrics: CandidateMetrics;
+  /** The worst verdict on any objective. That of a close call is undecided, even if the search accepts it. */
+  readonly verdict: ObjectiveVerdict;
+  /** Whether the search may choose it, because it has no `misses`. This is no verdict: it includes accepted close calls. */
   readonly feasible: boolean;
-  /** True if it is infeasible only because a verdict is inconclusive. */
-  readonly unclear: boolean;
   readonly misses: readonly MissedObjective[];
   /** The assessment of each objective. Those that need simulated years are present only if nothing else is missed. */
   readonly byObjective: Readonly<Partial<Record<ObjectiveName, ObjectiveAssessment>>>;
@@ -107,8 +109,11 @@ export function assessCandidate(
   return {
     candidate,
     metrics: evaluator.measure(candidate),
+    verdict: combineVerdicts([
+      ...misses.map(({ unclear }) => (unclear ? "undecided" : "missed")),
+      ...Object.values(byObjective).flatMap(({ verdict }) => verdict ?? []),
+    ]),
     feasible: misses.length === 0,
-    unclear: misses.length > 0 && misses.every(({ unclear }) => unclear),
     misses,
     byObjective,
   };

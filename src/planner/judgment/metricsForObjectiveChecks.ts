@@ -7,7 +7,7 @@ import {
 } from "../../objectives/failures/clusterFailures.js";
 import type { CandidateWithMetrics, DataLossRates } from "../../objectives/objectiveDefinition.js";
 import { boundLongOutageRate } from "../../objectives/rtoResult.js";
-import { type RtoRpoComplianceTarget, UNKNOWN_FRACTION_INTERVAL } from "../../objectives/verdict.js";
+import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
 import { computeLostWorkDistribution } from "../../study/workload/checkpoints/lostWork.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
@@ -37,12 +37,7 @@ export function createCandidateWithMetrics(
   }
 
   const estimate: RecoveryEstimator = (time, compliance, effort) => {
-    if (effort === "fine")
-      return (
-        (metrics.fallback ? null : evaluator.solveRtoCompliance(candidate, time, compliance, "fine")) ??
-        UNKNOWN_FRACTION_INTERVAL
-      );
-    const share = evaluator.rtoCompliance(candidate, time, compliance, effort === "simulated");
+    const share = evaluator.rtoCompliance(candidate, time, compliance, effort);
     const bound = boundCompliance(time, compliance);
     return effort === "first" && bound.low > share.low && bound.low <= share.high ? bound : share;
   };

@@ -2,6 +2,7 @@ import { hasNoRoomForFirstCopy, isSaturated } from "../../cluster/linkLoad.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { FailureTableRow } from "../../objectives/failures/failureTable.js";
+import { meetsTarget } from "../../objectives/failures/judgeFailures.js";
 import { identifyLostPlace } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { RecoveryTier } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -69,8 +70,8 @@ export function judgeTiers(
       return isSaturated(link, speed) || isLinkTooSlow ? "link" : isRestored ? "backup" : "lag";
     };
     const missed = flattenAndDropFalsy<Obstacle>(
-      !back.isWithin(rto) && findLateness(),
-      (dataLoss === null || dataLoss > (rpo ?? dataLoss)) && findLoss(),
+      !meetsTarget(back.required, rto) && findLateness(),
+      (dataLoss === null || !meetsTarget(dataLoss, rpo)) && findLoss(),
       sumTierBytes(tier) > 0 && hasNoRoomForFirstCopy(link, speed) && "firstCopy",
     );
     const isUnmodeled = (one: number) => tiers[one]!.failover && !tiers[one]!.failover.outages;

@@ -2,6 +2,7 @@
 
 import { isStandby, keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { range, unique } from "../../kernel/collections.js";
+import { meetsTarget } from "../../objectives/failures/judgeFailures.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { countRunning, countSystems } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -39,10 +40,10 @@ export function findTiersToRunTwice(
   const meets = (trial: readonly TierStrategy[]) => {
     const getTier = simulator.simulate({ strategies: trial, order });
     return ({ tier, objective }: { tier: number; objective: "rto" | "rpo" }): boolean => {
-      const { rto, rpo = Number.POSITIVE_INFINITY } = tiers[tier]!;
-      if (objective === "rto") return getTier(tier).back.isWithin(rto);
-      const { dataLoss } = findTierDataLoss(link, tiers[tier]!, trial[tier]!, speed);
-      return dataLoss !== null && dataLoss <= rpo;
+      const own = tiers[tier]!;
+      return objective === "rto"
+        ? meetsTarget(getTier(tier).back.required, own.rto)
+        : meetsTarget(findTierDataLoss(link, own, trial[tier]!, speed).dataLoss, own.rpo ?? Number.POSITIVE_INFINITY);
     };
   };
   const isMetNow = meets(strategies);

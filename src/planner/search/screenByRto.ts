@@ -23,8 +23,8 @@ export function clearlyMissesRto(
   if (typeof compliance !== "number" || !isSlowToEvaluate(cluster)) return false;
   // A fleet that is too large to sketch at least needs no simulation of its downtime.
   const estimate: RecoveryEstimator = (time) =>
-    evaluator.solveRtoCompliance(cluster, time, compliance, "sketch") ??
-    evaluator.rtoCompliance(cluster, time, compliance);
+    evaluator.sketchRtoCompliance(cluster, time, compliance) ??
+    evaluator.rtoCompliance(cluster, time, compliance, "first");
   const failures = listClusterFailures(cluster, { compliance, rtoFrom: cluster.scenario.objectives.rtoFrom, estimate });
   return missesAnyTarget(failures, "rto", { rto, compliance: compliance - MARGIN });
 }

@@ -28,7 +28,7 @@ import { listWarningCaveats } from "./warningCaveats.js";
 type DrillResult = ChaosExperimentResult | PlatformDrillResult;
 
 /** Builds the answer of `drill`. */
-const buildDrillAnswer = (result: DrillResult): Answer =>
+export const buildDrillAnswer = (result: DrillResult): Answer =>
   "lanes" in result ? buildExperimentAnswer(result) : buildPlatformAnswer(result);
 
 export const formatDrillAnswer = createAnswerFormatter(buildDrillAnswer);

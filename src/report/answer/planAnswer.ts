@@ -1,11 +1,9 @@
 import { REPLICAS } from "../../cluster/siteRecovery/replicaKind.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
-import { formatPointEstimate } from "../../input/format/estimates.js";
 import { mapOpening } from "../../input/format/messages/combineMessages.js";
 import { say } from "../../input/format/messages/message.js";
 import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercentile } from "../../input/units/fraction.js";
 import { P99_ROW_NAME } from "../../objectives/latencyP99.js";
 import { WITNESS_LABELS } from "../../planner/designs/safeguards/summarizeDataSafeguards.js";
@@ -20,7 +18,13 @@ import { type Inline, muted, paragraph, type Section, table } from "../format/do
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
-import { findReference, isDecidedByRecovery, listCostColumns, selectMainRows } from "../plan/comparisonTable.js";
+import {
+  findReference,
+  formatOptionDowntime,
+  isDecidedByRecovery,
+  listCostColumns,
+  selectMainRows,
+} from "../plan/comparisonTable.js";
 import {
   describeExcludingConstraint,
   describeTies,
@@ -239,7 +243,7 @@ function buildOptionsTable(plan: PlanSummary, cover: UncoveredDisruption | undef
       header: "Downtime/yr",
       target: availability?.label ?? "",
       cell: (option) => {
-        const downtime = formatPointEstimate(option.downtimePerYear, formatRoughDuration);
+        const downtime = formatOptionDowntime(plan, option);
         return availability ? [mark(option, "availability"), ` ${downtime}`] : downtime;
       },
     },

@@ -13,7 +13,7 @@ import { TYPICAL_VALUES } from "./runAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
 
 /** Builds the answer of `capacity` for a stack with pools. */
-function buildPoolAnswer(result: PoolCapacityResult): Answer {
+export function buildPoolAnswer(result: PoolCapacityResult): Answer {
   const { pools, assessment } = result;
   const only = pools.length === 1 ? pools[0] : undefined;
   return {

@@ -2,13 +2,19 @@
 
 import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { formatInterval, formatRoughDuration } from "../../input/units/duration.js";
+import { formatInterval } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import type { BudgetVerdict } from "../../results/budgetSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
 import type { Column } from "../capacity/purchaseText.js";
-import { buildPriceColumn, buildTable, formatOrderTime, formatQuoteName } from "../capacity/purchaseText.js";
+import {
+  buildPriceColumn,
+  buildTable,
+  formatOrderTime,
+  formatQuoteName,
+  SIZE_DOWNTIME_COLUMN,
+} from "../capacity/purchaseText.js";
 import type { Inline, Section } from "../format/document.js";
 import { table, verdictMark } from "../format/document.js";
 import { listTargetRows } from "./targetRows.js";
@@ -60,7 +66,7 @@ export function buildNearbySizesTable(
       ? ["Cost/yr", ({ costPerYear }) => formatRoughMoney(costPerYear, currency)]
       : sizes.some(({ price }) => price > 0) && buildPriceColumn(purchase),
     ...more,
-    ["Downtime/yr", ({ downtimePerYear }) => formatRoughDuration(downtimePerYear)],
+    SIZE_DOWNTIME_COLUMN,
     sizes.some(({ meetsTarget }) => meetsTarget !== null) && ["Target", formatVerdict],
   ];
   return [buildTable(shown, columns, shown.indexOf(sizes[chosen]!))];

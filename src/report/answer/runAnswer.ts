@@ -18,7 +18,12 @@ import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js
 import { type Inline, table } from "../format/document.js";
 import { capitalize, formatCauseLabel, formatWholePercent } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { describeRecoveryOutcome, describeServerRecovery, SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
+import {
+  describeRecoveryOutcome,
+  describeServerRecovery,
+  findLimits,
+  SERVER_FAILURE_TITLE,
+} from "../format/recoveryPhrases.js";
 import { describeGuessedSiteLoss, describeRareFailure } from "../run/assumedRates.js";
 import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
 import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
@@ -186,7 +191,8 @@ function listFactRows(result: RunResult): FactRow[] {
     [
       SERVER_FAILURE_TITLE,
       result.serverFailure &&
-        describeServerRecovery(result.serverFailure) + (isServerRtoOpen(result) ? ", uncertain" : ""),
+        describeServerRecovery(result.serverFailure, findLimits(result, "node")) +
+          (isServerRtoOpen(result) ? ", uncertain" : ""),
     ],
     ["Failed requests", describeFailedRequests(result)],
     ["Data loss", describeWorstDataLoss(result)],
@@ -194,7 +200,7 @@ function listFactRows(result: RunResult): FactRow[] {
       ? [
           [
             `${capitalize(recovery.lostPlace)} lost`,
-            describeRecoveryOutcome(recovery, recovery.share) +
+            describeRecoveryOutcome(recovery, recovery.share, findLimits(result, recovery.lostPlace)) +
               (recovery.replica ? `, with ${REPLICAS[recovery.replica].name}` : ""),
           ] as const,
         ]

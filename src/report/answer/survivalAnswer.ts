@@ -42,7 +42,7 @@ const VERDICT_SENTENCES = {
 } as const;
 
 /** Builds the answer of `drill --fault all`. */
-function buildSurvivalAnswer(result: SurvivalResult): Answer {
+export function buildSurvivalAnswer(result: SurvivalResult): Answer {
   const { failureTable: rows, verdict, nodes, architecture } = result;
   const [word, sentence] = verdict ? VERDICT_SENTENCES[verdict] : [];
   const name = (test: (row: SurvivalRow) => boolean): string[] =>

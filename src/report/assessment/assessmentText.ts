@@ -77,9 +77,9 @@ export function describeTargetVerdict(
 }
 
 /** Formats the downtime in one scope, or its upper bound if no outage was observed: "2h 50m". */
-export function formatScopeDowntime({ downtimePerYear, intervals }: Assessment, scope: DowntimeScope): string {
-  const [seconds, { high }] = [downtimePerYear[scope], intervals[scope]];
-  if (seconds > 0) return formatSmallDowntime(seconds);
+export function formatScopeDowntime(assessment: Assessment, scope: DowntimeScope): string {
+  const [seconds, { high }] = [assessment.downtimePerYear[scope], assessment.intervals[scope]];
+  if (seconds > 0) return formatSmallDowntime(seconds, assessment.allowedDowntimePerYear);
   return high === 0 ? "none" : high < YEAR ? `<${formatRoughDuration(high)}` : "none observed";
 }
 

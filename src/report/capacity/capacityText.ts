@@ -23,7 +23,14 @@ import { list, muted, paragraph, type Section, titledSection } from "../format/d
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { concludeCapacity, countNodes, formatLoad, formatNodes, isQuotedPurchase } from "./capacityConclusion.js";
-import { buildBreakEvenColumn, buildOrdersSection, buildPriceColumn, buildTable, type Column } from "./purchaseText.js";
+import {
+  buildBreakEvenColumn,
+  buildOrdersSection,
+  buildPriceColumn,
+  buildTable,
+  type Column,
+  SIZE_DOWNTIME_COLUMN,
+} from "./purchaseText.js";
 import { createSizeCells } from "./sizeCells.js";
 
 /** Formats a capacity plan in full: how many nodes and why, what to order when, and what a spare more or less would change. */
@@ -64,7 +71,7 @@ export function buildSpareCountSection(result: CapacityPlanResult): Section {
     ["Nodes", (size) => formatInteger(size.hosts)],
     (purchase.isRented || sizes.some(({ price }) => price > 0)) && buildPriceColumn(purchase),
     spread === "shared" && [zoneLoss ? "Busy, a zone down" : "Busy, 1 down", formatBusy],
-    ["Downtime/yr", ({ downtimePerYear }) => formatRoughDuration(downtimePerYear)],
+    SIZE_DOWNTIME_COLUMN,
     ["Target", (size) => judge(size).mark],
     buildBreakEvenColumn(purchase),
   ];

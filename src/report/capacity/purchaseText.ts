@@ -1,7 +1,7 @@
 import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { formatInterval, formatRoughDuration } from "../../input/units/duration.js";
+import { formatDurationWithin, formatInterval, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { MONTH, WEEK, YEAR } from "../../input/units/timeConstants.js";
 import { sumBy, unique } from "../../kernel/collections.js";
@@ -244,6 +244,11 @@ export const buildBreakEvenColumn = ({ hosts, basis, currency }: PurchasePlan): 
   },
 ];
 
+export const SIZE_DOWNTIME_COLUMN: Column<PurchaseSize> = [
+  "Downtime/yr",
+  (size) => formatDurationWithin(size.downtimePerYear, size.allowedDowntimePerYear),
+];
+
 /**
  * Builds the table of N+0, N+1, N+2…, with the cost of downtime at which each pays.
  * @param unit what the downtime is that of, such as "an average VM".
@@ -254,7 +259,7 @@ export function buildSparesSection(purchase: PurchasePlan, unit: string): Sectio
     ["Size", ({ spares }) => `N+${spares}`],
     ["Hosts", (size) => `${size.hosts}`],
     buildPriceColumn(purchase),
-    ["Downtime/yr", ({ downtimePerYear }) => formatRoughDuration(downtimePerYear)],
+    SIZE_DOWNTIME_COLUMN,
     ["From hosts", ({ hostDowntimePerYear }) => formatRoughDuration(hostDowntimePerYear)],
     sizes[0]!.meetsTarget !== null && ["Target", ({ meetsTarget }) => verdictMark(meetsTarget)],
     buildBreakEvenColumn(purchase),

@@ -1,5 +1,4 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { YEAR } from "../../input/units/timeConstants.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
 import { type Inline, type Span, verdictMark } from "../format/document.js";
@@ -17,7 +16,7 @@ interface SizeCells {
 
 /** Creates the cells for the sizes of a purchase. A size passes only if it has both the headroom and the availability. */
 export function createSizeCells(
-  { spread, steps, capacityPerNode, zoneLoss, headroom, availability }: CapacityPlanResult,
+  { spread, steps, capacityPerNode, zoneLoss, headroom }: CapacityPlanResult,
   purchase: PurchasePlan,
 ): SizeCells {
   const fullNodes = steps[0]!.demand / capacityPerNode!;
@@ -32,7 +31,7 @@ export function createSizeCells(
         ? "–"
         : [...(isTooBusy(size) ? [verdictMark(false), " "] : []), formatUtilization(fullNodes / countLeft(size))],
     judge(size) {
-      const isDownTooLong = size.meetsTarget === false && size.downtimePerYear > (1 - availability) * YEAR;
+      const isDownTooLong = size.meetsTarget === false && size.verdict !== "undecided";
       const reasons = flattenAndDropFalsy(isTooBusy(size) && "headroom", isDownTooLong && "downtime");
       if (reasons.length > 0) return { mark: verdictMark(false), reasons };
       return size.meetsTarget === false

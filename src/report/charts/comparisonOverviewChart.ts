@@ -20,7 +20,7 @@ import {
 import { formatFailoverTime, formatWorstDataLoss } from "../comparison/recoveryLabels.js";
 import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns.js";
 import { explainLongRecovery } from "../comparison/suitability.js";
-import { SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
+import { findLimits, SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { labelComparedDesigns, wrapDesignLabel } from "./designComparisonCharts.js";
@@ -64,10 +64,20 @@ const orUnlimited = (value: number | null): number => value ?? Number.POSITIVE_I
 function buildFigure(
   value: number | null,
   wider: number | null | undefined,
-  format: (value: number | null) => string,
+  format: (value: number | null, limit?: number | null) => string,
+  limit: number | undefined,
+  widerLimit: number | null,
 ): Figure {
-  if (wider === undefined) return { value: orUnlimited(value), text: format(value) };
-  return { value: orUnlimited(value), wider: orUnlimited(wider), text: `${format(value)}; site: ${format(wider)}` };
+  const own = { value: orUnlimited(value), text: format(value, limit), limit };
+  if (wider === undefined) return own;
+  return { ...own, wider: orUnlimited(wider), text: `${own.text}; site: ${format(wider, widerLimit)}` };
+}
+
+/** Returns the loss by which a design meets its RPO, which a rare worst case may exceed. Undefined unless it meets one. */
+function findMetDataLoss({ failureTable = [] }: ComparedDesign["source"]): number | undefined {
+  const judged = failureTable.filter(({ rpo, perYear }) => rpo && perYear !== null);
+  const isMet = judged.length > 0 && judged.every(({ rpo }) => rpo!.verdict === "met");
+  return isMet ? Math.max(...judged.map(({ dataLoss }) => dataLoss ?? 0)) : undefined;
 }
 
 const listPanels = (designs: readonly ComparedDesign[]): Panel[] => [
@@ -92,25 +102,25 @@ const listPanels = (designs: readonly ComparedDesign[]): Panel[] => [
   {
     title: SERVER_FAILURE_TITLE,
     objective: "rto",
-    getFigure({ purchase: { recovery, limits } }, withSite) {
+    getFigure({ purchase: { recovery, limits }, source }, withSite) {
       if (!recovery) return undefined;
       const { siteFailoverTime, disasterRecovery } = recovery;
       const wider = siteFailoverTime === undefined && withSite ? disasterRecovery?.recoveryTime : siteFailoverTime;
-      return {
-        ...buildFigure(getServerRecoveryTime(recovery), wider, formatFailoverTime),
-        limit: limits?.failoverTime,
-      };
+      const { rto } = findLimits(source, disasterRecovery?.lostPlace);
+      return buildFigure(getServerRecoveryTime(recovery), wider, formatFailoverTime, limits?.failoverTime, rto);
     },
   },
   {
     title: "Data loss",
     objective: "rpo",
-    getFigure({ purchase: { recovery, limits } }, withSite) {
+    getFigure({ purchase: { recovery, limits }, source }, withSite) {
       if (!recovery) return undefined;
-      const { dataLoss, disasterRecovery } = recovery;
+      const { disasterRecovery } = recovery;
+      const dataLoss = findMetDataLoss(source) ?? recovery.dataLoss;
       const isWorse = withSite && disasterRecovery && orUnlimited(disasterRecovery.dataLoss) > orUnlimited(dataLoss);
       const wider = isWorse ? disasterRecovery.dataLoss : undefined;
-      return { ...buildFigure(dataLoss, wider, formatWorstDataLoss), limit: limits?.dataLoss };
+      const { rpo } = findLimits(source, disasterRecovery?.lostPlace);
+      return buildFigure(dataLoss, wider, formatWorstDataLoss, limits?.dataLoss, rpo);
     },
   },
 ];

@@ -32,6 +32,10 @@ export type PlanChartData = InferReadonlySchemaType<typeof planResultSchema>;
 const [PLOT_WIDTH, PLOT_HEIGHT] = [MAX_CHART_WIDTH - 80, 260];
 /** What a candidate's marker says about it. `CANDIDATE_COLORS` has the color of each kind. */
 export const CANDIDATE_KINDS = ["Recommended", "Meets the requirements", "Inconclusive", "Misses a target"];
+
+/** Returns the index of an option in `CANDIDATE_KINDS`. */
+export const classifyOption = ({ id, verdict }: EvaluatedOption, chosen: string | undefined): number =>
+  id === chosen ? 0 : verdict === "met" ? 1 : verdict === "undecided" ? 2 : 3;
 export const CANDIDATE_COLORS = [CHART_COLORS[9], CHART_COLORS[0], CHART_COLORS[4], CHART_COLORS[2]];
 /** A diagonal cross, as an SVG path. */
 export const X_SHAPE = "M-1-.6L-.6-1L0-.4L.6-1L1-.6L.4 0L1 .6L.6 1L0 .4L-.6 1L-1 .6L-.4 0Z";
@@ -51,9 +55,9 @@ export function createParetoChart(plan: PlanChartData): Chart {
   const max = 1.05 * Math.max(...candidates.map(({ infrastructure }) => infrastructure));
   const toOffset = (seconds: number) => (log(domain[1]) - log(seconds)) / (log(domain[1]) - log(domain[0]));
   const values = candidates.map((candidate, i) => {
-    const { id, infrastructure, feasible, unclear, downtimePerYear } = candidate;
+    const { id, infrastructure, downtimePerYear } = candidate;
     const downtime = Math.max(domain[0], downtimes[i]!);
-    const kind = CANDIDATE_KINDS[id === chosen ? 0 : feasible ? 1 : unclear ? 2 : 3]!;
+    const kind = CANDIDATE_KINDS[classifyOption(candidate, chosen)]!;
     const label = formatDowntimeLabel(downtimePerYear);
     return {
       id,
@@ -139,9 +143,9 @@ function describeChoice(
 ): string {
   if (chosen)
     return `Of ${formatCountWithNoun(candidates.length, "option")}, number ${chosen.text} is recommended, at about ${formatRoughMoney(chosen.infrastructure, currency)} a year`;
-  const feasible = candidates.filter((candidate) => candidate.feasible).length;
-  const inconclusive = candidates.filter(({ unclear }) => unclear).length;
-  const count = `${feasible} of ${formatCountWithNoun(candidates.length, "option")} ${feasible === 1 ? "meets" : "meet"}`;
+  const met = candidates.filter(({ verdict }) => verdict === "met").length;
+  const inconclusive = candidates.filter(({ verdict }) => verdict === "undecided").length;
+  const count = `${met} of ${formatCountWithNoun(candidates.length, "option")} ${met === 1 ? "meets" : "meet"}`;
   const rest = inconclusive === 0 ? "" : `, and ${inconclusive} ${inconclusive === 1 ? "is" : "are"} inconclusive`;
   return `${count} the requirements${rest}`;
 }

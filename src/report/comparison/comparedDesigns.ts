@@ -3,6 +3,7 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { advice, flag, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatDurationWithin } from "../../input/units/duration.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
@@ -108,7 +109,9 @@ export const preparesForSiteLoss = ({ purchase: { recovery } }: ComparedDesign):
 /** Formats the downtime of a design, with the traffic that it loses if that is much more. */
 export function formatDowntimeAndTraffic(design: ComparedDesign): string {
   const lost = findLostTraffic(design);
+  const format = (seconds: number) => formatDurationWithin(seconds, design.purchase.limits?.downtimePerYear);
   return (
-    POINT_FORMATTERS.seconds(getServiceDowntime(design)) + (lost ? `, traffic ${POINT_FORMATTERS.seconds(lost)}` : "")
+    formatPointEstimate(getServiceDowntime(design), format) +
+    (lost ? `, traffic ${POINT_FORMATTERS.seconds(lost)}` : "")
   );
 }

@@ -13,6 +13,7 @@ import { getServerRecoveryTime } from "../../results/comparisonRows.js";
 import { paragraph, type Section, table, titledSection } from "../format/document.js";
 import {
   describeYearlyRecovery,
+  findLimits,
   formatRecovery,
   SERVER_FAILURE_TITLE,
   titleSiteLoss,
@@ -69,22 +70,21 @@ export function listRecoveryColumnsOfDesigns(
   if (recoveries.length < designs.length) return [];
   const places = unique(recoveries.map(({ disasterRecovery }) => disasterRecovery?.lostPlace ?? "site"));
   // A result that an earlier release stored has only the time of a failover between sites.
-  const formatSiteLoss = ({ disasterRecovery, siteFailoverTime }: DesignRecovery): string =>
-    disasterRecovery ? formatRecovery(disasterRecovery) : formatFailoverTime(siteFailoverTime);
-  const formatServerLoss = (recovery: DesignRecovery): string => {
-    const [recoveryTime, { serverDataLoss: dataLoss = 0 }] = [getServerRecoveryTime(recovery), recovery];
-    return dataLoss === null
-      ? `${formatFailoverTime(recoveryTime)}, no backup`
-      : formatRecovery({ recoveryTime, dataLoss });
+  const formatSiteLoss = ({ purchase, source }: ComparedDesign): string => {
+    const { disasterRecovery: site, siteFailoverTime } = purchase.recovery!;
+    return site
+      ? formatRecovery(site, undefined, findLimits(source, site.lostPlace))
+      : formatFailoverTime(siteFailoverTime);
   };
-  const siteColumn: TableColumn<ComparedDesign> = [
-    titleSiteLoss(places.length > 1 ? "site" : places[0]!),
-    ({ purchase }) => formatSiteLoss(purchase.recovery!),
-  ];
-  return [
-    [SERVER_FAILURE_TITLE, ({ purchase }) => formatServerLoss(purchase.recovery!)],
-    ...(withSiteLoss ? [siteColumn] : []),
-  ];
+  const formatServerLoss = ({ purchase: { recovery }, source }: ComparedDesign): string => {
+    const [recoveryTime, { serverDataLoss: dataLoss = 0 }] = [getServerRecoveryTime(recovery!), recovery!];
+    const limits = findLimits(source, "node");
+    return dataLoss === null
+      ? `${formatFailoverTime(recoveryTime, limits.rto)}, no backup`
+      : formatRecovery({ recoveryTime, dataLoss }, undefined, limits);
+  };
+  const siteColumn = [titleSiteLoss(places.length > 1 ? "site" : places[0]!), formatSiteLoss] as const;
+  return [[SERVER_FAILURE_TITLE, formatServerLoss], ...(withSiteLoss ? [siteColumn] : [])];
 }
 
 /** Builds the table of those columns and of each design's purpose, and says when the order of costs changes. */

@@ -1,6 +1,6 @@
 // Phrases about a production forecast, shared by terminal output, reports and the web page.
 
-import { formatRoughDuration } from "../../input/units/duration.js";
+import { formatDurationWithin, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPredictedAvailability } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
@@ -49,8 +49,8 @@ export const formatForecastRange = ({ perService: { downtimePerYear } }: Product
   `${formatRoughDuration(downtimePerYear.low)} to ${formatRoughDuration(downtimePerYear.high)}`;
 
 /** Formats a downtime that may be negligible. */
-export const formatSmallDowntime = (seconds: number): string =>
-  seconds < 1e-3 ? "<1ms" : formatRoughDuration(seconds);
+export const formatSmallDowntime = (seconds: number, allowed?: number): string =>
+  seconds < 1e-3 ? "<1ms" : formatDurationWithin(seconds, allowed);
 
 /** A cause of forecast downtime, with its name and share formatted for display. */
 export interface ForecastDowntimeCause {

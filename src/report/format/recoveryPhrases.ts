@@ -8,6 +8,7 @@ import { formatJudgedDuration, formatRoughDuration } from "../../input/units/dur
 import { formatPercent, formatPercentile } from "../../input/units/fraction.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import type { RecoveryTargets } from "../../results/planRecoverySchemas.js";
+import type { RunResult } from "../../results/runResult.js";
 import type { ServerFailure } from "../../results/serverFailureSchema.js";
 
 /** The time and the data that one kind of incident takes, in seconds. Null if the service or its data does not return. */
@@ -36,6 +37,14 @@ export const describeYearlyRecovery = (failure: ServerFailure | undefined): stri
 export const showsMiss = (seconds: number | null, limit: number | null): boolean =>
   seconds === null || (limit !== null && seconds > limit);
 
+type Limits = RecoveryTargets["siteLoss"];
+
+/** Returns the RTO and the RPO by which a result has judged a cause of failure, or the loss of a place. */
+export function findLimits({ failureTable }: Pick<RunResult, "failureTable">, cause: string | undefined): Limits {
+  const row = failureTable?.findLast((one) => one.cause === cause);
+  return { rto: row?.rto?.target ?? null, rpo: row?.rpo?.target ?? null };
+}
+
 /**
  * Formats a recovery for a table: "2h 30m, loses 1s".
  * @param share names the percentile of the time, where no legend does.
@@ -43,7 +52,7 @@ export const showsMiss = (seconds: number | null, limit: number | null): boolean
 export function formatRecovery(
   { recoveryTime, dataLoss, survivorsStop }: RecoveryFigures,
   share?: number,
-  limits?: RecoveryTargets["siteLoss"],
+  limits?: Limits,
 ): string {
   if (dataLoss === null) return survivorsStop ? "stays down" : "all data is lost";
   const percentile = share === undefined ? "" : ` (${formatPercentile(share)})`;
@@ -86,12 +95,12 @@ export function describeRecoveryLink({ link, data, strategy, replica }: Disaster
 }
 
 /** Says what becomes of the service and its data: "back in 2h 30m, loses 1s", "all data is lost". */
-export const describeRecoveryOutcome = (recovery: RecoveryFigures, share?: number): string =>
-  `${recovery.dataLoss === null || recovery.recoveryTime === null ? "" : "back in "}${formatRecovery(recovery, share)}`;
+export const describeRecoveryOutcome = (recovery: RecoveryFigures, share?: number, limits?: Limits): string =>
+  `${recovery.dataLoss === null || recovery.recoveryTime === null ? "" : "back in "}${formatRecovery(recovery, share, limits)}`;
 
 /** Says how long a failed server takes: "back in 50s (p90)". */
-export const describeServerRecovery = ({ recoveryTime, share, shareOfYears }: ServerFailure): string =>
-  describeRecoveryOutcome({ recoveryTime, dataLoss: 0 }, share) +
+export const describeServerRecovery = ({ recoveryTime, share, shareOfYears }: ServerFailure, limits: Limits): string =>
+  describeRecoveryOutcome({ recoveryTime, dataLoss: 0 }, share, limits) +
   (shareOfYears === undefined ? "" : ` (the longest in ${formatPercent(shareOfYears)} of years)`);
 
 /** Says in sentences what happens when the site is lost. */

@@ -11,7 +11,6 @@ import type { GpuJobOption } from "../../results/gpuJobSchema.js";
 import { getOverallVerdict } from "../../results/namedRunResults.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import type { Estimate, GoodputByCheckpointInterval, RunResult } from "../../results/runResult.js";
-import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
 import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns.js";
 import { capitalize } from "../format/labels.js";
 import { findRecommendedResult } from "../plan/decision.js";
@@ -92,8 +91,6 @@ export function selectPlannedJobs(plan: PlanResult): JobOption[] {
       traits: flattenAndDropFalsy(listTraits(one), one.id === findTodayId(plan) && "as today"),
     })),
   );
-  const judge = ({ feasible, unclear }: CandidateResult): ObjectiveVerdict =>
-    !feasible && !unclear ? "missed" : feasible && !listUncheckedRequirements(plan)[0] ? "met" : "undecided";
   return shown.map((one, i) => ({
     name: names[i]!,
     job: one.gpuJob!,
@@ -101,7 +98,7 @@ export function selectPlannedJobs(plan: PlanResult): JobOption[] {
     currency,
     costPerYear: one.infrastructure,
     costWithDowntime: hasStatedDowntimeCost(plan) ? roundCostWithDowntime(one) : undefined,
-    verdict: comparison?.targets[0] && judge(one),
+    verdict: comparison?.targets[0] && one.verdict,
     objection: one.feasible ? undefined : one.why[0],
     isChosen: one === chosen,
     checkpoints: one === chosen ? recommendation!.checkpoints : undefined,

@@ -74,7 +74,7 @@ export function describeAssumedSafeguards(plan: PlanResult): string {
 }
 
 function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string {
-  const { is, changes, practices, feasible, unclear, why } = option;
+  const { is, changes, practices, verdict, feasible, why } = option;
   const names = joinWithAnd(is.flatMap((kind) => (kind === "cheapest" ? [] : `the ${KIND_LABELS[kind]}`)));
   const safeguards = formatAddedDataSafeguards(option.safeguards);
   // The last change is to provide the safeguards, which get a sentence of their own.
@@ -84,7 +84,10 @@ function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string
   );
   const how = is.includes("leastChange") && steps ? ` To get there, ${steps}.` : "";
   if (is.includes("cheapest")) return `The recommendation is also ${names}.${how}`;
-  const caveat = feasible ? "" : `${unclear ? "may" : "does"} not meet the requirements. ${toSentence(why[0] ?? "")}`;
+  const caveat =
+    verdict === "met"
+      ? ""
+      : `${verdict === "missed" ? "does" : "may"} not meet the requirements.${feasible ? "" : ` ${toSentence(why[0] ?? "")}`}`;
   if (is.includes("today") && !is.some((kind) => kind.endsWith("Budget")))
     return `The current setup ${caveat || "also meets the requirements."}`;
   const needs =

@@ -1,7 +1,7 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { formatRoughDuration } from "../../input/units/duration.js";
+import { formatDurationWithin } from "../../input/units/duration.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import { type DesignFeature, isBackupProtection, isPlacement } from "../../planner/designs/choices/designFeature.js";
@@ -56,7 +56,7 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
     option,
     name: option.id === today ? `Today: ${name}` : capitalize(name),
     isRecommended: option.id === recommendation?.candidate.id,
-    downtime: formatPointEstimate(option.downtimePerYear, formatRoughDuration),
+    downtime: formatOptionDowntime(plan, option),
     verdicts: comparison!.targets.map(({ objective }) => option.verdicts[objective] ?? null),
   }));
 }
@@ -157,6 +157,10 @@ export const listCostColumns = (rows: readonly ComparisonRow[], currency: string
       cell: (option) => formatCostWithDowntime(option, currency),
     },
   );
+
+/** Formats the yearly downtime of an option. */
+export const formatOptionDowntime = ({ comparison }: PlanSummary, { downtimePerYear }: JudgedOption): string =>
+  formatPointEstimate(downtimePerYear, (seconds) => formatDurationWithin(seconds, comparison?.allowedDowntimePerYear));
 
 /** Lists the columns that judge the options: a failed server and a lost site, and then each other target. */
 export function listVerdictColumns(plan: PlanResult): OptionColumn<JudgedOption>[] {

@@ -7,7 +7,13 @@ import { formatDuration } from "../../input/units/duration.js";
 import { range, unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
-import { CANDIDATE_COLORS, CANDIDATE_KINDS, MAX_LEGEND_ROWS, X_SHAPE } from "../charts/paretoAndCapacityCharts.js";
+import {
+  CANDIDATE_COLORS,
+  CANDIDATE_KINDS,
+  classifyOption,
+  MAX_LEGEND_ROWS,
+  X_SHAPE,
+} from "../charts/paretoAndCapacityCharts.js";
 import { placeLabelsWithoutOverlap, samplePolyline } from "../charts/style/labelPlacement.js";
 import { createLogTimeAxis, formatDowntimeLabel } from "../charts/style/timeAxis.js";
 import { escapeXml } from "../format/escapeXml.js";
@@ -50,7 +56,7 @@ export function listChartedOptions(plan: PlanResult, rows: readonly ComparisonRo
     seconds: option.downtimePerYear.mean ?? option.downtimePerYear.high,
     downtime: formatDowntimeLabel(option.downtimePerYear),
     isToday: option.id === findTodayId(plan),
-    kind: option.id === recommendation?.candidate.id ? 0 : option.feasible ? 1 : option.unclear ? 2 : 3,
+    kind: classifyOption(option, recommendation?.candidate.id),
   }));
   const lettered = unique([...rows.map(({ option }) => option), ...findParetoFront(options)].map(({ id }) => id));
   return options.map(({ id, ...option }) => ({ ...option, index: lettered.slice(0, MAX_LEGEND_ROWS).indexOf(id) }));

@@ -28,6 +28,7 @@ export type JudgedOption = OptionFigures &
     | "isBestOfStrategy"
     | "isBaselineOnly"
     | "mainCause"
+    | "verdict"
     | "verdicts"
     | "missReasons"
     | "serverFailure"
@@ -38,7 +39,7 @@ export type NamedOption = JudgedOption & { readonly name: string };
 
 /** An option that a plan evaluated: in its search, for its comparison, or to cover the loss of a site. */
 export type EvaluatedOption = OptionFigures &
-  Pick<CandidateResult, "feasible" | "unclear" | "why" | "underLoad"> & { readonly name: string };
+  Pick<CandidateResult, "verdict" | "why" | "underLoad"> & { readonly name: string };
 
 /** Names a candidate without the practices that it shares with the recommendation. */
 export const nameCandidate = ({ recommendation }: PlanResult, candidate: CandidateIdentity): string =>
@@ -46,16 +47,14 @@ export const nameCandidate = ({ recommendation }: PlanResult, candidate: Candida
 
 /** Finds the design that would also cover the loss of a site, unless the comparison already has it. */
 export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
-  const { rows = [], targets = [] } = plan.comparison ?? {};
+  const { rows = [] } = plan.comparison ?? {};
   const gap = plan.notCovered?.find((entry) => entry.class === "region");
   if (!gap?.design || rows.some(({ id }) => id === gap.design!.id)) return undefined;
   // Its marks would claim what an inconclusive plan has not shown.
   if (listUncheckedRequirements(plan).length > 0) return undefined;
   const { id, name, infrastructure, total, downtimePerYear, rto, serverFailure, disasterRecovery } = gap.design;
+  const { verdict = "undecided", verdicts = {} } = gap.design;
   const within = gap.extraCostPerYear === null && rto !== null ? ` within ${formatDuration(rto)}` : "";
-  // It was chosen to meet every target, whatever the budget, and with a longer RTO if necessary.
-  const judge = (objective: string): ObjectiveVerdict | null =>
-    objective === "budget" ? null : objective === "rto" && within ? "missed" : "met";
   const figures: OptionFigures = plan.candidates.find((candidate) => candidate.id === id) ?? {
     id,
     infrastructure,
@@ -72,7 +71,8 @@ export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
     strategy: gap.design.strategy ?? "ha+dr",
     isBestOfStrategy: true,
     isBaselineOnly: false,
-    verdicts: Object.fromEntries(targets.map(({ objective }) => [objective, judge(objective)])),
+    verdict,
+    verdicts,
   };
 }
 
@@ -101,16 +101,13 @@ export function listEvaluatedOptions(plan: PlanResult): EvaluatedOption[] {
   const others = rows
     .filter((row) => !candidates.some(({ id }) => id === row.id))
     .map((row): EvaluatedOption => {
-      const [misses, open] = [nameMisses(row), [...listTargets(row, "undecided"), ...listTargets(row, null)]];
-      const why = open.length > 0 ? [`it is not known to meet ${joinWithAnd(open)}`] : [];
-      const feasible = misses.length + open.length === 0;
-      return {
-        ...row,
-        feasible,
-        unclear: !feasible && misses.length === 0,
-        why: feasible ? ["it meets the requirements, and is shown for comparison"] : [...misses, ...why],
-        underLoad: null,
-      };
+      const open = [...listTargets(row, "undecided"), ...listTargets(row, null)];
+      const why = flattenAndDropFalsy(
+        row.verdict === "met" && "it meets the requirements, and is shown for comparison",
+        nameMisses(row),
+        row.verdict !== "met" && open.length > 0 && `it is not known to meet ${joinWithAnd(open)}`,
+      );
+      return { ...row, why, underLoad: null };
     });
   return [
     ...candidates.map((candidate) => ({

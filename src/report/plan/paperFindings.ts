@@ -33,7 +33,7 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   const { cheaperWithRisk, ties } = plan.recommendation!;
   const rank = flattenAndDropFalsy(
     ties.length > 0 ? "there is none cheaper" : "it is the cheapest",
-    plan.comparison!.targets.length > 0 && "that meets your targets",
+    plan.comparison!.targets.length > 0 && `that ${own.verdict === "met" ? "meets" : "probably meets"} your targets`,
     cheaperWithRisk && "without a new risk",
   ).join(" ");
   const rivals = rows.flatMap(({ option }, i) =>

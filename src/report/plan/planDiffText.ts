@@ -23,8 +23,8 @@ export function formatPlanDiff(before: PlanResult, after: PlanResult, style: Ter
       buildChangedInputsSection(before, after),
       [table(listMetricRows(before, after), { header: ["Recommendation", "Before", "Now"] })],
       titledSection("Why", list(isSame ? [] : (after.recommendation?.because.map(({ text }) => text) ?? []))),
-      titledSection("Now meets the requirements", list(listFeasibleOnlyIn(after, before, "before, "))),
-      titledSection("No longer meets the requirements", list(listFeasibleOnlyIn(before, after, ""))),
+      titledSection("Now meets the requirements", list(listMetOnlyIn(after, before, "before, "))),
+      titledSection("No longer meets the requirements", list(listMetOnlyIn(before, after, ""))),
     ],
     style,
   );
@@ -79,12 +79,15 @@ function listMetricRows(before: PlanResult, after: PlanResult): string[][] {
 /** The most candidates listed per section. */
 const MAX_LISTED = 4;
 
-/** Lists the candidates that are feasible in `plan` but not in `other`, with the reasons why they are not. */
-function listFeasibleOnlyIn(plan: PlanResult, other: PlanResult, reasonPrefix: string): string[] {
-  const failed = new Map(other.candidates.filter(({ feasible }) => !feasible).map((one) => [one.id, one]));
-  const gained = plan.candidates.filter(({ id, feasible }) => feasible && failed.has(id));
+const explainUnmet = ({ feasible, why }: CandidateResult): string =>
+  feasible ? "the result is inconclusive" : why.join("; ");
+
+/** Lists the candidates that meet the requirements in `plan` but not in `other`, with the reasons why they do not. */
+function listMetOnlyIn(plan: PlanResult, other: PlanResult, reasonPrefix: string): string[] {
+  const failed = new Map(other.candidates.filter(({ verdict }) => verdict !== "met").map((one) => [one.id, one]));
+  const gained = plan.candidates.filter(({ id, verdict }) => verdict === "met" && failed.has(id));
   const shown = gained
     .slice(0, MAX_LISTED)
-    .map((one) => `${capitalize(formatCandidate(one))}: ${reasonPrefix}${failed.get(one.id)!.why.join("; ")}.`);
+    .map((one) => `${capitalize(formatCandidate(one))}: ${reasonPrefix}${explainUnmet(failed.get(one.id)!)}.`);
   return gained.length > MAX_LISTED ? [...shown, `and ${gained.length - MAX_LISTED} more`] : shown;
 }

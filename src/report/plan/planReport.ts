@@ -213,7 +213,7 @@ function describeChartFinding(plan: PlanResult, rows: readonly StrategyRow[]): s
   const count = formatCountWithNoun(options.length, "option");
   const chosen = rows.findIndex(({ isRecommended }) => isRecommended);
   if (plan.recommendation) return `${chosen < 0 ? "The diamond" : toOptionLetter(chosen)} is the best of ${count}`;
-  return `Of ${count}, none ${options.some(({ unclear }) => unclear) ? "clearly " : ""}meets every target`;
+  return `Of ${count}, none ${options.some(({ verdict }) => verdict === "undecided") ? "clearly " : ""}meets every target`;
 }
 
 const DOUBTS_TITLE = "What could make this wrong";

@@ -1,7 +1,7 @@
 import { flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
+import { formatDuration, formatDurationWithin, formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
 import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
@@ -166,7 +166,10 @@ export function buildChangeSetsSection(plan: StackPlanResult): Section {
   const columns = keepColumns<(typeof rows)[number]>(
     ["Option", ({ label }) => label],
     ["Extra/yr", ({ set }) => (set === today ? "–" : formatExtraCost(set.extraCost, currency))],
-    !isPerService && ["Downtime/yr", ({ set }) => formatRoughDuration(set.downtimePerYear)],
+    !isPerService && [
+      "Downtime/yr",
+      ({ set }) => formatDurationWithin(set.downtimePerYear, plan.assessment?.allowedDowntimePerYear),
+    ],
     today.loss !== null
       ? ["Outages cost", ({ set }) => money(set.loss!)]
       : !isPerService && ["Availability", ({ set }) => formatAvailability(set.availability)],

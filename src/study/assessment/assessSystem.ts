@@ -1,5 +1,6 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { describeAllowedDowntime } from "../../objectives/availability.js";
 import type { AssessedTarget, Assessment } from "../../results/assessmentSchema.js";
 import { sumAnnualCost, toTargetVerdict } from "../../results/assessmentSchema.js";
 import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
@@ -22,6 +23,7 @@ export function assessSystem({ environment, whole, services = [], cost }: Evalua
     environment: environment.name,
     downtimePerYear: mapScopes((scope) => downtime[scope].mean ?? 0),
     intervals: mapScopes((scope) => ({ low: downtime[scope].low, high: Math.min(YEAR, downtime[scope].high) })),
+    ...describeAllowedDowntime(whole.objectives),
     causes: [...(whole.simulatedCauses ?? []), ...listEnvironmentOutages({ environment })]
       .filter(({ unavailability }) => unavailability > 0)
       .map(({ cause, unavailability }) => ({

@@ -11,11 +11,11 @@ import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
-import type { RecoveryQuery } from "../../objectives/failures/clusterFailures.js";
+import type { RecoveryEstimator, RecoveryQuery } from "../../objectives/failures/clusterFailures.js";
 import { listModeledCauses } from "../../objectives/failures/modeledCauses.js";
 import type { RtoRpoComplianceTarget } from "../../objectives/verdict.js";
 import type { EpisodeRefusal } from "../../solvers/episodes/episodeRefusal.js";
-import type { EpisodeSolution, solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
+import { type EpisodeSolution, refineRecoveries, type solveEpisodes } from "../../solvers/episodes/solveEpisodes.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { prefersJobClosedForm } from "../method/jobMethod.js";
 import { observedTooFewOutages } from "../method/quickEvaluation.js";
@@ -69,15 +69,15 @@ export class ClusterEvaluation {
   readonly episodes: EpisodeSolution | null;
   private readonly recoveries: EpisodeRecoveries | null;
 
+  /** @param refine solves the recovery times at their finest resolution. */
   constructor(
     private readonly cluster: ScenarioWithDesign,
     private readonly solution: ReturnType<typeof solveEpisodes>,
+    private readonly refine = () => refineRecoveries(cluster.design.model),
     private readonly runs?: BoundedCache<ObservedYears>,
   ) {
     this.episodes = "refusal" in solution ? null : solution;
-    this.recoveries =
-      this.episodes &&
-      new EpisodeRecoveries(this.episodes, cluster.design.model.services.count, cluster.scenario.objectives.rtoFrom);
+    this.recoveries = readRecoveries(cluster, this.episodes);
   }
 
   readonly getYears = memoize((purpose: SimulationPurpose) => new SimulatedYears(this.cluster, purpose, this.runs));
@@ -94,15 +94,18 @@ export class ClusterEvaluation {
     return this.getMetrics().method === "exact" ? undefined : "workload";
   }
 
-  /** Estimates the share of incidents of the worst cause, or the share of years, in which a service meets an RTO. */
-  estimateCompliance(time: RecoveryQuery, compliance: RtoRpoComplianceTarget): Estimate {
-    return this.recoveries
-      ? readCompliance(this.recoveries, time, compliance)
-      : this.simulateCompliance(time, compliance);
-  }
+  /**
+   * Estimates the share of incidents of the worst cause, or the share of years, in which a service meets an RTO. It
+   * simulates them if that is the effort, or if there are no episodes.
+   */
+  readonly estimateCompliance: RecoveryEstimator = (time, compliance, effort) => {
+    if (!this.recoveries || effort === "simulated") return this.simulateCompliance(time, compliance);
+    return readCompliance(effort === "fine" ? this.getFineRecoveries() : this.recoveries, time, compliance);
+  };
 
-  /** Estimates the same from simulated years. */
-  simulateCompliance(time: RecoveryQuery, compliance: RtoRpoComplianceTarget): Estimate {
+  private readonly getFineRecoveries = lazily(() => readRecoveries(this.cluster, this.refine()) ?? this.recoveries!);
+
+  private simulateCompliance(time: RecoveryQuery, compliance: RtoRpoComplianceTarget): Estimate {
     if (typeof compliance !== "number") return this.getYears("yearlyShare").complianceByYears(time);
     const causes = time.of ? [time.of] : listModeledCauses(this.cluster.design.model);
     const getYears = (of: FailureCause) =>
@@ -143,6 +146,10 @@ export class ClusterEvaluation {
     () => new SimulatedYears(omitFrequentFailures(this.cluster) ?? this.cluster, "rareIncidents", this.runs),
   );
 }
+
+/** Reads the recovery times of a cluster from its episodes, if it has any. */
+export const readRecoveries = ({ scenario, design }: ScenarioWithDesign, solution: EpisodeSolution | null) =>
+  solution && new EpisodeRecoveries(solution, design.model.services.count, scenario.objectives.rtoFrom);
 
 /** Reads from solved episodes the share of incidents of the worst cause, or the share of years, that meet an RTO. */
 export function readCompliance(

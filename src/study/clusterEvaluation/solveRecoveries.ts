@@ -1,35 +1,19 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
 import { BoundedCache, getOrCompute, lazily } from "../../kernel/memoize.js";
-import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import type { RecoveryEstimator } from "../../objectives/failures/clusterFailures.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { refineRecoveries } from "../../solvers/episodes/solveEpisodes.js";
 import { identifyBehavior } from "../design/identifyBehavior.js";
 import { removeEnvironmentOutages } from "../environment/removeEnvironmentOutages.js";
 import { recallOrSolveEpisodes } from "../method/recentEpisodes.js";
-import { ClusterEvaluation, isSolvedAsJob, readCompliance } from "./clusterEvaluation.js";
+import { ClusterEvaluation, isSolvedAsJob } from "./clusterEvaluation.js";
 
 const estimators = new BoundedCache<RecoveryEstimator>(64);
 
 function createEstimator(scenario: Scenario): RecoveryEstimator {
   const design = buildClusterDesign(scenario.architecture, scenario.spec);
-  const { model } = design;
   const cluster = { scenario, design };
-  const evaluation = new ClusterEvaluation(
-    cluster,
-    isSolvedAsJob(cluster) ? { refusal: "size" } : recallOrSolveEpisodes(model),
-  );
-  const getFine = lazily(() => {
-    const solution = evaluation.episodes && refineRecoveries(model);
-    return {
-      recoveries: solution && new EpisodeRecoveries(solution, model.services.count, scenario.objectives.rtoFrom),
-    };
-  });
-  return (time, compliance, effort) => {
-    if (effort === "simulated") return evaluation.simulateCompliance(time, compliance);
-    const fine = effort === "fine" && getFine().recoveries;
-    return fine ? readCompliance(fine, time, compliance) : evaluation.estimateCompliance(time, compliance);
-  };
+  const solution = isSolvedAsJob(cluster) ? { refusal: "size" as const } : recallOrSolveEpisodes(design.model);
+  return new ClusterEvaluation(cluster, solution).estimateCompliance;
 }
 
 /**

@@ -15,6 +15,7 @@ import type {
   StackComparisonResult,
 } from "../../results/comparisonResultSchema.js";
 import { listServiceImpactDifferences, subtractResults } from "../../results/resultDifferences.js";
+import type { RunResult } from "../../results/runResult.js";
 import type { ServerFailure } from "../../results/serverFailureSchema.js";
 import { ReplicationResultColumn } from "../../solvers/simulation/observers/measurementSpec.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
@@ -46,7 +47,7 @@ interface ComparisonOptions {
   /** Default: all. */
   readonly extent?: ComparisonExtent;
   /** Finds the figure of "A server fails", if a design has one. */
-  readonly measureServerFailure?: (cluster: ScenarioWithDesign) => ServerFailure | undefined;
+  readonly measureServerFailure?: (cluster: ScenarioWithDesign, run: RunResult) => ServerFailure | undefined;
 }
 
 /**
@@ -108,7 +109,7 @@ export function compareDesigns(
         return { ...evaluateIdenticalClusters(count, rows, outages), limits };
       const asGiven = given[count.design] as ScenarioWithDesign;
       const recovery =
-        !count.alternative && measureDesignRecovery(query, result, measureServerFailure?.(asGiven), extent);
+        !count.alternative && measureDesignRecovery(query, result, measureServerFailure?.(asGiven, result), extent);
       const sharedCause = findSharedCause(query.scenario, result);
       return {
         ...evaluateIdenticalClusters(count, rows, outages, sumCostSharedByCopies(query)),

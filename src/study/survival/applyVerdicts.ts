@@ -4,12 +4,11 @@ import { isSeparateSiteKind } from "../../cluster/failureDomains/separateSites.j
 import { groupBy, maxBy } from "../../kernel/collections.js";
 import {
   FIGURE_BY_OBJECTIVE,
-  measureFixedTime,
   RECOVERY_OBJECTIVES,
   type RecoveryObjectiveName,
 } from "../../objectives/failures/failureRow.js";
 import { type FailureTableRow, findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
-import { judgeCertainFailure } from "../../objectives/failures/judgeFailures.js";
+import { meetsTarget } from "../../objectives/failures/judgeFailures.js";
 import { findCoveringTarget } from "../../objectives/rtoRpoTargets.js";
 import type { SurvivalResult, SurvivalRow, TableFault } from "../../results/survivalResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -64,7 +63,7 @@ function spreadVerdict(
   const worst = maxBy(refined, getValue);
   return refined.map((one) => {
     const { row } = one;
-    const isWithin = judgeCertainFailure(measureFixedTime(row[figure]), judged.target) === "met";
+    const isWithin = meetsTarget(row[figure], judged.target);
     // Neither an unknown figure nor a second writer gets a pass.
     const canPass = !row.unknown?.includes(figure) && row.outcome !== "split-brain";
     if (!canPass && judged.verdict === "met") return one;

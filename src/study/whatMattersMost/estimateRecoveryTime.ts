@@ -1,12 +1,11 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import { memoize } from "../../kernel/memoize.js";
-import { EpisodeRecoveries } from "../../metrics/episodeEstimates.js";
 import { listClusterFailures, type RecoveryEstimator } from "../../objectives/failures/clusterFailures.js";
 import { findShortestTarget } from "../../objectives/failures/judgeFailures.js";
 import type { RtoRpoTarget } from "../../objectives/rtoRpoTargets.js";
 import { sketchRecoveries } from "../../solvers/episodes/solveEpisodes.js";
-import { readCompliance } from "../clusterEvaluation/clusterEvaluation.js";
+import { readCompliance, readRecoveries } from "../clusterEvaluation/clusterEvaluation.js";
 import { measureFailoverTime, measureSiteFailoverTime } from "../compare/designRecovery.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "../environment/removeEnvironmentOutages.js";
@@ -48,12 +47,12 @@ function solveRecoveryTime(
   const covered = rtoAndRpoExcludeEnvironment(scenario)
     ? buildClusterDesign(architecture, withoutHostingEnvironment(scenario).spec)
     : design;
-  const { model } = covered;
-  const solution = solve(model);
+  const cluster = { scenario, design: covered };
+  const solution = solve(covered.model);
   if (!solution || "refusal" in solution) return null;
-  const recoveries = new EpisodeRecoveries(solution, model.services.count, objectives.rtoFrom);
+  const recoveries = readRecoveries(cluster, solution)!;
   const estimate: RecoveryEstimator = (time, compliance) => readCompliance(recoveries, time, compliance);
-  const failures = listClusterFailures({ scenario, design: covered }, { ...objectives, estimate });
+  const failures = listClusterFailures(cluster, { ...objectives, estimate });
   return findShortestTarget(failures, "rto", coverage, {
     compliance: objectives.compliance,
     isSure: solve !== sketchRecoveries,

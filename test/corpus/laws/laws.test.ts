@@ -1,12 +1,15 @@
 // @module-tag deep
 // A law that cannot fail guards nothing. These tests alter real answers, and expect the laws to notice.
+
 import { beforeAll, expect, it } from "vitest";
 import { skipVariedDefaults } from "../../cli/runCli.js";
-import { type Answer, answerSystem } from "../answerSystem.js";
+import { type Answer, answerQuestion, answerSystem } from "../answerSystem.js";
 import { checkBillTotal } from "./billTotal.js";
 import { checkExportedPlan } from "./exportedPlan.js";
 import { formatViolation } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
+import { checkCloseCall } from "./planScreen.js";
+import { checkTickedFigures } from "./tickedFigures.js";
 
 skipVariedDefaults();
 
@@ -48,4 +51,41 @@ it("an export that is slower or dearer than its plan is not confirmed", async ()
   expect(slower.join()).toMatch(/the run misses it.*The recoveryTime of the cause node/s);
   const dearer = alter(strict, { scenario: { ...scenario, prices: { like: "own-hardware", server: "$90k" } } });
   expect(await check(checkExportedPlan, dearer)).toEqual([expect.stringContaining("The plan costs")]);
+});
+
+it("a ✓ beside a time over the RTO of a plan is found, and so is a close call beside a sure option", async () => {
+  const subject = "plan --arch active-passive --scope cluster --set failover.mean=30s --max-sites 1";
+  const answer = await answerQuestion({ subject, prices: "", targets: { rto: 120 }, hasScreen: true });
+  const { screen } = answer.result;
+  const { comparison, recommendation } = screen.summary;
+  const alterPlan = (changes) => alter(answer, { screen: { ...screen, summary: { ...screen.summary, ...changes } } });
+  expect([...(await check(checkTickedFigures, answer)), ...(await check(checkCloseCall, answer))]).toEqual([]);
+
+  const rows = comparison.rows.map((row) => ({ ...row, serverFailure: { ...row.serverFailure, recoveryTime: 120.5 } }));
+  expect((await check(checkTickedFigures, alterPlan({ comparison: { ...comparison, rows } })))[0]).toContain("✓ 2m 1s");
+  const closeCall = { verdict: "undecided", text: "" };
+  expect(await check(checkCloseCall, alterPlan({ recommendation: { ...recommendation, closeCall } }))).toHaveLength(1);
+});
+
+it.each([
+  ["compare --arch active-passive,quorum", { rto: 120 }, { rto: 5 }],
+  ["drill --arch active-passive --fault all", { rto: 120 }, { rto: 5 }],
+  ["run --arch single --scope cluster", { unavailability: 0.01 }, { unavailability: 1e-6 }],
+  ["capacity --demand 2000/s --capacity-per-node 1000/s", { unavailability: 0.01 }, { unavailability: 1e-13 }],
+  ["capacity scenarios/inventory/office.csv --quotes scenarios/inventory/storage-quotes.csv", { rto: 600 }, { rto: 5 }],
+])("the ticks of %s do not hold for stricter targets", async (subject, targets, stricter) => {
+  const answer = await answerQuestion({ subject, prices: "", targets });
+  expect(await check(checkTickedFigures, answer)).toEqual([]);
+  const question = { ...answer.question, targets: stricter };
+  expect(await check(checkTickedFigures, { ...answer, question })).not.toEqual([]);
+});
+
+it("a tier that has a ✓ beside a time over its own RTO is found", async () => {
+  const subject = "plan scenarios/inventory/office.csv --survive site";
+  const answer = await answerQuestion({ subject, prices: "", targets: { rto: 86_400 } });
+  expect(await check(checkTickedFigures, answer)).toEqual([]);
+  const { disasterRecovery } = answer.result;
+  const tiers = disasterRecovery.tiers.map((tier) => ({ ...tier, recoveryTime: 1.01 * tier.rto }));
+  const late = alter(answer, { disasterRecovery: { ...disasterRecovery, tiers } });
+  expect(await check(checkTickedFigures, late)).not.toEqual([]);
 });

@@ -3,8 +3,9 @@ import { checkDowntimePrice } from "./downtimePrice.js";
 import { checkExportedPlan } from "./exportedPlan.js";
 import type { Law } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
-import { checkRelaxations, checkSeed, checkSharedSearch, checkTicks } from "./planScreen.js";
+import { checkCloseCall, checkRelaxations, checkSeed, checkSharedSearch, checkTicks } from "./planScreen.js";
 import { checkContainedDesigns, checkDeadServer, checkIdleStandbys, checkSiteLoss } from "./recovery.js";
+import { checkTickedFigures } from "./tickedFigures.js";
 
 /** The laws that every system of the corpus is held to, by what they say. */
 export const LAWS: Readonly<Record<string, Law>> = {
@@ -16,6 +17,8 @@ export const LAWS: Readonly<Record<string, Law>> = {
   "what a plan says to relax works": checkRelaxations,
   "another seed gets the same plan": checkSeed,
   "run confirms each tick in a plan's table": checkTicks,
+  "a ✓ never stands beside a figure over its target": checkTickedFigures,
+  "a close call is the last resort": checkCloseCall,
   "a drill confirms the time for a dead server": checkDeadServer,
   "a drill confirms the time and the loss for a lost site": checkSiteLoss,
   "a dead server can use the place of recovery": checkIdleStandbys,

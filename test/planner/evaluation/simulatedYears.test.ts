@@ -94,7 +94,7 @@ describe("a candidate's simulated years", () => {
     expect(years.complianceByYears({ of: "application", seconds: 9 })).toEqual(run!.byClass!.application!.yearWithout);
     expect(years.complianceByYears({ of: "node", seconds: 45 })).toEqual(run!.byClass!.node!.yearWithout);
     // Compliance by disruptions matches too, except within the histogram bin that contains the RTO.
-    const kept = (of, seconds) => evaluator.rtoCompliance(PAIR, { of, seconds }, 0.9, true);
+    const kept = (of, seconds) => evaluator.rtoCompliance(PAIR, { of, seconds }, 0.9, "simulated");
     expect(Math.abs(kept("application", 9).low - run!.byClass!.application!.kept.low)).toBeLessThan(0.005);
     // A plan judges the rare node failures on more years, which narrows the run's interval.
     expect(kept("node", 45).low).toBeGreaterThanOrEqual(run!.byClass!.node!.kept.low);
@@ -103,12 +103,12 @@ describe("a candidate's simulated years", () => {
 
   test("a server that fails every five years complies in e^-0.2 of years with any RTO shorter than its repair", () => {
     const evaluator = createCandidateEvaluator();
-    const kept = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS, true);
+    const kept = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS, "simulated");
     const exact = 0.818730753; // e^-0.2; the hour spent in repair per failure changes it by 1e-6
     expect(kept?.low).toBeLessThan(exact);
     expect(kept?.high).toBeGreaterThan(exact);
     expect((kept?.high ?? 1) - (kept?.low ?? 0)).toBeLessThan(0.03);
-    const solved = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS);
+    const solved = evaluator.rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS, "first");
     expect(solved.mean).toBeCloseTo(exact, 4);
   });
 
@@ -116,8 +116,10 @@ describe("a candidate's simulated years", () => {
     const times = [10, 20, 30, 45, 60, 90, 600];
     const upwards = createCandidateEvaluator();
     const downwards = createCandidateEvaluator();
-    const up = times.map((rto) => upwards.rtoCompliance(PAIR, { seconds: rto }, IN_YEARS, true));
-    const down = [...times].reverse().map((rto) => downwards.rtoCompliance(PAIR, { seconds: rto }, IN_YEARS, true));
+    const up = times.map((rto) => upwards.rtoCompliance(PAIR, { seconds: rto }, IN_YEARS, "simulated"));
+    const down = [...times]
+      .reverse()
+      .map((rto) => downwards.rtoCompliance(PAIR, { seconds: rto }, IN_YEARS, "simulated"));
     expect(down.reverse()).toEqual(up);
     const lows = up.map((kept) => kept?.low ?? 0);
     expect([...lows].sort((a, b) => a - b)).toEqual(lows);
@@ -131,7 +133,7 @@ describe("a candidate's simulated years", () => {
     expect(max).toBeGreaterThan(0.4);
     expect(max).toBeLessThan(0.45);
     expect(
-      1 - (createCandidateEvaluator().rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS, true)?.mean ?? 0),
+      1 - (createCandidateEvaluator().rtoCompliance(SINGLE, { seconds: 1800 }, IN_YEARS, "simulated")?.mean ?? 0),
     ).toBeLessThan(max);
   });
 });

@@ -154,7 +154,8 @@ export function expectNotDominated(
   const criteria = (candidate: PlanCandidate): number[] => {
     const { unavailability, dataLosses } = candidateSet.evaluator.measure(candidate);
     const rtoCompliances = listRtoRpoTargets(objectives.rto).map(
-      (time) => candidateSet.evaluator.rtoCompliance(candidate, time, requirements.objectives.compliance)!.mean!,
+      (time) =>
+        candidateSet.evaluator.rtoCompliance(candidate, time, requirements.objectives.compliance, "first").mean!,
     );
     return [
       candidate.infrastructure,

@@ -74,7 +74,7 @@ test.each(["", "downtimeCost: $200/h"])(
     const all = ranking.list();
     const omitted = all.filter(({ candidate }) => summary.candidates.every(({ id }) => id !== candidate.id));
     expect(omitted.length).toBeGreaterThan(10);
-    expect(omitted.filter(({ feasible, unclear }) => feasible || unclear)).toEqual([]);
+    expect(omitted.filter(({ verdict }) => verdict !== "missed")).toEqual([]);
     const countMissed = ({ misses }) => unique(misses.map(({ objective }) => objective)).length;
     const best = ["none", "dr", "ha", "ha+dr"].map(
       (strategy) =>
@@ -96,8 +96,8 @@ test("the closed form of ransomware lies within the range of the episodes", () =
     const candidate = applyAllTunableSettings(context, cluster, requirements);
     for (const days of [3, 9.5, 20]) {
       const time = { of: "corruption", seconds: days * DAY };
-      const { low, high } = space.evaluator.rtoCompliance(candidate, time, 0.9);
-      const exact = space.evaluator.solveRtoCompliance(candidate, time, 0.9, "fine");
+      const { low, high } = space.evaluator.rtoCompliance(candidate, time, 0.9, "first");
+      const exact = space.evaluator.rtoCompliance(candidate, time, 0.9, "fine");
       expect(exact.high).toBe(exact.low);
       expect(exact.mean, candidate.id).toBeGreaterThanOrEqual(low);
       expect(exact.mean, candidate.id).toBeLessThanOrEqual(high);

@@ -1,10 +1,15 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { FAILURE_CAUSES } from "../../../src/cluster/disruption/failureCause.js";
-import { formatJudgedDuration, parseDuration } from "../../../src/input/units/duration.js";
+import {
+  formatDuration,
+  formatDurationWithin,
+  formatJudgedDuration,
+  parseDuration,
+} from "../../../src/input/units/duration.js";
 import { measureInClosedForm, UNMEASURED } from "../../../src/objectives/failures/failureRow.js";
 import { tabulateFailures } from "../../../src/objectives/failures/failureTable.js";
-import { judgeFailures } from "../../../src/objectives/failures/judgeFailures.js";
+import { judgeFailures, meetsTarget } from "../../../src/objectives/failures/judgeFailures.js";
 import { findCoveringTarget, identifyCause } from "../../../src/objectives/rtoRpoTargets.js";
 
 const powerOfTen = (min, max) => fc.integer({ min: 1000 * min, max: 1000 * max }).map((n) => 10 ** (n / 1000));
@@ -73,3 +78,38 @@ it.each([
     ["node", "storage", "network", "rack"].map((cause) => findCoveringTarget(objective, identifyCause(cause))?.seconds),
   ).toEqual(times),
 );
+
+/** A time of exactly 100s whose share is known to within an error that depends on the effort. */
+const toVagueRow = (errors) => ({
+  ...identifyCause("node"),
+  perYear: 1,
+  recoveryTime: {
+    shareWithin(seconds, effort) {
+      const mean = Math.min(1, (0.9 * seconds) / 100);
+      return { mean, low: mean - errors[effort], high: mean + errors[effort], level: 1 };
+    },
+  },
+});
+
+it("a time comes from the estimate that settled its verdict, and never exceeds a target that is met", () => {
+  const tabulate = (rto, errors) =>
+    tabulateFailures({ rows: [toVagueRow(errors)] }, { rto }, { compliance: 0.9, efforts: ["first", "fine"] })[0];
+  const errors = { first: 0.018, solved: 0.018, fine: 0.0045 };
+  expect(tabulate(200, errors)).toMatchObject({ verdict: "met", recoveryTime: expect.closeTo(102, 2) });
+  expect(tabulate(101, errors)).toMatchObject({ verdict: "met", recoveryTime: expect.closeTo(100.5, 2) });
+  expect(tabulate(100.2, errors)).toMatchObject({ verdict: "inconclusive", recoveryTime: expect.closeTo(100.5, 2) });
+  expect(tabulate(101, { ...errors, first: 0 })).toMatchObject({ verdict: "met", recoveryTime: 101 });
+});
+
+it("a fixed time meets a target that it equals, and one that never ends meets none", () => {
+  expect([60, 60.1, null].map((time) => meetsTarget(time, 60))).toEqual([true, false, false]);
+  expect(meetsTarget(60, undefined)).toBe(true);
+});
+
+it("a figure within its limit is never printed as more than the limit", () =>
+  check(powerOfTen(0, 7), fc.integer({ min: 900, max: 1000 }), (limit, permille) => {
+    for (const format of [formatJudgedDuration, formatDurationWithin])
+      expect(parseDuration(format((permille / 1000) * limit, limit)).value).toBeLessThanOrEqual(
+        Math.max(limit, parseDuration(formatDuration(limit)).value) * (1 + 1e-9),
+      );
+  }));

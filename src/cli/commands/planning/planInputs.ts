@@ -1,5 +1,6 @@
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import { createInputError } from "../../../input/diagnostics/inputError.js";
+import { restoreOptionVerdicts } from "../../../jobs/plan/restoreOptionVerdicts.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import { type AnyPlanResult, parseSavedPlan } from "../../../planner/request/savedPlan.js";
 import type { Flags } from "../../flags/flagHelpers.js";
@@ -38,6 +39,6 @@ export function readSavedPlan(file: string): AnyPlanResult {
       `holds a plan of format ${plan.newer}, which a later hasim wrote`,
       "hasim plan --save plan.json",
     );
-  if (plan) return plan;
+  if (plan) return restoreOptionVerdicts(plan);
   throw createInputError(file, "holds no plan", "hasim plan --save plan.json");
 }

@@ -5,7 +5,7 @@ import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { type PlanRequirements, withObjective } from "../../request/planRequirements.js";
+import { type PlanRequirements, withObjective, withoutObjective } from "../../request/planRequirements.js";
 import { withSurvivedPlace } from "../../request/survivedPlace.js";
 import { createDesignSpace, findCheapestFeasible } from "../../search/choose.js";
 
@@ -20,6 +20,8 @@ export interface RecommendedPlan {
 /** A design that also covers the loss of a place. */
 export interface CoveringDesign {
   readonly found: CandidateAssessment;
+  /** The plan's requirements with that loss. */
+  readonly requirements: PlanRequirements;
   /** The longer RTO that it needs, in seconds, if no design meets the one that was asked for. */
   readonly relaxedRto?: number | undefined;
 }
@@ -36,18 +38,16 @@ export function findCoveringDesign(plan: RecommendedPlan, place: LostPlace): Cov
   const space = createDesignSpace(context, plan.evaluator);
   const { rto } = plan.requirements.objectives;
   const { lostPlaces } = context.base.objectives;
-  const asked = {
-    ...plan.requirements,
-    objectives: { ...plan.requirements.objectives, lostPlaces, budget: undefined },
-  };
+  const requirements = { ...plan.requirements, objectives: { ...plan.requirements.objectives, lostPlaces } };
+  const asked = withoutObjective(requirements, "budget");
   const longer = ROUND_RTO_MINUTES.map((minutes) => minutes * MINUTE).filter(
     (seconds) => seconds > (getPlainTarget(rto) ?? seconds),
   );
   for (const relaxedRto of [undefined, ...longer]) {
-    const requirements =
+    const relaxed =
       relaxedRto === undefined ? asked : withObjective(asked, "rto", withRtoRpoTarget(rto, { seconds: relaxedRto }));
-    const found = findCheapestFeasible(space, requirements);
-    if (found) return { found, relaxedRto };
+    const found = findCheapestFeasible(space, relaxed);
+    if (found) return { found, requirements, relaxedRto };
   }
   return null;
 }

@@ -9,6 +9,7 @@ import { formatDuration, formatRoughDuration } from "../../../input/units/durati
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { lazily } from "../../../kernel/memoize.js";
 import { meanOrUpperBound } from "../../../kernel/statistics/estimateArithmetic.js";
+import { meetsTarget } from "../../../objectives/failures/judgeFailures.js";
 import type { UncoveredDisruption } from "../../../results/planEnvironmentSchemas.js";
 import { describeCandidate, formatCandidate } from "../../designs/candidateNames.js";
 import { applyTuningToCandidate } from "../../designs/deriveCandidate.js";
@@ -17,12 +18,13 @@ import { computeOutagesUnderPractices } from "../../designs/environment/computeE
 import { getCandidateHostingEnvironment } from "../../designs/environment/reportHostingEnvironment.js";
 import { describeFeature } from "../../designs/settingLabels.js";
 import { backupIntervalSetting, logShippingSetting, snapshotSetting } from "../../designs/settings/backups.js";
-import { computeCandidateCost } from "../../judgment/assessCandidate.js";
+import { assessCandidate, computeCandidateCost } from "../../judgment/assessCandidate.js";
 import { toSentence } from "../../judgment/sentences.js";
 import { sumPracticeStaffHours } from "../../request/environment/externalOutageProfile.js";
 import { formatOperatingPractices, type OperatingPracticeName } from "../../request/environment/operatingPractices.js";
 import { planRequestIfTuningAllowed } from "../../search/tuneSettings.js";
 import { listOperationalPrerequisites } from "../explanation/operationalPrerequisites.js";
+import { judgeEachObjective } from "../options/compareOptions.js";
 import { describeRecoveries } from "../recovery/describeRecoveries.js";
 import { findCoveringDesign, type RecommendedPlan } from "./coveringDesigns.js";
 import { estimateCorruptionRecovery, estimateRecoveryTime, type RecoveryTimeAndDataLoss } from "./estimateRecovery.js";
@@ -86,7 +88,7 @@ export function listUncoveredDisruptions(plan: RecommendedPlan): OpenGap[] {
 }
 
 const covers = ({ rto, rpo }: CoverageQuery, { recoveryTime, dataAge }: RecoveryTimeAndDataLoss): boolean =>
-  recoveryTime <= rto && dataAge <= rpo;
+  meetsTarget(recoveryTime, rto) && meetsTarget(dataAge, rpo);
 
 function summarizeRemedies(
   query: CoverageQuery,
@@ -114,9 +116,11 @@ function describeExtraCost({ chosen }: CoverageQuery, perYear: number): string {
 function explainShortfall({ rto, rpo }: CoverageQuery, remedies: readonly RecoveryTimeAndDataLoss[]): string {
   const quickest = Math.min(...remedies.map(({ recoveryTime }) => recoveryTime));
   const newest = Math.min(...remedies.map(({ dataAge }) => dataAge));
-  if (Number.isFinite(quickest) && quickest > rto)
+  if (Number.isFinite(quickest) && !meetsTarget(quickest, rto))
     return ` The fastest recovery takes about ${formatRoughDuration(quickest)}.`;
-  return Number.isFinite(newest) && newest > rpo ? ` Up to ${formatRoughDuration(newest)} of data is lost.` : "";
+  return Number.isFinite(newest) && !meetsTarget(newest, rpo)
+    ? ` Up to ${formatRoughDuration(newest)} of data is lost.`
+    : "";
 }
 
 /** Lists the recommended cluster as a remedy for corruption: untuned, and with each setting that keeps its backup fresher. */
@@ -152,8 +156,9 @@ function summarizeSiteLoss(
   const common = { ...gap, extraCostPerYear: null, coveredBy: null, plusTraffic: false, isEstimate: false };
   const covering = findCoveringDesign(query, place);
   if (!covering) return { ...common, text: `No option covers ${label}.` };
-  const { found, relaxedRto } = covering;
+  const { found, requirements, relaxedRto } = covering;
   const { candidate, metrics } = found;
+  const assessment = assessCandidate(query.evaluator, candidate, requirements);
   const name = describeCandidate(candidate, chosen);
   const extraCost = Math.max(0, candidate.infrastructure - chosen.infrastructure);
   const cost = describeExtraCost(query, extraCost);
@@ -166,6 +171,8 @@ function summarizeSiteLoss(
     downtimePerYear: meanOrUpperBound(metrics.unavailability) * YEAR,
     total: meanOrUpperBound(computeCandidateCost(candidate, metrics, query.requirements).total),
     ...describeRecoveries(query.evaluator, candidate, query.requirements),
+    verdict: assessment.verdict,
+    verdicts: judgeEachObjective(query.evaluator, assessment, requirements).verdicts,
     rto: relaxedRto ?? (Number.isFinite(query.rto) ? query.rto : null),
     ...storeMessages({ takesForGranted: listOperationalPrerequisites(context, candidate) }),
   };

@@ -63,7 +63,7 @@ export function summarizeCandidate(
   chosen: CandidateAssessment | null,
   requirements: PlanRequirements,
 ): CandidateSummary {
-  const { candidate, feasible, unclear, misses, byObjective, metrics } = assessment;
+  const { candidate, verdict, feasible, misses, byObjective, metrics } = assessment;
   const { infrastructure, outage, credits, dataLoss, siteLoss, total } = computeCandidateCost(
     candidate,
     metrics,
@@ -79,8 +79,9 @@ export function summarizeCandidate(
   return {
     ...extractCandidateIdentity(candidate),
     strategy: candidate.strategy,
+    verdict,
     feasible,
-    unclear,
+    unclear: verdict === "undecided" && !feasible,
     why: [...misses.map(({ text }) => text), ...lost],
     ...(unmeasured && { fewObservations: unmeasured.text }),
     infrastructure,

@@ -33,7 +33,9 @@ export function crossCheckBySimulation(
     scaleEstimate(perService.unavailability, YEAR),
   );
   const conflicts = listRtoRpoTargets(omitSiteLossTargets(rto, candidate.scenario.objectives)).flatMap((time) => {
-    const shares = [evaluation.simulateCompliance(time, compliance), evaluation.estimateCompliance(time, compliance)];
+    const shares = (["simulated", "solved"] as const).map((effort) =>
+      evaluation.estimateCompliance(time, compliance, effort),
+    );
     const [seen, expected] = shares.map((share) => formatRange(share, (value) => formatPercent(value, 3)));
     return overlaps(shares[0], shares[1])
       ? []

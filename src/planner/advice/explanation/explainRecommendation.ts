@@ -42,13 +42,11 @@ function explainCost(
   const { candidate, metrics } = chosen;
   const { currency } = candidate.scenario.prices;
   const cost = computeCandidateCost(candidate, metrics, requirements);
-  const rivals = others.filter(({ feasible }) => feasible).length;
   // The search skips more expensive candidates whether or not they are feasible.
   const scope = candidateSet.isShortlist ? "shortlisted " : "";
-  const among =
-    rivals === 0
-      ? `No other ${scope}option ${others.some(({ unclear }) => unclear) ? "is known to meet" : "meets"} the requirements.`
-      : "It is the cheapest option that meets the requirements.";
+  const among = others.every(({ verdict }) => verdict !== "met")
+    ? `No other ${scope}option ${[chosen, ...others].some(({ verdict }) => verdict === "undecided") ? "is known to meet" : "meets"} the requirements.`
+    : "It is the cheapest option that meets the requirements.";
   const down = formatOrBound(scaleEstimate(metrics.unavailability, YEAR), formatRoughDuration);
   const formatPaid = (estimate: Estimate) => formatOrBound(estimate, (amount) => formatRoughMoney(amount, currency));
   const bought = candidate.practices?.length ? "infrastructure and practices" : "infrastructure";
@@ -74,7 +72,7 @@ function explainInconclusive(
   requirements: PlanRequirements,
 ): string[] {
   const own = estimateTotalAnnualCost(candidateSet, candidate, requirements);
-  const unclear = others.filter((other) => other.unclear);
+  const unclear = others.filter(({ verdict }) => verdict === "undecided");
   const cheaper = unclear.filter((other) => estimateTotalAnnualCost(candidateSet, other.candidate, requirements) < own);
   const costlier = unclear.length - cheaper.length;
   const names = cheaper.map((other) => describeAlternative(other.candidate, candidate)).join("; ");

@@ -53,14 +53,14 @@ export const suggestMeasurement = ({ misses }: CandidateAssessment): Message =>
 
 export function describeNearMiss(
   space: CandidatesWithEvaluator,
-  { candidate, misses, unclear }: CandidateAssessment,
+  { candidate, misses, verdict }: CandidateAssessment,
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
 ): Omit<NearMiss, "measure"> {
   const { objective } = misses[0]!;
   const savingPerYear = subtractRoundedTotals(space, chosen.candidate, candidate, requirements);
   const saving = formatRoughMoney(savingPerYear, candidate.scenario.prices.currency);
-  const why = toSentence(`${unclear ? "" : "it falls just short: "}${joinShortfalls(misses)}`);
+  const why = toSentence(`${verdict === "undecided" ? "" : "it falls just short: "}${joinShortfalls(misses)}`);
   return {
     id: candidate.id,
     objective,

@@ -6,6 +6,8 @@ import { advice, flag, forTerminal, say, seeFlag } from "../../../input/format/m
 import { DAY } from "../../../input/units/timeConstants.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
+import type { CandidateSummary, PlanSummary } from "../../../results/planSummary.js";
+import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
 import type { PlanRequirementsSection } from "../../../scenario/prices/planRequirementsSchema.js";
 import {
   explainUnusedFailoverFields,
@@ -19,6 +21,7 @@ import {
   isInDoubt,
   type ReasonsForNoEffect,
   type UnusedInput,
+  warnOfUnusedInputs,
 } from "../../../study/unusedInputs/findUnusedInputs.js";
 import { repairsOnlyInWorkingHours } from "../../../study/workload/serviceHoursDowntime.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -201,7 +204,7 @@ export function doubtComparedOptions(comparison: Comparison, unused: readonly Un
   const rows = comparison.rows.map((row) => {
     const { verdicts, serverFailure: server, disasterRecovery: site } = row;
     return {
-      ...row,
+      ...doubtOption(row, { warnings: warnOfUnusedInputs(unused) }),
       verdicts: Object.fromEntries(Object.entries(verdicts).map(([name, verdict]) => [name, doubt(verdict, name)])),
       ...(server && { serverFailure: { ...server, verdict: doubt(server.verdict, "rto", "rpo") } }),
       ...(site && { disasterRecovery: { ...site, verdict: doubt(site.verdict, "rto", "rpo") } }),
@@ -209,3 +212,10 @@ export function doubtComparedOptions(comparison: Comparison, unused: readonly Un
   });
   return { ...comparison, rows };
 }
+
+/** Makes the verdict of an option inconclusive if it is met, and its plan has left a requirement unchecked. */
+export const doubtOption = <Option extends Pick<CandidateSummary, "verdict">>(
+  option: Option,
+  plan: Pick<PlanSummary, "warnings">,
+): Option =>
+  option.verdict === "met" && listUncheckedRequirements(plan).length > 0 ? { ...option, verdict: "undecided" } : option;

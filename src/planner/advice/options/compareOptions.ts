@@ -5,12 +5,14 @@ import { formatPercent } from "../../../input/units/fraction.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { maxBy, minBy, sumBy } from "../../../kernel/collections.js";
 import { scaleEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import { describeAllowedDowntime } from "../../../objectives/availability.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import { getObjectiveDefinition, type ObjectiveName } from "../../../objectives/registry.js";
 import { listRtoRpoTargets, type RtoRpoObjective } from "../../../objectives/rtoRpoTargets.js";
 import type { ComparedOption, OptionComparison } from "../../../results/planResultSchema.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
+import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import {
   assessCandidate,
   type CandidateAssessment,
@@ -84,6 +86,7 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
       objective,
       label: labelTarget(objective, requirements),
     })),
+    ...describeAllowedDowntime(requirements.objectives),
     recoveryTargets: describeRecoveryTargets(requirements),
     rows: distinct
       .toSorted((a, b) => rank(a) - rank(b) || a.candidate.infrastructure - b.candidate.infrastructure)
@@ -110,8 +113,8 @@ function findDoNothingBaseline(
 const hasSameShape = (candidate: PlanCandidate, other: PlanCandidate): boolean =>
   candidate.architecture === other.architecture && candidate.nodes === other.nodes;
 
-const countMissedObjectives = ({ misses, unclear }: CandidateAssessment): number =>
-  unclear ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
+const countMissedObjectives = ({ misses, verdict }: CandidateAssessment): number =>
+  verdict === "undecided" ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
 
 /**
  * Finds the candidate of a strategy that misses the fewest objectives, and among those the cheapest in total. Unless it
@@ -159,8 +162,8 @@ function findBestOfStrategy(
   const cluster = getCandidateBeforePractices(best.candidate);
   const tuned = applyAllTunableSettings(candidateSet.tuningContext, cluster, requirements);
   const improved = tuned && withPractices(tuned, best.candidate.practices);
-  const countMet = (assessment: CandidateAssessment) =>
-    Object.values(judgeEachObjective(query, assessment).verdicts).filter((verdict) => verdict === "met").length;
+  const judge = (one: CandidateAssessment) => judgeEachObjective(candidateSet.evaluator, one, requirements).verdicts;
+  const countMet = (one: CandidateAssessment) => Object.values(judge(one)).filter((each) => each === "met").length;
   return improved && countMet(improved) > countMet(best) ? improved : best;
 }
 
@@ -186,9 +189,10 @@ function listEliminated(
 }
 
 /** Returns the verdict on each objective; null where it would take a long simulation that the plan did not need. */
-function judgeEachObjective(
-  { candidateSet, requirements }: ComparisonQuery,
+export function judgeEachObjective(
+  evaluator: CandidateEvaluator,
   assessment: CandidateAssessment,
+  requirements: PlanRequirements,
 ): Pick<ComparedOption, "verdicts" | "missReasons"> {
   const judge = (objective: ObjectiveName, { misses, byObjective }: CandidateAssessment): ObjectiveVerdict | null => {
     const own = misses.filter((miss) => miss.objective === objective);
@@ -202,7 +206,7 @@ function judgeEachObjective(
   const judged = listStatedObjectives(requirements).map((objective) => {
     const alone = { ...withOnlyObjective(requirements, objective), dataLossCost: undefined };
     const isOpen = mayAssessAlone && judge(objective, assessment) === null;
-    const own = isOpen ? assessCandidate(candidateSet.evaluator, candidate, alone) : assessment;
+    const own = isOpen ? assessCandidate(evaluator, candidate, alone) : assessment;
     const miss = own.misses.find((one) => one.objective === objective && !one.unclear);
     return { objective, verdict: judge(objective, own), miss };
   });
@@ -241,7 +245,8 @@ function buildRow(
     environmentDowntimePerYear: (candidate.outageProfile?.adopted.unavailability ?? 0) * YEAR,
     ...(main && { mainCause: { cause: main.cause, share: main.mean / sumBy(causes, ({ mean }) => mean) } }),
     ...(hasBothHalves(candidate) && describeRecoveries(query.candidateSet.evaluator, candidate, requirements)),
-    ...judgeEachObjective(query, assessment),
+    verdict: assessment.verdict,
+    ...judgeEachObjective(query.candidateSet.evaluator, assessment, requirements),
   };
 }
 

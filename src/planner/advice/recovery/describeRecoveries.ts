@@ -1,8 +1,8 @@
 import { formatDuration, formatJudgedDuration } from "../../../input/units/duration.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { type FailureTableRow, tabulateFailures } from "../../../objectives/failures/failureTable.js";
+import { meetsTarget } from "../../../objectives/failures/judgeFailures.js";
 import { nameIncidents } from "../../../objectives/formatRtoRpoCompliance.js";
-import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import { getRecoveryTargetForDisruption, isOverridingKey } from "../../../objectives/rtoRpoTargets.js";
 import { explainSiteLossVerdict, tabulateSiteLosses } from "../../../objectives/siteLoss/judgeSiteLoss.js";
 import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
@@ -29,9 +29,8 @@ export function describeRecoveries(
 ): OptionRecoveries {
   const afterLoss = (["rto", "rpo"] as const).flatMap((name) => listSiteLossVerdicts(candidate, name, requirements));
   const miss = afterLoss.find(({ isMet }) => !isMet);
-  const server = describeServerFailure(candidate, requirements.objectives.rto, (time, compliance) =>
-    evaluator.rtoCompliance(candidate, time, compliance),
-  );
+  const { listFailures } = createCandidateWithMetrics(evaluator, candidate);
+  const server = describeServerFailure(candidate, requirements.objectives.rto, listFailures);
   return {
     serverFailure: {
       ...server,
@@ -105,14 +104,12 @@ function judgeClusterFailures(
   const assessments = (["rto", "rpo"] as const)
     .filter((name) => local.objectives[name] !== undefined)
     .map((name) => assessCandidate(evaluator, candidate, withOnlyObjective(local, name)));
-  const verdicts = assessments.map(
-    ({ feasible, unclear }): ObjectiveVerdict => (feasible ? "met" : unclear ? "undecided" : "missed"),
-  );
+  const verdicts = assessments.map(({ verdict }) => verdict);
   const miss = assessments.flatMap(({ misses }) => misses).find(({ unclear }) => !unclear);
   const isOtherCauseLate =
     miss?.objective === "rto" &&
     recoveryTime !== null &&
-    recoveryTime <= (getRecoveryTargetForDisruption(local.objectives.rto, "node") ?? recoveryTime);
+    meetsTarget(recoveryTime, getRecoveryTargetForDisruption(local.objectives.rto, "node"));
   const missReason = (isOtherCauseLate && explainSlowCause(evaluator, candidate, local)) || miss?.text;
   return { verdict: verdicts.length === 0 ? null : combineVerdicts(verdicts), ...(missReason && { missReason }) };
 }

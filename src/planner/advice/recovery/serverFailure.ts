@@ -4,10 +4,13 @@ import { buildClusterDesign } from "../../../architectures/registry.js";
 import { isClusterModel } from "../../../cluster/clusterModel.js";
 import { PERMANENT_OUTAGE } from "../../../cluster/disruption/neverWorksSection.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
-import { listClusterFailures, type RecoveryEstimator } from "../../../objectives/failures/clusterFailures.js";
-import { findShortestTarget } from "../../../objectives/failures/judgeFailures.js";
+import { listClusterFailures } from "../../../objectives/failures/clusterFailures.js";
+import { findShortestTarget, judgeAndTimeFailures } from "../../../objectives/failures/judgeFailures.js";
+import type { CandidateWithMetrics } from "../../../objectives/objectiveDefinition.js";
+import { NODE_RTO_ROWS } from "../../../objectives/rto.js";
 import type { RtoRpoObjective } from "../../../objectives/rtoRpoTargets.js";
 import { getPlainTarget, getRecoveryTargetForDisruption } from "../../../objectives/rtoRpoTargets.js";
+import type { RunResult } from "../../../results/runResult.js";
 import type { ServerFailure } from "../../../results/serverFailureSchema.js";
 import { solveRecoveries } from "../../../study/clusterEvaluation/solveRecoveries.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
@@ -19,20 +22,22 @@ import { getRecoveryShare } from "../../../study/siteLoss/assessSiteLoss.js";
  * stated apart from theirs.
  */
 export function describeServerFailure(
-  cluster: ScenarioWithDesign,
+  { scenario }: ScenarioWithDesign,
   rto: RtoRpoObjective | undefined,
-  estimate: RecoveryEstimator,
+  listFailures: CandidateWithMetrics["listFailures"],
 ): ServerFailure {
-  const { scenario } = cluster;
-  const { compliance: stated, rtoFrom } = scenario.objectives;
-  const isJudged = getRecoveryTargetForDisruption(rto, "node") !== undefined;
-  const compliance = isJudged ? stated : getRecoveryShare(scenario);
-  const counted = isJudged && getPlainTarget(rto) === undefined ? ["node"] : ["application", "node"];
-  const failures = listClusterFailures(cluster, { compliance, rtoFrom, estimate });
+  const seconds = getRecoveryTargetForDisruption(rto, "node");
+  const compliance = seconds === undefined ? getRecoveryShare(scenario) : scenario.objectives.compliance;
+  const counted = seconds !== undefined && getPlainTarget(rto) === undefined ? ["node"] : ["application", "node"];
+  const failures = listFailures(compliance);
   const except = failures.rows
     .map(({ cause }) => cause)
     .filter((cause) => !counted.includes(cause) && cause !== PERMANENT_OUTAGE.origin);
-  const time = findShortestTarget(failures, "rto", except.length > 0 ? { except } : {}, { compliance });
+  const coverage = except.length > 0 ? { except } : {};
+  const time =
+    seconds === undefined
+      ? findShortestTarget(failures, "rto", coverage, { compliance })
+      : judgeAndTimeFailures(failures, "rto", { ...coverage, seconds }, failures.rule).findTime();
   return {
     recoveryTime: time !== null && time < YEAR ? time : null,
     ...(typeof compliance === "number" ? { share: compliance } : { shareOfYears: compliance.years }),
@@ -42,11 +47,21 @@ export function describeServerFailure(
 /**
  * Evaluates a design as a plan would, without its environment and data threats, and describes the failure of a server.
  * Undefined for a training job, and for a design that is not a cluster of nodes.
+ * @param run a run of the design. Its simulation may have met an RTO that lies within the error of the time.
  */
-export function measureServerFailure(given: ScenarioWithDesign): ServerFailure | undefined {
+export function measureServerFailure(given: ScenarioWithDesign, run?: RunResult): ServerFailure | undefined {
   if (!isClusterModel(given.design.model) || given.scenario.spec.checkpoints) return undefined;
   const own = withoutHostingEnvironment(given.scenario);
   const spec = { ...own.spec, ransomware: undefined, silentCorruption: undefined };
   const cluster = { scenario: { ...own, spec }, design: buildClusterDesign(own.architecture, spec) };
-  return describeServerFailure(cluster, own.objectives.rto, solveRecoveries(own));
+  const { rto, rtoFrom } = own.objectives;
+  const failure = describeServerFailure(cluster, rto, (compliance) => ({
+    ...listClusterFailures(cluster, { compliance, rtoFrom, estimate: solveRecoveries(own) }),
+    rule: { compliance, efforts: ["solved", "fine"] },
+  }));
+  const target = getRecoveryTargetForDisruption(rto, "node");
+  const verdict = run?.objectives.findLast(({ name }) => NODE_RTO_ROWS.includes(name))?.verdict;
+  return target !== undefined && verdict === "met"
+    ? { ...failure, recoveryTime: Math.min(failure.recoveryTime ?? target, target) }
+    : failure;
 }

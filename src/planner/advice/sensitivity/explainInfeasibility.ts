@@ -185,7 +185,7 @@ function countExcluded(
     .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
     .map((candidate) => assessCandidate(evaluator, candidate, alone))
     .filter(({ feasible }) => !feasible);
-  const unclear = excluded.filter((assessment) => assessment.unclear).length;
+  const unclear = excluded.filter(({ verdict }) => verdict === "undecided").length;
   return { objective, candidates: candidates.length - open.length + excluded.length - unclear, unclear };
 }
 

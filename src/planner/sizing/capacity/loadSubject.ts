@@ -2,13 +2,15 @@ import { countNodesForLoad } from "../../../cluster/workload/loadPeriods.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { range } from "../../../kernel/collections.js";
 import { memoize } from "../../../kernel/memoize.js";
+import { describeAllowedDowntime } from "../../../objectives/availability.js";
+import { judgeDowntimeWithFewMeasurements } from "../../../objectives/smallSampleVerdicts.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
 import type { SizeForLoad } from "../../designs/safeSizes.js";
 import { sizeForLoad } from "../../designs/safeSizes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { Redundancy, SizingSubject } from "../purchase/chooseSize.js";
 import type { EvaluatedSize } from "./assessSize.js";
-import { boundBySmallerSize, estimateSizeInScope, meetsAvailability } from "./assessSize.js";
+import { boundBySmallerSize, estimateSizeInScope } from "./assessSize.js";
 import { derateLoad } from "./demandGrowthSteps.js";
 import type { RequiredSizes } from "./requiredSizes.js";
 
@@ -94,12 +96,15 @@ export function createLoadSubject(
       const size = evaluate(hosts);
       const estimate = estimateSizeInScope(size, scope);
       const downtimePerYear = (estimate.mean ?? 0) * YEAR;
+      const { verdict } = judgeDowntimeWithFewMeasurements(estimate, 1 - objectives.availability!, size.scenario.spec);
       return {
         ...{ spares: locate(hosts)[1], hosts, downtimePerYear },
         hostDowntimePerYear: Math.min(downtimePerYear, (estimateSizeInScope(size, "cluster").mean ?? 0) * YEAR),
         maintenanceDowntimePerYear: (size.patching ?? 0) * YEAR,
         downtimeCostPerYear: downtimeCost ? downtimePerYear * downtimeCost.perSecond : null,
-        meetsTarget: meetsAvailability(size, scope, 1 - objectives.availability!),
+        meetsTarget: verdict === "met",
+        verdict,
+        ...describeAllowedDowntime(objectives),
       };
     },
     getCostError(nodes) {

@@ -44,6 +44,7 @@ export function createInventorySubject(
         maintenanceDowntimePerYear: patching * YEAR,
         downtimeCostPerYear: downtimeCost ? downtimePerYear * downtimeCost.perSecond : null,
         meetsTarget: allowed === undefined ? null : combine(share) <= allowed,
+        ...(allowed !== undefined && { allowedDowntimePerYear: allowed * YEAR }),
       };
     },
     getCost,

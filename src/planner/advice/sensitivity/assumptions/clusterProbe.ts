@@ -33,13 +33,13 @@ export class ClusterProbe {
     time: RecoveryQuery,
     compliance: RtoRpoComplianceTarget,
   ): number {
-    const sketch = (cluster: PlanCandidate) => this.evaluator.solveRtoCompliance(cluster, time, compliance, "sketch");
+    const sketch = (cluster: PlanCandidate) => this.evaluator.sketchRtoCompliance(cluster, time, compliance);
     const first = sketch(original);
     const second = first && sketch(varied);
     const shares =
       first && second
         ? [first, second]
-        : [original, varied].map((cluster) => this.evaluator.rtoCompliance(cluster, time, compliance));
+        : [original, varied].map((cluster) => this.evaluator.rtoCompliance(cluster, time, compliance, "first"));
     const [before, after] = shares.map(guessShare);
     return after - before;
   }

@@ -114,19 +114,15 @@ function createWhatIfEvaluator({ evaluator }: PlanDecision, clusters: readonly W
       const { outageProfile } = candidate;
       return outageProfile ? addExternalOutagesToMetrics(own, candidate, outageProfile.adopted) : own;
     }),
-    rtoCompliance(candidate, time, compliance, bySimulation) {
+    rtoCompliance(candidate, time, compliance, effort) {
       const { original, shiftCompliance } = find(candidate);
       return shiftShare(
-        evaluator.rtoCompliance(original, time, compliance, bySimulation),
+        evaluator.rtoCompliance(original, time, compliance, effort),
         shiftCompliance?.(time, compliance),
       );
     },
-    solveRtoCompliance(candidate, time, compliance, resolution) {
-      const { original, shiftCompliance } = find(candidate);
-      // The original is solved already, so a sketch would save nothing.
-      const share = resolution === "fine" ? evaluator.solveRtoCompliance(original, time, compliance, resolution) : null;
-      return share && shiftShare(share, shiftCompliance?.(time, compliance));
-    },
+    // The original is solved already, so a sketch would save nothing.
+    sketchRtoCompliance: () => null,
     workloadMetrics: (candidate) => evaluator.workloadMetrics(toOriginal(candidate)),
   };
 }

@@ -1,0 +1,55 @@
+// A single server with exponential repairs of 20h is back within -20h · ln(1 - share) in that share of its failures.
+import { expect, it } from "vitest";
+import { restoreOptionVerdicts } from "../../src/jobs/plan/restoreOptionVerdicts.js";
+import { summarizePlanJob } from "../../src/jobs/plan.js";
+import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
+import { readStoredPlan } from "../report/storedPlans.js";
+import { shippedCatalog } from "../scenario/fixtures.js";
+
+const askForShare = (share: number, architectures = "single") => ({
+  fileName: "x.yaml",
+  catalog: shippedCatalog,
+  text: `
+environment: none
+state: stateless
+repair: {exponential: 20h}
+node: {failures: {hardware: {life: {exponential: 1y}}}}
+needs:
+  objectives: {rto: ${(-20 * Math.log(1 - share)).toFixed(3)}h}
+  constraints: {architectures: [${architectures}], settings: false, maxNodes: 2}`,
+});
+
+const CLOSE_CALL = 0.9015;
+
+it("a close call is feasible, and every verdict on it is undecided", () => {
+  const { summary, areTargetsMet } = summarizePlanJob(askForShare(CLOSE_CALL));
+  const isChosen = ({ id }) => id === summary.recommendation.candidate.id;
+  expect(summary.candidates.find(isChosen)).toMatchObject({ verdict: "undecided", feasible: true, unclear: false });
+  expect(summary.comparison.rows.find(isChosen)).toMatchObject({
+    verdict: "undecided",
+    verdicts: { rto: "undecided" },
+    serverFailure: { verdict: "undecided" },
+  });
+  expect(areTargetsMet).toBe(false);
+});
+
+it("a dearer option that is sure to meet the targets wins against a close call", () => {
+  const { chosen } = chooseRecommendation(askForShare(CLOSE_CALL, "single, active-passive"));
+  expect(chosen).toMatchObject({ verdict: "met", candidate: { architecture: "active-passive" } });
+});
+
+it("a plan that was stored without verdicts gets them, and its close call is no pass", () => {
+  const stored = readStoredPlan("pair");
+  const restore = (recommendation) =>
+    restoreOptionVerdicts({
+      ...stored,
+      recommendation,
+      candidates: [
+        { feasible: true, unclear: false },
+        { feasible: false, unclear: true },
+        { feasible: false, unclear: false },
+      ],
+    }).candidates.map(({ verdict }) => verdict);
+  expect(restore(stored.recommendation)).toEqual(["met", "undecided", "missed"]);
+  expect(restore({ closeCall: { verdict: "undecided" } })).toEqual(["undecided", "undecided", "missed"]);
+});
