@@ -1,4 +1,4 @@
-# The safeguards that a plan adds to a stateful design, and what they cost. Witnesses, data and backups are priced in prices/.
+# The safeguards of a stateful design, and what they cost. Witnesses, data and backups are priced in prices/.
 safeguards:
   backupSuccess: {value: 100%, low: 80%, high: 100%, grade: assumed, source: "a restore works at the first attempt, in every command. A plan says if a lower rate would change its advice", note: "Give the share of your restore tests that pass as backup.success."}
   promotion: {value: {lognormal: {mean: 15s, sigma: 0.5}}, low: {lognormal: {mean: 5s, sigma: 0.5}}, high: {lognormal: {mean: 120s, sigma: 0.5}}, grade: assumed, source: "a running replica has nothing to mount or start. It is promoted in 1 to 8s, as in the Orchestrator and CloudNativePG presets, and clients then reconnect", note: "The high value is that of any failover: RDS Multi-AZ instances have a standby too, and take 60 to 120s."}

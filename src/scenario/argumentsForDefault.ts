@@ -43,6 +43,6 @@ export function listArgumentsForDefault(
   const name = what.endsWith(".oneTerabyte") ? what : preset;
   // A plain time between failures is exponential already.
   if (keepsSpread && isObject(value) && !/\.(life|every)$/.test(preset))
-    return ["--set", `${name.replace("operations.takeover", "failover")}${MEAN_SUFFIX}=${writeValue(value)}`];
+    return ["--set", `${what === "takeover" ? "failover" : name}${MEAN_SUFFIX}=${writeValue(value)}`];
   return flag ? [flag, writeValue(value)] : ["--set", `${name}=${writeValue(value)}`];
 }

@@ -51,6 +51,7 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
   const requests = { ...raw.requests, ...raw.experiment?.requests };
   const hasTimeout = requests.timeout !== undefined;
   const classes = buildNodeClasses(raw, nodes, context);
+  const sections = buildSectionSpecs(raw, buildSectionContext(raw, nodes, context));
   return {
     nodes,
     classes,
@@ -61,25 +62,38 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
     ...(hasTimeout && { requestsWithTimeout: requests }),
     crews: resolveCrews(raw, classes, context),
     takeover: {
-      ...buildFailoverTimes(raw, defaults),
+      ...buildFailoverTimes(raw, sections, defaults),
       coverage: raw.coverage ?? defaults.fraction("coverage", "operations.coverage"),
       manual: buildDistribution(resolveManualRecovery(raw, defaults)),
       ...(takeoverFailed() === "waits for a person" && { waitsForPerson: true }),
     },
     survivorsFailWhileDown:
       raw.survivorsFailWhileDown ?? defaults.flag("survivorsFailWhileDown", "operations.survivorsFailWhileDown"),
-    ...buildSectionSpecs(raw, buildSectionContext(raw, nodes, context)),
+    ...sections,
   };
 }
 
 /** A job starts on all its nodes at once, so its restart and start times belong to its `checkpoints`. */
 const isJob = (raw: RawScenario): boolean => runsSingleJob(createArchitectureTraitsLookup(raw.architecture).design);
 
+/**
+ * Whether a failover only promotes a replica that is already running. Any other mounts the storage and starts the
+ * service, or takes the time of its platform.
+ */
+function promotesRunningReplica(raw: RawScenario, { replication }: ResolvedScenarioSections): boolean {
+  const { majorityDecides, standbysFollow } = createArchitectureTraitsLookup(raw.architecture).design;
+  const hasReplica = raw.state !== "stateless" && (majorityDecides || (standbysFollow && replication !== undefined));
+  return hasReplica === true && raw.standby !== "cold" && (raw.platform ?? raw.volume) === undefined;
+}
+
 function buildFailoverTimes(
   raw: RawScenario,
+  sections: ResolvedScenarioSections,
   defaults: PresetDefaultsTracker,
 ): Pick<TakeoverSpec, "law" | "stated" | "start"> {
-  const failover = buildDistribution(raw.takeover ?? defaults.law("takeover", "operations.takeover"));
+  const isPromotion = promotesRunningReplica(raw, sections) && !defaults.isGiven("operations.takeover");
+  const preset = isPromotion ? "safeguards.promotion" : "operations.takeover";
+  const failover = buildDistribution(raw.takeover ?? defaults.law("takeover", preset));
   const times = {
     ...(raw.takeover !== undefined && { stated: failover }),
     ...(raw.startTime !== undefined && !isJob(raw) && { start: buildDistribution(raw.startTime) }),

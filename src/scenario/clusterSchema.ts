@@ -245,7 +245,7 @@ export const clusterSchemaFields = {
   takeover: distributionSchema
     .optional()
     .describe(
-      "Failover time, from detecting a failure until the service runs on another node, such as 30s. It replaces all of a platform's time after detection. Default: the platform's time, or else {operations.takeover}.",
+      "Failover time, from detecting a failure until the service runs on another node, such as 30s. It replaces all of a platform's time after detection. Default: the platform's time, or else {safeguards.promotion} to promote a running replica and {operations.takeover} for any other failover.",
     ),
   restartTime: distributionSchema
     .optional()

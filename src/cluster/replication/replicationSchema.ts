@@ -32,7 +32,9 @@ export const dataReplicationSchema = strictObjectSchema({
     ),
   lag: distributionSchema
     .optional()
-    .describe("Replication lag, as a duration or a distribution. Async modes only. Default: {replication.async.lag}."),
+    .describe(
+      "Replication lag, as a duration or a distribution. Async modes only. Default: {replication.async.lag}, or recovery.lag for a design with a standby site.",
+    ),
   writes: dataRateSchema
     .optional()
     .describe(
@@ -67,7 +69,7 @@ export const dataReplicationSchema = strictObjectSchema({
   stall: distributionSchema
     .optional()
     .describe(
-      "How long writes stall after the last standby, or the link to it, fails. Synchronous modes only. Default: {replication.sync.stall} for sync, {replication.semi-sync.stall} for semi-sync, {replication.drbd-b.stall} for drbd-b, {replication.drbd-c.stall} for drbd-c.",
+      "How long writes stall after the last standby, or the link to it, fails. Synchronous modes only. Default: {replication.sync.stall} for sync, {replication.semi-sync.stall} for semi-sync, {replication.drbd-b.stall} for drbd-b, {replication.drbd-c.stall} for drbd-c. There is none if three or more nodes need a majority, which they lose first.",
     ),
   line: replicationLinkSchema.optional(),
 }).describe(

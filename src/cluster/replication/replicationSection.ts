@@ -1,11 +1,13 @@
 import { buildDistribution } from "../../input/distributions/buildFromNotation.js";
+import type { DistributionNotation } from "../../input/distributions/notationSchema.js";
 import { formatDuration, formatInterval, formatRoughDuration } from "../../input/units/duration.js";
 import { shiftDistribution } from "../../kernel/distributions/composite/shifted.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
-import { isMultiSiteArchitecture, servesFromAllSites } from "../architectureTraits.js";
+import { isMultiSiteArchitecture } from "../architectureTraits.js";
 import { layOutFailureDomains, listSeparateSites } from "../failureDomains/separateSites.js";
+import type { RawQuorum } from "../quorum/section/quorumSchema.js";
 import { type DataFields, resolveData } from "../restoreTime.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
 import { getLagPreset, selectReplicaKind } from "../siteRecovery/replicaKind.js";
@@ -77,6 +79,7 @@ type Document = DataReplicationValidationInput &
   DataFields & {
     readonly state?: string | undefined;
     readonly volume?: unknown;
+    readonly quorum?: RawQuorum | undefined;
   };
 
 type SpecFields = {
@@ -105,7 +108,10 @@ export const dataReplicationSection = defineScenarioSection({
       return queued ? { lag: queued, withoutQueue: { lag } } : { lag };
     };
     if (!isAsyncReplication(mode)) {
-      const stall = buildDistribution(raw.stall ?? defaults.law("replication.stall", preset("stall")));
+      const neverStalls = !line && losesQuorumBeforeLastStandby(document, context);
+      const stall = buildDistribution(
+        raw.stall ?? (neverStalls ? "immediate" : defaults.law("replication.stall", preset("stall"))),
+      );
       return {
         ...addQueue(line && replicaLagWithLinkOutages(undefined, line, stall.mean)),
         stall,
@@ -120,7 +126,9 @@ export const dataReplicationSection = defineScenarioSection({
       queueingLag(raw) ??
       buildDistribution(
         raw.lag ??
-          defaults.law("replication.lag", (mode === "async" && context.platformData?.lagPreset) || preset("lag")),
+          (mode === "async" && design.secondSite
+            ? getRemoteLag(document, context)
+            : defaults.law("replication.lag", (mode === "async" && context.platformData?.lagPreset) || preset("lag"))),
       );
     const used = raw.lag === undefined ? readStatedUtilization(raw) : undefined;
     const backlog = used ? findLinkBacklog(resolveWritePattern(document, defaults), 1 / used) : undefined;
@@ -172,26 +180,41 @@ function getPlatformReplication(
   };
 }
 
+/**
+ * Whether three or more nodes need a majority. Writes then wait for any one standby, and losing the last one is an outage
+ * for lack of quorum, which must not count as a stall as well.
+ */
+function losesQuorumBeforeLastStandby(
+  { quorum }: Document,
+  { design, nodes }: ScenarioSectionDefaultsContext,
+): boolean {
+  if (!design.standbysFollow || nodes < 3 || quorum === undefined) return false;
+  const { policy = "majority", noQuorumPolicy = "stop" } = typeof quorum === "string" ? { policy: quorum } : quorum;
+  return policy === "majority" && noQuorumPolicy === "stop";
+}
+
 /** Returns the default replication between sites, which is asynchronous. */
 function getDefaultReplication(
-  { state, recovery, sites, storage, volume }: Document,
-  { design, defaults, platformData }: ScenarioSectionDefaultsContext,
+  document: Document,
+  context: ScenarioSectionDefaultsContext,
 ): RawDataReplication | undefined {
+  const { state, sites, storage, volume } = document;
+  if (state === "stateless") return undefined;
+  if (isMultiSiteArchitecture(context.design)) return { mode: "async" };
   const hasRemoteStandby =
-    design.standbysFollow &&
+    context.design.standbysFollow &&
     (storage ?? volume) === undefined &&
     listSeparateSites(layOutFailureDomains(sites)).length > 0;
-  if (state === "stateless" || !(hasRemoteStandby || isMultiSiteArchitecture(design))) return undefined;
-  if (servesFromAllSites(design)) return { mode: "async" };
-  return {
-    mode: "async",
-    lag:
-      recovery?.lag ??
-      defaults.law(
-        "recovery.lag",
-        getLagPreset(selectReplicaKind(recovery?.replica, design.secondSite !== "off", platformData), platformData),
-      ),
-  };
+  return hasRemoteStandby ? { mode: "async", lag: getRemoteLag(document, context) } : undefined;
+}
+
+/** Returns the lag of a standby at another site, which depends on the kind of its replica. */
+function getRemoteLag(
+  { recovery }: Document,
+  { design, defaults, platformData }: ScenarioSectionDefaultsContext,
+): DistributionNotation {
+  const kind = selectReplicaKind(recovery?.replica, design.secondSite !== "off", platformData);
+  return recovery?.lag ?? defaults.law("recovery.lag", getLagPreset(kind, platformData));
 }
 
 /**

@@ -24,6 +24,8 @@ export interface PresetDefaultsTracker {
   /** Looks up the same presets without recording an assumption. */
   readonly unrecorded: PresetDefaultsTracker;
   has(preset: string): boolean;
+  /** Whether the scenario has replaced a preset with a value of its own. */
+  isGiven(preset: string): boolean;
   /** In this method and those below, `what` names the field in reports, and `preset` defaults to that name. */
   law(field: string, preset?: string): DistributionNotation;
   life(field: string, preset?: string): DistributionNotation;
@@ -61,10 +63,10 @@ const nonNegativeInt = z.int().min(0);
  */
 export function createPresetDefaultsTracker(catalog: PresetCatalog): PresetDefaultsTracker {
   const used = new Map<string, AssumedDefault>();
+  const isGiven = (id: string): boolean => catalog.presets.get(id)?.grade === "given";
   const use = <T>(field: string, id: string | undefined, schema: z.ZodType<T>, format: (value: T) => string): T => {
     // Users know a default by its field, so a value that is stated under that name wins over a more specific preset.
-    const stated = catalog.presets.get(field);
-    const preset = stated?.grade === "given" ? stated : getPreset(catalog, id ?? field);
+    const preset = getPreset(catalog, isGiven(field) ? field : (id ?? field));
     const { value, assumption } = parsePresetCached(preset, schema, format);
     if (assumption) used.set(`${field} ${id ?? field}`, { what: field, ...assumption });
     return value;
@@ -77,6 +79,7 @@ export function createPresetDefaultsTracker(catalog: PresetCatalog): PresetDefau
       return createPresetDefaultsTracker(catalog);
     },
     has: (id) => catalog.presets.has(id),
+    isGiven,
     law: (field, id) => use(field, id, distributionSchema, describeDistribution),
     life: (field, id) => use(field, id, timeToFailureSchema, describeLifetimeDistribution),
     seconds: (field, id) => use(field, id, durationSchema, formatDuration),

@@ -73,6 +73,19 @@ const SERVICE_FIELD_PATHS: Readonly<Record<string, string>> = {
   "service.minimum": "needs.services.0.minimum",
 };
 
+/** The planner reads and completes these fields, so their other spellings (raft, aws, None, san) are resolved first. */
+const NORMALIZED_FIELDS = [
+  "architecture",
+  "service",
+  "platform",
+  "prices",
+  "ransomware",
+  "quorum",
+  "fencing",
+  "storage",
+  "replication",
+];
+
 const STACK_ERROR: ValidationFinding = {
   path: ["stack"],
   message: "this needs a single cluster; plan a stack with hasim plan, or with planStack() in the library",
@@ -117,13 +130,10 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
     overrides,
     catalog,
   ) as RawScenarioFields;
-  // The planner compares these fields by name, so other spellings (raft, aws, None) are resolved here.
   const normalized = asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
-  const named = ["architecture", "service", "platform", "prices", "ransomware", "quorum"].filter(
-    (key) => normalized[key] !== undefined,
-  );
+  const named = NORMALIZED_FIELDS.filter((key) => normalized[key] !== undefined);
   // Normalizing may have removed these sections.
-  const { ransomware: _, quorum: __, ...others } = typed;
+  const { ransomware: _, quorum: __, fencing: ___, ...others } = typed;
   const raw: RawScenarioFields = {
     ...restateGpuPool(others),
     ...Object.fromEntries(named.map((key) => [key, normalized[key]])),

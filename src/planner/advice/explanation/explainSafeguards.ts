@@ -12,13 +12,12 @@ export const formatAddedDataSafeguards = (safeguards: DataSafeguardSummary | und
 export function explainDataSafeguardAssumptions({
   safeguards: { required, included },
   scenario,
-  changes,
 }: PlanCandidate): string[] {
   if (!required) return [];
   return flattenAndDropFalsy(
     included.some(({ text }) => text === SELF_FENCING_LABEL) &&
       "Self-fencing means that the primary stops writing as soon as it loses quorum, as with a leader lease or DRBD quorum.",
-    changes.takeover !== undefined &&
+    scenario.assumptions.some(({ preset }) => preset === "safeguards.promotion") &&
       `Failover to a running replica is assumed to take ${formatDuration(scenario.spec.takeover.law.mean)} on average${scenario.spec.takeover.start ? ", with the application's start" : ""}. Set --failover-time to change that.`,
     scenario.spec.backup.data.isSizeAssumed &&
       included.some(({ name }) => name !== "fencing") &&

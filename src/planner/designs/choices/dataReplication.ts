@@ -6,13 +6,15 @@ import {
 import { layOutFailureDomains } from "../../../cluster/failureDomains/separateSites.js";
 import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
 import type { RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
+import { getLagPreset, selectReplicaKind } from "../../../cluster/siteRecovery/replicaKind.js";
 import { getPlatform } from "../../../platforms/registry.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import { REPLICATION_MODES } from "./designFeature.js";
 import type { NodePlacement } from "./nodePlacement.js";
-import { listNamedPlatforms } from "./platforms.js";
+import { findRemoteReplicaRules, listNamedPlatforms, readStatedReplica } from "./platforms.js";
 import { computeRoundTrip, estimateSiteDistance } from "./siteDistance.js";
 
 export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
@@ -42,7 +44,9 @@ export function listDataReplicationChoices(
   const roundTrip = computeRoundTrip(meters ?? estimateSiteDistance(context, sites));
   if (design.majorityDecides) return [{ ...unreplicated, roundTrip }];
   if (!supportsDataReplicas(design)) return placement.spansFacilities ? null : [unreplicated];
-  if (!raw && !placement.spansFacilities) return [NO_CHANGE_DESIGN_CHOICE];
+  const lag = findLagOfNamedPlatform(context, design);
+  if (!raw && !placement.spansFacilities)
+    return [lag ? { features: [], changes: { replication: { mode: "async", ...lag } } } : NO_CHANGE_DESIGN_CHOICE];
   const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
   // Within one failure domain the replica is close, however far away the other domains are.
   const link = placement.domainCount === 1 ? {} : { distance, line };
@@ -57,10 +61,24 @@ export function listDataReplicationChoices(
     const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };
     return {
       features: [{ kind: "replication", mode }],
-      changes: { replication: { ...settings, distance: undefined, line: undefined, ...link } },
+      changes: {
+        replication: { ...(mode === "async" && lag), ...settings, distance: undefined, line: undefined, ...link },
+      },
       ...(mode !== "async" && { roundTrip }),
     };
   });
+}
+
+/** A design with a standby site names no platform, so its scenario states the lag of the platforms in the constraints. */
+function findLagOfNamedPlatform(
+  context: ParsedPlanRequest,
+  { secondSite }: ArchitectureTraits,
+): { readonly lag: unknown } | undefined {
+  const isStated = asMappingOrEmpty(context.document.recovery).lag !== undefined;
+  if (!secondSite || isStated || !context.needs.constraints?.platforms) return undefined;
+  const rules = findRemoteReplicaRules(context);
+  const kind = selectReplicaKind(readStatedReplica(context), secondSite !== "off", rules);
+  return { lag: createPlanPresetReader(context).rawValue(getLagPreset(kind, rules)) };
 }
 
 /** Returns the raw value of `needs.sites.writeWithin`: how long a write may wait for another site. */

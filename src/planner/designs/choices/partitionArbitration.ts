@@ -42,12 +42,11 @@ export function listArbitrationChoices(
   if (!isUnspecified || nodes !== 2) return [{ features: [], changes: { network } }];
   const witness = { policy: "majority", witness: { kind: cloud === false ? "node" : "cloud" } };
   const mustDecide = requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
+  const fencing = { network, fencing: {}, ...(mustDecide && { quorum: { policy: "votequorum", twoNode: true } }) };
   return [
     ...(mustDecide ? [] : [{ features: [], changes: { network } }]),
     ...(third === false ? [] : [{ features: [{ kind: "witness" as const }], changes: { network, quorum: witness } }]),
-    ...(mustDecide && design.majorityDecides
-      ? []
-      : [{ features: [{ kind: "fencing" as const }], changes: { network, fencing: {} } }]),
+    ...(mustDecide && design.majorityDecides ? [] : [{ features: [{ kind: "fencing" as const }], changes: fencing }]),
   ];
 }
 

@@ -11,7 +11,7 @@ import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js"
 import { type DesignChoice, mergeDesignChoices } from "./designChoice.js";
 import { lagsAsConfigured } from "./platforms.js";
 
-const STORAGE_ON_NODES = { kind: "ceph", in: ON_NODES, restore: "backup" } as const;
+const STORAGE_ON_NODES = { kind: "ceph", in: ON_NODES } as const;
 
 /** Returns the modes of a platform that a design of this size can use within a site. Empty if the platform has no say. */
 const listUsableModes = (name: PlatformName, design: ArchitectureTraits, nodes: number): DataMode["kind"][] =>

@@ -19,7 +19,7 @@ import type { CandidateBeforeSafeguards } from "./candidateBeforeSafeguards.js";
  * wrote are completed, never replaced.
  */
 export function buildQuorumAndFencingFields(draft: CandidateBeforeSafeguards): RawScenarioFields {
-  const { context, architecture, nodes, document } = draft;
+  const { architecture, nodes, document } = draft;
   if (nodes === 1 || runsSingleJob(architecture) || isMultiSiteArchitecture(architecture)) return {};
   if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
   const { changes, rules } = configurePlatform(draft);
@@ -28,7 +28,7 @@ export function buildQuorumAndFencingFields(draft: CandidateBeforeSafeguards): R
   const votes = countsVotes ? addVotes(draft, rules) : {};
   const raw = votes.quorum ?? document.quorum;
   const quorum = readQuorum(raw);
-  if (context.document.fencing !== undefined) return { ...changes, ...votes };
+  if (document.fencing !== undefined) return { ...changes, ...votes, fencing: addHeadStart(draft, quorum) };
   // A platform stops the old primary itself, unless it follows the scenario's quorum, which then has to say so.
   if (rules?.oldPrimary === "stops" && !(rules.hasConfigurableQuorum && raw)) return { ...changes, ...votes };
   // A primary with a replica needs the standby or the witness to commit, so it cannot write once it has lost both.
@@ -52,13 +52,12 @@ function configurePlatform({ context, nodes, document }: CandidateBeforeSafeguar
   const inForce =
     platform?.name === name ? platform.settings : resolvePlatformSettings(name, {}, context.request.catalog).settings;
   const rules = getPartitionServingRules(name, inForce, nodes);
-  const specified = asMappingOrEmpty(
-    asMappingOrEmpty(context.document.platform).name === name && asMappingOrEmpty(context.document.platform).settings,
-  );
+  const specified = asMappingOrEmpty(raw.settings);
   const safe = rules.singleWriterSettings;
-  if (!safe || Object.keys(safe).some((key) => specified[key] !== undefined)) return { changes: {}, rules };
+  if (!safe || Object.entries(safe).some(([key, value]) => (specified[key] ?? value) !== value))
+    return { changes: {}, rules };
   return {
-    changes: { platform: { ...raw, settings: { ...asMappingOrEmpty(raw.settings), ...safe } } },
+    changes: { platform: { ...raw, settings: { ...specified, ...safe } } },
     rules: getPartitionServingRules(name, { ...inForce, ...safe }, nodes),
   };
 }
@@ -68,11 +67,10 @@ function configurePlatform({ context, nodes, document }: CandidateBeforeSafeguar
  * Corosync's two_node does.
  */
 function addVotes(draft: CandidateBeforeSafeguards, rules: PartitionServingRules | undefined): RawScenarioFields {
-  const { context, nodes, document } = draft;
-  if (document.quorum !== undefined) return nodes === 2 ? addWitness(draft) : {};
+  const { nodes, document } = draft;
+  if (document.quorum !== undefined) return nodes % 2 === 0 ? addWitness(draft) : {};
   if (nodes > 2) return { quorum: { policy: "majority" }, ...(nodes % 2 === 0 && addWitness(draft)) };
-  if (context.document.fencing !== undefined) return {};
-  const witness = document.fencing === undefined ? addWitness(draft) : {};
+  const witness = hasFenceDelay(document) ? {} : addWitness(draft);
   if (witness.quorum !== undefined || rules?.oldPrimary === "stops") return witness;
   return { quorum: { policy: "votequorum", twoNode: true } };
 }
@@ -122,18 +120,26 @@ function stopsWithoutQuorum(quorum: RawScenarioFields): boolean {
 /**
  * Chooses power fencing, or a watchdog between sites, where a partition also cuts off the other node's fence device.
  */
-function chooseFencing(
+function chooseFencing(draft: CandidateBeforeSafeguards, quorum: RawScenarioFields): RawScenarioFields {
+  const { context, document } = draft;
+  const sites = (document.sites ?? []) as readonly RawFailureDomain[];
+  const isSpread = sites.filter(({ kind = "site" }) => FACILITY_DOMAIN_KINDS.includes(kind)).length > 1;
+  return isSpread && needsMajority(quorum) && document.platform === undefined
+    ? { watchdog: createPlanPresetReader(context).rawValue("safeguards.watchdog") }
+    : addHeadStart(draft, quorum);
+}
+
+/** Completes the fencing of a pair without a witness, whose nodes would otherwise fence each other. */
+function addHeadStart(
   { context, nodes, document }: CandidateBeforeSafeguards,
   quorum: RawScenarioFields,
 ): RawScenarioFields {
-  const presets = createPlanPresetReader(context);
-  const sites = (document.sites ?? []) as readonly RawFailureDomain[];
-  const isSpread = sites.filter(({ kind = "site" }) => FACILITY_DOMAIN_KINDS.includes(kind)).length > 1;
-  if (isSpread && needsMajority(quorum) && document.platform === undefined)
-    return { watchdog: presets.rawValue("safeguards.watchdog") };
-  const canRace = nodes === 2 && !hasWitness(quorum);
-  return {
-    success: presets.rawValue("fencing.success"),
-    ...(canRace && { delayIfServing: presets.rawValue("safeguards.fenceDelay") }),
-  };
+  const fencing = asMappingOrEmpty(document.fencing);
+  if (nodes > 2 || hasWitness(quorum) || hasFenceDelay(document) || fencing.watchdog !== undefined) return fencing;
+  return { ...fencing, delayIfServing: createPlanPresetReader(context).rawValue("safeguards.fenceDelay") };
+}
+
+function hasFenceDelay({ fencing }: RawScenarioFields): boolean {
+  const { delay, delayIfServing } = asMappingOrEmpty(fencing);
+  return (delay ?? delayIfServing) !== undefined;
 }

@@ -13,16 +13,13 @@ import { asMappingOrEmpty, type RawScenarioFields } from "../../../request/rawSc
 
 /** A preset that a plan writes into a candidate's scenario, where it then looks like a value that the user gave. */
 interface IntroducedDefault {
-  readonly path: readonly [section: string, key?: string];
+  readonly path: readonly [section: string, key: string];
   readonly preset: string;
-  readonly type: "law" | "fraction" | "seconds";
+  readonly type: "law" | "seconds";
 }
 
 const INTRODUCED_DEFAULTS: readonly IntroducedDefault[] = [
-  { path: ["takeover"], preset: "safeguards.promotion", type: "law" },
   { path: ["replication", "lag"], preset: "recovery.lag", type: "law" },
-  { path: ["backup", "success"], preset: "safeguards.backupSuccess", type: "fraction" },
-  { path: ["fencing", "success"], preset: "fencing.success", type: "fraction" },
   { path: ["fencing", "watchdog"], preset: "safeguards.watchdog", type: "seconds" },
   { path: ["fencing", "delayIfServing"], preset: "safeguards.fenceDelay", type: "seconds" },
   { path: ["recovery", "declare"], preset: "settings.declaration.takes", type: "law" },
@@ -30,7 +27,7 @@ const INTRODUCED_DEFAULTS: readonly IntroducedDefault[] = [
 ];
 
 const readField = (fields: RawScenarioFields, [section, key]: IntroducedDefault["path"]): unknown =>
-  key === undefined ? fields[section] : asMappingOrEmpty(fields[section])[key];
+  asMappingOrEmpty(fields[section])[key];
 
 const listIntroducedDefaults = ({ request, document }: ParsedPlanRequest, { changes }: PlanCandidate) =>
   INTRODUCED_DEFAULTS.filter(
@@ -45,6 +42,9 @@ export function listCandidateDefaults(context: ParsedPlanRequest, candidate: Pla
   const presets = createPlanPresetReader(context);
   for (const { path, preset, type } of listIntroducedDefaults(context, candidate))
     presets[type](path.join("."), preset);
+  const { backup } = candidate.changes;
+  if (backup !== undefined && asMappingOrEmpty(backup).success === undefined)
+    presets.fraction("backup.success", "safeguards.backupSuccess");
   if (candidate.roundTrip > 0) estimateSiteDistance(context, candidate.scenario.spec.sites, presets);
   return [...presets.assumptions, ...listDefaultsUsedByDesign(candidate.scenario, candidate.design)];
 }
@@ -66,7 +66,7 @@ export function rebuildWithPresets(
   for (const { path, preset } of listIntroducedDefaults(context, candidate)) {
     const [section, key] = path;
     const value = values.get(preset) ?? readField(changes, path);
-    changes[section] = key === undefined ? value : { ...asMappingOrEmpty(changes[section]), [key]: value };
+    changes[section] = { ...asMappingOrEmpty(changes[section]), [key]: value };
   }
   const { environment } = context;
   const isShared = [...values.keys()].some((id) => SHARED_WITH_ENVIRONMENT.test(id));
