@@ -131,3 +131,6 @@ export const listAlternativeDomains = (domains: FailureDomainList, hasSiteRecove
 /** Returns the cause under which the outages of a failure domain are counted. */
 export const getCauseOfDomain = (kind: FailureDomainKind): FailureCause =>
   kind === "rack" || kind === "power" ? "rack" : DISRUPTION_CLASS_BY_DOMAIN_KIND[kind];
+
+/** The kinds of failure domain that are separate facilities, which cannot share storage. */
+export const FACILITY_DOMAIN_KINDS: readonly FailureDomainKind[] = ["region", "zone", "site"];

@@ -1,13 +1,14 @@
 import type { Architecture, ClusterDesign } from "../../architectures/architecture.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
-import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { FACILITY_DOMAIN_KINDS, listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { countNodesForLoad, countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
 import { parseMoneyPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { sumCostOfClusters } from "../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
+import { summarizeDataSafeguards } from "../../study/design/summarizeSafeguards.js";
 import { findStandby } from "../../study/siteLoss/standby.js";
 import { getHostPatching } from "../../study/stack/pools/hostMaintenance.js";
 import { findSpreadDomainKind, findWideDomainKind } from "../request/environment/assumedHostingEnvironment.js";
@@ -15,7 +16,7 @@ import { deriveCandidateScenario, type ParsedPlanRequest } from "../request/plan
 import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { identifyCandidate } from "./candidateNames.js";
 import type { DesignChoice, RepairContractChoice } from "./choices/designChoice.js";
-import { FACILITY_DOMAIN_KINDS, listKindsToSurvive } from "./choices/nodePlacement.js";
+import { listKindsToSurvive } from "./choices/nodePlacement.js";
 import { OWN_REPAIR_TIMES } from "./choices/repairContracts.js";
 import { computeExternalOutageProfile } from "./environment/computeExternalOutages.js";
 import { expandSiteZones } from "./environment/multiZoneScenarioChanges.js";
@@ -24,10 +25,8 @@ import { computePeakLoadMetrics } from "./peakLoadLatency.js";
 import type { PlanCandidate } from "./planCandidate.js";
 import { addRecoveryToStrategy } from "./recoveryVariants.js";
 import type { Refusal } from "./refusal.js";
-import { addMissingDataSafeguards } from "./safeguards/addSafeguards.js";
-import { findRequiredDataSafeguards } from "./safeguards/requiredSafeguards.js";
+import { addRequiredSafeguards, findRequiredDataSafeguards } from "./safeguards/requiredSafeguards.js";
 import { explainSplitBrainRejection } from "./safeguards/splitBrainRisk.js";
-import { summarizeDataSafeguards } from "./safeguards/summarizeDataSafeguards.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 import { createPlanPresetReader } from "./settings/planPresetReader.js";
 
@@ -43,7 +42,7 @@ export function buildCandidate(
   const { name } = architecture;
   const zones = expandSiteZones(context, architecture, nodes, choice.changes);
   const chosen = { ...choice.changes, ...zones, ...contract.changes, architecture: name, nodes };
-  const { changes, added } = addMissingDataSafeguards(context, architecture, nodes, chosen);
+  const { changes, added } = addRequiredSafeguards(context, architecture, nodes, chosen);
   const parsed = deriveCandidateScenario(context, changes);
   if ("problems" in parsed)
     return { kind: "invalidScenario", why: parsed.problems[0]?.message ?? "its scenario is invalid" };

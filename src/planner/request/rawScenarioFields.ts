@@ -1,10 +1,6 @@
 import { type FieldPathSegment, formatFieldPath } from "../../input/diagnostics/inputProblem.js";
-/** An unvalidated scenario, or a section of one, keyed by field name. */
-export type RawScenarioFields = Readonly<Record<string, unknown>>;
 
-/** Returns the value if it is a mapping, and an empty mapping otherwise. */
-export const asMappingOrEmpty = (value: unknown): RawScenarioFields =>
-  typeof value === "object" && value !== null && !Array.isArray(value) ? (value as RawScenarioFields) : {};
+export { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 
 /** Flattens a document into its leaf values, keyed by paths such as `needs.services[0].demand`. */
 export function flattenToValuesByPath(value: unknown, path: readonly FieldPathSegment[] = []): Map<string, string> {

@@ -1,4 +1,5 @@
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { FACILITY_DOMAIN_KINDS } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { InvalidInputResult, Problem, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { omitUndefined, sumBy } from "../../kernel/collections.js";
@@ -10,7 +11,6 @@ import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDes
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listStackCosts } from "../../study/stack/stackCost.js";
 import { hasTargetForSiteLoss } from "../../study/stack/stackSiteLoss.js";
-import { FACILITY_DOMAIN_KINDS } from "../designs/choices/nodePlacement.js";
 import { resolveAdviceScope } from "../request/environment/adviceScope.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { formatRoughMoney } from "../../../src/input/format/numbers.js";
-import { summarizeDataSafeguards } from "../../../src/planner/designs/safeguards/summarizeDataSafeguards.js";
 import { findRecommendedResult } from "../../../src/report/plan/decision.js";
 import { roundTotalAnnualCost } from "../../../src/report/plan/planCosts.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
+import { summarizeDataSafeguards } from "../../../src/study/design/summarizeSafeguards.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { cachedPlan } from "../planHelpers.js";
 

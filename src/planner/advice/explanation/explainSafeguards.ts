@@ -1,8 +1,8 @@
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import type { DataSafeguardSummary } from "../../../results/planSafeguardsSchema.js";
+import { SELF_FENCING_LABEL } from "../../../study/design/summarizeSafeguards.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
-import { SELF_FENCING_LABEL } from "../../designs/safeguards/summarizeDataSafeguards.js";
 
 /** Names the safeguards of a design that the scenario does not describe, and that a cluster may lack; empty if none. */
 export const formatAddedDataSafeguards = (safeguards: DataSafeguardSummary | undefined): string =>

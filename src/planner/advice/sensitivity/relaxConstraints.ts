@@ -1,8 +1,7 @@
-import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import { FACILITY_DOMAIN_KINDS, listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import { isPlacePrepared } from "../../../cluster/siteRecovery/recoveryStrategy.js";
 import type { PlanConstraintPath, RequirementRelaxation } from "../../../results/planResultSchema.js";
 import { describeCandidate } from "../../designs/candidateNames.js";
-import { FACILITY_DOMAIN_KINDS } from "../../designs/choices/nodePlacement.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";

@@ -3,7 +3,7 @@ import {
   isMultiSiteArchitecture,
   servesFromAllSites,
 } from "../../../cluster/architectureTraits.js";
-import type { FailureDomainKind } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import { FACILITY_DOMAIN_KINDS, type FailureDomainKind } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import {
   countNodesInDomain,
   listFailureDomainNames,
@@ -44,9 +44,6 @@ export interface NodePlacement extends DesignChoice {
 }
 
 const UNPLACED: NodePlacement = { ...NO_CHANGE_DESIGN_CHOICE, domainCount: 0, spansFacilities: false };
-
-/** The kinds of failure domain that are separate facilities, which cannot share storage. */
-export const FACILITY_DOMAIN_KINDS: readonly FailureDomainKind[] = ["region", "zone", "site"];
 
 /**
  * Lists the placements of a design's nodes. In the failure domains that the request describes, they are in one, or evenly

@@ -1,6 +1,7 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import { evenSplitPartSize } from "../../../kernel/collections.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
@@ -29,7 +30,7 @@ export function listArbitrationChoices(
 ): readonly DesignChoice[] {
   const { document, needs } = context;
   const { third } = needs.sites ?? {};
-  const { automaticSiteFailover, cloud } = needs.constraints ?? {};
+  const { automaticSiteFailover } = needs.constraints ?? {};
   if (design.secondSite && third && automaticSiteFailover !== false) {
     const recovery = { ...(document.recovery as RawScenarioFields | undefined), declare: "automatic", thirdSite: true };
     return [NO_CHANGE_DESIGN_CHOICE, { features: [{ kind: "thirdSiteWitness" }], changes: { recovery } }];
@@ -40,12 +41,15 @@ export function listArbitrationChoices(
   const network = spreadOverRacks(document.network as RawScenarioFields, nodes);
   const isUnspecified = document.quorum === undefined && document.fencing === undefined;
   if (!isUnspecified || nodes !== 2) return [{ features: [], changes: { network } }];
-  const witness = { policy: "majority", witness: { kind: cloud === false ? "node" : "cloud" } };
+  const kind = chooseWitnessKind(needs);
+  const witness = { policy: "majority", witness: { kind } };
   const mustDecide = requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
   const fencing = { network, fencing: {}, ...(mustDecide && { quorum: { policy: "votequorum", twoNode: true } }) };
   return [
     ...(mustDecide ? [] : [{ features: [], changes: { network } }]),
-    ...(third === false ? [] : [{ features: [{ kind: "witness" as const }], changes: { network, quorum: witness } }]),
+    ...(kind === undefined
+      ? []
+      : [{ features: [{ kind: "witness" as const }], changes: { network, quorum: witness } }]),
     ...(mustDecide && design.majorityDecides ? [] : [{ features: [{ kind: "fencing" as const }], changes: fencing }]),
   ];
 }

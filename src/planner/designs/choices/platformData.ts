@@ -1,10 +1,10 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import { ON_NODES } from "../../../cluster/failureDomains/place.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { type DataMode, getDataRules } from "../../../platforms/clusterRules/dataModes.js";
 import type { PlatformName } from "../../../platforms/registry.js";
 import { getPlatform } from "../../../platforms/registry.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import { chooseStandbyData, listUsableModes } from "../../../scenario/safeguards/standbyData.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
@@ -12,25 +12,6 @@ import { type DesignChoice, mergeDesignChoices } from "./designChoice.js";
 import { lagsAsConfigured } from "./platforms.js";
 
 const STORAGE_ON_NODES = { kind: "ceph", in: ON_NODES } as const;
-
-/** Returns the modes of a platform that a design of this size can use within a site. Empty if the platform has no say. */
-const listUsableModes = (name: PlatformName, design: ArchitectureTraits, nodes: number): DataMode["kind"][] =>
-  getDataRules(name)
-    .modes.filter(
-      ({ kind, fewestNodes }) =>
-        nodes >= fewestNodes && (design.standbysFollow || kind === "array" || kind === "nodes"),
-    )
-    .map(({ kind }) => kind);
-
-/** Chooses how a standby gets its data if no design choice says so: a sync replica, or else the platform's default. */
-export function chooseStandbyData(
-  name: PlatformName | undefined,
-  design: ArchitectureTraits,
-  nodes: number,
-): DataMode["kind"] {
-  const usable = name ? listUsableModes(name, design, nodes) : [];
-  return usable.includes("sync") ? "sync" : (usable[0] ?? "sync");
-}
 
 /**
  * Lists a design choice with each further way in which its platform can keep data within a site. An async replica is

@@ -15,6 +15,7 @@ import type { TeamOperationalPractices } from "../../../scenario/environment/typ
 import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../../scenario/environment/typicalOutages.js";
 import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDowntimeCost.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { explainHowSplitBrainOccurs } from "../../../scenario/safeguards/splitBrain.js";
 import { listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
 import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import {
@@ -34,7 +35,6 @@ import {
 } from "../../request/environment/operatingPractices.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
 import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
-import { explainHowSplitBrainOccurs } from "../safeguards/splitBrainRisk.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { estimateSplitBrainOutages } from "./splitBrainOutages.js";
 

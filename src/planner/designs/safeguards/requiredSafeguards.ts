@@ -1,5 +1,9 @@
+import type { Architecture } from "../../../architectures/architecture.js";
 import { DATA_SAFEGUARD_KINDS, type DataSafeguardRequirements } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import { addSafeguards } from "../../../scenario/safeguards/addSafeguards.js";
+import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 
 /**
  * Returns the safeguards that a plan requires, as its scenarios state them under `needs.safeguards`. Returns undefined
@@ -11,4 +15,23 @@ export function findRequiredDataSafeguards(context: ParsedPlanRequest): DataSafe
   if (!required || context.base.state === "stateless" || waived.length === DATA_SAFEGUARD_KINDS.length)
     return undefined;
   return { required, ...(waived.length > 0 && { waive: waived }) };
+}
+
+/** Adds the required safeguards that a candidate lacks to its scenario changes, and reports which were added. */
+export function addRequiredSafeguards(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  chosen: RawScenarioFields,
+): ReturnType<typeof addSafeguards> {
+  const { base, needs, request } = context;
+  const document = { ...context.document, ...chosen };
+  const { changes, added } = addSafeguards(
+    { architecture, nodes, document, base, witnessKind: chooseWitnessKind(needs), catalog: request.catalog },
+    findRequiredDataSafeguards(context),
+  );
+  // A schedule in the needs takes precedence, unless the plan has tuned it.
+  const needed = chosen.backup === undefined && asMappingOrEmpty(asMappingOrEmpty(document.needs).backup);
+  const backup = changes.backup !== undefined && { backup: { ...asMappingOrEmpty(changes.backup), ...needed } };
+  return { changes: { ...chosen, ...changes, ...backup }, added };
 }

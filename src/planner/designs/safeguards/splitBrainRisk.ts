@@ -1,12 +1,10 @@
 import { createArchitectureTraitsLookup } from "../../../architectures/registry.js";
-import { runsSingleJob, servesFromAllSites } from "../../../cluster/architectureTraits.js";
-import { stopsAtOnce } from "../../../cluster/quorum/quorumSpec.js";
 import { advice, flag, type Message, say } from "../../../input/format/messages/message.js";
 import { type Estimate, exactEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import { getPartitionServingRules } from "../../../platforms/partitionServingRules.js";
-import { formatPlatformName } from "../../../platforms/productNames.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { explainHowSplitBrainOccurs } from "../../../scenario/safeguards/splitBrain.js";
 
 /** The suffix of every reason for rejecting an unsafe design. */
 const WAIVER_HINT = advice` (${flag("--waive", "fencing")} accepts that risk)`;
@@ -19,36 +17,6 @@ export function explainSplitBrainRejection(scenario: Scenario): Message | undefi
   if (!requiresDataSafeguard(scenario.needs?.safeguards, "fencing")) return undefined;
   const why = explainHowSplitBrainOccurs(scenario) ?? explainTiedVotes(scenario);
   return why && say`${why}${WAIVER_HINT}`;
-}
-
-/** Explains how a complete network partition gives a design two writers. Returns undefined if it cannot. */
-export function explainHowSplitBrainOccurs({ spec, state, platform, architecture }: Scenario): string | undefined {
-  const { design } = createArchitectureTraitsLookup(architecture);
-  const { nodes, quorum, fencing } = spec;
-  if (state === "stateless" || nodes === 1 || runsSingleJob(design) || design.secondSite) return undefined;
-  if (servesFromAllSites(design)) return "every site keeps accepting writes in a network partition";
-  const ignoresQuorum = quorum?.policy === "none" || quorum?.whenLost === "ignore";
-  if (design.majorityDecides)
-    return ignoresQuorum && !platform
-      ? "it ignores quorum, so both sides of a network partition accept writes"
-      : undefined;
-  if (platform) {
-    const { oldPrimary, limitation, hasConfigurableQuorum } = getPartitionServingRules(
-      platform.name,
-      platform.settings,
-      nodes,
-    );
-    if (design.sharesLoad) return limitation && `${formatPlatformName(platform.name)} ${limitation}`;
-    const stops = oldPrimary === "stops" && !(hasConfigurableQuorum && quorum && !stopsAtOnce(quorum));
-    return stops || fencing
-      ? undefined
-      : `on ${formatPlatformName(platform.name)}, a partitioned node can still accept writes`;
-  }
-  if (design.placesPods) return undefined;
-  if (design.sharesLoad)
-    return "every node accepts writes until it detects a partition, unless a platform such as galera prevents that";
-  if (fencing || (quorum && stopsAtOnce(quorum))) return undefined;
-  return "a partitioned node can still accept writes after a failover";
 }
 
 /** Two votes without a third survive no loss, which `check` reports as an error (even-voters). */

@@ -1,9 +1,9 @@
+import { FACILITY_DOMAIN_KINDS } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import {
   countNodesInDomain,
   flattenFailureDomains,
   type RawFailureDomain,
 } from "../../../cluster/failureDomains/sitesSection.js";
-import { FACILITY_DOMAIN_KINDS } from "../../designs/choices/nodePlacement.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 

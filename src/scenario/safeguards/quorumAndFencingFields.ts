@@ -1,24 +1,24 @@
-import { isMultiSiteArchitecture, runsSingleJob } from "../../../cluster/architectureTraits.js";
+import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
+import { FACILITY_DOMAIN_KINDS } from "../../cluster/failureDomains/failureDomainSpec.js";
 import {
   layOutFailureDomains,
   listStretchedSites,
   needsOperatorDecision,
-} from "../../../cluster/failureDomains/separateSites.js";
-import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
-import { getPartitionServingRules, type PartitionServingRules } from "../../../platforms/partitionServingRules.js";
-import type { PlatformName } from "../../../platforms/registry.js";
-import { resolvePlatformSettings } from "../../../platforms/shared/settings/platformDefaults.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
-import { FACILITY_DOMAIN_KINDS } from "../choices/nodePlacement.js";
-import { createPlanPresetReader } from "../settings/planPresetReader.js";
-import type { CandidateBeforeSafeguards } from "./candidateBeforeSafeguards.js";
+} from "../../cluster/failureDomains/separateSites.js";
+import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import { getPreset } from "../../input/presets/defaultsTracker.js";
+import { getPartitionServingRules, type PartitionServingRules } from "../../platforms/partitionServingRules.js";
+import type { PlatformName } from "../../platforms/registry.js";
+import { resolvePlatformSettings } from "../../platforms/shared/settings/platformDefaults.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import type { UnprotectedDesign } from "./unprotectedDesign.js";
 
 /**
  * Returns the sections that keep a design to one writer in a network partition: a majority of votes, with a witness if
  * their number is even, and fencing unless a primary without quorum stops writing by itself. Sections that the user
  * wrote are completed, never replaced.
  */
-export function buildQuorumAndFencingFields(draft: CandidateBeforeSafeguards): RawScenarioFields {
+export function buildQuorumAndFencingFields(draft: UnprotectedDesign): RawScenarioFields {
   const { architecture, nodes, document } = draft;
   if (nodes === 1 || runsSingleJob(architecture) || isMultiSiteArchitecture(architecture)) return {};
   if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
@@ -41,16 +41,15 @@ export function buildQuorumAndFencingFields(draft: CandidateBeforeSafeguards): R
  * Returns the partition rules of the design's platform, applying the settings that make it safe unless the user set
  * them.
  */
-function configurePlatform({ context, nodes, document }: CandidateBeforeSafeguards): {
+function configurePlatform({ base, catalog, nodes, document }: UnprotectedDesign): {
   changes: RawScenarioFields;
   rules?: PartitionServingRules;
 } {
   const raw = asMappingOrEmpty(document.platform);
   const name = raw.name as PlatformName | undefined;
   if (name === undefined) return { changes: {} };
-  const { platform } = context.base;
-  const inForce =
-    platform?.name === name ? platform.settings : resolvePlatformSettings(name, {}, context.request.catalog).settings;
+  const { platform } = base;
+  const inForce = platform?.name === name ? platform.settings : resolvePlatformSettings(name, {}, catalog).settings;
   const rules = getPartitionServingRules(name, inForce, nodes);
   const specified = asMappingOrEmpty(raw.settings);
   const safe = rules.singleWriterSettings;
@@ -66,7 +65,7 @@ function configurePlatform({ context, nodes, document }: CandidateBeforeSafeguar
  * Adds a majority rule with an odd number of votes. A pair that cannot have a witness lets fencing decide, as
  * Corosync's two_node does.
  */
-function addVotes(draft: CandidateBeforeSafeguards, rules: PartitionServingRules | undefined): RawScenarioFields {
+function addVotes(draft: UnprotectedDesign, rules: PartitionServingRules | undefined): RawScenarioFields {
   const { nodes, document } = draft;
   if (document.quorum !== undefined) return nodes % 2 === 0 ? addWitness(draft) : {};
   if (nodes > 2) return { quorum: { policy: "majority" }, ...(nodes % 2 === 0 && addWitness(draft)) };
@@ -79,23 +78,22 @@ function addVotes(draft: CandidateBeforeSafeguards, rules: PartitionServingRules
  * Gives a stateful cluster in two sites a majority rule even if fencing is waived. Without one, an operator would have to
  * decide every failover from a lost site.
  */
-export function addVotesBetweenSites(draft: CandidateBeforeSafeguards): RawScenarioFields {
-  const { context, architecture, document } = draft;
+export function addVotesBetweenSites(draft: UnprotectedDesign): RawScenarioFields {
+  const { base, architecture, document } = draft;
   const sites = listStretchedSites(
     architecture,
     layOutFailureDomains(document.sites as RawFailureDomain[] | undefined),
   );
   const isStated = (document.quorum ?? document.fencing ?? document.platform) !== undefined;
-  const arbitration = { state: context.base.state, hasMajorityRule: false };
+  const arbitration = { state: base.state, hasMajorityRule: false };
   return !isStated && needsOperatorDecision(architecture, sites, arbitration) ? addVotes(draft, undefined) : {};
 }
 
 /** Adds a witness to a quorum that has no tie-breaker, if a third site is available. */
-function addWitness({ context: { needs }, document }: CandidateBeforeSafeguards): RawScenarioFields {
+function addWitness({ witnessKind: kind, document }: UnprotectedDesign): RawScenarioFields {
   const quorum = readQuorum(document.quorum);
   const breaksTies = hasWitness(quorum) || quorum.twoNode || (quorum.tieBreaker ?? quorum.autoTieBreaker) !== undefined;
-  if (breaksTies || needs.sites?.third === false) return {};
-  const kind = needs.constraints?.cloud === false ? "node" : "cloud";
+  if (breaksTies || kind === undefined) return {};
   if (quorum.policy === "majority" || quorum.policy === "dynamic") return { quorum: { ...quorum, witness: { kind } } };
   const takesDevice = quorum.policy === "votequorum" && !quorum.lastManStanding && !quorum.allowDownscale;
   return takesDevice ? { quorum: { ...quorum, device: { algorithm: "ffsplit", kind } } } : {};
@@ -120,23 +118,20 @@ function stopsWithoutQuorum(quorum: RawScenarioFields): boolean {
 /**
  * Chooses power fencing, or a watchdog between sites, where a partition also cuts off the other node's fence device.
  */
-function chooseFencing(draft: CandidateBeforeSafeguards, quorum: RawScenarioFields): RawScenarioFields {
-  const { context, document } = draft;
+function chooseFencing(draft: UnprotectedDesign, quorum: RawScenarioFields): RawScenarioFields {
+  const { catalog, document } = draft;
   const sites = (document.sites ?? []) as readonly RawFailureDomain[];
   const isSpread = sites.filter(({ kind = "site" }) => FACILITY_DOMAIN_KINDS.includes(kind)).length > 1;
   return isSpread && needsMajority(quorum) && document.platform === undefined
-    ? { watchdog: createPlanPresetReader(context).rawValue("safeguards.watchdog") }
+    ? { watchdog: getPreset(catalog, "safeguards.watchdog").value }
     : addHeadStart(draft, quorum);
 }
 
 /** Completes the fencing of a pair without a witness, whose nodes would otherwise fence each other. */
-function addHeadStart(
-  { context, nodes, document }: CandidateBeforeSafeguards,
-  quorum: RawScenarioFields,
-): RawScenarioFields {
+function addHeadStart({ catalog, nodes, document }: UnprotectedDesign, quorum: RawScenarioFields): RawScenarioFields {
   const fencing = asMappingOrEmpty(document.fencing);
   if (nodes > 2 || hasWitness(quorum) || hasFenceDelay(document) || fencing.watchdog !== undefined) return fencing;
-  return { ...fencing, delayIfServing: createPlanPresetReader(context).rawValue("safeguards.fenceDelay") };
+  return { ...fencing, delayIfServing: getPreset(catalog, "safeguards.fenceDelay").value };
 }
 
 function hasFenceDelay({ fencing }: RawScenarioFields): boolean {

@@ -1,19 +1,19 @@
-import type { ClusterDesign } from "../../../architectures/architecture.js";
-import { createArchitectureTraitsLookup } from "../../../architectures/registry.js";
-import { runsSingleJob } from "../../../cluster/architectureTraits.js";
-import type { SharedStorageSpec } from "../../../cluster/storage/storageSection.js";
-import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../../input/units/duration.js";
-import { DAY } from "../../../input/units/timeConstants.js";
-import { findDataMode } from "../../../platforms/clusterRules/dataModes.js";
-import { formatPlatformName } from "../../../platforms/productNames.js";
-import { getPlatform } from "../../../platforms/registry.js";
-import type { DataSafeguardSummary } from "../../../results/planSafeguardsSchema.js";
-import { DATA_SAFEGUARD_KINDS, type DataSafeguardKind } from "../../../scenario/prices/dataSafeguardsSchema.js";
-import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { paysForBackup } from "../../../study/cost/annualCost.js";
-import { hasFenceDevices } from "../../../study/cost/dataSafeguardCosts.js";
-import { explainHowSplitBrainOccurs } from "./splitBrainRisk.js";
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import { runsSingleJob } from "../../cluster/architectureTraits.js";
+import type { SharedStorageSpec } from "../../cluster/storage/storageSection.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatDuration } from "../../input/units/duration.js";
+import { DAY } from "../../input/units/timeConstants.js";
+import { findDataMode } from "../../platforms/clusterRules/dataModes.js";
+import { formatPlatformName } from "../../platforms/productNames.js";
+import { getPlatform } from "../../platforms/registry.js";
+import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import { DATA_SAFEGUARD_KINDS, type DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { explainHowSplitBrainOccurs } from "../../scenario/safeguards/splitBrain.js";
+import { paysForBackup } from "../cost/annualCost.js";
+import { hasFenceDevices } from "../cost/dataSafeguardCosts.js";
 
 const RISKS: Readonly<Record<DataSafeguardKind, string>> = {
   fencing: "a network partition can cause split brain",
