@@ -1,6 +1,7 @@
 import yargs, { type Argv } from "yargs";
 import { extractInputProblems, InputError } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
+import { parseYesOrNo } from "../input/document/coerceScalar.js";
 import { type Command, type CommandName, withCommandFlags } from "./commandRegistry.js";
 import { withFlagAliases } from "./flags/flagAliases.js";
 import { type FlagKinds, type Flags, listFlagKinds, listKnownFlags } from "./flags/flagHelpers.js";
@@ -16,6 +17,10 @@ export interface ParsedArguments extends FlagKinds {
   /** Why flags were rejected. */
   readonly problems: readonly Problem[];
 }
+
+/** `--safeguards` takes yes or no, or stands alone. Any other word after it is the next argument, such as a file. */
+const completeSwitch = (arg: string, next: string | undefined): string =>
+  arg === "--safeguards" && parseYesOrNo(next) === undefined ? `${arg}=true` : arg;
 
 /** Ends parsing when yargs rejects the arguments. */
 class RejectedArguments extends Error {}
@@ -43,7 +48,7 @@ export async function parseArguments(
   };
   try {
     // Yargs would parse the dash that stands for standard input as an empty argument.
-    await yargs(argv.map((arg) => (arg === "-" ? STDIN_PATH : arg)))
+    await yargs(argv.map((arg, i) => (arg === "-" ? STDIN_PATH : completeSwitch(arg, argv[i + 1]))))
       .scriptName("hasim")
       .locale("en")
       .help(false)

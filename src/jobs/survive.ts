@@ -20,6 +20,7 @@ import { warnOfAssumedPlaces } from "../study/platform/platformPlacement.js";
 import { warnOfPlatformQuorum } from "../study/platform/platformQuorum.js";
 import { applyVerdicts } from "../study/survival/applyVerdicts.js";
 import { tabulateSurvival } from "../study/survival/tabulateSurvival.js";
+import { describeUsualSafeguards, warnOfSplitBrain } from "../study/warnings/safeguardWarnings.js";
 import { warnOfShortHeartbeat } from "../study/warnings/shortHeartbeat.js";
 import type { CompareRequest } from "./compare.js";
 import type { JobOutcome } from "./jobOutcome.js";
@@ -56,6 +57,8 @@ export function surviveJob(subject: ScenarioWithDesign): JobOutcome<"drill", Sur
     verdict,
     ...table,
     warnings: flattenAndDropFalsy<ScenarioWarning>(
+      describeUsualSafeguards(scenario, design),
+      faults.some(({ row }) => row.outcome === "split-brain") && warnOfSplitBrain(scenario, [], true),
       warnIfNeverWorks(scenario.spec),
       warnOfMissingDataMode(scenario),
       warnOfAssumedPlaces(scenario),

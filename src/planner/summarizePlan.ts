@@ -22,6 +22,7 @@ import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../stu
 import { buildCheckpointEfficiencyCurve } from "../study/workload/checkpoints/lostWork.js";
 import { listBillOfMaterials } from "./advice/billOfMaterials.js";
 import { listUncoveredDisruptions, type OpenGap } from "./advice/coverageGaps/uncoveredDisruptions.js";
+import { assessCurrentSetup } from "./advice/explanation/assessCurrentSetup.js";
 import { assessRecommendation } from "./advice/explanation/assessRecommendation.js";
 import {
   extractCandidateIdentity,
@@ -199,6 +200,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
       is: kinds,
     })),
     comparison: doubtComparedOptions(comparison, unused),
+    ...(current?.candidate && { currentSetup: assessCurrentSetup(outcome, current, current.candidate) }),
     todayUnfit: current?.reason ?? null,
     obstacle,
     candidates: shown.map(summarize),

@@ -17,6 +17,7 @@ import {
 import type { StackComparisonResult } from "./comparisonResultSchema.js";
 import { subtractResults } from "./resultDifferences.js";
 import type { Estimate, RunResult } from "./runResult.js";
+import { USUAL_SAFEGUARDS_CODE } from "./safeguardWarningCodes.js";
 import type { SweepCoordinates, SweepResult } from "./sweepResultSchema.js";
 
 /** The result of one design at one sweep point. `at` is empty if nothing is varied. */
@@ -123,11 +124,13 @@ export function groupRunResultsByWarning(
 ): (NamedRunResult["warnings"][number] & { readonly of: readonly NamedRunResult[] })[] {
   const concerned = new Map<string, TypedText & { code: string; of: NamedRunResult[] }>();
   for (const row of rows) {
-    for (const found of row.warnings) {
+    for (const own of row.warnings) {
+      // Each design has other safeguards, which its bill lists.
+      const found = own.code === USUAL_SAFEGUARDS_CODE ? { ...own, text: "the usual safeguards are included" } : own;
       const { code, text } = found;
-      const warning = concerned.get(`${code} ${text}`) ?? { code, ...toTypedText(found), of: [] };
+      const warning = concerned.get(text) ?? { code, ...toTypedText(found), of: [] };
       if (warning.of.at(-1) !== row) warning.of.push(row);
-      concerned.set(`${code} ${text}`, warning);
+      concerned.set(text, warning);
     }
   }
   return [...concerned.values()];

@@ -18,6 +18,7 @@ import { serverStepsField } from "./arithmeticSchemas.js";
 import { allowedDowntimeField, planAssessmentFields } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { changedSettingSchema, changesFromTodaySchema } from "./changesFromTodaySchema.js";
+import { currentSetupSchema } from "./currentSetupSchema.js";
 import { backupProtectionSchema } from "./dataThreatSchemas.js";
 import { disasterRecoverySchema, siteLossCostField } from "./disasterRecoverySchema.js";
 import { releaseSchema } from "./formatVersions.js";
@@ -455,6 +456,7 @@ export const planResultSchema = z
     comparison: comparison
       .exactOptional()
       .describe("The recommendation and its main alternatives, including the best option of each strategy."),
+    currentSetup: currentSetupSchema.exactOptional(),
     todayUnfit: stringSchema
       .nullable()
       .describe("Why the current setup cannot run the workload; null if it can, or if needs.today is not set."),

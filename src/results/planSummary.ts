@@ -55,6 +55,7 @@ export interface PlanSummary
     | "failureTable"
     | "backupProtection"
     | "comparison"
+    | "currentSetup"
     | "todayUnfit"
     | "obstacle"
     | "warnings"

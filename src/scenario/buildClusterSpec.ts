@@ -18,6 +18,7 @@ import { resolveDefaultBetaFactor } from "../cluster/node/commonCauseSection.js"
 import type { RepairSpec } from "../cluster/node/repairSpec.js";
 import { addStartTime } from "../cluster/node/statedTimes.js";
 import { resolveRestartAttempts } from "../cluster/repair/restartSchema.js";
+import { hasRemoteStandby } from "../cluster/replication/replicationSection.js";
 import type { PlatformDataDefaults, ScenarioSectionDefaultsContext } from "../cluster/scenarioSection.js";
 import { MECHANISM_SCENARIO_SECTIONS, type ResolvedScenarioSections } from "../cluster/scenarioSectionRegistry.js";
 import { buildDistribution, buildLifetimeDistribution } from "../input/distributions/buildFromNotation.js";
@@ -51,7 +52,7 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
   const requests = { ...raw.requests, ...raw.experiment?.requests };
   const hasTimeout = requests.timeout !== undefined;
   const classes = buildNodeClasses(raw, nodes, context);
-  const sections = buildSectionSpecs(raw, buildSectionContext(raw, nodes, context));
+  const forSections = buildSectionContext(raw, nodes, context);
   return {
     nodes,
     classes,
@@ -62,14 +63,14 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
     ...(hasTimeout && { requestsWithTimeout: requests }),
     crews: resolveCrews(raw, classes, context),
     takeover: {
-      ...buildFailoverTimes(raw, sections, defaults),
+      ...buildFailoverTimes(raw, forSections),
       coverage: raw.coverage ?? defaults.fraction("coverage", "operations.coverage"),
       manual: buildDistribution(resolveManualRecovery(raw, defaults)),
       ...(takeoverFailed() === "waits for a person" && { waitsForPerson: true }),
     },
     survivorsFailWhileDown:
       raw.survivorsFailWhileDown ?? defaults.flag("survivorsFailWhileDown", "operations.survivorsFailWhileDown"),
-    ...sections,
+    ...buildSectionSpecs(raw, forSections),
   };
 }
 
@@ -80,18 +81,18 @@ const isJob = (raw: RawScenario): boolean => runsSingleJob(createArchitectureTra
  * Whether a failover only promotes a replica that is already running. Any other mounts the storage and starts the
  * service, or takes the time of its platform.
  */
-function promotesRunningReplica(raw: RawScenario, { replication }: ResolvedScenarioSections): boolean {
-  const { majorityDecides, standbysFollow } = createArchitectureTraitsLookup(raw.architecture).design;
-  const hasReplica = raw.state !== "stateless" && (majorityDecides || (standbysFollow && replication !== undefined));
-  return hasReplica === true && raw.standby !== "cold" && (raw.platform ?? raw.volume) === undefined;
+function promotesRunningReplica(raw: RawScenario, context: ScenarioSectionDefaultsContext): boolean {
+  if (raw.state === "stateless" || raw.standby === "cold" || (raw.platform ?? raw.volume) !== undefined) return false;
+  const { majorityDecides = false, standbysFollow = false } = context.design;
+  return majorityDecides || (standbysFollow && (raw.replication !== undefined || hasRemoteStandby(raw, context)));
 }
 
 function buildFailoverTimes(
   raw: RawScenario,
-  sections: ResolvedScenarioSections,
-  defaults: PresetDefaultsTracker,
+  context: ScenarioSectionDefaultsContext,
 ): Pick<TakeoverSpec, "law" | "stated" | "start"> {
-  const isPromotion = promotesRunningReplica(raw, sections) && !defaults.isGiven("operations.takeover");
+  const { defaults } = context;
+  const isPromotion = promotesRunningReplica(raw, context) && !defaults.isGiven("operations.takeover");
   const preset = isPromotion ? "safeguards.promotion" : "operations.takeover";
   const failover = buildDistribution(raw.takeover ?? defaults.law("takeover", preset));
   const times = {

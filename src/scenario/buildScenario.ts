@@ -149,6 +149,7 @@ export function buildScenario(
     prices: withLicense(priceList, raw, defaults),
     staffHours: raw.staffHours,
     needs: raw.needs,
+    ...(raw.safeguards && { hasUsualSafeguards: true }),
     drill: resolveDrillSpec(raw, catalog, describeClusterSize(raw)),
     platform,
     experiment: resolveChaosExperimentSpec(withDefaultSites(raw, spec.nodes), () =>

@@ -23,6 +23,7 @@ import { warnOfUnusedHostKeys } from "./prices/machinePrices.js";
 import { isSimulatedNeed } from "./prices/planRequirementsSchema.js";
 import { redactSecretsInProblems } from "./redactSecretsInErrors.js";
 import type { Scenario } from "./resolvedScenarioTypes.js";
+import { writeOutSafeguards } from "./safeguards/writeOutSafeguards.js";
 import { type RawScenario, scenarioSchema } from "./schema.js";
 import type { SectionValidator } from "./sectionValidator.js";
 import { checkScenarioSemantics, withDefaultServiceNodeCounts } from "./semanticChecks.js";
@@ -124,13 +125,34 @@ interface ScenarioText {
 
 /** Does the rest of `parseScenario` for a normalized document. */
 export function buildFromDocument(
-  { data, overrides, spellings, problems: unreadable, warnings: ambiguities, toProblem }: NormalizedScenarioData,
+  normalized: NormalizedScenarioData,
+  source: ScenarioText,
+  validateSections?: SectionValidator,
+): ScenarioParseResult {
+  const bare = buildSections(normalized, normalized.data, source, validateSections);
+  if ("problems" in bare || !bare.scenario.hasUsualSafeguards || bare.isForPlan || bare.scenario.drill) return bare;
+  const catalog = withOwnPresets(source.catalog, normalized.data);
+  return buildSections(normalized, writeOutSafeguards(normalized, bare.scenario, catalog), source);
+}
+
+/** @param sections the document, with any sections that hasim has added. Those do not count as stated. */
+function buildSections(
+  {
+    data,
+    overrides,
+    spellings,
+    stated,
+    problems: unreadable,
+    warnings: ambiguities,
+    toProblem,
+  }: NormalizedScenarioData,
+  sections: unknown,
   { text, fileName, catalog }: ScenarioText,
   validateSections?: SectionValidator,
 ): ScenarioParseResult {
   if (data === undefined) return { problems: redactSecretsInProblems(unreadable, text, fileName, catalog) };
   const withOwn = (presets: PresetCatalog) => withOwnPresets(presets, data);
-  const { raw, found } = validateDocument(data, withOwn(catalog), validateSections);
+  const { raw, found } = validateDocument(sections, withOwn(catalog), validateSections);
   const problems = dedupeByLocation([
     ...unreadable,
     ...[...dropMisnamedAsMissing(found, data), ...checkStatedDefaults(data, catalog)].map(toProblem),
@@ -146,7 +168,7 @@ export function buildFromDocument(
     listValues: () => listStatedValues({ data, overrides, spellings }),
     withDocument: (other) =>
       buildFromDocument(
-        { data: other, overrides, spellings, problems: [], warnings: [], toProblem },
+        { data: other, overrides, spellings, ...(stated && { stated }), problems: [], warnings: [], toProblem },
         { text: "", fileName, catalog },
       ),
   };

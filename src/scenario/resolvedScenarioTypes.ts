@@ -40,6 +40,8 @@ export interface Scenario {
   /** The environment that the cluster runs in. Its modeled part is also in `spec`. */
   readonly environment: HostingEnvironment;
   readonly seed: string;
+  /** True if it has the key `safeguards`, whose sections are then part of it. */
+  readonly hasUsualSafeguards?: true;
   /** Values and names in the text or flags that were accepted but may not mean what their author meant. */
   readonly inputWarnings?: readonly Problem[] | undefined;
   /** The number of GPUs of a training job that is described by them. */

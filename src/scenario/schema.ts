@@ -35,6 +35,12 @@ export const scenarioSchema = strictObjectSchema({
     .describe(
       "Number of GPUs of a training job, such as 1024. It implies the architecture training, servers with eight GPUs and their failures and prices, and the number of spares that gives the most training time per server. With a demand, it is the size of an inference pool instead. Optional.",
     ),
+  safeguards: z
+    .boolean()
+    .optional()
+    .describe(
+      "If true, each stateful design gets the quorum, witness, fencing, storage and backup that a plan would give it, and pays for them. Stated values are kept, and needs.safeguards.waive leaves some out. Default: false.",
+    ),
   ...hostingEnvironmentSchemaFields,
   horizon: durationSchema
     .optional()

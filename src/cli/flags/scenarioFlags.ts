@@ -99,6 +99,15 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
       describe: "Fence a failed node before failover: yes, or settings such as action=30s,success=99%.",
       toYaml: (text) => (/^(yes|true|on)$/i.test(text.trim()) ? "{}" : toYamlBlock(text)),
     },
+    safeguards: {
+      field: "safeguards",
+      describe:
+        "Give a stateful design its usual quorum, witness, fencing, storage and backup, and bill them. The value can be left out.",
+    },
+    waive: {
+      field: "needs.safeguards.waive",
+      describe: "With --safeguards, those to go without: fencing, storage or backup.",
+    },
     clients: {
       field: "partitionClients",
       describe: "Which sides of a network partition the clients reach: both, or only the majority.",

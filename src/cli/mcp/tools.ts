@@ -55,7 +55,7 @@ const requirementArgs = flagArgs(
   "seed",
 );
 const clusterInput = baseInput.extend({
-  ...flagArgs("arch", "nodes", "need", "platform", "repair-contract", "witness", "fencing"),
+  ...flagArgs("arch", "nodes", "need", "platform", "repair-contract", "witness", "fencing", "safeguards", "waive"),
   ...requirementArgs,
   ...Object.fromEntries(Object.entries(SLO_FLAG_HELP).map(([name, help]) => [name, scalarArg(help)])),
   set: settingsArg,

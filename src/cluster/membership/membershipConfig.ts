@@ -43,7 +43,7 @@ export function buildMembershipConfig(spec: ClusterSpec): MembershipConfig | und
   const { nodes, network, platformQuorum: quorum = spec.quorum, fencing, partitionHandling: handling } = spec;
   if (!network && !quorum && !fencing) return undefined;
   // A fence device, if there is one, decides when another node may write.
-  const commits = spec.writesNeedQuorum === true && !fencing;
+  const commits = spec.quorum?.commits === true || (spec.writesNeedQuorum === true && !fencing);
   return withPlatformPartitionBehavior(
     { network: network ?? createSingleRackNetwork(nodes), quorum: { ...(quorum ?? NO_QUORUM_SPEC), commits }, fencing },
     handling,

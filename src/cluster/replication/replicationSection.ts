@@ -198,15 +198,19 @@ function getDefaultReplication(
   document: Document,
   context: ScenarioSectionDefaultsContext,
 ): RawDataReplication | undefined {
-  const { state, sites, storage, volume } = document;
-  if (state === "stateless") return undefined;
+  if (document.state === "stateless") return undefined;
   if (isMultiSiteArchitecture(context.design)) return { mode: "async" };
-  const hasRemoteStandby =
-    context.design.standbysFollow &&
-    (storage ?? volume) === undefined &&
-    listSeparateSites(layOutFailureDomains(sites)).length > 0;
-  return hasRemoteStandby ? { mode: "async", lag: getRemoteLag(document, context) } : undefined;
+  return hasRemoteStandby(document, context) ? { mode: "async", lag: getRemoteLag(document, context) } : undefined;
 }
+
+/** Whether a standby is at another site and shares no storage, so that it has a replica even if none is stated. */
+export const hasRemoteStandby = (
+  { sites, storage, volume }: Document,
+  { design }: ScenarioSectionDefaultsContext,
+): boolean =>
+  design.standbysFollow === true &&
+  (storage ?? volume) === undefined &&
+  listSeparateSites(layOutFailureDomains(sites)).length > 0;
 
 /** Returns the lag of a standby at another site, which depends on the kind of its replica. */
 function getRemoteLag(

@@ -1,9 +1,11 @@
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
 import type { InvalidInputResult, Problem, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import { parseYesOrNo } from "../../input/document/coerceScalar.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { applyScenarioOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { sharePricesWithAlternatives } from "../../scenario/prices/alternativeLists.js";
@@ -46,6 +48,10 @@ export interface ParsedPlanRequest {
   readonly services: number;
   /** The minimum number of nodes per service. */
   readonly nodesPerService: number;
+  /** True if the scenario has the key `safeguards`, which says that today's setup has them too. */
+  readonly hasSafeguardsToday?: true;
+  /** True if designs get only what is stated, as in `run`. */
+  readonly addsNoSafeguards?: true;
   readonly notes: readonly string[];
   /** The inputs that the request omits and an answer needs. */
   readonly assumed: readonly AssumedInput[];
@@ -101,10 +107,16 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
   const { data, declinesWitness: declinesInFile } = parseAndNormalizeScenario(text, fileName, request.catalog);
   const witness = flags["quorum.witness"];
   const catalog = withCustomRepairContracts(request.catalog, applyScenarioOverrides(data, flags).data);
+  const flagged = asMappingOrEmpty(applyScenarioOverrides(data, flags).data);
+  // The plan gives each candidate its own safeguards, in place of those of the scenario's design.
+  const safeguards = parseYesOrNo(flagged.safeguards);
+  const isRequiredStated = asMappingOrEmpty(asMappingOrEmpty(flagged.needs).safeguards).required !== undefined;
   const stated = {
-    ...inferOmittedScenarioFields((applyScenarioOverrides(data, flags).data ?? {}) as RawScenarioFields),
+    ...inferOmittedScenarioFields(flagged),
+    ...(safeguards && !isRequiredStated && { "needs.safeguards.required": "true" }),
     ...((witness === undefined ? declinesInFile : /^none$/i.test(witness)) && { "needs.sites.third": "false" }),
     ...flags,
+    ...(safeguards !== undefined && { safeguards: REMOVED }),
   };
   const first = parseScenario(text, fileName, catalog, stated);
   if ("problems" in first) return first;
@@ -151,6 +163,7 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
     demand,
     services,
     nodesPerService,
+    ...(safeguards && { hasSafeguardsToday: true }),
     notes: listRequestNotes(needs),
     assumed: demand ? assumed : [],
     scenarioCache: new Map(),

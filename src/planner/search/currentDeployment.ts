@@ -24,6 +24,10 @@ export interface CurrentDeployment {
   readonly name: Omit<CandidateIdentity, "id">;
   /** Null if it cannot run the workload, regardless of the objectives. */
   readonly candidate: PlanCandidate | null;
+  /** The same design without the safeguards that the plan assumes; undefined if its settings need them. */
+  readonly asStated: PlanCandidate | undefined;
+  /** `candidate` with each other repair contract that it may have. Undefined unless its own is assumed. */
+  readonly onOtherContracts: readonly PlanCandidate[] | undefined;
   /** Why `candidate` is null. */
   readonly reason: string | null;
   /** The same design at this size and slightly larger, with every design choice that the needs allow. */
@@ -55,25 +59,47 @@ export function resolveCurrentDeployment(
   const unconstrained = { ...context, needs: { ...context.needs, sites, constraints } };
   const contracts =
     contract === undefined ? listAssumedContracts(unconstrained) : [buildRepairContractChoice(context, contract)];
-  const attempts = buildCandidatesWithNodeCount(unconstrained, architecture, nodes, contracts);
-  const fit = dropRefusals(attempts);
-  const match = findBestMatch(fit, context.base, settings);
-  // Settings that an earlier plan recommended may be in place by now.
-  const matchTuned = () =>
-    fit.flatMap((candidate) => listTunedCandidateVariants(unconstrained, candidate, requirements));
-  const matchLoosely = () => findBestMatch([...fit, ...matchTuned()], context.base, settings, ignoreKindOfPlace);
-  const candidate =
-    match ??
-    (settings === undefined ? undefined : (findBestMatch(matchTuned(), context.base, settings) ?? matchLoosely()));
+  const describe = (request: ParsedPlanRequest, choices: readonly RepairContractChoice[]) => {
+    const attempts = buildCandidatesWithNodeCount(request, architecture, nodes, choices);
+    const fit = dropRefusals(attempts);
+    return { attempts, fit, candidate: findDescribedCandidate(request, fit, requirements) };
+  };
+  const { attempts, fit, candidate } = describe(unconstrained, contracts);
   if (fit.length > 0 && !candidate) return { problem: reportUnknownSettings(context, fit) };
+  const isOwn = ({ name }: RepairContractChoice): boolean => name === candidate?.repairContract;
+  const isContractAssumed =
+    contract === undefined && candidate?.repairContract && context.document.repairContract === undefined;
   const copies = countCopies(context, architecture);
   const name = { architecture: architecture.name, nodes, copies, repairContract: contract ?? null, settings: null };
   return {
     name: candidate ?? name,
     candidate: candidate ?? null,
+    asStated: context.hasSafeguardsToday
+      ? candidate
+      : describe({ ...unconstrained, addsNoSafeguards: true }, contracts.filter(isOwn)).candidate,
+    onOtherContracts: isContractAssumed
+      ? listRepairContractChoices(unconstrained).flatMap(
+          (other) => (isOwn(other) ? undefined : describe(unconstrained, [other]).candidate) ?? [],
+        )
+      : undefined,
     reason: candidate ? null : explainUnfit(architecture, nodes, attempts.find(isRefusal)!),
     nearby: listNearbySizes(context, architecture, nodes),
   };
+}
+
+/** Finds the candidate that `needs.today` describes, among those of its architecture and size. */
+function findDescribedCandidate(
+  context: ParsedPlanRequest,
+  fit: readonly PlanCandidate[],
+  requirements: PlanRequirements,
+): PlanCandidate | undefined {
+  const { base, needs } = context;
+  const settings = needs.today?.settings;
+  const match = findBestMatch(fit, base, settings);
+  if (match || settings === undefined) return match;
+  // Settings that an earlier plan recommended may be in place by now.
+  const tuned = fit.flatMap((candidate) => listTunedCandidateVariants(context, candidate, requirements));
+  return findBestMatch(tuned, base, settings) ?? findBestMatch([...fit, ...tuned], base, settings, ignoreKindOfPlace);
 }
 
 /** A single server with more nodes would be refused for the safeguards that the plan adds to them. */

@@ -98,7 +98,10 @@ function describeCost(plan: PlanSummary, business: BusinessCase | undefined): st
   const split = staff && !own.gpuJob ? describeCostSplit(own.infrastructure, staff, currency) : undefined;
   const stated = split ? `${cost} (${split})` : cost;
   if (business)
-    return flattenAndDropFalsy(`${stated}, ${describeExtraCost(business)}.`, describeReturn(business)).join(" ");
+    return flattenAndDropFalsy(
+      `${flattenAndDropFalsy(stated, describeExtraCost(business)).join(", ")}.`,
+      describeReturn(business),
+    ).join(" ");
   // A job's downtime shows in its useful time, and has a price that the user may not have given.
   return isDowntimePriced(own) && !own.gpuJob
     ? `${stated}, or ${formatCostWithDowntime(own, currency)} with downtime.`

@@ -2,6 +2,7 @@ import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { mapOpening } from "../../input/format/messages/combineMessages.js";
 import { say, toTypedText } from "../../input/format/messages/message.js";
 import { groupBy } from "../../kernel/collections.js";
+import { isSplitBrainCode } from "../../results/safeguardWarningCodes.js";
 import { DOUBTFUL_INPUT_CODE } from "../../results/unusedInputWarnings.js";
 import { PARTITION_CLIENTS_CODE } from "../../study/design/partitionClients.js";
 import { capitalize } from "../format/labels.js";
@@ -11,12 +12,14 @@ import type { Caveat } from "./answer.js";
 const DESIGN_FACTS: ReadonlyMap<string, string> = new Map([
   ["no-copy", "the data has no backup or replica, so a disk failure loses it"],
   ["async-loses", "a failover loses the latest writes, as replication is asynchronous"],
-  ["pair-partition-not-modelled", "split brain is not counted, and the pair has no witness or fencing"],
 ]);
 
-/** The text of such a warning states how hasim has read the input, or what it assumed where that is silent. */
+/** The text of such a warning states how hasim has read the input, what it assumed where that is silent, or what the design lacks. */
 const isAssumption = (code: string): boolean =>
-  code.startsWith("assumed-") || code === "sla-as-availability" || code === PARTITION_CLIENTS_CODE;
+  code.startsWith("assumed-") ||
+  isSplitBrainCode(code) ||
+  code === "sla-as-availability" ||
+  code === PARTITION_CLIENTS_CODE;
 
 /** These say how hasim reads any input of their kind, so they yield to other caveats. */
 const ROUTINE_ASSUMPTIONS: readonly string[] = ["assumed-outside-vote", "sla-as-availability"];

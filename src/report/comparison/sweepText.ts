@@ -16,6 +16,7 @@ import {
   toNamedRunResults,
 } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
+import { isSplitBrainCode, USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
 import type { SweepCoordinates, SweepResult } from "../../results/sweepResultSchema.js";
 import { describeMetricScope, describeRisk, listOtherScopeColumns } from "../forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
@@ -288,6 +289,8 @@ export function buildSweepDetailSections(sweep: SweepResult): Section[] {
 /** Builds the sections on what the numbers cover, the invalid combinations, and the warnings that apply to all. */
 export function buildSweepCaveatSections(sweep: SweepResult): Section[] {
   const rows = toNamedRunResults(sweep);
+  const common = listCommonWarnings(rows);
+  const isAboutSafeguards = ({ code }: (typeof common)[number]): boolean => code === USUAL_SAFEGUARDS_CODE;
   const scope = flattenAndDropFalsy(
     rows.every(isPortfolioRow)
       ? `Downtime is in the ${rows[0]!.assessment.scope} scope (--scope).`
@@ -296,17 +299,18 @@ export function buildSweepCaveatSections(sweep: SweepResult): Section[] {
           rows.some(({ perService }) => perService.services > 1),
         ),
     describeCostScope(rows),
+    common.some(isAboutSafeguards) && "Each combination has its usual safeguards, and pays for them.",
   );
   const invalid = sweep.points.flatMap(({ at, why }) => (why === null ? [] : [`${formatPoint(at)}: ${why}`]));
   return [
     [list(scope)],
     titledSection("Invalid combinations", list(invalid)),
-    buildWarningsSection(listCommonWarnings(rows)),
+    buildWarningsSection(common.filter((warning) => !isAboutSafeguards(warning))),
   ];
 }
 
-/** Lists the warnings that apply to every combination. */
+/** Lists the warnings that apply to every combination, and any risk of split brain. */
 export const listCommonWarnings = (rows: readonly NamedRunResult[]): RunResult["warnings"] =>
   groupRunResultsByWarning(rows.map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) }))).filter(
-    ({ of }) => of.length === rows.length,
+    ({ code, of }) => of.length === rows.length || isSplitBrainCode(code),
   );

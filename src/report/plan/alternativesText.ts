@@ -26,6 +26,7 @@ import {
 } from "../format/labels.js";
 import type { TableColumn } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
+import { describeCurrentSetup, findToday } from "./currentSetupText.js";
 import { findRecommendedResult } from "./decision.js";
 import { isDowntimePriced, roundCostWithDowntime, roundTotalAnnualCost } from "./planCosts.js";
 
@@ -42,35 +43,13 @@ const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
  * @param isBrief leaves out what a table of the options already shows about the current setup.
  */
 export function describeOfferedOptions(plan: PlanSummary, isBrief: boolean): string[] {
-  const { options, todayUnfit } = plan;
-  const omitted = isBrief ? ["cheapest", "today"] : ["cheapest"];
-  return [
-    ...options.flatMap((option) => (omitted.includes(option.is.join()) ? [] : describeOption(option, plan))),
-    ...(todayUnfit === null ? [] : [`The current setup cannot run the workload: ${todayUnfit}.`]),
-  ];
-}
-
-/** Says why the plan's figures for the current setup may differ from those of `run`. */
-function describeCurrentSetupCaveats(plan: PlanResult): string[] {
-  const assumed = describeAssumedSafeguards(plan);
-  return assumed ? [`${assumed} These are included in the cost shown here, so hasim run may show other figures.`] : [];
-}
-
-/** Describes the offered options, followed by the caveats on the current setup. */
-export const describePlanAlternatives = (plan: PlanResult, isBrief = false): string[] => [
-  ...describeOfferedOptions(plan, isBrief),
-  ...describeCurrentSetupCaveats(plan),
-];
-
-const findToday = <Plan extends PlanSummary>({ options }: Plan): Plan["options"][number] | undefined =>
-  options.find(({ is }) => is.includes("today"));
-
-/** Says which safeguards the plan has added to the current setup, and with which repair contract; empty if none. */
-export function describeAssumedSafeguards(plan: PlanResult): string {
-  const today = findToday(plan);
-  const safeguards = formatAddedDataSafeguards(today?.safeguards);
-  const contract = today?.repairContract ? `${describeRepairContract(today.repairContract)}, plus ` : "";
-  return safeguards && `The plan assumes that the current setup has ${contract}${safeguards}.`;
+  const describe = (option: OfferedOptionSummary): string[] => {
+    const is = option.is.filter((kind) => kind !== "today" || option.is.some((other) => other.endsWith("Budget")));
+    // Nothing changes in the current setup, apart from its safeguards.
+    const isOffered = is.some((kind) => kind !== "cheapest" && !(kind === "leastChange" && option === findToday(plan)));
+    return isOffered ? [describeOption({ ...option, is }, plan)] : [];
+  };
+  return [...describeCurrentSetup(plan, isBrief), ...plan.options.flatMap(describe)];
 }
 
 function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string {
@@ -88,8 +67,6 @@ function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string
     verdict === "met"
       ? ""
       : `${verdict === "missed" ? "does" : "may"} not meet the requirements.${feasible ? "" : ` ${toSentence(why[0] ?? "")}`}`;
-  if (is.includes("today") && !is.some((kind) => kind.endsWith("Budget")))
-    return `The current setup ${caveat || "also meets the requirements."}`;
   const needs =
     safeguards && safeguards !== formatAddedDataSafeguards(findToday(plan)?.safeguards)
       ? ` That design needs ${safeguards}.`
@@ -151,7 +128,7 @@ export function buildOfferedOptionsSection(plan: PlanResult): Section {
   return titledSection(
     "Results in detail",
     table(options.length === 0 ? [] : rows, { header }),
-    list(describePlanAlternatives(plan)),
+    list(describeOfferedOptions(plan, false)),
   );
 }
 

@@ -7,6 +7,7 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wor
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import type { CurrentSetup } from "../../results/currentSetupSchema.js";
 import type {
   BillOfMaterialsItem,
   ComparedOption,
@@ -24,10 +25,12 @@ export interface BusinessCase {
   /** What doing nothing is called: "today". */
   readonly baseline: string;
   readonly currency: string;
-  /** The rise in the annual cost, with purchases spread over their lifetime. */
-  readonly extraCost: number;
-  /** The fall in the cost with ordinary downtime; null if downtime has no price. */
+  /** The rise in the annual cost, with purchases spread over their lifetime. Null for a fall that rests on assumptions. */
+  readonly extraCost: number | null;
+  /** The fall in the cost with ordinary downtime; null if downtime has no price, or the fall rests on assumptions. */
   readonly saving: number | null;
+  /** True if a fall is the least that it can be, whatever the user has not stated about the current setup. */
+  readonly isLowerBound?: boolean;
   /** What it saves in one loss of this place, if anything. `saving` does not count that. */
   readonly disaster?: { readonly place: LostPlace; readonly saving: number };
   /** True if doing nothing is not known to meet the targets. */
@@ -56,18 +59,36 @@ export function computeScheduledBusinessCase(
   const priceLoss = (option: ComparedOption): number => roundEstimatedCost(option.disasterRecovery?.costPerLoss ?? 0);
   const isPrepared = (own.disasterRecovery?.place ?? "new-hardware") !== "new-hardware";
   const perLoss = isPrepared ? priceLoss(baseline) - priceLoss(own) : 0;
+  // A reader will subtract the amounts in the table, so these are the rounded ones.
+  const extraCost = roundEstimatedCost(own.infrastructure) - roundEstimatedCost(baseline.infrastructure);
+  const saving = isDowntimePriced(baseline) ? roundCostWithDowntime(baseline) - roundCostWithDowntime(own) : null;
   return {
     baseline: baseline.id === findTodayId(plan) ? "today" : "no redundancy",
     currency,
-    // A reader will subtract the amounts in the table, so these are the rounded ones.
-    extraCost: roundEstimatedCost(own.infrastructure) - roundEstimatedCost(baseline.infrastructure),
-    saving: isDowntimePriced(baseline) ? roundCostWithDowntime(baseline) - roundCostWithDowntime(own) : null,
+    ...limitSavings({ extraCost, saving }, own, plan.currentSetup),
     ...(perLoss > 0 && { disaster: { place: own.disasterRecovery!.lostPlace, saving: perLoss } }),
     buysTargets: Object.values(baseline.verdicts).some((verdict) => verdict !== "met"),
     purchases: recommendation.purchases
       .filter(({ every }) => every > YEAR)
       .map((item) => ({ price: item.each * countExtra(item), every: item.every })),
   };
+}
+
+/** Reduces the savings against the current setup to those that hold whatever the user has not stated about it. */
+function limitSavings(
+  { extraCost, saving }: { readonly extraCost: number; readonly saving: number | null },
+  own: ComparedOption,
+  current: CurrentSetup | undefined,
+): Pick<BusinessCase, "extraCost" | "saving" | "isLowerBound"> {
+  if (!current) return { extraCost, saving };
+  const limit = (shown: number, lowest: number, recommended: number): number | null =>
+    shown > 0
+      ? Math.max(0, Math.min(shown, roundEstimatedCost(lowest) - roundEstimatedCost(recommended))) || null
+      : shown;
+  const onCost = limit(-extraCost, current.lowestCost, own.infrastructure);
+  const ownTotal = roundCostWithDowntime(own);
+  const onTotal = saving && limit(saving, current.lowestCostWithDowntime ?? Number.POSITIVE_INFINITY, ownTotal);
+  return { extraCost: onCost && -onCost, saving: onTotal, isLowerBound: onCost !== -extraCost || onTotal !== saving };
 }
 
 type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster"> & { readonly baseline?: string };
@@ -119,10 +140,14 @@ export function listReturnFigures(business: Investment): KeyFigure[] {
 }
 
 /** Compares the annual cost with that of doing nothing: "$9,500 more than today". */
-export const describeExtraCost = ({ baseline, currency, extraCost }: BusinessCase): string =>
-  extraCost === 0
-    ? `as much as ${baseline}`
-    : `${formatRoughMoney(Math.abs(extraCost), currency)} ${extraCost < 0 ? "less" : "more"} than ${baseline}`;
+export function describeExtraCost({ baseline, currency, extraCost, isLowerBound }: BusinessCase): string | undefined {
+  if (extraCost === null) return undefined;
+  if (extraCost === 0) return `as much as ${baseline}`;
+  const amount = formatRoughMoney(Math.abs(extraCost), currency);
+  return extraCost > 0
+    ? `${amount} more than ${baseline}`
+    : `${isLowerBound ? "at least " : ""}${amount} less than ${baseline}`;
+}
 
 /** Says whether the spending pays back, or else what it is for; undefined if downtime has no price. */
 export function describeReturn(business: BusinessCase): string | undefined {
@@ -133,7 +158,7 @@ export function describeReturn(business: BusinessCase): string | undefined {
   if (saving > 0) {
     const payback =
       sumPurchases(business) >= 1 ? ` after depreciation, and pays back in ${formatPayback(business, saving)}` : "";
-    return `Counting downtime too, it saves ${amount} a year${payback}.`;
+    return `Counting downtime too, it saves ${business.isLowerBound ? "at least " : ""}${amount} a year${payback}.`;
   }
   return flattenAndDropFalsy(
     `Counting downtime too, the net cost is ${amount}${buysTargets ? ": the price of your targets" : ""}.`,

@@ -54,7 +54,10 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
   );
   return named.map(({ name, ...option }) => ({
     option,
-    name: option.id === today ? `Today: ${name}` : capitalize(name),
+    name:
+      option.id === today
+        ? `Today: ${name}${plan.currentSetup?.assumedSafeguards.length ? ", with safeguards added" : ""}`
+        : capitalize(name),
     isRecommended: option.id === recommendation?.candidate.id,
     downtime: formatOptionDowntime(plan, option),
     verdicts: comparison!.targets.map(({ objective }) => option.verdicts[objective] ?? null),

@@ -25,7 +25,7 @@ import {
   type ReportDocument,
 } from "../html/reportDocument.js";
 import { buildShortList, createReportTitle, getAdviceTone } from "../html/sharedReportParts.js";
-import { describeOfferedOptions, describePlanAlternatives } from "./alternativesText.js";
+import { describeOfferedOptions } from "./alternativesText.js";
 import { buildBackupProtectionSection } from "./backupProtectionText.js";
 import { buildPurchaseScheduleSection, buildPurchaseTable } from "./billOfMaterialsText.js";
 import { computeBusinessCase, describeExtraCost, listReturnFigures } from "./businessCase.js";
@@ -150,7 +150,7 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
       ...buildReasonSections(plan),
       titledSection(
         "Other options",
-        list([...describePlanAlternatives(plan), ...describePracticesForProduction(plan)]),
+        list([...describeOfferedOptions(plan, false), ...describePracticesForProduction(plan)]),
       ),
       buildWarningsSection([...listOtherWarnings(plan), ...(recommendation?.warnings ?? [])]),
       ...buildAnalysisSections(plan),

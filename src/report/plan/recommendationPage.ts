@@ -10,7 +10,7 @@ import { heading, paragraph } from "../format/document.js";
 import { describeRecoveryLink } from "../format/recoveryPhrases.js";
 import { columns, type ReportBlock } from "../html/reportDocument.js";
 import { buildShortList, listWarningSentences } from "../html/sharedReportParts.js";
-import { describeAssumedSafeguards, describeOfferedOptions } from "./alternativesText.js";
+import { describeOfferedOptions } from "./alternativesText.js";
 import { describeTunedTimeouts } from "./changesFromTodayText.js";
 import { buildCostSection } from "./costGroups.js";
 import { buildDesignDiagram } from "./designDiagram.js";
@@ -34,11 +34,7 @@ export function buildRecommendationPage(
   const { currency, services, backupProtection } = plan;
   const { copies } = recommendation.candidate;
   const room = plan.map ? ROOM_WITH_MAP : ROOM_WITHOUT_MAP;
-  const assumed = flattenAndDropFalsy(
-    listWarningSentences(listTechnicalWarnings(plan)),
-    listPlanConditions(plan),
-    describeAssumedSafeguards(plan),
-  );
+  const assumed = flattenAndDropFalsy(listWarningSentences(listTechnicalWarnings(plan)), listPlanConditions(plan));
   const others = flattenAndDropFalsy<Message>(
     backupProtection?.text,
     recommendation.cheaperWithRisk && toTypedText(recommendation.cheaperWithRisk),

@@ -16,9 +16,13 @@ export const toYamlBlock = (text: string): string =>
 const namePlainTarget = (text: string): string =>
   text.replace(/^(?=\s*\d[^=]*,\s*\w+\s*=)|(?<==[^=]*[a-z]\s*,)(?=\s*\d[^=,]*$)/i, "default=");
 
-/** Converts a flag's value to YAML. Only objectives by disruption class need it, as they become blocks. */
+/** Converts a flag's value to YAML. Objectives by disruption class become blocks, and waivers a list. */
 export const flagValueToYaml = (field: string, text: string): string =>
-  field.startsWith("objectives.") ? toYamlBlock(namePlainTarget(text)) : text;
+  field.startsWith("objectives.")
+    ? toYamlBlock(namePlainTarget(text))
+    : field.endsWith(".waive")
+      ? listToYaml(text)
+      : text;
 
 /** Converts a candidate ID such as `active-passive/2/next-business-day` to the equivalent block of a scenario file. */
 export function candidateIdToYaml(text: string): string {

@@ -169,7 +169,7 @@ const NEVER_FOR_TABLES =
   /^(\$schema|title|description|x-.*|expect|experiment|drill|stack|slo|needs$|needs\.today)(\.|$)/;
 /** The keys that no inventory has. */
 const OF_ONE_CLUSTER =
-  /^(architecture|nodes|nodeClasses|gpus|sites|quorum(?!\.witness)|fencing|partitionClients|state|checkpoints|network|stalls|replication|requests|service\.(need|demand|capacityPerNode|minimum)|objectives\.(hours|days|degraded|rtoFrom|rtoAt|covers)|needs\.(prices|data\.size|services(?!\.0\.(growth|maxUtilization))))(\.|$)/;
+  /^(architecture|nodes|nodeClasses|gpus|sites|quorum(?!\.witness)|fencing|safeguards|partitionClients|state|checkpoints|network|stalls|replication|requests|service\.(need|demand|capacityPerNode|minimum)|objectives\.(hours|days|degraded|rtoFrom|rtoAt|covers)|needs\.(prices|data\.size|services(?!\.0\.(growth|maxUtilization))))(\.|$)/;
 /** The keys that an inventory has too, but that belong to a service if the scenario describes one. */
 const OF_EITHER =
   /^(platform|storage|quorum|standby|host|license|service|needs\.(services|sites\.(distances|third|writeWithin)|safeguards|constraints\.(architectures|platforms|maxNodes|repairContracts)))(\.|$)/;

@@ -9,7 +9,12 @@ import {
   requiresDataSafeguard,
 } from "../prices/dataSafeguardsSchema.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
-import { addVotesBetweenSites, buildQuorumAndFencingFields } from "./quorumAndFencingFields.js";
+import {
+  addMajorityWrites,
+  addVotesBetweenSites,
+  buildQuorumAndFencingFields,
+  hasMajorityWrites,
+} from "./quorumAndFencingFields.js";
 import { chooseStandbyData } from "./standbyData.js";
 import type { UnprotectedDesign } from "./unprotectedDesign.js";
 
@@ -20,8 +25,9 @@ const SECTIONS: Readonly<Record<DataSafeguardKind, readonly string[]>> = {
   backup: ["backup"],
 };
 
-/** Storage comes first: how a design keeps to one writer depends on where its data is. */
+/** Where a design keeps its data decides whether it needs fencing. Majority writes imply a copy on each node. */
 const STEPS: readonly (readonly [DataSafeguardKind, (draft: UnprotectedDesign) => RawScenarioFields])[] = [
+  ["fencing", addMajorityWrites],
   ["storage", addStorage],
   ["fencing", buildQuorumAndFencingFields],
   ["backup", addBackup],
@@ -56,7 +62,10 @@ function addStorage(draft: UnprotectedDesign): RawScenarioFields {
   if (document.storage !== undefined) return completeStorage(draft, asMappingOrEmpty(document.storage));
   if (document.replication !== undefined || isMultiSiteArchitecture(architecture)) return {};
   const platform = asMappingOrEmpty(document.platform).name as PlatformName | undefined;
-  const hasOwnCopies = architecture.majorityDecides || (platform && getPlatform(platform).writtenEverywhere);
+  const hasOwnCopies =
+    architecture.majorityDecides ||
+    hasMajorityWrites(document) ||
+    (platform && getPlatform(platform).writtenEverywhere);
   if ((hasOwnCopies && nodes > 1) || runsSingleJob(architecture)) return {};
   const mode = chooseStandbyData(platform, architecture, nodes);
   if (architecture.standbysFollow && document.volume === undefined && mode !== "array")

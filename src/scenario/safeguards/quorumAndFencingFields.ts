@@ -22,6 +22,7 @@ export function buildQuorumAndFencingFields(draft: UnprotectedDesign): RawScenar
   const { architecture, nodes, document } = draft;
   if (nodes === 1 || runsSingleJob(architecture) || isMultiSiteArchitecture(architecture)) return {};
   if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
+  if (hasMajorityWrites(document)) return addVotes(draft, undefined);
   const { changes, rules } = configurePlatform(draft);
   if (architecture.placesPods || rules?.isManaged) return changes;
   const countsVotes = rules === undefined || rules.decidedBy !== "nobody" || rules.hasConfigurableQuorum === true;
@@ -36,6 +37,19 @@ export function buildQuorumAndFencingFields(draft: UnprotectedDesign): RawScenar
   if (canStop && stopsWithoutQuorum(quorum)) return { ...changes, quorum: { ...quorum, stop: "immediate" } };
   return { ...changes, ...votes, fencing: chooseFencing(draft, quorum) };
 }
+
+/**
+ * Makes each write wait for a majority where every node accepts writes and has its own copy. Fencing would come too late,
+ * since a node that is cut off goes on writing until it notices.
+ */
+export function addMajorityWrites({ architecture, document }: UnprotectedDesign): RawScenarioFields {
+  const quorum = readQuorum(document.quorum);
+  const hasOwnCopies = architecture.sharesLoad && (document.platform ?? document.storage) === undefined;
+  const stopsMinority = quorum.policy === "majority" && (quorum.noQuorumPolicy ?? "stop") === "stop";
+  return hasOwnCopies && stopsMinority ? { quorum: { ...quorum, majorityWrites: quorum.majorityWrites ?? true } } : {};
+}
+
+export const hasMajorityWrites = ({ quorum }: RawScenarioFields): boolean => readQuorum(quorum).majorityWrites === true;
 
 /**
  * Returns the partition rules of the design's platform, applying the settings that make it safe unless the user set
@@ -90,7 +104,10 @@ export function addVotesBetweenSites(draft: UnprotectedDesign): RawScenarioField
 }
 
 /** Adds a witness to a quorum that has no tie-breaker, if a third site is available. */
-function addWitness({ witnessKind: kind, document }: UnprotectedDesign): RawScenarioFields {
+export function addWitness({
+  witnessKind: kind,
+  document,
+}: Pick<UnprotectedDesign, "witnessKind" | "document">): RawScenarioFields {
   const quorum = readQuorum(document.quorum);
   const breaksTies = hasWitness(quorum) || quorum.twoNode || (quorum.tieBreaker ?? quorum.autoTieBreaker) !== undefined;
   if (breaksTies || kind === undefined) return {};

@@ -5,32 +5,45 @@ import { getPartitionServingRules } from "../../platforms/partitionServingRules.
 import { formatPlatformName } from "../../platforms/productNames.js";
 import type { Scenario } from "../resolvedScenarioTypes.js";
 
-/** Explains how a complete network partition gives a design two writers. Returns undefined if it cannot. */
-export function explainHowSplitBrainOccurs({ spec, state, platform, architecture }: Scenario): string | undefined {
+/** How a complete network partition gives a design two writers. */
+export interface SplitBrainRisk {
+  readonly why: string;
+  /** True if the usual safeguards would prevent it. */
+  readonly isPreventable: boolean;
+}
+
+/** Why a cluster in which every node writes needs more than a quorum and fencing. */
+export const EVERY_NODE_WRITES =
+  "every node accepts writes until it detects a partition, unless a platform such as galera prevents that";
+
+const inherent = (why: string): SplitBrainRisk => ({ why, isPreventable: false });
+
+/** Returns how a design can have split brain; undefined if it cannot, or has no data. */
+export function findSplitBrainRisk({ spec, state, platform, architecture }: Scenario): SplitBrainRisk | undefined {
   const { design } = createArchitectureTraitsLookup(architecture);
   const { nodes, quorum, fencing } = spec;
   if (state === "stateless" || nodes === 1 || runsSingleJob(design) || design.secondSite) return undefined;
-  if (servesFromAllSites(design)) return "every site keeps accepting writes in a network partition";
+  if (servesFromAllSites(design)) return inherent("every site keeps accepting writes in a network partition");
   const ignoresQuorum = quorum?.policy === "none" || quorum?.whenLost === "ignore";
   if (design.majorityDecides)
     return ignoresQuorum && !platform
-      ? "it ignores quorum, so both sides of a network partition accept writes"
+      ? inherent("it ignores quorum, so both sides of a network partition accept writes")
       : undefined;
   if (platform) {
-    const { oldPrimary, limitation, hasConfigurableQuorum } = getPartitionServingRules(
+    const { oldPrimary, limitation, hasConfigurableQuorum, singleWriterSettings } = getPartitionServingRules(
       platform.name,
       platform.settings,
       nodes,
     );
-    if (design.sharesLoad) return limitation && `${formatPlatformName(platform.name)} ${limitation}`;
+    const name = formatPlatformName(platform.name);
+    if (design.sharesLoad) return limitation === undefined ? undefined : inherent(`${name} ${limitation}`);
     const stops = oldPrimary === "stops" && !(hasConfigurableQuorum && quorum && !stopsAtOnce(quorum));
-    return stops || fencing
-      ? undefined
-      : `on ${formatPlatformName(platform.name)}, a partitioned node can still accept writes`;
+    if (stops || fencing) return undefined;
+    const why = `on ${name}, a partitioned node can still accept writes`;
+    return { why, isPreventable: !design.placesPods || singleWriterSettings !== undefined };
   }
-  if (design.placesPods) return undefined;
-  if (design.sharesLoad)
-    return "every node accepts writes until it detects a partition, unless a platform such as galera prevents that";
+  if (design.placesPods || quorum?.commits) return undefined;
+  if (design.sharesLoad) return { why: EVERY_NODE_WRITES, isPreventable: !spec.storage && !ignoresQuorum };
   if (fencing || (quorum && stopsAtOnce(quorum))) return undefined;
-  return "a partitioned node can still accept writes after a failover";
+  return { why: "a partitioned node can still accept writes after a failover", isPreventable: true };
 }

@@ -28,7 +28,7 @@ import { checkStoreBackup, isDataThreat, isStoreWithoutCluster } from "./storedD
 export const STACK_SCENARIO_TOP_LEVEL_KEYS: readonly string[] = [
   ...["stack", "$schema", "title", "description", "horizon", "warmup", "seed", "objectives", "prices", "expect"],
   ...["environment", "scope", "changes", "practices", "calibration", "downtimeCost", "slaCredit", "slo", "needs"],
-  ...["dataLossCost", "dataValue", "defaults"],
+  ...["dataLossCost", "dataValue", "defaults", "safeguards"],
   ...STACK_WIDE_CLUSTER_DEFAULT_KEYS,
 ];
 

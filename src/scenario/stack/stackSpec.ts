@@ -1,6 +1,7 @@
 import { withDeployRate } from "../../cluster/disruption/disruptionsSection.js";
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { omitUndefined } from "../../kernel/collections.js";
 import { inheritDataCosts } from "../prices/dataCosts.js";
 import type { RawScenario } from "../schema.js";
 import { POOL_WORKLOAD_KEYS } from "./poolSchema.js";
@@ -84,13 +85,18 @@ export function extractServiceScenario(raw: RawScenario, name: string, service: 
   const { disruptions = raw.disruptions } = cluster;
   // The environment applies once to the stack, not to each service.
   const isRented = raw.environment === "cloud" && (cluster.repairContract ?? raw.repairContract) === undefined;
+  const needs = omitUndefined({
+    data: raw.needs?.data,
+    safeguards: raw.safeguards ? raw.needs?.safeguards : undefined,
+  });
   return {
     title: name,
     environment: "none",
     ...(isRented && { prices: "cloud" }),
     ...common,
     ...inheritDataCosts(raw, cluster),
-    ...(raw.needs?.data && { needs: { data: raw.needs.data } }),
+    ...(raw.safeguards && { safeguards: true }),
+    ...(Object.keys(needs).length > 0 && { needs }),
     ...sites,
     ...cluster,
     ...(disruptions && { disruptions: withDeployRate(disruptions, raw.changes) }),

@@ -30,14 +30,15 @@ export const listNetworkCuts = ({ network }: ClusterSpec): Cut[] =>
 export const resolveClients = ({ spec, platform }: Scenario, { clients }: Cut): PartitionClients =>
   clients ?? spec.partitionClients ?? (platform ? "majority" : "both");
 
-/** Returns how a cluster without a platform handles network faults, if one of these cuts takes the clients from a side. */
+/** Returns how a cluster without a platform handles network faults, if one of these cuts takes the clients from a side, or its writes need a majority. */
 export function deriveOwnPartitionBehavior(
   scenario: Scenario,
   network: NetworkSpec,
   cuts: readonly Cut[],
 ): PlatformPartitionBehavior | undefined {
-  if ([...cuts, {}].every((cut) => resolveClients(scenario, cut) === "both")) return undefined;
   const { spec, architecture } = scenario;
+  const commits = spec.quorum?.commits;
+  if (!commits && [...cuts, {}].every((cut) => resolveClients(scenario, cut) === "both")) return undefined;
   const { majorityDecides } = createArchitectureTraitsLookup(architecture).design;
   const recovery = createVolumeMoveDelayAdder(spec)(spec.takeover.law);
   return {
@@ -49,7 +50,7 @@ export function deriveOwnPartitionBehavior(
     failsOver: true,
     recovery,
     resumption: { undetected: immediate(), detected: immediate() },
-    oldPrimary: majorityDecides ? "stops" : "stopsWithoutQuorum",
+    oldPrimary: majorityDecides || commits ? "stops" : "stopsWithoutQuorum",
     clients: resolveClients(scenario, {}),
     servesWhileIsolated: true,
     isolatedWrites: deriveOwnIsolatedWrites(scenario, network),

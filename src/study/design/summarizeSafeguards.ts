@@ -11,7 +11,7 @@ import { getPlatform } from "../../platforms/registry.js";
 import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
 import { DATA_SAFEGUARD_KINDS, type DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { explainHowSplitBrainOccurs } from "../../scenario/safeguards/splitBrain.js";
+import { findSplitBrainRisk } from "../../scenario/safeguards/splitBrain.js";
 import { paysForBackup } from "../cost/annualCost.js";
 import { hasFenceDevices } from "../cost/dataSafeguardCosts.js";
 
@@ -31,7 +31,7 @@ const DESCRIBERS: Readonly<Record<DataSafeguardKind, (scenario: Scenario, design
 
 /**
  * Lists the safeguards that a design has, and the risks of those that it lacks.
- * @param added the safeguards that the plan added to it.
+ * @param added the safeguards that hasim has added to it.
  */
 export function summarizeDataSafeguards(
   scenario: Scenario,
@@ -59,9 +59,10 @@ function describeFencing(scenario: Scenario): string[] | null {
   if (spec.nodes === 1 || runsSingleJob(design)) return [];
   if (spec.recovery?.automatic) return [WITNESS_LABELS.atThirdSite];
   if (design.secondSite) return ["an operator who confirms a site failover"];
-  if (explainHowSplitBrainOccurs(scenario) !== undefined) return null;
+  if (findSplitBrainRisk(scenario) !== undefined) return null;
   const witness = spec.quorum?.witness && WITNESS_LABELS.anywhere;
-  if (design.majorityDecides) return flattenAndDropFalsy(witness, "synchronous replication to a majority of nodes");
+  if (design.majorityDecides || spec.quorum?.commits)
+    return flattenAndDropFalsy(witness, "synchronous replication to a majority of nodes");
   if (hasFenceDevices(scenario))
     return flattenAndDropFalsy(witness, spec.fencing?.watchdog ? "watchdog fencing" : "fencing");
   return flattenAndDropFalsy(
@@ -92,7 +93,8 @@ function describeStorage(
   if (replication) return ["an async replica"];
   if (recoveryPoint === "backup") return ["local disks (lost with the server)"];
   if (runsSingleJob(design)) return ["storage for checkpoints"];
-  const hasOwnCopies = design.majorityDecides || (platform && getPlatform(platform.name).writtenEverywhere);
+  const hasOwnCopies =
+    design.majorityDecides || spec.quorum?.commits || (platform && getPlatform(platform.name).writtenEverywhere);
   return hasOwnCopies && nodes > 1 ? ["a replica on each node"] : null;
 }
 

@@ -40,6 +40,7 @@ import { warnOfAssumedPlaces } from "../platform/platformPlacement.js";
 import { warnOfPlatformQuorum } from "../platform/platformQuorum.js";
 import type { LatencyStats } from "../requests/requestLog.js";
 import { findEndOfFaults } from "../requests/servingTimeline.js";
+import { describeUsualSafeguards, warnOfSplitBrain } from "../warnings/safeguardWarnings.js";
 import { assessOverload } from "./assessOverload.js";
 import { checkTargetedParts } from "./clusterParts.js";
 import { listDoubts } from "./doubtsOfPass.js";
@@ -168,7 +169,11 @@ export function runChaosExperiment(
   const verdict = combineChecks([...steadyState, ...thresholds]);
   const { handling } = model.cluster.config.membership ?? {};
   const warnings = [
+    ...describeUsualSafeguards(scenario, design),
     ...(handling?.warnings ?? []),
+    ...(experiment.faults.some(({ kind }) => kind === "partition")
+      ? warnOfSplitBrain(scenario, handling?.warnings ?? [], true)
+      : []),
     ...warnIfNeverWorks(scenario.spec),
     ...warnOfPlatformQuorum(scenario),
     ...warnOfMissingDataMode(scenario),

@@ -3,6 +3,7 @@ import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import type { PlatformPartitionBehavior } from "../../cluster/membership/platformPartitions/partitionBehavior.js";
 import type { PartitionKind } from "../../cluster/network/partitionKindsAndSides.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { advice, flag, say, toTypedText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import { immediate } from "../../kernel/distributions/immediate.js";
@@ -132,8 +133,8 @@ function warnOfTwoWriters(
   { fencing }: ClusterSpec,
 ): ScenarioWarning[] {
   if (oldPrimary === "stops" || limitation || fencing) return [];
-  const text = `${formatPlatformName(name)} does not fence an isolated node, so the old primary can keep writing after a failover (split brain). Add a \`fencing\` section`;
-  return [{ code: "platform-does-not-fence", text }];
+  const text = say`${formatPlatformName(name)} does not fence an isolated node, so the old primary can keep writing after a failover (split brain)${advice`. Add a \`fencing\` section, or use ${flag("--safeguards")}`}`;
+  return [{ code: "platform-does-not-fence", ...toTypedText(text) }];
 }
 
 function describeAssumptions({ decidedBy }: PartitionServingRules, usesOwnQuorum: boolean, failsOver: boolean): string {

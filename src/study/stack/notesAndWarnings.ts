@@ -6,6 +6,7 @@ import { sumBy, unique } from "../../kernel/collections.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import type { Estimate, ReportedAssumption, RunResult } from "../../results/runResult.js";
+import { isSplitBrainCode } from "../../results/safeguardWarningCodes.js";
 import type { StackResult } from "../../results/serviceStackResult.js";
 import { ENVIRONMENT_SERVICE_DESCRIPTION } from "../../results/serviceStackResult.js";
 import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
@@ -14,6 +15,7 @@ import { listDefaultsUsedByDesign } from "../design/usedDefaults.js";
 import { isEnvironmentService, listTargetsWithoutEnvironment } from "../forecast/stackForecast.js";
 import { listAmbiguousInputWarnings } from "../warnings/ambiguousInputWarnings.js";
 import { listScenarioSectionWarnings, OVERRIDDEN_SETTING_WARNING_CODE } from "../warnings/resultWarnings.js";
+import { warnOfSplitBrain } from "../warnings/safeguardWarnings.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
 import {
   findClusterInEnvironment,
@@ -230,10 +232,12 @@ export function listStackWarnings(
     groupByText(query, isolated, (result, member) =>
       result.warnings.flatMap((warning) => {
         if (warning.code === OVERRIDDEN_SETTING_WARNING_CODE && !isUnused) return [];
-        const partitioned = warning.code === "pair-partition-not-modelled" && findClusterInEnvironment(query, member);
-        return partitioned
-          ? listScenarioSectionWarnings(partitioned.scenario, result).filter(({ code }) => code === "two-nodes-alone")
-          : warning;
+        const partitioned = isSplitBrainCode(warning.code) && findClusterInEnvironment(query, member);
+        if (!partitioned) return warning;
+        const ofPair = listScenarioSectionWarnings(partitioned.scenario, result).filter(
+          ({ code }) => code === "two-nodes-alone",
+        );
+        return [...ofPair, ...warnOfSplitBrain(partitioned.scenario, ofPair)];
       }),
     ),
   );

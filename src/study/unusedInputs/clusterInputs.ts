@@ -136,6 +136,15 @@ function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign):
   };
 }
 
+/** Explains the fields about safeguards, if a design gets none. */
+const explainUnusedSafeguards = ({ state, needs }: Scenario): ReasonsForNoEffect => ({
+  safeguards: state === "stateless" && needs?.safeguards?.required && "the service is stateless",
+  "needs.safeguards.waive":
+    !needs?.safeguards?.required &&
+    needs?.safeguards?.waive?.every((name) => name !== "storage") &&
+    say`no safeguards are added${seeFlag("--safeguards")}`,
+});
+
 /** Explains the number of repair crews, if only one thing can be broken at a time. */
 function explainUnusedCrews({ spec }: Scenario): ReasonsForNoEffect {
   const hasParts = spec.classes.some(({ modes }) => modes.some(({ parts }) => parts.count > 1));
@@ -152,6 +161,7 @@ export function listUnusedClusterInputs(scenario: Scenario, design: ClusterDesig
     ...explainUnusedLoadFields(scenario, statedInputs),
     ...explainUnusedFailoverFields(scenario, design),
     ...explainUnusedCrews(scenario),
+    ...explainUnusedSafeguards(scenario),
     ...explainUnusedRestoreFields(scenario, statedInputs),
     ...explainUnusedRecoveryFields(scenario, design),
     ...explainUnusedQualifiers([objectives], (spec.batch ?? spec.stream) !== undefined),

@@ -36,6 +36,7 @@ import { warnOfUnsafeLoad } from "../workload/loadHeadroom.js";
 import { listWorkloadWarnings } from "../workload/workloadTrackers.js";
 import { listAmbiguousInputWarnings } from "./ambiguousInputWarnings.js";
 import { warnOfFailoverWithoutOutage } from "./failoverWithoutOutage.js";
+import { describeUsualSafeguards, warnOfSplitBrain } from "./safeguardWarnings.js";
 import { warnOfShortHeartbeat } from "./shortHeartbeat.js";
 import { suggestShorterTimeout } from "./suggestShorterTimeout.js";
 
@@ -70,13 +71,16 @@ export function listResultWarnings(
   metrics: ModelMetrics,
 ): ScenarioWarning[] {
   const unsafe = warnOfUnsafeLoad(scenario, design);
+  const ofSections = listScenarioSectionWarnings(scenario, metrics);
   return [
+    ...describeUsualSafeguards(scenario, design),
     // The warning of a collapse says more than that of too little capacity.
     ...listPreEvaluationWarnings(scenario, design).filter(({ code }) => code !== "overload" || unsafe.length === 0),
     // A plan buys the machines that its designs assume.
     ...(scenario.needs ? [] : warnOfAssumedHosts(scenario, 1)),
     ...warnOfStaleBackup(scenario, design, metrics),
-    ...listScenarioSectionWarnings(scenario, metrics),
+    ...ofSections,
+    ...warnOfSplitBrain(scenario, ofSections),
     ...unsafe,
     ...describeNetworkClients(scenario),
     ...warnOfSingleCopy(scenario),

@@ -17,6 +17,7 @@ import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platfor
 import { applyScenarioOverrides, getValueAtPath, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
+import { listToYaml } from "../../scenario/overrides/flagNotation.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { SET_PATH_PREFIX } from "../forms/defaultFields.js";
@@ -46,8 +47,9 @@ const NONE = "none";
 /** The option for having no `environment:` key, in which case the wider scopes assume a typical one. */
 const TYPICAL = "not set";
 const WITNESS = "majority with a witness";
+const WAIVE_FIELD = "needs.safeguards.waive";
 /** The fields that a stack sets once at its top level, not per service. */
-const STACK_LEVEL_FIELDS = ["seed", "downtimeCost", "environment", "scope"];
+const STACK_LEVEL_FIELDS = ["seed", "downtimeCost", "environment", "scope", "safeguards", WAIVE_FIELD];
 
 /** Returns the number of seconds of silence after which a node is declared dead. */
 export function getDetectionTimeout({ experiment }: Scenario): number {
@@ -118,6 +120,8 @@ export function buildDesignControls(
     choice("environment", "Environment", root.environment ?? TYPICAL, [TYPICAL, ...HOSTING_ENVIRONMENT_NAMES]),
     choice("quorum", "Quorum", quorum, [defaultQuorum, "majority", WITNESS]),
     choice("fencing", "Fencing", getFencing(spec), [NONE, "self-fencing", "on"]),
+    choice("safeguards", "Add the usual safeguards", scenario.hasUsualSafeguards ? "yes" : "no", ["no", "yes"]),
+    ...(scenario.hasUsualSafeguards ? [field(WAIVE_FIELD, "Safeguards to waive", "such as backup")] : []),
     { ...field("mtbf", "MTBF of a node", "such as 2y"), value: formatInline(getStatedMtbf(cluster)) },
     field("takeover", "Failover time"),
     field("restartTime", "Restart time"),
@@ -230,6 +234,11 @@ const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, valu
     if (value === "self-fencing") cluster.quorum = createSelfFencingQuorum(spec.nodes, cluster.quorum?.witness);
     else if (value === NONE && cluster.quorum?.stop) delete cluster.quorum.stop;
   },
+  safeguards(root, value) {
+    root.safeguards = value === "yes" || undefined;
+    if (!root.safeguards) remove(root, WAIVE_FIELD.split("."));
+  },
+  [WAIVE_FIELD]: (root, value) => setField(root, WAIVE_FIELD, value.trim() && listToYaml(value)),
   stalls(cluster, value) {
     const [, every] = value.split("every ");
     cluster.stalls = every && { lasts: { exponential: "3s" }, ...cluster.stalls, every };

@@ -3,6 +3,7 @@
 
 import { beforeAll, expect, it } from "vitest";
 import { skipVariedDefaults } from "../../cli/runCli.js";
+import { createPlanner } from "../answerPlan.js";
 import { type Answer, answerQuestion, answerSystem } from "../answerSystem.js";
 import { checkBillTotal } from "./billTotal.js";
 import { checkExportedPlan } from "./exportedPlan.js";
@@ -10,6 +11,7 @@ import { formatViolation } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
 import { checkCloseCall } from "./planScreen.js";
 import { checkTickedFigures } from "./tickedFigures.js";
+import { checkStatedChoice } from "./statedChoice.js";
 
 skipVariedDefaults();
 
@@ -88,4 +90,12 @@ it("a tier that has a ✓ beside a time over its own RTO is found", async () => 
   const tiers = disasterRecovery.tiers.map((tier) => ({ ...tier, recoveryTime: 1.01 * tier.rto }));
   const late = alter(answer, { disasterRecovery: { ...disasterRecovery, tiers } });
   expect(await check(checkTickedFigures, late)).not.toEqual([]);
+});
+
+it("a plan whose figures change with a value that it chose prints both commands", async () => {
+  const planner = createPlanner();
+  expect(await checkStatedChoice({ answers: [strict], planner })).toEqual([]);
+  const failureTable = strict.result.failureTable.map((row) => ({ ...row, recoveryTime: row.recoveryTime + 10 }));
+  const [violation] = await checkStatedChoice({ answers: [alter(strict, { failureTable })], planner });
+  expect(violation.commands).toEqual([strict.command, expect.stringContaining("--set")]);
 });

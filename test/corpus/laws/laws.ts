@@ -5,6 +5,7 @@ import type { Law } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
 import { checkCloseCall, checkRelaxations, checkSeed, checkSharedSearch, checkTicks } from "./planScreen.js";
 import { checkContainedDesigns, checkDeadServer, checkIdleStandbys, checkSiteLoss } from "./recovery.js";
+import { checkStatedChoice } from "./statedChoice.js";
 import { checkTickedFigures } from "./tickedFigures.js";
 
 /** The laws that every system of the corpus is held to, by what they say. */
@@ -12,6 +13,7 @@ export const LAWS: Readonly<Record<string, Law>> = {
   "a laxer target never costs more": checkLaxerTarget,
   "a total is the sum of its bill": checkBillTotal,
   "run confirms an exported plan": checkExportedPlan,
+  "stating a value that a plan chose changes nothing": checkStatedChoice,
   "a higher price of downtime never buys more downtime": checkDowntimePrice,
   "the shared search chooses what the command does": checkSharedSearch,
   "what a plan says to relax works": checkRelaxations,

@@ -50,7 +50,9 @@ export const builder = (yargs: Argv): Argv =>
   withChartFlags(
     withStartDateFlag(
       withPlanRequirementFlags(
-        withPurchaseFlags(withScenarioFlags(yargs, { judgesSiteLoss: false, without: ["sites", "storage"] })),
+        withPurchaseFlags(
+          withScenarioFlags(yargs, { judgesSiteLoss: false, without: ["sites", "storage", "safeguards", "waive"] }),
+        ),
         DEMAND_VARIATION_FLAG_NAMES,
       ),
     ),

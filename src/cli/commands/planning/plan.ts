@@ -70,7 +70,9 @@ export const builder = (yargs: Argv): Argv =>
   withChartFlags(
     withDetailsFlag(
       withStartDateFlag(
-        withRecoveryFlags(withPlanRequirementFlags(withScenarioFlags(yargs, { without: ["sites", "storage"] }))),
+        withRecoveryFlags(
+          withPlanRequirementFlags(withScenarioFlags(yargs, { without: ["sites", "storage", "safeguards", "waive"] })),
+        ),
       ),
     ),
     ["front", "levers", "services", "after", "map", "recovery", "useful", "checkpoints"],

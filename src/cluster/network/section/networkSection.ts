@@ -1,5 +1,4 @@
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
-import { advice, say, toTypedText } from "../../../input/format/messages/message.js";
 import { defineScenarioSection, type ScenarioWarning, type SectionValidationContext } from "../../scenarioSection.js";
 import type { NetworkElementFailureSpec, NetworkSpec } from "../networkSpec.js";
 import { buildNetworkSpec } from "./buildNetworkSpec.js";
@@ -27,14 +26,7 @@ export const networkSection = defineScenarioSection({
     ...validatePartitions(document, nodes),
     ...validateHeartbeatLoss(document, nodes),
   ],
-  /** Warns about a failover pair whose scenario does not say how it prevents split-brain. */
-  warnings({ nodes, network, quorum, fencing, partitionHandling }: SpecFields, { design, state, onPlatform }) {
-    if (partitionHandling) return [...partitionHandling.warnings];
-    const isFailoverPair = nodes === 2 && design.failsOver && state !== "stateless";
-    if (!isFailoverPair || network || quorum || fencing || onPlatform) return [];
-    const text = say`this 2-node cluster has no witness or fencing, so a network partition could cause split brain. These results exclude that risk${advice`. Add a \`network\` section to the scenario to model it`}`;
-    return [{ code: "pair-partition-not-modelled", ...toTypedText(text) }];
-  },
+  warnings: ({ partitionHandling }: SpecFields) => [...(partitionHandling?.warnings ?? [])],
   delays: ({ network }: SpecFields) =>
     network ? [...listElements(network).map(({ repair }) => repair), network.resync] : [],
   lifetimes: ({ network }: SpecFields) => (network ? listElements(network).map(({ life }) => life) : []),

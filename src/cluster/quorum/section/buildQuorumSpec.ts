@@ -25,7 +25,7 @@ export function buildQuorumSpec(
   const stops = policy !== "none" && whenLost === "stop";
   return {
     policy,
-    commits: false,
+    commits: raw.majorityWrites ?? false,
     whenLost,
     stop: buildDistribution(raw.stop ?? (stops ? defaults.law("quorum.stop") : "immediate")),
     votes,

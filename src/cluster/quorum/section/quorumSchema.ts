@@ -118,6 +118,12 @@ export const quorumSchema = z
       stop: distributionSchema
         .optional()
         .describe("Time from detecting the loss of quorum until the services are stopped. Default: {quorum.stop}."),
+      majorityWrites: z
+        .boolean()
+        .optional()
+        .describe(
+          "If true, a write commits only when a majority of the nodes has it, so a node that is cut off acknowledges none. Only for active-active without a platform or shared storage. Default: false.",
+        ),
       tieBreaker: nameSchema
         .optional()
         .describe(

@@ -1,3 +1,4 @@
+import { advice, flag, say, toTypedText } from "../../../input/format/messages/message.js";
 import { listEnclosingDomains } from "../../failureDomains/failureDomainSpec.js";
 import type { NetworkSpec } from "../../network/networkSpec.js";
 import { defineScenarioSection, type ScenarioWarning } from "../../scenarioSection.js";
@@ -25,9 +26,9 @@ export const quorumSection = defineScenarioSection({
     const needsMajority = design.majorityDecides || (policy !== "none" && !votequorum?.twoNode);
     const warnings: ScenarioWarning[] = [];
     if (network && spec.nodes === 2 && !quorum?.witness && !fencing && !needsMajority && !onPlatform) {
-      const text =
-        "this 2-node cluster has no witness or fencing, so a network partition causes split brain. Add quorum: with a witness, or add fencing:";
-      warnings.push({ code: "two-nodes-alone", text });
+      const remedy = context.state === "stateful" ? say`Use ${flag("--safeguards")}` : "Add quorum: with a witness";
+      const text = say`this 2-node cluster has no witness or fencing, so a network partition causes split brain${advice`. ${remedy}, or add fencing:`}`;
+      warnings.push({ code: "two-nodes-alone", ...toTypedText(text) });
     }
     if (network && votequorum?.lastManStanding && !fencing) {
       const text =

@@ -4,6 +4,7 @@ import {
   quoteValueForMessage,
   type ValidationFinding,
 } from "../../../input/diagnostics/inputProblem.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { checkPlaceExists } from "../../failureDomains/place.js";
 import { countZones, type RawFailureDomain } from "../../failureDomains/sitesSection.js";
 import type { RawNetwork } from "../../network/section/networkSchema.js";
@@ -17,6 +18,8 @@ export interface QuorumValidationInput {
   readonly network?: RawNetwork | undefined;
   readonly sites?: readonly RawFailureDomain[] | undefined;
   readonly architecture?: string | undefined;
+  readonly platform?: unknown;
+  readonly storage?: unknown;
 }
 
 /** Returns findings for an invalid `quorum:` section: unknown racks, and options that have no effect or conflict. */
@@ -24,7 +27,27 @@ export function validateQuorumSection(
   document: QuorumValidationInput,
   context: SectionValidationContext,
 ): ValidationFinding[] {
-  return [...checkReferences(document, context), ...checkPolicy(document, context)];
+  return [
+    ...checkReferences(document, context),
+    ...checkPolicy(document, context),
+    ...checkMajorityWrites(document, context),
+  ];
+}
+
+/** Writes can wait for a majority only if every node has a copy, and a side without a majority stops. */
+function checkMajorityWrites(
+  { quorum, platform, storage }: QuorumValidationInput,
+  { design }: SectionValidationContext,
+): ValidationFinding[] {
+  if (typeof quorum !== "object" || !quorum.majorityWrites) return [];
+  const { policy = "majority", noQuorumPolicy = "stop" } = quorum;
+  const [conflict] = flattenAndDropFalsy<string>(
+    !design.sharesLoad && "is only for active-active",
+    platform !== undefined && "has no effect on a platform, which has its own rules for writes",
+    storage !== undefined && "needs a copy of the data on each node, and no shared storage",
+    (policy !== "majority" || noQuorumPolicy !== "stop") && "needs policy: majority and noQuorumPolicy: stop",
+  );
+  return conflict ? [{ path: ["quorum", "majorityWrites"], message: `${conflict}; remove this key`, at: "key" }] : [];
 }
 
 function checkReferences(document: QuorumValidationInput, { nodes }: SectionValidationContext): ValidationFinding[] {

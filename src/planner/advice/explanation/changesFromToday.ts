@@ -74,7 +74,7 @@ const countStandbys = ({ nodes, design: { buys } }: PlanCandidate): number | und
   buys.servingNodes === undefined ? undefined : nodes - buys.servingNodes;
 
 /** Returns the mean time of the slowest repair, which is the one that the repair contract decides. */
-const findLongestMeanRepair = ({ scenario }: PlanCandidate): number =>
+export const findLongestMeanRepair = ({ scenario }: PlanCandidate): number =>
   Math.max(0, ...scenario.spec.classes.flatMap(({ modes }) => modes.map(({ repair }) => repair.mean)));
 
 function listDrawbacks(today: JudgedDesign, chosen: JudgedDesign): Drawback[] {

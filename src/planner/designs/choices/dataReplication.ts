@@ -5,7 +5,11 @@ import {
 } from "../../../cluster/architectureTraits.js";
 import { layOutFailureDomains } from "../../../cluster/failureDomains/separateSites.js";
 import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
-import type { RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
+import {
+  isAsyncReplication,
+  modePromotesStaleStandby,
+  type RawDataReplication,
+} from "../../../cluster/replication/replicationSchema.js";
 import { getLagPreset, selectReplicaKind } from "../../../cluster/siteRecovery/replicaKind.js";
 import { getPlatform } from "../../../platforms/registry.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
@@ -51,11 +55,12 @@ export function listDataReplicationChoices(
   // Within one failure domain the replica is close, however far away the other domains are.
   const link = placement.domainCount === 1 ? {} : { distance, line };
   const lacksSync = listNamedPlatforms(context).some((name) => getPlatform(name).acrossSites.replication === "async");
-  // The zones of a region are close enough for synchronous replication. Multi-site designs do not distinguish
+  // Within a site or a region, the nodes are close enough for synchronous replication. Multi-site designs do not distinguish
   // semi-sync from sync, since the other site takes over only when told to.
+  const isClose = placement.isSpread || !placement.spansFacilities;
   const isAllowed = (mode: string): boolean =>
-    placement.isSpread && !raw
-      ? mode === "sync" || (mode === "async" && lacksSync)
+    isClose
+      ? mode === "sync" || (mode === "async" && lacksSync) || (raw !== undefined && mode === generalizeMode(raw.mode))
       : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
   return REPLICATION_MODES.filter(isAllowed).map((mode) => {
     const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };
@@ -68,6 +73,10 @@ export function listDataReplicationChoices(
     };
   });
 }
+
+/** Returns the general mode that a product's mode belongs to. */
+const generalizeMode = (mode: RawDataReplication["mode"]): string =>
+  isAsyncReplication(mode) ? "async" : modePromotesStaleStandby(mode) ? "semi-sync" : "sync";
 
 /** A design with a standby site names no platform, so its scenario states the lag of the platforms in the constraints. */
 function findLagOfNamedPlatform(

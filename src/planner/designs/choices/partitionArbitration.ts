@@ -1,6 +1,7 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import { evenSplitPartSize } from "../../../kernel/collections.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import { addWitness } from "../../../scenario/safeguards/quorumAndFencingFields.js";
 import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
@@ -19,9 +20,8 @@ interface Rack {
 }
 
 /**
- * Lists the ways to arbitrate between two partitioned nodes, if the scenario models a network but specifies neither
- * quorum nor fencing. Nodes are spread over the available racks. Between two sites, either an operator or a witness at
- * a third site decides.
+ * Lists the ways to arbitrate between two partitioned nodes, if the scenario models a network.
+ * Nodes are spread over the available racks. Between two sites, either an operator or a witness at a third site decides.
  */
 export function listArbitrationChoices(
   context: ParsedPlanRequest,
@@ -39,17 +39,17 @@ export function listArbitrationChoices(
   if (nodes === 1) return [{ features: [], changes: alone }];
   if (document.network === undefined) return [NO_CHANGE_DESIGN_CHOICE];
   const network = spreadOverRacks(document.network as RawScenarioFields, nodes);
-  const isUnspecified = document.quorum === undefined && document.fencing === undefined;
-  if (!isUnspecified || nodes !== 2) return [{ features: [], changes: { network } }];
-  const kind = chooseWitnessKind(needs);
-  const witness = { policy: "majority", witness: { kind } };
+  const asStated = { features: [], changes: { network } };
+  if (nodes !== 2) return [asStated];
   const mustDecide = requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
+  const { quorum } = addWitness({ document, witnessKind: chooseWitnessKind(needs) });
+  const withWitness = quorum ? [{ features: [{ kind: "witness" as const }], changes: { network, quorum } }] : [];
+  // The safeguards complete what is stated. Without them, a witness is an option.
+  if ((document.quorum ?? document.fencing) !== undefined) return mustDecide ? [asStated] : [asStated, ...withWitness];
   const fencing = { network, fencing: {}, ...(mustDecide && { quorum: { policy: "votequorum", twoNode: true } }) };
   return [
-    ...(mustDecide ? [] : [{ features: [], changes: { network } }]),
-    ...(kind === undefined
-      ? []
-      : [{ features: [{ kind: "witness" as const }], changes: { network, quorum: witness } }]),
+    ...(mustDecide ? [] : [asStated]),
+    ...withWitness,
     ...(mustDecide && design.majorityDecides ? [] : [{ features: [{ kind: "fencing" as const }], changes: fencing }]),
   ];
 }

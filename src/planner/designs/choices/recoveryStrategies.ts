@@ -53,13 +53,18 @@ function listAllowedChoices(
       (max !== 1 || one === "restore") &&
       (!isStandby(one) || allowsDatabaseReplica(context)),
   );
+  const thirdSite = stated.thirdSite || true;
   const mayAutomate = automaticSiteFailover !== false && third !== false && stated.declare === undefined;
   return places
     .filter(([place]) => place === (stated.place ?? place))
     .flatMap(([place, label]) =>
       strategies.flatMap((strategy): RecoveryChoice[] => {
         const features: DesignFeature[] = [{ kind: "recovery", strategy, place: label }];
-        const declare = strategy === "restore" && stated.declare === "automatic" && { declare: undefined };
+        // An automatic failover and its witness come together, whichever of them is stated.
+        const isAutomatic = stated.declare === "automatic" && strategy !== "restore" && third !== false;
+        const declare = isAutomatic
+          ? { thirdSite }
+          : { thirdSite: undefined, ...(stated.declare === "automatic" && { declare: undefined }) };
         const lag = lagPreset && keepsReplica(strategy) && { lag: createPlanPresetReader(context).rawValue(lagPreset) };
         const recovery = { ...lag, ...stated, strategy, place, ...declare };
         const manual = { strategy, features, changes: { recovery } };
@@ -71,7 +76,7 @@ function listAllowedChoices(
             changes: { recovery: { ...recovery, replica } },
           }));
         if (!mayAutomate || !isStandby(strategy)) return [manual];
-        const changes = { recovery: { thirdSite: true, ...recovery, declare: "automatic" } };
+        const changes = { recovery: { ...recovery, declare: "automatic", thirdSite } };
         return [manual, { strategy, features: [...features, { kind: "thirdSiteWitness" }], changes }];
       }),
     );

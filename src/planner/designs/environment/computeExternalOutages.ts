@@ -15,7 +15,7 @@ import type { TeamOperationalPractices } from "../../../scenario/environment/typ
 import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../../scenario/environment/typicalOutages.js";
 import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDowntimeCost.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { explainHowSplitBrainOccurs } from "../../../scenario/safeguards/splitBrain.js";
+import { findSplitBrainRisk } from "../../../scenario/safeguards/splitBrain.js";
 import { listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
 import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import {
@@ -58,7 +58,7 @@ export function computeExternalOutageProfile(
   const stated = { ...changes, state: cluster.state };
   const unsafe = name &&
     environment.scope !== "cluster" &&
-    explainHowSplitBrainOccurs(cluster) && { ...changes, repairContract: undefined };
+    findSplitBrainRisk(cluster) && { ...changes, repairContract: undefined };
   // Which outages remain depends on the storage and on where the nodes are. Only a split brain's length depends on more.
   return cached([cluster.environment.otherOutages.map(({ origin }) => origin), domains, unsafe], () => {
     const splitBrains = unsafe ? estimateSplitBrainOutages(context, stated, name) : [];

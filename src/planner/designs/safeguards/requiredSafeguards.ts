@@ -12,7 +12,12 @@ import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScena
 export function findRequiredDataSafeguards(context: ParsedPlanRequest): DataSafeguardRequirements | undefined {
   const { required = context.document.environment !== "none", waive = [] } = context.needs.safeguards ?? {};
   const waived = DATA_SAFEGUARD_KINDS.filter((safeguard) => waive.includes(safeguard));
-  if (!required || context.base.state === "stateless" || waived.length === DATA_SAFEGUARD_KINDS.length)
+  if (
+    !required ||
+    context.addsNoSafeguards ||
+    context.base.state === "stateless" ||
+    waived.length === DATA_SAFEGUARD_KINDS.length
+  )
     return undefined;
   return { required, ...(waived.length > 0 && { waive: waived }) };
 }
@@ -24,6 +29,7 @@ export function addRequiredSafeguards(
   nodes: number,
   chosen: RawScenarioFields,
 ): ReturnType<typeof addSafeguards> {
+  if (context.addsNoSafeguards) return { changes: chosen, added: [] };
   const { base, needs, request } = context;
   const document = { ...context.document, ...chosen };
   const { changes, added } = addSafeguards(

@@ -4,7 +4,7 @@ import { type Estimate, exactEstimate } from "../../../kernel/statistics/estimat
 import { getPartitionServingRules } from "../../../platforms/partitionServingRules.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
-import { explainHowSplitBrainOccurs } from "../../../scenario/safeguards/splitBrain.js";
+import { EVERY_NODE_WRITES, findSplitBrainRisk } from "../../../scenario/safeguards/splitBrain.js";
 
 /** The suffix of every reason for rejecting an unsafe design. */
 const WAIVER_HINT = advice` (${flag("--waive", "fencing")} accepts that risk)`;
@@ -15,7 +15,10 @@ const WAIVER_HINT = advice` (${flag("--waive", "fencing")} accepts that risk)`;
  */
 export function explainSplitBrainRejection(scenario: Scenario): Message | undefined {
   if (!requiresDataSafeguard(scenario.needs?.safeguards, "fencing")) return undefined;
-  const why = explainHowSplitBrainOccurs(scenario) ?? explainTiedVotes(scenario);
+  // An application cannot be assumed to work with majority writes, unless its platform has them.
+  const why = scenario.spec.quorum?.commits
+    ? EVERY_NODE_WRITES
+    : (findSplitBrainRisk(scenario)?.why ?? explainTiedVotes(scenario));
   return why && say`${why}${WAIVER_HINT}`;
 }
 

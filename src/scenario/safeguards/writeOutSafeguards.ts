@@ -1,0 +1,47 @@
+// The key `safeguards`, which stands for the sections that a plan would add.
+
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { omitUndefined } from "../../kernel/collections.js";
+import { declinesWitness } from "../completeQuorum.js";
+import type { NormalizedScenarioData } from "../parseNormalizedDocument.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import type { Scenario } from "../resolvedScenarioTypes.js";
+import type { RawScenario } from "../schema.js";
+import type { RawStackService } from "../stack/stackSchema.js";
+import { extractServiceScenario } from "../stack/stackSpec.js";
+import { addSafeguards } from "./addSafeguards.js";
+import { chooseWitnessKind } from "./unprotectedDesign.js";
+
+/**
+ * Returns a document with the safeguards of its cluster, or of each cluster in its stack, and with the need that bills them.
+ * @param bare the scenario of that document without them.
+ */
+export function writeOutSafeguards(
+  { data, stated }: Pick<NormalizedScenarioData, "data" | "stated">,
+  bare: Scenario,
+  catalog: PresetCatalog,
+): RawScenarioFields {
+  const document = asMappingOrEmpty(data);
+  const required = omitUndefined({ required: true, waive: bare.needs?.safeguards?.waive });
+  const listChanges = (cluster: RawScenarioFields, base: Scenario, typed: unknown): RawScenarioFields => {
+    if (base.state === "stateless") return {};
+    const { design: architecture } = createArchitectureTraitsLookup(base.architecture);
+    const witnessKind = declinesWitness(typed) ? undefined : chooseWitnessKind(bare.needs);
+    const design = { architecture, nodes: base.spec.nodes, document: cluster, base, witnessKind, catalog };
+    return addSafeguards(design, required).changes;
+  };
+  const needs = { ...asMappingOrEmpty(document.needs), safeguards: required };
+  if (!bare.stack) return { ...document, ...listChanges(document, bare, stated?.after), needs };
+  const stack = asMappingOrEmpty(document.stack);
+  const typed = asMappingOrEmpty(asMappingOrEmpty(asMappingOrEmpty(stated?.after).stack).services);
+  const services = Object.entries(asMappingOrEmpty(stack.services)).map(([name, entry]) => {
+    const { own } = bare.stack!.members.find((member) => member.name === name)!;
+    if (own?.kind !== "cluster") return [name, entry];
+    // The extraction only moves keys around, so it works on a document as well as on a validated scenario.
+    const service = { ...asMappingOrEmpty(entry), nodes: own.scenario.spec.nodes } as RawStackService;
+    const cluster = extractServiceScenario(document as RawScenario, name, service);
+    return [name, { ...asMappingOrEmpty(entry), ...listChanges(cluster, own.scenario, typed[name]) }];
+  });
+  return { ...document, stack: { ...stack, services: Object.fromEntries(services) }, needs };
+}

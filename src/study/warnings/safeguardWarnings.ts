@@ -1,0 +1,51 @@
+import type { ClusterDesign } from "../../architectures/architecture.js";
+import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
+import { advice, flag, type Message, say, toTypedText } from "../../input/format/messages/message.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { unique } from "../../kernel/collections.js";
+import { SPLIT_BRAIN_CODES, USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findSplitBrainRisk, type SplitBrainRisk } from "../../scenario/safeguards/splitBrain.js";
+import { listNetworkCuts } from "../design/partitionClients.js";
+import { summarizeDataSafeguards } from "../design/summarizeSafeguards.js";
+
+/** These already say it, for a scenario with a network. */
+const MORE_SPECIFIC_CODES: readonly string[] = ["two-nodes-alone", "platform-does-not-fence"];
+
+/**
+ * Says that a stateful design can have split brain, and how to prevent that.
+ * @param others the design's other warnings.
+ * @param isCounted whether the figures include partitions.
+ */
+export function warnOfSplitBrain(
+  scenario: Scenario,
+  others: readonly ScenarioWarning[],
+  isCounted = listNetworkCuts(scenario.spec).length > 0,
+): ScenarioWarning[] {
+  const risk = findSplitBrainRisk(scenario);
+  if (!risk || others.some(({ code }) => MORE_SPECIFIC_CODES.includes(code))) return [];
+  const { spec, platform, architecture } = scenario;
+  const { failsOver } = createArchitectureTraitsLookup(architecture).design;
+  const isBarePair = spec.nodes === 2 && failsOver && !(spec.quorum ?? platform);
+  const uncounted = isCounted ? "" : " and not counted";
+  return [
+    {
+      code: isBarePair ? SPLIT_BRAIN_CODES.ofBarePair : SPLIT_BRAIN_CODES.ofOthers,
+      ...toTypedText(say`split brain is possible${uncounted}${suggestRemedy(scenario, risk)}`),
+    },
+  ];
+}
+
+function suggestRemedy({ hasUsualSafeguards, needs }: Scenario, { why, isPreventable }: SplitBrainRisk): Message {
+  if (isPreventable && needs?.safeguards?.waive?.includes("fencing")) return ", because fencing is waived";
+  if (isPreventable && !hasUsualSafeguards) return advice`. To prevent it, use ${flag("--safeguards")}`;
+  return say`: ${why}${advice`. ${flag("--safeguards")} cannot make this design safe`}`;
+}
+
+/** Names the safeguards that a design has because of the key `safeguards`, along with those that it states. */
+export function describeUsualSafeguards(scenario: Scenario, design: ClusterDesign): ScenarioWarning[] {
+  const { included } = scenario.hasUsualSafeguards ? summarizeDataSafeguards(scenario, design, []) : { included: [] };
+  const names = unique(included.map(({ text }) => text));
+  return names.length > 0 ? [{ code: USUAL_SAFEGUARDS_CODE, text: `includes ${joinWithAnd(names)}` }] : [];
+}

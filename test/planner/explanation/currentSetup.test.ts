@@ -1,0 +1,47 @@
+// @module-tag deep
+import { describe, expect, it } from "vitest";
+import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+
+skipVariedDefaults();
+
+const run = (command, files = {}) => runHasim(command.split(" "), files);
+const read = async (command, files = {}) => (await run(command, files)).stdout.replace(/\s+/g, " ");
+
+const PLAN = "plan --architectures active-passive";
+
+describe("the current setup meets the requirements only if run passes it as stated", () => {
+  it.each([
+    ["active-passive", "--rto 55s", false],
+    ["active-passive", "--rto 2m", true],
+    ["active-passive", "--rto 55s --failover-time 10s", true],
+    ["single", "--rto 2m", false],
+  ])("%s %s", async (architecture, flags, passes) => {
+    expect((await run(`run --arch ${architecture} ${flags}`)).code).toBe(passes ? 0 : 1);
+    const { currentSetup } = JSON.parse((await run(`${PLAN} --today ${architecture} ${flags} --json`)).stdout);
+    expect(currentSetup.verdict === "met").toBe(passes);
+  });
+});
+
+it("names what it assumes and what to add, and claims no saving from an assumed contract", async () => {
+  const text = await read(`${PLAN} --today active-passive/2 --rto 55s`);
+  expect(text).toContain("As stated, the current setup does not meet the requirements");
+  expect(text).toContain("Add a witness, self-fencing, a sync replica and a daily backup.");
+  expect(text).toMatch(/did not state: 4-hour hardware support/);
+  expect(text).toContain("next-business-day hardware support, which is slower than 4-hour");
+  expect(text).not.toMatch(/less than today|also meets/);
+});
+
+it("claims the saving if the contract and the safeguards are stated", async () => {
+  const text = await read(`${PLAN} x.yaml --today active-passive/2/4-hour --rto 55s`, { "x.yaml": "safeguards: true" });
+  expect(text).toContain("$1,600 less than today");
+  expect(text).toContain("also meets the requirements");
+  expect(text).not.toContain("did not state");
+});
+
+it("claims the part of a saving that holds with the cheapest contract", async () => {
+  const flags = `${PLAN} --rto 2m --today active-passive/4`;
+  const amountOf = (text) => Number(/\$([\d,]+) less than today/.exec(text)![1].replace(",", ""));
+  const [assumed, stated] = [await read(flags), await read(`${flags}/next-business-day`)];
+  expect(assumed).toMatch(/at least \$[\d,]+ less than today/);
+  expect(amountOf(assumed)).toBe(amountOf(stated));
+});
