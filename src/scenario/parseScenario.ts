@@ -60,6 +60,8 @@ export type ScenarioParseResult =
       readonly toProblem: (finding: ValidationFinding) => Problem;
       /** True if the scenario has `needs` and no design, so that only the planner can answer it. */
       readonly isForPlan: boolean;
+      /** `document` with the sections that its key `safeguards` stands for. */
+      readonly sections: unknown;
       /** Rebuilds the scenario with other presets without parsing the text again. */
       withPresets(catalog: PresetCatalog): ScenarioParseResult;
       /** Rebuilds the scenario with another stack, which must be valid. Only services that are new are built. */
@@ -185,6 +187,7 @@ function buildSections(
       scenario: { ...scenario, statedInputs, ...(warnings.length > 0 && { inputWarnings: warnings }) },
       toProblem,
       isForPlan,
+      sections,
       ...source,
       withPresets(presets) {
         const others = withOwn(presets);

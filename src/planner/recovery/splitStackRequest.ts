@@ -193,7 +193,7 @@ export function parseLocalRequest(
     });
     return mapServices({ ...select(document), needs }, (service) => omitIdleCompliance(select(service), service));
   };
-  const parsed = parseStackPlanRequest(omitSiteWideFlags(request), selectTargets);
+  const parsed = parseStackPlanRequest(omitSiteWideFlags(request), selectTargets, place);
   if ("problems" in parsed) return parsed;
   const { today } = parsed;
   const stateful = new Map(
@@ -208,13 +208,16 @@ export function parseLocalRequest(
     ...(measuredRate && { "needs.data.restoreRate": `${Math.round(measuredRate)}B/s` }),
   };
   const complete = (addsBackups: boolean) =>
-    parseStackPlanRequest(parsed.request, (document) =>
-      mapServices(selectTargets(document, listLocalClasses(today)), (service, name) => {
-        const isLost = stateful.get(name);
-        return isLost !== undefined
-          ? withSiteWideData(service, document.backup, flags, isLost && addsBackups)
-          : service;
-      }),
+    parseStackPlanRequest(
+      parsed.request,
+      (document) =>
+        mapServices(selectTargets(document, listLocalClasses(today)), (service, name) => {
+          const isLost = stateful.get(name);
+          return isLost !== undefined
+            ? withSiteWideData(service, document.backup, flags, isLost && addsBackups)
+            : service;
+        }),
+      place,
     );
   const completed = complete(true);
   const statesBackups = Object.keys(flags).some((key) => key.startsWith("needs.backup."));

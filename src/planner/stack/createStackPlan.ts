@@ -133,7 +133,10 @@ export function planStackChanges(
   const planned = evaluator.estimate(shown.changes)!;
   const document = variations.toDocument(shown.changes);
   // A variation keeps today's environment unless the scope counts it, but the wider scopes depend on the changes too.
-  const exported = addStackStandbys({ ...planned.query, scenario: parseExportedScenario(request, document) });
+  const exported = addStackStandbys(
+    { ...planned.query, scenario: parseExportedScenario(request, document) },
+    request.survived,
+  );
   const assessed = readStackEstimate({ ...planned.query, scenario: exported }, planned.estimate.diagram);
   // In the cluster scope, the user's own figures are taken as complete.
   const practices =

@@ -1,5 +1,6 @@
 import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { FACILITY_DOMAIN_KINDS } from "../../cluster/failureDomains/failureDomainSpec.js";
+import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import type { InvalidInputResult, Problem, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { omitUndefined, sumBy } from "../../kernel/collections.js";
@@ -32,6 +33,8 @@ export interface ParsedStackPlanRequest {
   readonly budget: number | undefined;
   /** True if the recovery from a lost site is planned too. */
   readonly hasRecovery?: boolean;
+  /** The place whose loss that recovery covers. */
+  readonly survived?: LostPlace | undefined;
   /** Today's stack without the backups that its recovery adds, if a service has no other copy. */
   readonly unprotected?: ServiceStackWithDesigns;
   /** Locates a finding in the source text. */
@@ -63,6 +66,7 @@ export const describesSeveralSites = (document: RawScenarioFields, { stack }: Se
 export function parseStackPlanRequest(
   request: PlanRequest,
   select: (document: RawScenarioFields) => RawScenarioFields = (document) => document,
+  survived?: LostPlace,
 ): ParsedStackPlanRequest | InvalidInputResult {
   const { text, fileName, catalog, overrides = {} } = request;
   const normalized = parseAndCompleteScenario(text, fileName, catalog, overrides);
@@ -76,7 +80,10 @@ export function parseStackPlanRequest(
     return { problems: [problemAt({ path: ["stack"], message, example: "stack: {services: {web: {…}}}" })] };
   }
   const asked = moveNeedsToTopLevel(written, request);
-  const document = { ...moveNeedsToTopLevel(asMappingOrEmpty(data), request), scope: resolveAdviceScope(asked) };
+  const document = {
+    ...moveNeedsToTopLevel(asMappingOrEmpty(stated.sections), request),
+    scope: resolveAdviceScope(asked),
+  };
   const parsed = parseScenario(JSON.stringify(document), fileName, catalog);
   // The file is valid as written, so only what has moved can be at fault.
   if ("problems" in parsed)
@@ -84,7 +91,7 @@ export function parseStackPlanRequest(
       problems: parsed.problems.map(({ path, message }) => problemAt({ path: ["needs", ...path.split(".")], message })),
     };
   const scenario: Scenario = { ...parsed.scenario, inputWarnings: stated.scenario.inputWarnings };
-  const today = buildStackClusterDesigns(scenario, scenario.stack!);
+  const today = buildStackClusterDesigns(scenario, scenario.stack!, survived);
   if ("validationErrors" in today) {
     const locate = ({ path, service, message, suggestion }: (typeof today.validationErrors)[number]): Problem =>
       problemAt({ path: ["stack", "services", service!, ...path.split(".")], message, suggestion });
@@ -95,7 +102,16 @@ export function parseStackPlanRequest(
     (needs.sites?.max ?? 1) > 1 && !describesSeveralSites(document, today) && hasTargetForSiteLoss(today);
   if (impliesLoss && !needs.survive)
     return parseStackPlanRequest({ ...request, overrides: { ...overrides, "needs.survive": "site" } }, select);
-  return { request, document, asked, today, needs, budget: needs.budget && needs.budget.perSecond * YEAR, problemAt };
+  return {
+    request,
+    document,
+    asked,
+    survived,
+    today,
+    needs,
+    budget: needs.budget && needs.budget.perSecond * YEAR,
+    problemAt,
+  };
 }
 
 /** Moves the targets and the price of downtime out of `needs:`. They override the top level, except where flags set it. */

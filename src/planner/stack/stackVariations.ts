@@ -43,11 +43,12 @@ export class StackVariations {
       survive,
       data,
     } = asMappingOrEmpty(needs);
+    const safeguards = document.safeguards ? asMappingOrEmpty(needs).safeguards : undefined;
     this.base = omitUndefined({
       ...document,
       dataLossCost,
       dataValue,
-      needs: (survive ?? data) && omitUndefined({ survive, data }),
+      needs: (survive ?? data ?? safeguards) && omitUndefined({ survive, data, safeguards }),
     });
     this.upgrades = (upgrades ?? []) as StackPatch[];
   }
@@ -58,7 +59,7 @@ export class StackVariations {
     const parsed = this.parseTopLevel(changes);
     if ("problems" in parsed) return null;
     const scenario = parsed.withStack(this.parseStack(this.apply(changes)));
-    const query = buildStackClusterDesigns(scenario, scenario.stack!);
+    const query = buildStackClusterDesigns(scenario, scenario.stack!, this.request.survived);
     return "validationErrors" in query ? null : query;
   }
 

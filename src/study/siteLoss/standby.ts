@@ -2,7 +2,7 @@ import { findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
 import { type FailureDomainKind, listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import type { SiteRecoverySpec } from "../../cluster/siteRecovery/recoverySpec.js";
-import { isPlacePrepared } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { isPlacePrepared, type LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { backupRecoveryPointAge } from "../../objectives/dataLoss/recoveryPointAge.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { findWidestLostPlace, planRecovery, type RecoveryPhases, type SiteLossSubject } from "./planRecovery.js";
@@ -17,7 +17,7 @@ export interface Standby extends Pick<SiteRecoverySpec, "automatic" | "failback"
 }
 
 /** Returns the place of recovery of a design; undefined if it has none that is prepared and can take over. */
-export function findStandby(subject: SiteLossSubject): Standby | undefined {
+export function findStandby(subject: SiteLossSubject, survived?: LostPlace): Standby | undefined {
   const { scenario } = subject;
   const { spec, siteLoss, architecture, state } = scenario;
   if (spec.recovery) {
@@ -35,11 +35,13 @@ export function findStandby(subject: SiteLossSubject): Standby | undefined {
     phases,
     automatic: isAutomatic,
     failback: siteLoss.recovery.failback,
-    separatedBy: staysInRegion(scenario) ? "zone" : "site",
+    separatedBy: staysInRegion(scenario, survived) ? "zone" : "site",
     meanDataLoss: typeof loses === "number" ? loses && backupRecoveryPointAge(source!).mean : loses.mean,
   };
 }
 
 /** Whether the place of recovery is another zone of the same cloud region, which shares its network. */
-export const staysInRegion = ({ prices, objectives }: Pick<Scenario, "prices" | "objectives">): boolean =>
-  prices.name === "cloud" && objectives.lostPlaces?.[0] === "zone";
+export const staysInRegion = (
+  { prices, objectives }: Pick<Scenario, "prices" | "objectives">,
+  survived = objectives.lostPlaces?.[0],
+): boolean => prices.name === "cloud" && survived === "zone";

@@ -1,4 +1,5 @@
 import type { DesignValidationError } from "../../architectures/architecture.js";
+import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { addEnvironmentOutagesToStack } from "../forecast/stackForecast.js";
 import { getServiceDesign, type ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
@@ -8,6 +9,7 @@ import { addStackStandbys } from "./stackStandbys.js";
 export function buildStackClusterDesigns(
   local: Scenario,
   given: ServiceStackSpec,
+  survived?: LostPlace,
 ): ServiceStackWithDesigns | { validationErrors: DesignValidationError[] } {
   const resolved = given.members.map(({ own }) => (own?.kind === "cluster" ? getServiceDesign(own.scenario) : null));
   const validationErrors = resolved.flatMap((entry, member) => {
@@ -17,7 +19,7 @@ export function buildStackClusterDesigns(
   });
   if (validationErrors.length > 0) return { validationErrors };
   const clusters = resolved.map((entry) => (entry && "design" in entry ? entry : null));
-  const scenario = addStackStandbys({ scenario: local, stack: given, clusters });
+  const scenario = addStackStandbys({ scenario: local, stack: given, clusters }, survived);
   const stack = addEnvironmentOutagesToStack(scenario, given);
   return { scenario, stack, clusters: stack.members.map((_, member) => clusters[member] ?? null) };
 }

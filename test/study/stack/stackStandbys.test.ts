@@ -83,3 +83,14 @@ test("a standby does not shorten the outage of a shared site for a service that 
   const [first] = getStackFailureDomains(query).get("a")!;
   expect(getServiceFailureDomainSpec(query, first).fails!.repair.mean).toBeCloseTo(48 * HOUR);
 });
+
+test("a standby in another zone shortens no outage of its region, in a plan as in a run", { tags: "deep" }, () => {
+  const db = { architecture: "single", recovery: { strategy: "pilot-light", place: "cloud" } };
+  const objectives = { availability: "99.99%", rto: "8h" };
+  const scenario = { prices: "cloud", scope: "infrastructure", objectives, stack: { services: { db } } };
+  const inZone = { ...scenario, needs: { survive: "zone" } };
+  const findVerdict = (targets) => targets.find(({ name }) => /availability/i.test(name)).verdict;
+  expect(findVerdict(stack(scenario).assessment.targets)).toBe("met");
+  expect(findVerdict(stack(inZone).assessment.targets)).toBe("missed");
+  expect(findVerdict(planStack(inZone).today.targets)).toBe("missed");
+});

@@ -145,7 +145,8 @@ interface RequestForPlacements {
 
 /**
  * Today's design keeps its data as it does today, unless it shares storage and is spread over separate facilities for
- * the first time. It then needs a replica, and what else the cluster planner would add.
+ * the first time. It then needs a replica, and what else the cluster planner would add. With the key `safeguards`, every
+ * size gets those.
  */
 function listResizingRequests(
   { architecture, document, today }: ServiceAlone,
@@ -165,6 +166,7 @@ function listResizingRequests(
   const replicated = canKeepPlatform
     ? redesigned
     : { ...redesigned, needs: { ...redesigned.needs, constraints: { ...constraints, platforms: undefined } } };
+  if (today.scenario.needs?.safeguards?.required) return [{ context: replicated, accepts: () => true }];
   return [
     { context: withoutData, accepts: (domains) => !needsReplica(domains) },
     ...(sharesStorage ? [{ context: replicated, accepts: needsReplica }] : []),

@@ -25,7 +25,7 @@ export interface ServiceAlone {
   readonly statedPrice: number | undefined;
   /** Its standalone scenario, including the stack's defaults. */
   readonly document: RawScenarioFields;
-  /** The request for it: the same load and the stack's targets, without constraints or safeguards. */
+  /** The request for it: the same load and the stack's targets, without constraints, and with only the safeguards that it has. */
   readonly context: ParsedPlanRequest;
   readonly architecture: Architecture;
   readonly today: PlanCandidate;
@@ -58,6 +58,7 @@ export function isolateService(
       data: stack.needs.data,
       dataLossCost: stack.needs.dataLossCost,
       immutableCopy: stack.needs.immutableCopy,
+      safeguards: parsed.needs.safeguards,
     }),
     services: cluster.design.model.services.count,
   };
