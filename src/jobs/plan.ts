@@ -6,7 +6,6 @@ import { chooseRecommendation, explainPlan, explainPlanBriefly } from "../planne
 import { judgeLocalChanges } from "../planner/recovery/planBothHalves.js";
 import { findPlaceToRecover, statesDisasterToSurvive } from "../planner/recovery/recoverySelection.js";
 import { isStackPlanRequest } from "../planner/request/planRequest.js";
-import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
 import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
 import { createPlanProblem } from "../planner/search/planProblem.js";
 import { createStackPlan } from "../planner/stack/createStackPlan.js";
@@ -16,6 +15,7 @@ import type { PlanSummary, SummarizedPlan } from "../results/planSummary.js";
 import type { RecoveryPlanResult } from "../results/recoveryPlanResultSchema.js";
 import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
+import type { RawScenarioFields } from "../scenario/rawScenarioFields.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import { judgeOtherReading, selectChosenQuotes } from "./otherReading/judgeOtherReading.js";

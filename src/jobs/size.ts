@@ -7,7 +7,6 @@ import { forTerminal, say, toTypedText } from "../input/format/messages/message.
 import { restoreMessages, storeMessages } from "../input/format/messages/storedMessages.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import type { PlanRequest } from "../planner/request/planRequest.js";
-import type { RawScenarioFields } from "../planner/request/rawScenarioFields.js";
 import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
 import type { CapacityPlanOptions } from "../planner/sizing/capacity/planCapacity.js";
 import { planCapacity } from "../planner/sizing/capacity/planCapacity.js";
@@ -20,6 +19,7 @@ import type { InventoryCapacityResult } from "../results/inventoryCapacityResult
 import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
 import { UNJUDGED_TARGET_CODE } from "../results/unusedInputWarnings.js";
 import type { UnjudgedTarget } from "../scenario/question/unjudgedTargets.js";
+import type { RawScenarioFields } from "../scenario/rawScenarioFields.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import { judgeOtherReading, selectChosenQuotes } from "./otherReading/judgeOtherReading.js";
 import { shareGpuHosts } from "./requests/gpuHosts.js";

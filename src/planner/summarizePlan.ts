@@ -3,6 +3,7 @@ import { storeMessages } from "../input/format/messages/storedMessages.js";
 import { unique } from "../kernel/collections.js";
 import { doubtFailureTable } from "../objectives/failures/failureTable.js";
 import type { PlanSummary, RecommendationSummary } from "../results/planSummary.js";
+import type { RawScenarioFields } from "../scenario/rawScenarioFields.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { listServerSteps } from "../study/design/serverRecoverySteps.js";
 import {
@@ -66,7 +67,6 @@ import { type CandidateAssessment, computeCandidateCost } from "./judgment/asses
 import { describeCloseCall } from "./judgment/closeCall.js";
 import { surelyMisses } from "./judgment/sureMisses.js";
 import { listDroppedPlanInputs } from "./request/droppedRequestValues.js";
-import type { RawScenarioFields } from "./request/rawScenarioFields.js";
 import type { CandidatesWithEvaluator } from "./search/candidateSet.js";
 import type { Choice } from "./search/choose.js";
 import { countOwnedServers } from "./search/currentDeployment.js";

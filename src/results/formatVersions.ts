@@ -76,6 +76,8 @@ const RESULT_1_6 = {
   version: "1.6",
   adds: `cost.staff, disasterRecovery.replica, downtimeByPhase.splitBrain, ${WITH_DECIDING_ROW.adds}`,
 };
+const WITH_ALLOWED_DOWNTIME = { since: "0.8.0", adds: "allowedDowntimePerYear" };
+const RESULT_1_7 = { ...WITH_ALLOWED_DOWNTIME, version: "1.7" };
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
   { ...WITH_ASSESSMENT, version: "1.1" },
@@ -125,7 +127,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     },
     { version: "1.7", since: "0.8.0", adds: "safeguards, quorum.majorityWrites" },
   ],
-  result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3, RESULT_1_4, RESULT_1_5, RESULT_1_6],
+  result: [INITIAL_VERSION, RESULT_1_1, RESULT_1_2, RESULT_1_3, RESULT_1_4, RESULT_1_5, RESULT_1_6, RESULT_1_7],
   stack: [
     INITIAL_VERSION,
     { version: "1.1", since: "0.2.0", adds: "longestInTenYears, history" },
@@ -134,6 +136,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     RESULT_1_4,
     RESULT_1_5,
     RESULT_1_6,
+    RESULT_1_7,
   ],
   compare: [
     INITIAL_VERSION,
@@ -143,6 +146,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...RESULT_1_4, adds: `${RESULT_1_4.adds}, and in purchases.recovery serverDataLoss and disasterRecovery` },
     { ...WITH_RECOMMENDED, version: "1.5" },
     RESULT_1_6,
+    RESULT_1_7,
   ],
   drill: [
     INITIAL_VERSION,
@@ -192,6 +196,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       since: "0.7.0",
       adds: "failureTable, obstacle.platformLimits, obstacle.ifStateless, recommendation.changesFromToday, recommendation.tunedTimeouts, disasterRecovery.steps, recommendation.serverSteps, recommendation.checkpoints, gpuJob.inputs, disasterRecovery.replica, staffCostPerYear and cheaperWithoutStaff in recommendation, and storage and network where the class of a target is named",
     },
+    {
+      ...WITH_ALLOWED_DOWNTIME,
+      version: "1.7",
+      adds: `${WITH_ALLOWED_DOWNTIME.adds}, currentSetup, the verdict of each option, notCovered.design.verdicts`,
+    },
   ],
   "stack-plan": [
     { ...INITIAL_VERSION, since: "0.3.0" },
@@ -211,6 +220,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.4",
       adds: "failureTable, changes.settings, the priority of each step of a runbook, and for an inventory purchase, hosts and total",
     },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.5" },
   ],
   "recovery-plan": [
     { ...INITIAL_VERSION, since: "0.5.0" },
@@ -224,6 +234,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.2",
       adds: "failureTable, purchase, hosts, total, staffCostPerYear, restoreRate.overLink, the priority of each step of a runbook, and replica, restoredCopy, newLogInterval and movesBackupOffSite in tiers",
     },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.3" },
   ],
   "stack-compare": [
     { ...INITIAL_VERSION, since: "0.3.0" },
@@ -231,8 +242,14 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...WITH_WARNING_FIELD, version: "1.2" },
     { ...WITH_RECOMMENDED, version: "1.3" },
     { ...WITH_DECIDING_ROW, version: "1.4" },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.5" },
   ],
-  "stack-sweep": [...SINCE_0_3_0, { ...WITH_APPROXIMATION, version: "1.3" }, { ...WITH_DECIDING_ROW, version: "1.4" }],
+  "stack-sweep": [
+    ...SINCE_0_3_0,
+    { ...WITH_APPROXIMATION, version: "1.3" },
+    { ...WITH_DECIDING_ROW, version: "1.4" },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.5" },
+  ],
   sweep: [
     INITIAL_VERSION,
     RESULT_1_1,
@@ -241,6 +258,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     RESULT_1_4,
     RESULT_1_5,
     RESULT_1_6,
+    RESULT_1_7,
   ],
   capacity: [
     INITIAL_VERSION,
@@ -249,6 +267,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...WITH_WARNINGS, version: "1.3", adds: `${WITH_WARNINGS.adds}, steps.minimumNodes, ${PURCHASE_KEYS_0_5_0}` },
     { ...WITH_BUDGET, version: "1.4", adds: `${WITH_BUDGET.adds}, messages, solver, nodesWithoutSpare` },
     { ...WITH_NEEDS, version: "1.5" },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.6", adds: `${WITH_ALLOWED_DOWNTIME.adds}, purchase.sizes.verdict` },
   ],
   "pool-capacity": [
     { ...INITIAL_VERSION, since: "0.3.0" },
@@ -260,6 +279,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...WITH_WARNING_FIELD, version: "1.2", adds: `${WITH_WARNING_FIELD.adds}, ${PURCHASE_KEYS_0_5_0}` },
     { ...WITH_BUDGET, version: "1.3" },
     { ...WITH_NEEDS, version: "1.4", adds: `${WITH_NEEDS.adds}, pools.recommendation.cheaperHosts` },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.5" },
   ],
   "inventory-capacity": [
     { ...INITIAL_VERSION, since: "0.4.0" },
@@ -274,6 +294,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.3",
       adds: `${WITH_NEEDS.adds}, failureTable, total, clusters.room, clusters.purchase, and designs, arrayBreakEven, isHostAssumed and leavesOut in purchase`,
     },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.4" },
   ],
   verify: [INITIAL_VERSION],
   check: [
@@ -286,6 +307,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       adds: "assessment, review.assessment, release, the settings, caveats and isConditional of a finding, review.leftOut.shortText, the kind of a file in review.repository, and in review.endToEnd downtimeRange, questions, unconfirmedSinglePoints, unreadSettings, hasOnlyStores, services.status, targets.questions, the basis of evidence, singlePointSites, down, unknown, targets.verdict, targets.reason, services.impactPerYear and services.ownDowntimePerYear, and in comparison downtimeRange, changedQuestions, assumptions, lostServices, settingsChanges and usesBaseSettings",
     },
     { version: "1.4", since: "0.5.0", adds: "assessment.targets.lostPlace" },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.5" },
   ],
   import: [
     { ...INITIAL_VERSION, since: "0.2.0" },

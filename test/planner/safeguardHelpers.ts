@@ -5,8 +5,8 @@ import { exportCandidateScenario } from "../../src/planner/designs/exportScenari
 import { type ExcludedDesign, generateCandidates } from "../../src/planner/designs/generateCandidates.js";
 import type { PlanCandidate } from "../../src/planner/designs/planCandidate.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
-import type { RawScenarioFields } from "../../src/planner/request/rawScenarioFields.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
+import type { RawScenarioFields } from "../../src/scenario/rawScenarioFields.js";
 import { listInfrastructureCosts } from "../../src/study/cost/annualCost.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 

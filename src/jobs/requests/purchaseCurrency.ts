@@ -1,12 +1,12 @@
 import type { Money } from "../../input/units/money.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import type { PlanRequest } from "../../planner/request/planRequest.js";
-import { asMappingOrEmpty } from "../../planner/request/rawScenarioFields.js";
 import type { PurchaseRequest } from "../../planner/sizing/purchase/purchaseRequest.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { convertDollars } from "../../scenario/prices/exchangeRate.js";
 import { findExchangeRate } from "../../scenario/prices/priceLists.js";
 import { pricesSchema } from "../../scenario/prices/pricesSchema.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 
 /** Returns the value of one dollar, if a request states it. The scenario's validation reports a malformed one. */
 export function readExchangeRate({

@@ -3,12 +3,12 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { catchInputProblems, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { createDesignProbe, listRequestValues } from "../../planner/request/droppedRequestValues.js";
-import type { RawScenarioFields } from "../../planner/request/rawScenarioFields.js";
 import { type RequestWithOverrides, resolveRequestKeys } from "../../planner/request/resolveRequestKeys.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import { joinOverridePath } from "../../scenario/commandLineOverrides.js";
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import { isWarnedOf, tryAlternatives } from "../../study/droppedValues/droppedValues.js";
 import { explainDroppedValues, isServerOutageTime } from "../../study/droppedValues/explainDroppedValues.js";

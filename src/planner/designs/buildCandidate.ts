@@ -5,6 +5,7 @@ import { FACILITY_DOMAIN_KINDS, listSitesWithNodes } from "../../cluster/failure
 import { countNodesForLoad, countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
 import { parseMoneyPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { sumCostOfClusters } from "../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
@@ -13,7 +14,6 @@ import { findStandby } from "../../study/siteLoss/standby.js";
 import { getHostPatching } from "../../study/stack/pools/hostMaintenance.js";
 import { findSpreadDomainKind, findWideDomainKind } from "../request/environment/assumedHostingEnvironment.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { identifyCandidate } from "./candidateNames.js";
 import type { DesignChoice, RepairContractChoice } from "./choices/designChoice.js";
 import { listKindsToSurvive } from "./choices/nodePlacement.js";

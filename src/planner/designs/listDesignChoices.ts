@@ -1,7 +1,7 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
-import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
 import { listDataReplicationChoices } from "./choices/dataReplication.js";
 import {
   crossProductOfDesignChoices,

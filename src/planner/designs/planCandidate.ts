@@ -2,10 +2,10 @@ import type { Architecture, ClusterDesign } from "../../architectures/architectu
 import type { PricedDesign } from "../../objectives/objectiveDefinition.js";
 import type { CandidateIdentity, PeakLoadMetrics } from "../../results/planResultSchema.js";
 import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { ExternalOutageProfile } from "../request/environment/externalOutageProfile.js";
 import type { OperatingPracticeName } from "../request/environment/operatingPractices.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 import type { DesignChoice } from "./choices/designChoice.js";
 import type { DesignFeature } from "./choices/designFeature.js";
 

@@ -16,13 +16,13 @@ import { assumptionSchema, reportDefaults } from "../../results/assumptionSchema
 import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { OmittedCost, RecoveryPlanResult } from "../../results/recoveryPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { listDefaultPrices } from "../../study/cost/defaultPrices.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import type { PlanRequest } from "../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { buildPricesIn } from "../sizing/purchase/poolScenario.js";
 import { listCurrencies } from "../sizing/purchase/purchaseDefaults.js";
 import { findBottleneck } from "./bottlenecks.js";

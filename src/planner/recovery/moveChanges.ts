@@ -3,11 +3,11 @@ import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.
 import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { listFailingHomes } from "../../study/siteLoss/addStandby.js";
 import { describeLinkLoad } from "../../study/siteLoss/recoveryLink.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { listPlacesHolding } from "../../study/stack/stackSiteLoss.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 import { listServiceEntries } from "../stack/evaluateChanges.js";
 import type { StackChange } from "../stack/stackChange.js";
 import type { ParsedStackPlanRequest } from "../stack/stackPlanRequest.js";

@@ -2,9 +2,9 @@
 
 import { LOST_PLACES, type LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import type { PlanRequest } from "../request/planRequest.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
-import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
 import { getServiceFields } from "../stack/applyStackPatches.js";
 import { describesSeveralSites } from "../stack/stackPlanRequest.js";
 import { parseLocalRequest } from "./splitStackRequest.js";

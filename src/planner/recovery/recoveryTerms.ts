@@ -22,13 +22,13 @@ import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocumen
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { withUsualStandby } from "../../scenario/prices/machinePrices.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { SiteLossSpec } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import { resolveSiteLoss, restateDailyChange } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { PlanRequest } from "../request/planRequest.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
-import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
 
 /** What a plan for a whole site shares with that for one server: the steps, the backups, the targets and the prices. */
 export interface RecoveryTerms {

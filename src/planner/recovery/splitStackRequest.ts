@@ -12,11 +12,11 @@ import { objectivesSchema } from "../../objectives/objectivesSchema.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { SHARED_LINK_KEYS } from "../../scenario/stack/stackSpec.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listPlacesHolding } from "../../study/stack/stackSiteLoss.js";
 import type { PlanRequest } from "../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { getServiceFields } from "../stack/applyStackPatches.js";
 import { type ParsedStackPlanRequest, parseStackPlanRequest } from "../stack/stackPlanRequest.js";
 

@@ -4,6 +4,7 @@ import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { lazily } from "../../kernel/memoize.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listStatedValues, type StatedValue } from "../../scenario/statedValues.js";
 import {
@@ -15,7 +16,6 @@ import {
 } from "../../study/droppedValues/droppedValues.js";
 import { explainDroppedValues, listObjectivesMissedBy } from "../../study/droppedValues/explainDroppedValues.js";
 import type { UnusedInput } from "../../study/unusedInputs/findUnusedInputs.js";
-import type { RawScenarioFields } from "./rawScenarioFields.js";
 import type { RequestWithOverrides } from "./resolveRequestKeys.js";
 
 /** Lists the values of a request to examine. Of a stack's services, these are the ones that flags set. */

@@ -1,7 +1,7 @@
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { GPUS_PER_SERVER, peekGpusPerServer } from "../../scenario/gpuJob/gpuServers.js";
 import { isGpuPool } from "../../scenario/impliedDesign.js";
-import type { RawScenarioFields } from "./rawScenarioFields.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 
 /**
  * Restates the GPUs of an inference pool as the kind of its servers, since a plan chooses their number. Any other document

@@ -1,6 +1,6 @@
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { inferPoolState } from "./gpuPool.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
 
 const asMappings = (value: unknown): readonly RawScenarioFields[] =>
   Array.isArray(value) ? value.map(asMappingOrEmpty) : [];

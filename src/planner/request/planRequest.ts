@@ -12,13 +12,13 @@ import { sharePricesWithAlternatives } from "../../scenario/prices/alternativeLi
 import { withCustomRepairContracts } from "../../scenario/prices/customRepairContracts.js";
 import { buildDemandGrowthCurve, type DemandGrowthCurve, findPeakDemand } from "../../scenario/prices/demandGrowth.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { createSectionValidator, type SectionValidator } from "../../scenario/sectionValidator.js";
 import { type AssumedInput, assumeHorizon } from "./assumedInputs.js";
 import type { PlanExternalOutageSources } from "./environment/externalOutageProfile.js";
 import { restateGpuPool } from "./gpuPool.js";
 import { inferOmittedScenarioFields } from "./inferScenarioFields.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
 import { resolveRequestKeys } from "./resolveRequestKeys.js";
 import { convertSpreadToSites } from "./spreadToSites.js";
 

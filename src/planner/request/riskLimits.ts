@@ -2,11 +2,11 @@ import { createArchitectureTraitsLookup } from "../../architectures/registry.js"
 import { isAsyncReplication, type RawDataReplication } from "../../cluster/replication/replicationSchema.js";
 import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import { resolveSiteLoss } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import { readRecoveryTime, sampleRecovery } from "../../study/siteLoss/sampleRecovery.js";
 import type { ParsedPlanRequest } from "./planRequest.js";
-import { asMappingOrEmpty } from "./rawScenarioFields.js";
 
 /** Whether a request asks for automatic failover between sites, or describes an async replica. */
 function admitsAsyncFailover({ needs, document }: ParsedPlanRequest): boolean {

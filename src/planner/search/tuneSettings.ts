@@ -1,6 +1,7 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { listSubsets, sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../designs/choices/designChoice.js";
 import { applyTuningToCandidate } from "../designs/deriveCandidate.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
@@ -21,7 +22,6 @@ import { isNoticedTooLate, missesByDataThreats } from "../judgment/sureMisses.js
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 import { withOnlyObjective } from "../request/planRequirements.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 import { clearlyMissesRto, clearlyMissesSiteRto } from "./screenByRto.js";
 
 /** Returns the context if the constraints allow settings to be tuned, and undefined otherwise. */

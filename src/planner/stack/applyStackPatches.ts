@@ -2,9 +2,9 @@ import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection
 import { isDistributionBlock } from "../../input/distributions/notationSchema.js";
 import { isObject, omitUndefined, unique } from "../../kernel/collections.js";
 import { replaceFailureModes } from "../../scenario/nodeShorthand.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { RawServiceDependency } from "../../scenario/stack/stackSchema.js";
 import { listDependencyNames } from "../../scenario/stack/stackSpec.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { expandServiceShorthand, listSiteNames, replaceDesign } from "./replaceDesign.js";
 import type { FieldsByName, StackPatch } from "./stackChange.js";
 

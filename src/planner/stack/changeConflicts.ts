@@ -1,6 +1,6 @@
 import { unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { getServiceFields, getSiteFields, isMergeableSection } from "./applyStackPatches.js";
 import { replaceDesign } from "./replaceDesign.js";
 import type { StackChange, StackPatch } from "./stackChange.js";

@@ -3,9 +3,9 @@ import { isObject, omitUndefined, unique } from "../../kernel/collections.js";
 import { listInnermostDomains } from "../../scenario/managed/defaultZones.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
 import { expandNodeShorthand } from "../../scenario/nodeShorthand.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { expandSparesShorthand } from "../../scenario/sparesShorthand.js";
 import { SERVICE_ROLE_KEYS } from "../../scenario/stack/stackSchema.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
 
 /** Expands the shorthand keys of a service, as the scenario parser does for those under `stack.services`. */
 export const expandServiceShorthand = (fields: RawScenarioFields): RawScenarioFields =>

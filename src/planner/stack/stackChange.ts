@@ -1,6 +1,6 @@
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import type { ChangedSetting } from "../../results/changesFromTodaySchema.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 
 /** Blocks of a scenario document by name, such as the services of a stack. */
 export type FieldsByName = Readonly<Record<string, RawScenarioFields>>;

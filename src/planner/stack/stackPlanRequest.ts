@@ -6,6 +6,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { omitUndefined, sumBy } from "../../kernel/collections.js";
 import { buildFromDocument, parseAndCompleteScenario, parseScenario } from "../../scenario/parseScenario.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize } from "../../study/cost/annualCost.js";
 import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
@@ -14,7 +15,6 @@ import { listStackCosts } from "../../study/stack/stackCost.js";
 import { hasTargetForSiteLoss } from "../../study/stack/stackSiteLoss.js";
 import { resolveAdviceScope } from "../request/environment/adviceScope.js";
 import type { PlanRequest } from "../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 
 /** A parsed request to plan a stack: what exists today, and what may be spent on changing it. */
 export interface ParsedStackPlanRequest {

@@ -1,10 +1,10 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { StackPurchase } from "../../results/stackPlanResultSchema.js";
+import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listStackCosts, sumInfrastructure } from "../../study/stack/stackCost.js";
-import type { RawScenarioFields } from "../request/rawScenarioFields.js";
-import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
 import { nameChange } from "./changeNames.js";
 import type { StackChange } from "./stackChange.js";
 import { isPaidByRecovery, type ParsedStackPlanRequest, sumLocalCost } from "./stackPlanRequest.js";

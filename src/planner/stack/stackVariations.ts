@@ -3,6 +3,7 @@ import { zodIssuesToFindings } from "../../input/diagnostics/zodIssues.js";
 import { groupBy, omitUndefined } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { parseScenario, type ScenarioParseResult } from "../../scenario/parseScenario.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import {
   type RawServiceStack,
   type RawStackService,
@@ -12,7 +13,6 @@ import {
 import { createScenarioVocabulary } from "../../scenario/vocabulary.js";
 import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../request/rawScenarioFields.js";
 import { applyStackPatches, changesDependencies, getServiceFields } from "./applyStackPatches.js";
 import { listEditedServices } from "./changeConflicts.js";
 import type { FieldsByName, StackChange, StackPatch } from "./stackChange.js";

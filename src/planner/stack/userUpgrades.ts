@@ -4,7 +4,7 @@ import { getProblemMessage, toProblemText } from "../../input/format/messages/pr
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
 import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
-import { asMappingOrEmpty } from "../request/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import type { StackChange, StackPatch } from "./stackChange.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 import type { StackVariations } from "./stackVariations.js";

@@ -44,7 +44,7 @@ function restoreCurrentSetup({ safeguards }: OfferedOptionSummary): Assumptions 
 
 function describeVerdict(today: OfferedOptionSummary, { verdict, why, assumedSafeguards }: Assumptions): string {
   if (today.verdict !== "met")
-    return `The current setup ${VERBS[today.verdict]} the requirements. ${toSentence(today.why[0] ?? "")}`;
+    return `The current setup ${VERBS[today.verdict ?? "undecided"]} the requirements. ${toSentence(today.why[0] ?? "")}`;
   const remedy = assumedSafeguards.length > 0 ? ` Add ${joinWithAnd(assumedSafeguards)}.` : "";
   if (verdict !== "met")
     return `As stated, the current setup ${VERBS[verdict]} the requirements${why[0] ? `: ${why[0]}` : ""}.${remedy}`;

@@ -1,7 +1,7 @@
 import { LOST_PLACES } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { camelCaseToWords, flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { asMappingOrEmpty } from "../../planner/request/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import { type Block, paragraph, strong } from "../format/document.js";
 import { formatTargetName } from "../format/labels.js";
 

@@ -5,10 +5,10 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability, formatPercent } from "../../input/units/fraction.js";
 import { unique } from "../../kernel/collections.js";
-import { asMappingOrEmpty } from "../../planner/request/rawScenarioFields.js";
 import { describeSwitch } from "../../planner/stack/changeNames.js";
 import type { ChangeSetResult, DetailedChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import { formatTargetLabel } from "../format/labels.js";
 import { describePracticesForProduction } from "../plan/practicesText.js";
 

@@ -10,8 +10,8 @@ import { checkExportedPlan } from "./exportedPlan.js";
 import { formatViolation } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
 import { checkCloseCall } from "./planScreen.js";
-import { checkTickedFigures } from "./tickedFigures.js";
 import { checkStatedChoice } from "./statedChoice.js";
+import { checkTickedFigures } from "./tickedFigures.js";
 
 skipVariedDefaults();
 

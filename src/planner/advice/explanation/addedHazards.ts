@@ -1,5 +1,5 @@
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 
 /** Says in a sentence that the targets cover the loss of a place, if the request only implies that. */
 export function listAddedHazards({ document, base }: ParsedPlanRequest): string[] {

@@ -1,12 +1,12 @@
 import { flagAside, say, toTypedText } from "../../../input/format/messages/message.js";
 import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
 import type { InfeasibilityReport } from "../../../results/planResultSchema.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import { describeCandidate } from "../../designs/candidateNames.js";
 import { listNamedPlatforms } from "../../designs/choices/platforms.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { extractPlanRequirements } from "../../request/planRequirements.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import { isTrainingJob } from "../../request/survivedPlace.js";
 import { createDesignSpace, findCheapestFeasible } from "../../search/choose.js";
 import { resolvePlanRequest } from "../../search/planProblem.js";

@@ -9,6 +9,7 @@ import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { CandidateSummary, PlanSummary } from "../../../results/planSummary.js";
 import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
 import type { PlanRequirementsSection } from "../../../scenario/prices/planRequirementsSchema.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import {
   explainUnusedFailoverFields,
   explainUnusedLoadFields,
@@ -26,7 +27,6 @@ import {
 import { repairsOnlyInWorkingHours } from "../../../study/workload/serviceHoursDowntime.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { listRequestInputs } from "../../request/requestInputs.js";
 
 type Comparison = NonNullable<PlanResult["comparison"]>;

@@ -12,8 +12,8 @@ import {
 } from "../../../cluster/replication/replicationSchema.js";
 import { getLagPreset, selectReplicaKind } from "../../../cluster/siteRecovery/replicaKind.js";
 import { getPlatform } from "../../../platforms/registry.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import { REPLICATION_MODES } from "./designFeature.js";

@@ -1,4 +1,4 @@
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { DesignFeature } from "./designFeature.js";
 
 /** One value of a design variable: its features, and the scenario fields that it changes (undefined removes one). */

@@ -1,8 +1,8 @@
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
 import { resolveJobCheckpointsForModel } from "../../../study/workload/checkpoints/lostWork.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { formatDurationForLabel } from "../settingLabels.js";
 import type { DesignChoice, DesignVariableDocRow } from "./designChoice.js";
 

@@ -1,10 +1,10 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import { evenSplitPartSize } from "../../../kernel/collections.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { addWitness } from "../../../scenario/safeguards/quorumAndFencingFields.js";
 import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 

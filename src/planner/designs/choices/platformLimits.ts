@@ -2,6 +2,7 @@ import { findArchitecture } from "../../../architectures/registry.js";
 import { isAsyncReplication, type RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
 import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { explainUnsharedDisk } from "../../../study/platform/designLimits.js";
 import { findPlatformLimit } from "../../../study/platform/platformAcrossSites.js";
@@ -11,7 +12,6 @@ import {
   findStatedDataMode,
 } from "../../../study/platform/platformDataModes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import { isArchitectureNamed } from "../designExclusionRules.js";
 import type { PlanCandidate } from "../planCandidate.js";
 import type { Refusal } from "../refusal.js";

@@ -3,8 +3,8 @@ import type { RemoteReplicaRules, ReplicaKind } from "../../../cluster/siteRecov
 import { getDataRules, replicatesAsynchronously } from "../../../platforms/clusterRules/dataModes.js";
 import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
 import { PLATFORM_NAMES } from "../../../scenario/prices/planRequirementsSchema.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 
 export const PLATFORM_CHOICE_DOC_ROW: DesignVariableDocRow = {

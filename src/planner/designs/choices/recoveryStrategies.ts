@@ -6,10 +6,10 @@ import { isStandby, keepsReplica } from "../../../cluster/siteRecovery/recoveryS
 import type { RemoteReplicaRules } from "../../../cluster/siteRecovery/replicaKind.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { getDataRules } from "../../../platforms/clusterRules/dataModes.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { countRecoveryNodes } from "../../../study/siteLoss/recoveryNodes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import type { DesignChoice, DesignVariableDocRow } from "./designChoice.js";
 import type { DesignFeature, PreparedPlace } from "./designFeature.js";

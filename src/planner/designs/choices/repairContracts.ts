@@ -3,9 +3,9 @@ import {
   getPriceListName,
   listRepairContractsForPriceList,
 } from "../../../scenario/prices/priceLists.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE, type RepairContractChoice } from "./designChoice.js";
 
 /** Leaves the repair times as the scenario gives them. */

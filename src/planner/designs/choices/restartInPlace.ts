@@ -1,8 +1,8 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import type { ClusterSpec, FailureModeSpec } from "../../../cluster/clusterSpec.js";
 import { resolveRepairInPlace } from "../../../cluster/node/statedTimes.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import type { DesignFeature } from "./designFeature.js";
 

@@ -3,8 +3,8 @@ import { listSeparateSites } from "../../../cluster/failureDomains/separateSites
 import { FIBER_SECONDS_PER_METER } from "../../../cluster/replication/replicationLink.js";
 import { distanceSchema } from "../../../input/document/quantityFieldSchemas.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 
 /** Returns the round trip over a distance in meters, in seconds, if there is a distance. */

@@ -14,6 +14,7 @@ import type { DowntimeScope, ScopedOutage } from "../../../scenario/environment/
 import type { TeamOperationalPractices } from "../../../scenario/environment/typicalOutages.js";
 import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../../scenario/environment/typicalOutages.js";
 import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDowntimeCost.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { findSplitBrainRisk } from "../../../scenario/safeguards/splitBrain.js";
 import { listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
@@ -34,7 +35,6 @@ import {
   type OperatingPracticeName,
 } from "../../request/environment/operatingPractices.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { estimateSplitBrainOutages } from "./splitBrainOutages.js";
 

@@ -2,10 +2,10 @@ import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js"
 import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
 import { omitUndefined } from "../../../kernel/collections.js";
 import { listClusterSites, placeNodesInEnvironment } from "../../../scenario/environment/failureDomainPlacement.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { RawScenario } from "../../../scenario/schema.js";
 import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { NodePlacement } from "../choices/nodePlacement.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 

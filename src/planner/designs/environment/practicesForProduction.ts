@@ -1,5 +1,6 @@
 import { YEAR } from "../../../input/units/timeConstants.js";
 import type { DowntimeReductionOption } from "../../../results/planEnvironmentSchemas.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import {
   combineOutageUnavailability,
@@ -13,7 +14,6 @@ import {
   OPERATING_PRACTICE_NAMES,
 } from "../../request/environment/operatingPractices.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { parseTeam, rebuildOutagesForTeam } from "./computeExternalOutages.js";
 

@@ -2,10 +2,10 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import { exponential } from "../../../kernel/distributions/exponential.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { simulateAddedCauses } from "../../../study/forecast/clusterForecast.js";
 import type { ExternalOutageProcess } from "../../request/environment/externalOutageCosts.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 
 export const PARTITION_CAUSE = "partition";
 

@@ -1,9 +1,9 @@
 import type { Architecture } from "../../../architectures/architecture.js";
 import { DATA_SAFEGUARD_KINDS, type DataSafeguardRequirements } from "../../../scenario/prices/dataSafeguardsSchema.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { addSafeguards } from "../../../scenario/safeguards/addSafeguards.js";
 import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 
 /**
  * Returns the safeguards that a plan requires, as its scenarios state them under `needs.safeguards`. Returns undefined

@@ -7,9 +7,9 @@ import { costBudgetObjective } from "../../../objectives/costBudget.js";
 import { describeDataThreat } from "../../../objectives/failures/disruptionRows.js";
 import { RECOVERY_OBJECTIVES } from "../../../objectives/failures/failureRow.js";
 import { missesAnyTarget } from "../../../objectives/failures/judgeFailures.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import type { PlanCandidate } from "../planCandidate.js";
 import {
   type BackupLossPrices,

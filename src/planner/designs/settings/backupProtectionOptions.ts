@@ -5,10 +5,10 @@ import { computeDataThreatOutcome, type DataThreatOutcome } from "../../../clust
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { DAY, YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { listBackupProtectionItems } from "../../../study/dataThreats/backupProtectionCost.js";
 import { computeCostWeightedOutage, priceDataThreat } from "../../../study/dataThreats/dataLossCost.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { DesignChoice } from "../choices/designChoice.js";
 
 /** The retentions that a plan considers, in seconds. */

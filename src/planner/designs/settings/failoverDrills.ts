@@ -1,7 +1,7 @@
 import { findArchitecture } from "../../../architectures/registry.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { sumBy } from "../../../kernel/collections.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type CandidateBeingTuned, type TunableSetting } from "./tunableSetting.js";
 

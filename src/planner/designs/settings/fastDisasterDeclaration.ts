@@ -3,7 +3,7 @@ import { isPlacePrepared } from "../../../cluster/siteRecovery/recoveryStrategy.
 import { buildDistribution } from "../../../input/distributions/buildFromNotation.js";
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import { withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type TunableSetting } from "./tunableSetting.js";
 

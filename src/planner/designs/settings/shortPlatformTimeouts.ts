@@ -1,5 +1,5 @@
 import { listPresetNames } from "../../../input/presets/catalog.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { TunableSetting } from "./tunableSetting.js";
 
 /** Shortens a platform's timeouts to the values that its vendor or its operators recommend. */

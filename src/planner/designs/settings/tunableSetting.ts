@@ -1,7 +1,7 @@
 import type { DowntimePhase } from "../../../cluster/nodeRolesAndEventKinds.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { DesignChoice } from "../choices/designChoice.js";
 import type { PlanCandidate } from "../planCandidate.js";
 

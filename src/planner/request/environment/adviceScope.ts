@@ -1,8 +1,9 @@
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { resolveScope } from "../../../scenario/environment/scope.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import { serviceDefinesCluster } from "../../../scenario/stack/stackSpec.js";
-import type { RawScenarioFields } from "../rawScenarioFields.js";
-import { asMappingOrEmpty, flattenToValuesByPath } from "../rawScenarioFields.js";
+import { flattenToValuesByPath } from "../flattenToValuesByPath.js";
 
 /** Matches the path of a failure rate. Heartbeats and health checks have an `every` too, but under `detection`. */
 const FAILURE_RATE =

@@ -7,8 +7,8 @@ import type { FailureDomainKind } from "../../../cluster/failureDomains/failureD
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
-import { asMappingOrEmpty } from "../rawScenarioFields.js";
 import { listPriceListNames } from "../survivedPlace.js";
 import { resolveAdviceScope } from "./adviceScope.js";
 import { createExternalOutageSources } from "./externalOutageProfile.js";

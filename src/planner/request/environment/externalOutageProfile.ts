@@ -1,7 +1,7 @@
 import type { DisruptionSpec } from "../../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
-import type { RawScenarioFields } from "../rawScenarioFields.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ExternalOutageProcess } from "./externalOutageCosts.js";
 import type { OperatingPracticeName } from "./operatingPractices.js";
 

@@ -1,6 +1,6 @@
 import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 
 /** The operating practices that a plan may recommend, in the order in which they are listed. */
 export const OPERATING_PRACTICE_NAMES = [

@@ -19,6 +19,7 @@ import type { RunResult } from "../../../results/runResult.js";
 import { changeScope } from "../../../scenario/environment/hostingEnvironment.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { isWithinScope } from "../../../scenario/environment/scope.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { assessSystem } from "../../../study/assessment/assessSystem.js";
 import { moveToScope } from "../../../study/assessment/judgeInScope.js";
@@ -32,7 +33,6 @@ import { computePeakLoadMetrics } from "../../designs/peakLoadLatency.js";
 import { computeLongOutageSurcharge } from "../../request/environment/externalOutageCosts.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { extractPlanRequirements, listStatedObjectives } from "../../request/planRequirements.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 
 /** One size of a design: its result in the cluster scope, and the number of copies bought. */
 export interface EvaluatedSize extends ScenarioWithDesign {

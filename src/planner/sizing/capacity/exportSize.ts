@@ -1,7 +1,7 @@
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { exportCandidateScenario } from "../../designs/exportScenario.js";
 import { demandToScenarioFields, type ParsedPlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { SizedDesign } from "./unavailabilityByNodeCount.js";
 
 /**

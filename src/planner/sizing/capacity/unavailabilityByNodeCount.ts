@@ -9,6 +9,7 @@ import { computeExactMetrics } from "../../../metrics/fromMarkovChain.js";
 import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
 import type { RunResult } from "../../../results/runResult.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { spreadOverFailureDomains } from "../../../scenario/spreadOverFailureDomains.js";
 import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
@@ -19,7 +20,6 @@ import { DEFAULT_RUN_OPTIONS, type ProgressCallback } from "../../../study/metho
 import { kOutOfNUnavailability, meanFractionOfServicesDown } from "../../designs/kOutOfN.js";
 import { getArchitectureDefaultServices } from "../../designs/servicesPerArchitecture.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { EvaluatedSize } from "./assessSize.js";
 import { boundUnavailability } from "./assessSize.js";
 

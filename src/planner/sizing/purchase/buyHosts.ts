@@ -10,10 +10,10 @@ import type { Distribution } from "../../../kernel/distributions/distribution.js
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
 import type { InventoryCapacityResult } from "../../../results/inventoryCapacityResultSchema.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
 import { getPoolCost } from "../../../study/stack/stackCost.js";
 import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { listLargerHosts } from "./assumeHost.js";
 import { priceHosts } from "./buildPurchase.js";
 import { chooseDesign } from "./chooseDesign.js";

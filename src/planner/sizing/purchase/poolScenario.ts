@@ -4,7 +4,7 @@ import { HOUR } from "../../../input/units/timeConstants.js";
 import { groupBy, range, sumBy } from "../../../kernel/collections.js";
 import { buildVoteSettings } from "../../../platforms/clusterRules/clusterSize.js";
 import { formatExampleExchangeRate } from "../../../scenario/prices/pricesSchema.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { HostFleet } from "./hostFleet.js";
 
 /** Where the hosts of an inventory run, and the currency of their prices. */

@@ -1,4 +1,5 @@
 import { groupBy, minBy, sumBy } from "../../../kernel/collections.js";
+import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { DesignChoice } from "../../designs/choices/designChoice.js";
 import {
   getBackupLossPrices,
@@ -11,7 +12,6 @@ import {
   findCheapestBackupProtection,
 } from "../../designs/settings/backupProtectionOptions.js";
 import { extractPlanRequirements } from "../../request/planRequirements.js";
-import { asMappingOrEmpty } from "../../request/rawScenarioFields.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 
 /**

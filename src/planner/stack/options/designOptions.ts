@@ -1,10 +1,10 @@
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { groupBy, minBy, omitUndefined } from "../../../kernel/collections.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { type DesignFeature, REPLICATION_MODES } from "../../designs/choices/designFeature.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { describeFeature, subtractFeatures } from "../../designs/settingLabels.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { describeDesign, isNewDesign, listNamedFeatures } from "./changeLabels.js";
 import { type DesignCandidate, listDesignCandidates } from "./designCandidates.js";
 import type { ServiceAlone } from "./serviceAlone.js";

@@ -1,7 +1,7 @@
 import { getOrCompute } from "../../../kernel/memoize.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { StackServiceSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { getServiceFields } from "../applyStackPatches.js";
 import type { StackChange } from "../stackChange.js";
 import type { ParsedStackPlanRequest } from "../stackPlanRequest.js";

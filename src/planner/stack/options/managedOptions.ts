@@ -1,5 +1,5 @@
 import { listManagedAlternatives, MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ServiceOption } from "./serviceOption.js";
 
 /**

@@ -1,12 +1,12 @@
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { range, unique } from "../../../kernel/collections.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import { MAX_POOL_HOSTS, POOL_HOST_KEYS } from "../../../scenario/stack/poolSchema.js";
 import { countMinimumHosts } from "../../../scenario/stack/resolvePools.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
 import { getHostPatching } from "../../../study/stack/pools/hostMaintenance.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { evaluatePoolSize } from "../evaluatePoolSize.js";
 import { countSafeHosts, holdsClusters } from "../poolFloors.js";
 import type { StackChange } from "../stackChange.js";

@@ -1,7 +1,7 @@
 import { isClusterModel } from "../../../cluster/clusterModel.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { buildCandidate } from "../../designs/buildCandidate.js";
 import { isRefusal } from "../../designs/refusal.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { describeAddition } from "./changeLabels.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 import { type ServiceOption, toEntryPatch } from "./serviceOption.js";

@@ -2,6 +2,7 @@ import type { Architecture } from "../../../architectures/architecture.js";
 import { findArchitecture } from "../../../architectures/registry.js";
 import { isClusterModel } from "../../../cluster/clusterModel.js";
 import { omitUndefined } from "../../../kernel/collections.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario, StackServiceSpec } from "../../../scenario/resolvedScenarioTypes.js";
 import type { RawScenario } from "../../../scenario/schema.js";
 import type { RawStackService } from "../../../scenario/stack/stackSchema.js";
@@ -13,7 +14,6 @@ import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { isRefusal } from "../../designs/refusal.js";
 import { allNodesServeOneService } from "../../designs/servicesPerArchitecture.js";
 import { type ParsedPlanRequest, parsePlanRequest } from "../../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
 import type { ParsedStackPlanRequest } from "../stackPlanRequest.js";
 
 /** A cluster of a stack, presented to the cluster planner as a request of its own. */

@@ -1,6 +1,6 @@
 import { unique } from "../../../kernel/collections.js";
+import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { slugifyPhrase } from "../../designs/candidateNames.js";
-import type { RawScenarioFields } from "../../request/rawScenarioFields.js";
 import { isMergeableSection } from "../applyStackPatches.js";
 import type { StackChange } from "../stackChange.js";
 import type { ServiceAlone } from "./serviceAlone.js";

@@ -4,7 +4,7 @@ import {
   flattenFailureDomains,
   type RawFailureDomain,
 } from "../../../cluster/failureDomains/sitesSection.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../request/rawScenarioFields.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 
 /** Lists the innermost failure domains that hold nodes in a scenario, or in a candidate's changes to one. */

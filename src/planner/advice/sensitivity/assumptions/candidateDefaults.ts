@@ -1,6 +1,7 @@
 import { findArchitecture } from "../../../../architectures/registry.js";
 import type { AssumedDefault } from "../../../../input/presets/assumedDefault.js";
 import { overridePreset } from "../../../../input/presets/catalog.js";
+import { asMappingOrEmpty, type RawScenarioFields } from "../../../../scenario/rawScenarioFields.js";
 import { listDefaultsUsedByDesign } from "../../../../study/design/usedDefaults.js";
 import { buildCandidate } from "../../../designs/buildCandidate.js";
 import { estimateSiteDistance } from "../../../designs/choices/siteDistance.js";
@@ -9,7 +10,6 @@ import { isRefusal } from "../../../designs/refusal.js";
 import { createPlanPresetReader } from "../../../designs/settings/planPresetReader.js";
 import { createExternalOutageSources } from "../../../request/environment/externalOutageProfile.js";
 import type { ParsedPlanRequest } from "../../../request/planRequest.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../request/rawScenarioFields.js";
 
 /** A preset that a plan writes into a candidate's scenario, where it then looks like a value that the user gave. */
 interface IntroducedDefault {
