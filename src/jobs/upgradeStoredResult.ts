@@ -1,7 +1,9 @@
 import { YEAR } from "../input/units/timeConstants.js";
 import { isObject, sumBy } from "../kernel/collections.js";
+import { judgeHeadroom } from "../planner/sizing/capacity/judgeHeadroom.js";
 import type { Assessment } from "../results/assessmentSchema.js";
 import { sumAnnualCost, toTargetVerdict } from "../results/assessmentSchema.js";
+import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
 import type { PlanResult } from "../results/planResultSchema.js";
 import type { RunResult } from "../results/runResult.js";
@@ -19,7 +21,7 @@ type Stored<Result> = Omit<Result, "assessment"> & { readonly assessment?: Asses
  * are upgraded result by result. Anything else is returned as it is.
  */
 export function upgradeStoredResult<Result>(stored: Result): Result {
-  const result = restoreOptionVerdicts(restoreApproximation(stored));
+  const result = restoreHeadroom(restoreOptionVerdicts(restoreApproximation(stored)));
   if (!isObject(result) || "assessment" in result) return result;
   if ("results" in result && Array.isArray(result.results)) {
     const upgraded = { ...result, results: result.results.map(upgradeStoredResult) };
@@ -43,6 +45,10 @@ export function upgradeStoredResult<Result>(stored: Result): Result {
     ? { ...result, assessment: restoreAssessment(result as unknown as Stored<RunResult | StackResult>) }
     : result;
 }
+
+/** Before 0.8.0, the sizes for a load did not say which of them lack headroom. */
+const restoreHeadroom = <Result>(result: Result): Result =>
+  isObject(result) && "spread" in result ? (judgeHeadroom(result as unknown as CapacityPlanResult) as Result) : result;
 
 /** Before 0.6.0, only the notes of a cluster's result said which distributions were approximated, in these words. */
 function restoreApproximation<Result>(result: Result): Result {

@@ -19,3 +19,7 @@ export const budgetField = budgetSchema
 
 /** The verdict on the budget of a purchase. */
 export interface BudgetVerdict extends InferReadonlySchemaType<typeof budgetSchema> {}
+
+/** Whether an annual cost exceeds a budget, if there is one. A recovery's verdict and its sentences follow this one rule. */
+export const exceedsBudget = (costPerYear: number, budget: number | null | undefined): boolean =>
+  costPerYear > (budget ?? costPerYear);

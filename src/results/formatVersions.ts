@@ -267,7 +267,11 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...WITH_WARNINGS, version: "1.3", adds: `${WITH_WARNINGS.adds}, steps.minimumNodes, ${PURCHASE_KEYS_0_5_0}` },
     { ...WITH_BUDGET, version: "1.4", adds: `${WITH_BUDGET.adds}, messages, solver, nodesWithoutSpare` },
     { ...WITH_NEEDS, version: "1.5" },
-    { ...WITH_ALLOWED_DOWNTIME, version: "1.6", adds: `${WITH_ALLOWED_DOWNTIME.adds}, purchase.sizes.verdict` },
+    {
+      ...WITH_ALLOWED_DOWNTIME,
+      version: "1.6",
+      adds: `${WITH_ALLOWED_DOWNTIME.adds}, purchase.sizes.verdict, purchase.sizes.lacksHeadroom`,
+    },
   ],
   "pool-capacity": [
     { ...INITIAL_VERSION, since: "0.3.0" },

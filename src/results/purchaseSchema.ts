@@ -49,6 +49,10 @@ const size = z.object({
   meetsTarget: z.boolean().nullable().describe("Null without a target, or if a doubt about a table leaves it open."),
   verdict: verdictSchema.exactOptional().describe("On the availability target, for the nodes of a load."),
   allowedDowntimePerYear: allowedDowntimeField,
+  lacksHeadroom: z
+    .boolean()
+    .exactOptional()
+    .describe("For nodes that share a load: whether the others are too busy after a loss."),
   paysAbovePerMinute: numberSchema
     .nullable()
     .describe(

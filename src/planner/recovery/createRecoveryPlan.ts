@@ -13,6 +13,7 @@ import { omitUndefined, unique } from "../../kernel/collections.js";
 import type { FailureTableRow } from "../../objectives/failures/failureTable.js";
 import { identifyLostPlace } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import { assumptionSchema, reportDefaults } from "../../results/assumptionSchemas.js";
+import { exceedsBudget } from "../../results/budgetSchema.js";
 import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { OmittedCost, RecoveryPlanResult } from "../../results/recoveryPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
@@ -158,7 +159,12 @@ function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
       place,
       systemKind: site.systemKind,
       share: getRecoveryShare(scenario),
-      verdict: verdicts.includes("missed") || cost > decision.budget ? "missed" : isUnchecked ? "inconclusive" : "met",
+      verdict:
+        verdicts.includes("missed") || exceedsBudget(cost, decision.budget)
+          ? "missed"
+          : isUnchecked
+            ? "inconclusive"
+            : "met",
       ...described,
       // A stretched tier has no data to move, but still has its size.
       tiers: described.tiers.map((tier) =>

@@ -3,6 +3,7 @@ import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js
 import { keepDistinct } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
+import { exceedsBudget } from "../../results/budgetSchema.js";
 import type { PlanWithRecovery } from "../../results/convertPlanFormats.js";
 import type { RecoveryPlanResult } from "../../results/recoveryPlanResultSchema.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
@@ -65,7 +66,7 @@ export function planBothHalves(
   const { disasterRecovery } = recovery;
   const verdicts = [disasterRecovery.verdict, judgeLocalChanges(plan)];
   const costPerYear = costed.cost + disasterRecovery.costPerYear;
-  const isMissed = verdicts.includes("missed") || costPerYear > (plan.budget ?? costPerYear);
+  const isMissed = verdicts.includes("missed") || exceedsBudget(costPerYear, plan.budget);
   const isInconclusive = verdicts.includes("inconclusive") || listUncheckedRequirements({ warnings }).length > 0;
   return {
     ...local,

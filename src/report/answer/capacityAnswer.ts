@@ -56,7 +56,7 @@ const contrastWithPlan = ({ nodesWithoutSpare: nodes }: CapacityPlanResult): str
 
 function buildQuotesOrSizes(result: CapacityPlanResult, purchase: PurchasePlan): Section {
   if (purchase.quotes.length > 1) return buildBestQuotesTable(purchase);
-  const { formatBusy, judge } = createSizeCells(result, purchase);
+  const { formatBusy, judge } = createSizeCells(result);
   return buildNearbySizesTable(
     purchase,
     "Nodes",

@@ -3,6 +3,7 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatJudgedDuration } from "../../input/units/duration.js";
 import { maxBy, sumBy } from "../../kernel/collections.js";
+import { exceedsBudget } from "../../results/budgetSchema.js";
 import { type PlanWithRecovery, selectHosts, toStackPlan } from "../../results/convertPlanFormats.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
@@ -59,7 +60,7 @@ const findRoom = ({ tiers }: SiteRecovery): number =>
 function listRecoveryCaveats(plan: SiteRecovery): Caveat[] {
   const [first] = plan.toMeasure ?? [];
   const costliest = first && maxBy(plan.toMeasure!, ({ costPerYear }) => costPerYear);
-  const isOverBudget = plan.costPerYear > (plan.budget ?? plan.costPerYear);
+  const isOverBudget = exceedsBudget(plan.costPerYear, plan.budget);
   const [firstCopy, isLong] = [describeFirstCopy(plan), plan.link.faster !== undefined];
   return flattenAndDropFalsy<Caveat>(
     optional(isOverBudget && listSavings(plan), describeOptionalCost(plan), describeOmittedCosts(plan)),

@@ -68,7 +68,7 @@ export const countNodes = ({ purchase, steps }: Pick<CapacityPlanResult, "purcha
   purchase?.hosts ?? steps[0]!.nodes;
 
 /** Tolerance for a demand that exactly fills its nodes. */
-export const ROUNDING = 1 + 1e-9;
+const ROUNDING = 1 + 1e-9;
 
 export const formatNodes = (count: number): string => `${formatInteger(count)} ${count === 1 ? "node" : "nodes"}`;
 

@@ -65,7 +65,7 @@ export function buildSpareCountSection(result: CapacityPlanResult): Section {
   const { purchase, spread, zoneLoss } = result;
   if (!purchase || purchase.sizes.length < 2) return [];
   const { sizes, hosts, minimumHosts } = purchase;
-  const { formatBusy, judge } = createSizeCells(result, purchase);
+  const { formatBusy, judge } = createSizeCells(result);
   const columns: (Column<PurchaseSize> | false)[] = [
     ["Size", ({ spares }) => `N+${spares}`],
     ["Nodes", (size) => formatInteger(size.hosts)],

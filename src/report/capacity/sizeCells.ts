@@ -1,9 +1,9 @@
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { findUtilizationAfterLoss } from "../../planner/sizing/capacity/judgeHeadroom.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
-import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
+import type { PurchaseSize } from "../../results/purchaseSchema.js";
 import { type Inline, type Span, verdictMark } from "../format/document.js";
 import { markVerdict } from "../format/verdictBlocks.js";
-import { ROUNDING } from "./capacityConclusion.js";
 import { formatUtilization } from "./purchaseText.js";
 
 /** The cells that say why a size for a load is enough or not. Every table of sizes takes them from here. */
@@ -15,24 +15,16 @@ interface SizeCells {
 }
 
 /** Creates the cells for the sizes of a purchase. A size passes only if it has both the headroom and the availability. */
-export function createSizeCells(
-  { spread, steps, capacityPerNode, zoneLoss, headroom }: CapacityPlanResult,
-  purchase: PurchasePlan,
-): SizeCells {
-  const fullNodes = steps[0]!.demand / capacityPerNode!;
-  const countLeft = ({ hosts }: PurchaseSize): number => hosts - (zoneLoss ? Math.ceil(hosts / zoneLoss.zones) : 1);
-  const isTooBusy = (size: PurchaseSize): boolean =>
-    spread === "shared" &&
-    size.hosts < purchase.hosts &&
-    fullNodes / countLeft(size) > (headroom?.maxUtilization ?? 1) * ROUNDING;
+export function createSizeCells(result: CapacityPlanResult): SizeCells {
   return {
-    formatBusy: (size) =>
-      countLeft(size) <= 0
-        ? "–"
-        : [...(isTooBusy(size) ? [verdictMark(false), " "] : []), formatUtilization(fullNodes / countLeft(size))],
+    formatBusy(size) {
+      const utilization = findUtilizationAfterLoss(result, size);
+      if (!Number.isFinite(utilization)) return "–";
+      return [...(size.lacksHeadroom ? [verdictMark(false), " "] : []), formatUtilization(utilization)];
+    },
     judge(size) {
       const isDownTooLong = size.meetsTarget === false && size.verdict !== "undecided";
-      const reasons = flattenAndDropFalsy(isTooBusy(size) && "headroom", isDownTooLong && "downtime");
+      const reasons = flattenAndDropFalsy(size.lacksHeadroom && "headroom", isDownTooLong && "downtime");
       if (reasons.length > 0) return { mark: verdictMark(false), reasons };
       return size.meetsTarget === false
         ? { mark: markVerdict("undecided"), reasons: ["downtime uncertain"] }

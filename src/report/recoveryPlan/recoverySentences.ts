@@ -6,6 +6,7 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd, listSome } from 
 import { formatDuration, formatJudgedDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { groupBy, maxBy, unique } from "../../kernel/collections.js";
+import { exceedsBudget } from "../../results/budgetSchema.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { formatGibibytes } from "../capacity/inventoryText.js";
 import { capitalize } from "../format/labels.js";
@@ -176,9 +177,8 @@ export function listObstacles(plan: SiteRecovery): Message[] {
     describeRunningTwice(plan),
     listRansomwareObstacles(plan),
     describeFixes("ransomware"),
-    budget !== null &&
-      costPerYear > budget &&
-      `The plan is over the budget of ${formatMoneyAmount(budget, currency)} a year.`,
+    exceedsBudget(costPerYear, budget) &&
+      `The plan is over the budget of ${formatMoneyAmount(budget!, currency)} a year.`,
   );
 }
 

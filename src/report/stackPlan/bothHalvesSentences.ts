@@ -4,6 +4,7 @@ import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { exceedsBudget } from "../../results/budgetSchema.js";
 import type { PlanWithRecovery } from "../../results/convertPlanFormats.js";
 import {
   describeNoNeed,
@@ -19,8 +20,6 @@ import {
   listStackPlanReasons,
   MAX_NAMED_CHANGES,
 } from "./stackPlanSentences.js";
-
-const isOverBudget = ({ overall, budget }: PlanWithRecovery): boolean => overall.costPerYear > (budget ?? Infinity);
 
 /** Returns the local changes that meet their targets, if need be beyond the budget. */
 export const findLocalChanges = (plan: PlanWithRecovery) =>
@@ -40,7 +39,9 @@ function describeOverall(plan: PlanWithRecovery): string {
     disasterRecovery.tiers.some(({ verdict }) => verdict === "missed") && place,
     disasterRecovery.ransomware?.tiers.some(({ verdict }) => verdict === "missed") && "ransomware",
   );
-  const over = isOverBudget(plan) ? `, which is over the budget of ${formatMoneyAmount(budget!, currency)}` : "";
+  const over = exceedsBudget(plan.overall.costPerYear, budget)
+    ? `, which is over the budget of ${formatMoneyAmount(budget!, currency)}`
+    : "";
   if (missed[0]) return `The targets for ${joinWithAnd(missed)} are missed. Coming closest costs ${cost}${over}.`;
   const covered = joinWithAnd(flattenAndDropFalsy(today.targets.length > 0 && server, nameEvents(disasterRecovery)));
   return overall.verdict === "inconclusive"

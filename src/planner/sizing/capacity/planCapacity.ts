@@ -25,6 +25,7 @@ import { findFirstFactor, isRented } from "../purchase/scheduleOrders.js";
 import { assessSize, boundBySmallerSize, estimateSizeInScope } from "./assessSize.js";
 import { derateLoad, findCurrentLoad } from "./demandGrowthSteps.js";
 import { exportSize } from "./exportSize.js";
+import { judgeHeadroom } from "./judgeHeadroom.js";
 import { createLoadSubject } from "./loadSubject.js";
 import { priceNodes } from "./nodePrices.js";
 import { findRequiredSizes, flagProblem, sizeInZones } from "./requiredSizes.js";
@@ -206,7 +207,7 @@ export function planCapacity(
   };
   const nodesWithoutSpare = findSizeWithoutSpare(result);
   return {
-    result: { ...result, ...(nodesWithoutSpare && { nodesWithoutSpare }) },
+    result: judgeHeadroom({ ...result, ...(nodesWithoutSpare && { nodesWithoutSpare }) }),
     document: exportSize(context, now, isShared ? 1 : subject.locate(hosts)[0], scope),
   };
 }
