@@ -57,8 +57,8 @@ export interface NormalizedScenarioData {
   readonly overrides: ScenarioOverrides;
   readonly spellings: ReadonlyMap<string, string>;
   readonly problems: readonly Problem[];
-  /** The document without and with the overrides, before anything is added that they imply. */
-  readonly stated?: { readonly before: unknown; readonly after: unknown };
+  /** The document as it was written, and normalized without and with the overrides, before anything is added that they imply. */
+  readonly stated?: { readonly written: unknown; readonly before: unknown; readonly after: unknown };
   /** True if it said `witness: none`, of which `data` keeps no trace. */
   readonly declinesWitness?: boolean;
   /** Values and names that are accepted but may not mean what their author meant. */
@@ -149,7 +149,7 @@ export function parseAndNormalizeScenario(
     data,
     overrides,
     spellings,
-    stated: { before: expanded.data, after: flags.data },
+    stated: { written, before: expanded.data, after: flags.data },
     problems,
     warnings: [...inStack.warnings, ...reported],
     toProblem,

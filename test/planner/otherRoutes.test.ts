@@ -80,8 +80,8 @@ describe("a plan for a cluster", () => {
     const [text, bare] = [{}, { safeguards: { required: false } }].map(describePlan);
     expect(simulate({ ...today, objectives }, {}, QUICK).assessment.targets[0].verdict).toBe("missed");
     expect(bare).toContain("no replica or backup to recover from");
-    expect(text).not.toContain("no replica or backup to recover from");
-    expect(text).toContain("plus RAID storage and a daily backup. These are included in the cost shown here");
+    expect(text).toMatch(/As stated, the current setup does not meet .* no replica or backup to recover from/);
+    expect(text).toContain("Add RAID storage and a daily backup.");
   });
 
   it("keeps the nodes of a training job that a file describes", () => {

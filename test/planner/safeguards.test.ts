@@ -79,15 +79,21 @@ describe("safeguards", () => {
 
   it("keep what the user wrote, and are not added twice", () => {
     const { out, safeguards } = findPair(
-      "fencing: {action: 3s}\nstorage: {kind: nas}\nbackup: {every: 6h, success: 100%}",
+      "fencing: {action: 3s}\nquorum: {witness: node}\nstorage: {kind: nas}\nbackup: {every: 6h, success: 100%}",
     );
     expect(out).toMatchObject({
       fencing: { action: "3s" },
+      quorum: { witness: "node" },
       storage: { kind: "nas" },
       backup: { every: "6h", success: "100%" },
     });
-    expect(Object.keys(out).filter((key) => ["quorum", "replication", "takeover"].includes(key))).toEqual([]);
-    expect(safeguards.included.map(({ added }) => added)).toEqual([false, false, false]);
+    expect(Object.keys(out).filter((key) => ["replication", "takeover"].includes(key))).toEqual([]);
+    expect(safeguards.included.map(({ added }) => added)).toEqual([false, false, false, false]);
+  });
+
+  it("give a pair with fencing a witness, unless a delay decides between its nodes", () => {
+    expect(findPair("fencing: {action: 3s}").out.quorum).toHaveProperty("witness");
+    expect(findPair("fencing: {delay: 9s}").out).toMatchObject({ quorum: { twoNode: true }, fencing: { delay: "9s" } });
   });
 
   it("put the storage into the failure domain of the nodes", () => {

@@ -89,6 +89,16 @@ describe("safeguards: true", () => {
     expect(protect(stated, { "quorum.witness": "none" }).spec.quorum!.witness).toBeUndefined();
   });
 
+  it("adds no section that is stated as no", () => {
+    const { spec } = protect({ architecture: "n+1", nodes: 3, fencing: "no" }, { backup: "no" });
+    expect([spec.quorum?.policy, spec.fencing, spec.backup.isKept]).toEqual(["majority", undefined, false]);
+  });
+
+  it("keeps the replica at another site asynchronous, and gives four members a witness", () => {
+    expect(protect({ ...PAIR, sites: TWO_SITES }).spec.replication!.lag).toBeDefined();
+    expect(protect({ architecture: "quorum", nodes: 4 }).spec.quorum!.witness).toBeDefined();
+  });
+
   it("leaves out what is waived", () => {
     const { spec } = protect({ architecture: "n+1", needs: { safeguards: { waive: ["fencing", "backup"] } } });
     expect([spec.quorum, spec.fencing, spec.backup.isKept, spec.storage?.kind]).toEqual([
@@ -154,12 +164,14 @@ describe("the command", { tags: "deep" }, () => {
     },
   );
 
-  it.each(["--arch multi-site", "--arch active-active --storage san", "--platform cassandra"])(
-    "says that %s cannot be made safe",
-    async (design) => {
-      expect(await run(`run ${design} --safeguards`)).toContain("--safeguards cannot make this design safe");
-    },
-  );
+  it.each([
+    "--arch multi-site",
+    "--arch active-active --storage san",
+    "--platform cassandra",
+    "--arch quorum --platform keepalived",
+  ])("says that %s cannot be made safe", async (design) => {
+    expect(await run(`run ${design} --safeguards`)).toContain("--safeguards cannot make this design safe");
+  });
 
   it("takes the flag before a file, and lets it turn the key off", async () => {
     const files = { "a.yaml": "architecture: n+1", "b.yaml": "architecture: n+1\nsafeguards: true" };

@@ -205,8 +205,8 @@ function getDefaultReplication(
 
 /** Whether a standby is at another site and shares no storage, so that it has a replica even if none is stated. */
 export const hasRemoteStandby = (
-  { sites, storage, volume }: Document,
-  { design }: ScenarioSectionDefaultsContext,
+  { sites, storage, volume }: Pick<Document, "sites" | "storage" | "volume">,
+  { design }: Pick<ScenarioSectionDefaultsContext, "design">,
 ): boolean =>
   design.standbysFollow === true &&
   (storage ?? volume) === undefined &&

@@ -1,5 +1,6 @@
 import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
 import { readStatedWritePeak } from "../../cluster/writePattern.js";
+import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
@@ -49,7 +50,37 @@ export function exportCandidateScenario(
     slaCredit: slaCredit ?? document.slaCredit,
     horizon: horizon ?? document.horizon,
   });
-  return addEnvironmentToScenario(cluster, candidate);
+  return addEnvironmentToScenario(writeOutDefaults(cluster, candidate, context), candidate);
+}
+
+/** The model's defaults that an exported scenario states, so that its reader sees what the safeguards rest on. */
+const EXPORTED_DEFAULTS: Readonly<Record<string, readonly [section: string, key?: string]>> = {
+  "safeguards.promotion": ["takeover"],
+  "safeguards.backupSuccess": ["backup", "success"],
+  "fencing.success": ["fencing", "success"],
+  "storage.restore": ["storage", "restore"],
+};
+
+function writeOutDefaults(
+  document: RawScenarioFields,
+  { changes, scenario }: Pick<PlanCandidate, "changes" | "scenario">,
+  { request: { catalog } }: ParsedPlanRequest,
+): RawScenarioFields {
+  const written = { ...document };
+  for (const [id, path] of Object.entries(EXPORTED_DEFAULTS)) {
+    const [section, key] = path;
+    const { value } = getPreset(catalog, id);
+    const isAssumed = scenario.assumptions.some(({ what, preset }) => preset === id && what === path.join("."));
+    if (key === undefined) {
+      if (isAssumed) written[section] = value;
+      continue;
+    }
+    // Every restore has a rate of success, which is not listed as an assumption.
+    if (changes[section] === undefined || !(isAssumed || section === "backup")) continue;
+    const own = asSection(written[section]);
+    written[section] = { ...own, [key]: own[key] ?? value };
+  }
+  return written;
 }
 
 /** The raw `needs:` section. */

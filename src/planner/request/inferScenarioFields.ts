@@ -1,3 +1,4 @@
+import { activePassiveArchitecture } from "../../architectures/activePassive.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import { inferPoolState } from "./gpuPool.js";
@@ -8,9 +9,16 @@ const asMappings = (value: unknown): readonly RawScenarioFields[] =>
 /** Infers the fields that a scenario requires but a plan request may omit. */
 export const inferOmittedScenarioFields = (document: RawScenarioFields): ScenarioOverrides => ({
   ...inferNodeCounts(document),
+  ...inferArchitecture(document),
   ...inferCorruption(document),
   ...inferPoolState(document),
 });
+
+/** Replication is valid only with a standby, so a placeholder stands for the design that the planner chooses. */
+const inferArchitecture = ({ replication, architecture, stack, gpus }: RawScenarioFields): ScenarioOverrides =>
+  replication !== undefined && (architecture ?? stack ?? gpus) === undefined
+    ? { architecture: activePassiveArchitecture.name }
+    : {};
 
 /** An RTO or RPO for corruption implies that corruption is modeled. */
 function inferCorruption(document: RawScenarioFields): ScenarioOverrides {
@@ -50,4 +58,4 @@ function inferNodeCounts(document: RawScenarioFields): ScenarioOverrides {
 const MAX_INFERRED_SPARES = 10_000;
 
 /** Sections that require more than one node. */
-const MULTI_NODE_SECTIONS = ["network", "quorum", "fencing"];
+const MULTI_NODE_SECTIONS = ["network", "quorum", "fencing", "replication"];

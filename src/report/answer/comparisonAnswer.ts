@@ -8,6 +8,7 @@ import { areDowntimesPriced, hasTargets } from "../../results/comparisonRows.js"
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import { collectDistinctTexts, getOverallVerdict, groupRunResultsByWarning } from "../../results/namedRunResults.js";
 import { tieOnDowntime } from "../../results/relateDowntime.js";
+import { USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
 import { formatScopeDowntime } from "../assessment/assessmentText.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
@@ -56,6 +57,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
   const warnings = groupRunResultsByWarning(
     listShownResults(comparison).map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
   ).map(({ of, ...warning }) => ({ ...warning, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));
+  const hasSafeguards = warnings.some(({ code }) => code === USUAL_SAFEGUARDS_CODE);
   const spares = buildSparesComparison(designs, choice);
   if (spares)
     return { ...spares, caveats: [...spares.caveats, ...listWarningCaveats(warnings), ...optional(TYPICAL_VALUES)] };
@@ -85,7 +87,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
           areDowntimesPriced(designs) &&
           "Your downtime cost is taken as that of all services together.",
       ),
-      ...essential(comparison.unit.state ? contrastWithPlan(designs) : describeUnequalCapacity(designs)),
+      ...essential(comparison.unit.state ? contrastWithPlan(designs, hasSafeguards) : describeUnequalCapacity(designs)),
       // The table says which designs have no backup, or lose writes.
       ...listWarningCaveats(
         warnings.filter(({ code }) => !(hasRecovery && ["no-copy", "async-loses"].includes(code))),
@@ -153,10 +155,11 @@ function formatVerdict(design: ComparedDesign): Inline {
 }
 
 /** Says why `plan` may choose or price otherwise, if it could be asked the same question. */
-function contrastWithPlan(designs: readonly ComparedDesign[]): string | undefined {
+function contrastWithPlan(designs: readonly ComparedDesign[], hasSafeguards: boolean): string | undefined {
   const isPriced = areDowntimesPriced(designs);
   if (!hasTargets(designs) && !isPriced) return undefined;
   const { assessment, purchase } = designs[0]!;
+  if (hasSafeguards) return "plan differs: it searches other designs too, and tunes each.";
   const weighsDowntime = isPriced || purchase.limits?.downtimePerYear !== undefined;
   return weighsDowntime && assessment.scope === "cluster" && assessment.environment !== "none"
     ? "plan differs: it counts site outages, adds safeguards and tunes each design."

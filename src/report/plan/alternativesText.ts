@@ -45,8 +45,10 @@ const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
 export function describeOfferedOptions(plan: PlanSummary, isBrief: boolean): string[] {
   const describe = (option: OfferedOptionSummary): string[] => {
     const is = option.is.filter((kind) => kind !== "today" || option.is.some((other) => other.endsWith("Budget")));
-    // Nothing changes in the current setup, apart from its safeguards.
-    const isOffered = is.some((kind) => kind !== "cheapest" && !(kind === "leastChange" && option === findToday(plan)));
+    // A current setup that meets the requirements needs no change, apart from its safeguards.
+    const isOffered = is.some(
+      (kind) => kind !== "cheapest" && !(kind === "leastChange" && findToday(plan)?.verdict === "met"),
+    );
     return isOffered ? [describeOption({ ...option, is }, plan)] : [];
   };
   return [...describeCurrentSetup(plan, isBrief), ...plan.options.flatMap(describe)];

@@ -5,7 +5,7 @@ import { formatOnceIn } from "../../input/format/frequency.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { sumBy } from "../../kernel/collections.js";
+import { sumBy, unique } from "../../kernel/collections.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { CurrentSetup } from "../../results/currentSetupSchema.js";
 import type {
@@ -31,6 +31,8 @@ export interface BusinessCase {
   readonly saving: number | null;
   /** True if a fall is the least that it can be, whatever the user has not stated about the current setup. */
   readonly isLowerBound?: boolean;
+  /** What a rise may exceed `extraCost` by, because that is net of the saving on a contract that is only assumed. */
+  readonly uncertainCost?: number;
   /** What it saves in one loss of this place, if anything. `saving` does not count that. */
   readonly disaster?: { readonly place: LostPlace; readonly saving: number };
   /** True if doing nothing is not known to meet the targets. */
@@ -79,7 +81,7 @@ function limitSavings(
   { extraCost, saving }: { readonly extraCost: number; readonly saving: number | null },
   own: ComparedOption,
   current: CurrentSetup | undefined,
-): Pick<BusinessCase, "extraCost" | "saving" | "isLowerBound"> {
+): Pick<BusinessCase, "extraCost" | "saving" | "isLowerBound" | "uncertainCost"> {
   if (!current) return { extraCost, saving };
   const limit = (shown: number, lowest: number, recommended: number): number | null =>
     shown > 0
@@ -88,10 +90,20 @@ function limitSavings(
   const onCost = limit(-extraCost, current.lowestCost, own.infrastructure);
   const ownTotal = roundCostWithDowntime(own);
   const onTotal = saving && limit(saving, current.lowestCostWithDowntime ?? Number.POSITIVE_INFINITY, ownTotal);
-  return { extraCost: onCost && -onCost, saving: onTotal, isLowerBound: onCost !== -extraCost || onTotal !== saving };
+  const highest = roundEstimatedCost(own.infrastructure) - roundEstimatedCost(current.lowestCost);
+  return {
+    extraCost: onCost && -onCost,
+    saving: onTotal,
+    isLowerBound: onCost !== -extraCost || onTotal !== saving,
+    ...(current.isContractAssumed &&
+      current.slowerContract &&
+      extraCost >= 0 && { uncertainCost: highest - extraCost }),
+  };
 }
 
-type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster"> & { readonly baseline?: string };
+type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster" | "uncertainCost"> & {
+  readonly baseline?: string;
+};
 
 const sumPurchases = ({ purchases }: Investment): number => sumBy(purchases, ({ price }) => price);
 
@@ -112,14 +124,14 @@ function formatPayback(business: Investment, saving: number): string {
  * disasters from which it pays. There are none if downtime has no price.
  */
 export function listReturnFigures(business: Investment): KeyFigure[] {
-  const { saving, currency, disaster, baseline = "today" } = business;
+  const { saving, currency, disaster, baseline = "today", uncertainCost = 0 } = business;
   if (saving === null) return [];
   const money = (amount: number): string => formatRoughMoney(amount, currency);
   const upFront = sumPurchases(business);
   return flattenAndDropFalsy<KeyFigure>(
     {
       label: `Net ${saving < 0 ? "cost" : "saving"} per year`,
-      value: money(Math.abs(saving)),
+      value: saving < 0 ? formatRise(-saving, business) : money(saving),
       note: `against ${baseline}, counting downtime`,
     },
     saving > 0 && {
@@ -134,24 +146,27 @@ export function listReturnFigures(business: Investment): KeyFigure[] {
       disaster && {
         label: `Saved if the ${disaster.place} is lost`,
         value: money(disaster.saving),
-        note: `pays if that is likelier than ${formatOnceIn(disaster.saving / -saving)}`,
+        note: `pays if that is likelier than ${formatOnceIn(disaster.saving / (uncertainCost - saving))}`,
       },
   );
 }
 
 /** Compares the annual cost with that of doing nothing: "$9,500 more than today". */
-export function describeExtraCost({ baseline, currency, extraCost, isLowerBound }: BusinessCase): string | undefined {
+export function describeExtraCost(business: BusinessCase): string | undefined {
+  const { baseline, currency, extraCost, isLowerBound, uncertainCost } = business;
   if (extraCost === null) return undefined;
-  if (extraCost === 0) return `as much as ${baseline}`;
-  const amount = formatRoughMoney(Math.abs(extraCost), currency);
-  return extraCost > 0
-    ? `${amount} more than ${baseline}`
-    : `${isLowerBound ? "at least " : ""}${amount} less than ${baseline}`;
+  if (extraCost === 0 && !uncertainCost) return `as much as ${baseline}`;
+  if (extraCost >= 0) return `${formatRise(extraCost, business)} more than ${baseline}`;
+  return `${isLowerBound ? "at least " : ""}${formatRoughMoney(-extraCost, currency)} less than ${baseline}`;
 }
+
+/** Formats a rise in the cost, as a range if it depends on an assumed contract. */
+const formatRise = (amount: number, { currency, uncertainCost = 0 }: Investment): string =>
+  unique([amount, amount + uncertainCost].map((one) => formatRoughMoney(one, currency))).join(" to ");
 
 /** Says whether the spending pays back, or else what it is for; undefined if downtime has no price. */
 export function describeReturn(business: BusinessCase): string | undefined {
-  const { currency, saving, disaster, buysTargets } = business;
+  const { currency, saving, disaster, buysTargets, uncertainCost = 0 } = business;
   if (saving === null) return undefined;
   if (saving === 0) return "Counting downtime too, both cost about the same.";
   const amount = formatRoughMoney(Math.abs(saving), currency);
@@ -161,7 +176,8 @@ export function describeReturn(business: BusinessCase): string | undefined {
     return `Counting downtime too, it saves ${business.isLowerBound ? "at least " : ""}${amount} a year${payback}.`;
   }
   return flattenAndDropFalsy(
-    `Counting downtime too, the net cost is ${amount}${buysTargets ? ": the price of your targets" : ""}.`,
-    disaster && `That pays if a lost ${disaster.place} is likelier than ${formatOnceIn(disaster.saving / -saving)}.`,
+    `Counting downtime too, the net cost is ${formatRise(-saving, business)}${buysTargets ? ": the price of your targets" : ""}.`,
+    disaster &&
+      `That pays if a lost ${disaster.place} is likelier than ${formatOnceIn(disaster.saving / (uncertainCost - saving))}.`,
   ).join(" ");
 }

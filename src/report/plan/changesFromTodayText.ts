@@ -3,6 +3,7 @@ import { toSentence } from "../../planner/judgment/sentences.js";
 import type { ChangedPart, ChangedSetting } from "../../results/changesFromTodaySchema.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import { type Inline, paragraph, type Section, strong, table, titledSection } from "../format/document.js";
+import { readAssumptions } from "./currentSetupText.js";
 
 const TITLE = "Changes from today";
 
@@ -21,9 +22,15 @@ export function describeTunedTimeouts({ recommendation }: PlanResult): string[] 
 }
 
 /** Lists the rows of the table. There are none if the plan has no current setup, or recommends it. */
-function listRows({ recommendation, todayUnfit }: PlanResult): (readonly [label: string, text: string])[] {
+function listRows(plan: PlanResult): (readonly [label: string, text: string])[] {
+  const { recommendation, todayUnfit } = plan;
   if (!recommendation?.changesFromToday) return [];
-  const { added, removed, settings, worse } = recommendation.changesFromToday;
+  const { settings, worse, ...parts } = recommendation.changesFromToday;
+  // The lists compare with the current setup's figures, which include safeguards that nobody stated.
+  const { assumedSafeguards } = readAssumptions(plan);
+  const needed = (recommendation.safeguards?.included ?? []).filter(({ text }) => assumedSafeguards.includes(text));
+  const added = [...parts.added, ...needed.map(({ name, text }) => ({ key: name, text }))];
+  const removed = parts.removed.filter(({ text }) => !assumedSafeguards.includes(text));
   if (todayUnfit === null && [added, removed, settings, worse].every(({ length }) => length === 0)) return [];
   return [
     ["Added", listParts(added)],

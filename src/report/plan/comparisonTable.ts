@@ -11,6 +11,7 @@ import type { PlanSummary } from "../../results/planSummary.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { capitalize, formatWholePercent } from "../format/labels.js";
 import { markVerdict } from "../format/verdictBlocks.js";
+import { readAssumptions } from "./currentSetupText.js";
 import { findTodayId, findTwoSiteOption, type JudgedOption, type NamedOption } from "./evaluatedOptions.js";
 import { formatCostWithDowntime, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
 import { explainOtherMisses, listRecoveryColumns, type OptionColumn } from "./recoveryText.js";
@@ -56,7 +57,7 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
     option,
     name:
       option.id === today
-        ? `Today: ${name}${plan.currentSetup?.assumedSafeguards.length ? ", with safeguards added" : ""}`
+        ? `Today: ${name}${readAssumptions(plan).assumedSafeguards.length > 0 ? ", with safeguards added" : ""}`
         : capitalize(name),
     isRecommended: option.id === recommendation?.candidate.id,
     downtime: formatOptionDowntime(plan, option),

@@ -21,23 +21,34 @@ const VERBS: Readonly<Record<ObjectiveVerdict, string>> = {
 export function describeCurrentSetup(plan: PlanSummary, isBrief: boolean): string[] {
   const today = findToday(plan);
   if (!today) return plan.todayUnfit === null ? [] : [`The current setup cannot run the workload: ${plan.todayUnfit}.`];
-  const current = plan.currentSetup ?? restoreCurrentSetup(today);
+  const current = readAssumptions(plan);
   const { assumedSafeguards, isContractAssumed, slowerContract } = current;
   const contract = today.repairContract && describeRepairContract(today.repairContract);
-  const assumed = flattenAndDropFalsy<string>(isContractAssumed && contract, assumedSafeguards);
-  return flattenAndDropFalsy<string>(
-    (today.verdict === "met" || !isBrief) && describeVerdict(today, current),
-    assumed.length > 0 && `Today's figures assume what you did not state: ${joinWithAnd(assumed)}.`,
+  const gap = describeGapInSafeguards(plan);
+  const assumed = flattenAndDropFalsy<string>(gap ? "these" : assumedSafeguards, isContractAssumed && contract);
+  const sentences = flattenAndDropFalsy<string>(
+    gap ?? ((today.verdict === "met" || !isBrief) && describeVerdict(today, current)),
+    assumed.length > 0 && `Today's figures assume ${joinWithAnd(assumed)}, which you did not state.`,
     slowerContract &&
       `The recommendation has ${describeRepairContract(slowerContract)}, which is slower than ${contract}.`,
   );
+  return sentences.length > 0 ? [sentences.join(" ")] : [];
+}
+
+/** Says what to add, if the current setup meets the requirements only with the safeguards that its figures assume. */
+export function describeGapInSafeguards(plan: PlanSummary): string | undefined {
+  const [today, current] = [findToday(plan), readAssumptions(plan)];
+  if (today?.verdict !== "met" || current.verdict === "met" || current.assumedSafeguards.length === 0) return undefined;
+  return `${describeVerdict(today, current)} Add ${joinWithAnd(current.assumedSafeguards)}.`;
 }
 
 type Assumptions = Omit<CurrentSetup, "lowestCost" | "lowestCostWithDowntime">;
 
 /** A plan from before 0.8.0 has not judged the current setup without the safeguards that it added. */
-function restoreCurrentSetup({ safeguards }: OfferedOptionSummary): Assumptions {
-  const assumedSafeguards = safeguards?.included.flatMap(({ added, text }) => (added ? text : [])) ?? [];
+export function readAssumptions(plan: PlanSummary): Assumptions {
+  if (plan.currentSetup) return plan.currentSetup;
+  const included = findToday(plan)?.safeguards?.included ?? [];
+  const assumedSafeguards = included.flatMap(({ added, text }) => (added ? text : []));
   const verdict = assumedSafeguards.length > 0 ? "undecided" : "met";
   return { verdict, why: [], assumedSafeguards, isContractAssumed: false, slowerContract: null };
 }
@@ -45,10 +56,9 @@ function restoreCurrentSetup({ safeguards }: OfferedOptionSummary): Assumptions 
 function describeVerdict(today: OfferedOptionSummary, { verdict, why, assumedSafeguards }: Assumptions): string {
   if (today.verdict !== "met")
     return `The current setup ${VERBS[today.verdict ?? "undecided"]} the requirements. ${toSentence(today.why[0] ?? "")}`;
-  const remedy = assumedSafeguards.length > 0 ? ` Add ${joinWithAnd(assumedSafeguards)}.` : "";
   if (verdict !== "met")
-    return `As stated, the current setup ${VERBS[verdict]} the requirements${why[0] ? `: ${why[0]}` : ""}.${remedy}`;
+    return `As stated, the current setup ${VERBS[verdict]} the requirements${why[0] ? `: ${why[0]}` : ""}.`;
   return today.is.includes("cheapest")
-    ? `The recommendation is the current setup${remedy && ", with its safeguards"}.`
+    ? `The recommendation is the current setup${assumedSafeguards.length > 0 ? ", with safeguards added" : ""}.`
     : "The current setup also meets the requirements.";
 }

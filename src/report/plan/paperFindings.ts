@@ -15,9 +15,10 @@ import { capitalize } from "../format/labels.js";
 import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
 import { DEFAULTS_NOTE } from "../html/sharedReportParts.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
+import { computeBusinessCase } from "./businessCase.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
 import { findRecommendedResult } from "./decision.js";
-import { type JudgedOption, listEvaluatedOptions } from "./evaluatedOptions.js";
+import { findTodayId, type JudgedOption, listEvaluatedOptions } from "./evaluatedOptions.js";
 import { isDowntimePriced, roundCostWithDowntime, roundTotalAnnualCost } from "./planCosts.js";
 import { describeLossyFailovers, nameCountedLoss } from "./recoveryText.js";
 import { describeWaivers } from "./safeguardsText.js";
@@ -98,6 +99,8 @@ function listObjections(plan: PlanResult, option: JudgedOption, own: JudgedOptio
   ];
   if (misses.length > 0) return misses;
   if (Object.values(verdicts).includes("undecided")) return ["may miss a target"];
+  if (option.id === findTodayId(plan) && computeBusinessCase(plan)?.isLowerBound)
+    return ["would cost more with the contract and the safeguards that are assumed for it"];
   const money = (amount: number): string => formatRoughMoney(amount, plan.currency);
   const extra = roundCostWithDowntime(option) - roundCostWithDowntime(own);
   if (extra > 0) return [`would cost ${money(extra)} a year more${isDowntimePriced(own) ? " with downtime" : ""}`];

@@ -32,6 +32,7 @@ import { computeBusinessCase, describeExtraCost, listReturnFigures } from "./bus
 import { buildChangesFromTodaySection } from "./changesFromTodayText.js";
 import { drawCostDowntimeChart, listChartedOptions, toOptionLetter } from "./costDowntimeChart.js";
 import { sumUpFront } from "./costGroups.js";
+import { describeGapInSafeguards } from "./currentSetupText.js";
 import {
   describeExcludingConstraint,
   findRecommendedResult,
@@ -76,6 +77,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
       sentences: flattenAndDropFalsy(
         listPlanConclusions(plan, toSummarizedPlan(plan).lookups),
         describeExcludingConstraint(plan) && "The constraints rule out every design. An appendix says why.",
+        describeGapInSafeguards(plan),
         joinMessages([
           ...describeInconclusive(plan, getNearMissMeasure(recommendation)).slice(0, MAX_DOUBTS),
           ...(assessment ? describeTargetsAtRisk(assessment) : []),

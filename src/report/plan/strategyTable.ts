@@ -27,6 +27,7 @@ import {
   listVerdictColumns,
 } from "./comparisonTable.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
+import { readAssumptions } from "./currentSetupText.js";
 import { getDisplayedStrategy } from "./decision.js";
 import { findTodayId, type JudgedOption } from "./evaluatedOptions.js";
 import { formatCostWithDowntime, formatDowntimeCost, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
@@ -68,7 +69,8 @@ export function selectStrategyRows(plan: PlanResult): StrategyRow[] {
   const fillers = others
     .filter((row) => !rivals.includes(row))
     .slice(0, Math.max(0, MIN_ROWS - rivals.length - (baseline ? 1 : 0)));
-  const baselineLabel = today !== undefined ? "Do nothing" : STRATEGY_NAMES.none;
+  const todaysLabel = readAssumptions(plan).assumedSafeguards.length > 0 ? "Only add safeguards" : "Do nothing";
+  const baselineLabel = today === undefined ? STRATEGY_NAMES.none : todaysLabel;
   return [
     ...(baseline ? [{ ...baseline, label: baselineLabel }] : []),
     ...others

@@ -1,5 +1,6 @@
 import { isMultiSiteArchitecture, runsSingleJob } from "../../cluster/architectureTraits.js";
 import { countNodesInDomain, type RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import { hasRemoteStandby } from "../../cluster/replication/replicationSection.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { getPlatform, type PlatformName } from "../../platforms/registry.js";
@@ -60,7 +61,10 @@ export function addSafeguards(
 function addStorage(draft: UnprotectedDesign): RawScenarioFields {
   const { base, architecture, nodes, document } = draft;
   if (document.storage !== undefined) return completeStorage(draft, asMappingOrEmpty(document.storage));
-  if (document.replication !== undefined || isMultiSiteArchitecture(architecture)) return {};
+  // A standby at another site has an async replica by default. A sync one would slow every write.
+  const hasRemoteReplica =
+    isMultiSiteArchitecture(architecture) || hasRemoteStandby(document, { design: architecture });
+  if (document.replication !== undefined || hasRemoteReplica) return {};
   const platform = asMappingOrEmpty(document.platform).name as PlatformName | undefined;
   const hasOwnCopies =
     architecture.majorityDecides ||

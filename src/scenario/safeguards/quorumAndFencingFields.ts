@@ -21,7 +21,9 @@ import type { UnprotectedDesign } from "./unprotectedDesign.js";
 export function buildQuorumAndFencingFields(draft: UnprotectedDesign): RawScenarioFields {
   const { architecture, nodes, document } = draft;
   if (nodes === 1 || runsSingleJob(architecture) || isMultiSiteArchitecture(architecture)) return {};
-  if (architecture.majorityDecides) return nodes === 2 ? addWitness(draft) : {};
+  // A platform's own members vote, and only a pair of them cannot do without a third vote.
+  if (architecture.majorityDecides)
+    return nodes === 2 || (nodes % 2 === 0 && document.platform === undefined) ? addWitness(draft) : {};
   if (hasMajorityWrites(document)) return addVotes(draft, undefined);
   const { changes, rules } = configurePlatform(draft);
   if (architecture.placesPods || rules?.isManaged) return changes;

@@ -25,10 +25,6 @@ export function findSplitBrainRisk({ spec, state, platform, architecture }: Scen
   if (state === "stateless" || nodes === 1 || runsSingleJob(design) || design.secondSite) return undefined;
   if (servesFromAllSites(design)) return inherent("every site keeps accepting writes in a network partition");
   const ignoresQuorum = quorum?.policy === "none" || quorum?.whenLost === "ignore";
-  if (design.majorityDecides)
-    return ignoresQuorum && !platform
-      ? inherent("it ignores quorum, so both sides of a network partition accept writes")
-      : undefined;
   if (platform) {
     const { oldPrimary, limitation, hasConfigurableQuorum, singleWriterSettings } = getPartitionServingRules(
       platform.name,
@@ -37,11 +33,17 @@ export function findSplitBrainRisk({ spec, state, platform, architecture }: Scen
     );
     const name = formatPlatformName(platform.name);
     if (design.sharesLoad) return limitation === undefined ? undefined : inherent(`${name} ${limitation}`);
+    const why = `on ${name}, a partitioned node can still accept writes`;
+    // The members of a quorum are never fenced.
+    if (design.majorityDecides) return oldPrimary === "stops" ? undefined : inherent(why);
     const stops = oldPrimary === "stops" && !(hasConfigurableQuorum && quorum && !stopsAtOnce(quorum));
     if (stops || fencing) return undefined;
-    const why = `on ${name}, a partitioned node can still accept writes`;
     return { why, isPreventable: !design.placesPods || singleWriterSettings !== undefined };
   }
+  if (design.majorityDecides)
+    return ignoresQuorum
+      ? inherent("it ignores quorum, so both sides of a network partition accept writes")
+      : undefined;
   if (design.placesPods || quorum?.commits) return undefined;
   if (design.sharesLoad) return { why: EVERY_NODE_WRITES, isPreventable: !spec.storage && !ignoresQuorum };
   if (fencing || (quorum && stopsAtOnce(quorum))) return undefined;

@@ -1,8 +1,10 @@
 // The key `safeguards`, which stands for the sections that a plan would add.
 
 import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import { parseYesOrNo } from "../../input/document/coerceScalar.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
-import { omitUndefined } from "../../kernel/collections.js";
+import { omitUndefined, unique } from "../../kernel/collections.js";
+import { getValueAtPath } from "../commandLineOverrides.js";
 import { declinesWitness } from "../completeQuorum.js";
 import type { NormalizedScenarioData } from "../parseNormalizedDocument.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
@@ -23,25 +25,35 @@ export function writeOutSafeguards(
   catalog: PresetCatalog,
 ): RawScenarioFields {
   const document = asMappingOrEmpty(data);
-  const required = omitUndefined({ required: true, waive: bare.needs?.safeguards?.waive });
-  const listChanges = (cluster: RawScenarioFields, base: Scenario, typed: unknown): RawScenarioFields => {
+  const readTyped = (path: readonly string[]) => ({
+    ...asMappingOrEmpty(getValueAtPath(stated?.written, path)),
+    ...omitUndefined(asMappingOrEmpty(getValueAtPath(stated?.after, path))),
+  });
+  const declinesBackup = parseYesOrNo(readTyped([]).backup) === false;
+  const waive = unique([...(bare.needs?.safeguards?.waive ?? []), ...(declinesBackup ? (["backup"] as const) : [])]);
+  const required = { required: true, ...(waive.length > 0 && { waive }) };
+  const listChanges = (cluster: RawScenarioFields, base: Scenario, typed: RawScenarioFields): RawScenarioFields => {
     if (base.state === "stateless") return {};
     const { design: architecture } = createArchitectureTraitsLookup(base.architecture);
     const witnessKind = declinesWitness(typed) ? undefined : chooseWitnessKind(bare.needs);
     const design = { architecture, nodes: base.spec.nodes, document: cluster, base, witnessKind, catalog };
-    return addSafeguards(design, required).changes;
+    // `fencing: no` is stated too, although the normalized document keeps no trace of it.
+    const sections = Object.entries(addSafeguards(design, required).changes);
+    return Object.fromEntries(sections.filter(([key]) => parseYesOrNo(typed[key]) !== false));
   };
   const needs = { ...asMappingOrEmpty(document.needs), safeguards: required };
-  if (!bare.stack) return { ...document, ...listChanges(document, bare, stated?.after), needs };
+  if (!bare.stack) return { ...document, ...listChanges(document, bare, readTyped([])), needs };
   const stack = asMappingOrEmpty(document.stack);
-  const typed = asMappingOrEmpty(asMappingOrEmpty(asMappingOrEmpty(stated?.after).stack).services);
   const services = Object.entries(asMappingOrEmpty(stack.services)).map(([name, entry]) => {
     const { own } = bare.stack!.members.find((member) => member.name === name)!;
     if (own?.kind !== "cluster") return [name, entry];
     // The extraction only moves keys around, so it works on a document as well as on a validated scenario.
     const service = { ...asMappingOrEmpty(entry), nodes: own.scenario.spec.nodes } as RawStackService;
     const cluster = extractServiceScenario(document as RawScenario, name, service);
-    return [name, { ...asMappingOrEmpty(entry), ...listChanges(cluster, own.scenario, typed[name]) }];
+    return [
+      name,
+      { ...asMappingOrEmpty(entry), ...listChanges(cluster, own.scenario, readTyped(["stack", "services", name])) },
+    ];
   });
   return { ...document, stack: { ...stack, services: Object.fromEntries(services) }, needs };
 }

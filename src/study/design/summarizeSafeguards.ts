@@ -42,11 +42,24 @@ export function summarizeDataSafeguards(
   const entries = relevant.map((name) => ({ name, texts: DESCRIBERS[name](scenario, design) }));
   return {
     required: scenario.needs?.safeguards?.required === true,
-    included: entries.flatMap(({ name, texts }) =>
+    included: [...entries, ...listBareQuorum(scenario)].flatMap(({ name, texts }) =>
       (texts ?? []).map((text) => ({ name, text, added: added.includes(name) })),
     ),
     waived: entries.filter(({ texts }) => texts === null).map(({ name }) => ({ name, risk: RISKS[name] })),
   };
+}
+
+/** Names a quorum that neither a witness nor majority writes imply. It comes last, since programs read the others by position. */
+function listBareQuorum(scenario: Scenario): { name: DataSafeguardKind; texts: string[] }[] {
+  const {
+    spec: { quorum },
+    state,
+    architecture,
+  } = scenario;
+  const { majorityDecides } = createArchitectureTraitsLookup(architecture).design;
+  const isImplied = majorityDecides || quorum?.witness || quorum?.commits;
+  const protects = state === "stateful" && quorum && quorum.policy !== "none" && !findSplitBrainRisk(scenario);
+  return protects && !isImplied ? [{ name: "fencing", texts: ["a quorum"] }] : [];
 }
 
 /** The label for a primary that stops writing as soon as it loses quorum. */

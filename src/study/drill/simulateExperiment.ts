@@ -171,7 +171,7 @@ export function runChaosExperiment(
   const warnings = [
     ...describeUsualSafeguards(scenario, design),
     ...(handling?.warnings ?? []),
-    ...(experiment.faults.some(({ kind }) => kind === "partition")
+    ...(metrics.some(({ splitBrain }) => splitBrain > 0)
       ? warnOfSplitBrain(scenario, handling?.warnings ?? [], true)
       : []),
     ...warnIfNeverWorks(scenario.spec),

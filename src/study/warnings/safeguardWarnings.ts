@@ -11,7 +11,7 @@ import { listNetworkCuts } from "../design/partitionClients.js";
 import { summarizeDataSafeguards } from "../design/summarizeSafeguards.js";
 
 /** These already say it, for a scenario with a network. */
-const MORE_SPECIFIC_CODES: readonly string[] = ["two-nodes-alone", "platform-does-not-fence"];
+const MORE_SPECIFIC_CODES: readonly string[] = ["two-nodes-alone", "last-man-not-alone", "platform-does-not-fence"];
 
 /**
  * Says that a stateful design can have split brain, and how to prevent that.
@@ -27,12 +27,14 @@ export function warnOfSplitBrain(
   if (!risk || others.some(({ code }) => MORE_SPECIFIC_CODES.includes(code))) return [];
   const { spec, platform, architecture } = scenario;
   const { failsOver } = createArchitectureTraitsLookup(architecture).design;
-  const isBarePair = spec.nodes === 2 && failsOver && !(spec.quorum ?? platform);
+  const isBarePair = spec.nodes === 2 && failsOver && !(spec.quorum ?? platform) && !isCounted;
   const uncounted = isCounted ? "" : " and not counted";
   return [
     {
       code: isBarePair ? SPLIT_BRAIN_CODES.ofBarePair : SPLIT_BRAIN_CODES.ofOthers,
-      ...toTypedText(say`split brain is possible${uncounted}${suggestRemedy(scenario, risk)}`),
+      ...toTypedText(
+        say`split brain is ${risk.isPreventable ? `possible${uncounted}` : "not ruled out"}${suggestRemedy(scenario, risk)}`,
+      ),
     },
   ];
 }
@@ -40,12 +42,15 @@ export function warnOfSplitBrain(
 function suggestRemedy({ hasUsualSafeguards, needs }: Scenario, { why, isPreventable }: SplitBrainRisk): Message {
   if (isPreventable && needs?.safeguards?.waive?.includes("fencing")) return ", because fencing is waived";
   if (isPreventable && !hasUsualSafeguards) return advice`. To prevent it, use ${flag("--safeguards")}`;
+  if (isPreventable) return ", because a stated value rules out the usual quorum or fencing";
   return say`: ${why}${advice`. ${flag("--safeguards")} cannot make this design safe`}`;
 }
 
 /** Names the safeguards that a design has because of the key `safeguards`, along with those that it states. */
 export function describeUsualSafeguards(scenario: Scenario, design: ClusterDesign): ScenarioWarning[] {
-  const { included } = scenario.hasUsualSafeguards ? summarizeDataSafeguards(scenario, design, []) : { included: [] };
-  const names = unique(included.map(({ text }) => text));
-  return names.length > 0 ? [{ code: USUAL_SAFEGUARDS_CODE, text: `includes ${joinWithAnd(names)}` }] : [];
+  if (!scenario.hasUsualSafeguards) return [];
+  const names = unique(summarizeDataSafeguards(scenario, design, []).included.map(({ text }) => text));
+  const { waive = [] } = scenario.needs?.safeguards ?? {};
+  const text = `includes ${joinWithAnd(names)}${waive.length > 0 ? ` (waived: ${joinWithAnd(waive)})` : ""}`;
+  return names.length > 0 ? [{ code: USUAL_SAFEGUARDS_CODE, text }] : [];
 }

@@ -203,7 +203,7 @@ describe("clients in a partition", () => {
     ])
       expect(playFaults(cluster, cut()).down).toEqual(playFaults(cluster, cut(clients)).down);
     expect(playFaults(TIMED, cut()).codes).toContain("assumed-clients");
-    expect(playFaults(TIMED, cut("both")).codes).toEqual(["partition-clients"]);
+    expect(playFaults(TIMED, cut("both")).codes).toEqual(["can-split", "partition-clients"]);
   });
 
   it("wait for the detection and the failover if they lose the primary", () => {

@@ -40,10 +40,7 @@ function describePlan({ result }: Pick<Answer, "result">): string {
 }
 
 async function restate(plan: Answer, setting: string, { planner }: AnsweredSystem): Promise<Violation[]> {
-  // A scenario can state replication only for an architecture that has it.
-  const design = setting.startsWith("replication") ? ` --arch ${getChosen(plan).architecture}` : "";
-  const subject = `${plan.question.subject}${plan.question.subject.includes("--arch ") ? "" : design} --set '${setting}'`;
-  const question = { ...plan.question, subject, hasScreen: false };
+  const question = { ...plan.question, subject: `${plan.question.subject} --set '${setting}'`, hasScreen: false };
   const result = await planner.answer(question).catch((error) => {
     if (!(error instanceof InputError)) throw error;
   });

@@ -34,6 +34,7 @@ const SCREENS = {
 /** Returns the tables of an answer's default screen. The plan for a cluster has them only if it has a screen. */
 function buildTables({ result }: Answer): readonly Section[] {
   if (result.outcome) return result.screen ? stagePlanAnswer(result.screen).opening.tables : [];
+  if (result.experiment) return buildDrillAnswer(result).tables;
   return (result.otherFailures ? buildSurvivalAnswer : SCREENS[identifyResult(result)!])(result).tables;
 }
 

@@ -103,7 +103,7 @@ needs:
   objectives: {rto: 5min}
   constraints: {architectures: [active-passive], maxNodes: 2}`);
   const [recommended, smallest] = plan.options.map(({ infrastructure }) => Number(infrastructure.toPrecision(3)));
-  expect(describeOfferedOptions(plan, true)[0]).toContain(
+  expect(describeOfferedOptions(plan, true).at(-1)).toContain(
     `fewer steps than the recommendation, but costs ${formatRoughMoney(smallest! - recommended!, "USD")} a year more.`,
   );
 });

@@ -99,7 +99,7 @@ describe("a plan with a current setup", () => {
     const [today, ...others] = listComparisonRows(plan()).toSorted(
       (a, b) => (a.option.practices?.length ?? 0) - (b.option.practices?.length ?? 0),
     );
-    expect(today!.name).toBe("Today: single server");
+    expect(today!.name).toBe("Today: single server, with safeguards added");
     expect(others.length).toBeGreaterThan(0);
     for (const { name } of others) expect(name).toMatch(/, with (canary releases|faster rollback|\d new practices)/);
   });
@@ -107,9 +107,7 @@ describe("a plan with a current setup", () => {
   it("says once which safeguards its cost includes", () => {
     const text = formatPlanDetails(plan(), { color: false, width: 80 }).replaceAll(/\s+/g, " ");
     expect(
-      text.match(
-        /current setup has 4-hour hardware support, plus RAID storage and a daily backup\. These are included/g,
-      ),
+      text.match(/figures assume RAID storage, a daily backup and 4-hour hardware support, which you did not state/g),
     ).toHaveLength(1);
   });
 });

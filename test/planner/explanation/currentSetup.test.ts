@@ -1,5 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
+import { plan, report } from "../../../src/index.js";
 import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
 
 skipVariedDefaults();
@@ -26,7 +27,7 @@ it("names what it assumes and what to add, and claims no saving from an assumed 
   const text = await read(`${PLAN} --today active-passive/2 --rto 55s`);
   expect(text).toContain("As stated, the current setup does not meet the requirements");
   expect(text).toContain("Add a witness, self-fencing, a sync replica and a daily backup.");
-  expect(text).toMatch(/did not state: 4-hour hardware support/);
+  expect(text).toMatch(/assume these and 4-hour hardware support, which you did not state/);
   expect(text).toContain("next-business-day hardware support, which is slower than 4-hour");
   expect(text).not.toMatch(/less than today|also meets/);
 });
@@ -44,4 +45,17 @@ it("claims the part of a saving that holds with the cheapest contract", async ()
   const [assumed, stated] = [await read(flags), await read(`${flags}/next-business-day`)];
   expect(assumed).toMatch(/at least \$[\d,]+ less than today/);
   expect(amountOf(assumed)).toBe(amountOf(stated));
+});
+
+it("gives a range for an extra cost that is net of an assumed contract", async () => {
+  const flags = `${PLAN} --rto node=2m,site=4h --survive site --today active-passive/2`;
+  const [, highest] = /\$[\d,]+ to (\$[\d,]+) more than today/.exec(await read(flags))!;
+  expect(await read(`${flags}/next-business-day`)).toContain(`, ${highest} more than today`);
+});
+
+it("never calls it doing nothing in the paper if safeguards must be added", async () => {
+  const result = plan({ rto: "24h", downtimeCost: "$100/h", needs: { today: { architecture: "single" } } });
+  const text = (await report(result)).replace(/<[^>]+>/g, " ").replace(/\s+/g, " ");
+  expect(text).not.toMatch(/Do nothing|The recommendation is the current setup/);
+  expect(text).toMatch(/Added RAID storage and a daily backup/);
 });

@@ -67,6 +67,7 @@ network: {}
 partitionClients: majority
 quorum: {policy: majority}
 fencing: {action: 5h}
+safeguards: true
 sites: [{name: house, life: 5y}]
 recovery: {declare: 3d}
 storage: {kind: ceph, units: 3, survives: 2}
@@ -147,7 +148,6 @@ const REFUSALS = {
   mttr: 'is another name for "repair"',
   size: "add prices: cloud",
   pods: "does not schedule pods",
-  replication: "applies only to an architecture with one active node and a standby",
   checkpoints: "unless all nodes run a single job",
   stragglers: "unless all nodes run a single job",
   stream: "requires service.demand",

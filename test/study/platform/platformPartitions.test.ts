@@ -274,6 +274,7 @@ describe("a fault that the platform's model does not cover", () => {
   ])("is a warning in an experiment on %s", (platform, fault, more, text) => {
     expect(listWarnings(drill(platform, fault, more))).toEqual([
       { code: "not-modeled-for-platform", text: expect.stringMatching(text) },
+      ...(platform === "cassandra" ? [expect.objectContaining({ code: "can-split" })] : []),
     ]);
   });
 

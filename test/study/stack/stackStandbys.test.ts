@@ -92,5 +92,5 @@ test("a standby in another zone shortens no outage of its region, in a plan as i
   const findVerdict = (targets) => targets.find(({ name }) => /availability/i.test(name)).verdict;
   expect(findVerdict(stack(scenario).assessment.targets)).toBe("met");
   expect(findVerdict(stack(inZone).assessment.targets)).toBe("missed");
-  expect(findVerdict(planStack(inZone).today.targets)).toBe("missed");
+  expect(planStack(inZone).today.targets[0]).toMatchObject({ objective: "availability", met: false });
 });

@@ -116,7 +116,7 @@ it.each([
 });
 
 it("a comparison concludes from lost traffic, and points to the picture of a tie", async () => {
-  const { stdout } = await runHasim("compare --arch active-passive,quorum,multi-site".split(" "));
+  const { stdout } = await runHasim("compare --arch active-passive,n+1,multi-site".split(" "));
   expect(stdout.split("\n\n")[0]).not.toMatch(/\dms/);
   expect(stdout).toMatch(/\dms,.*traffic 1m/s);
   expect(stdout).toContain("--draw failures");

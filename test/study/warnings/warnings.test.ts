@@ -27,8 +27,12 @@ ${quorum}
   return listResultWarnings(read, resolved.design, metrics).map(({ code }) => code);
 }
 
+/** Most designs here have no safeguards, which only the tests of split brain are about. */
+const listWarningCodes = (text: string, perService: Estimate): string[] =>
+  listAllCodes(text, perService).filter((code) => code !== "can-split");
+
 /** Returns the warning codes for a scenario text, given the unavailability per service. */
-function listWarningCodes(text: string, perService: Estimate): string[] {
+function listAllCodes(text: string, perService: Estimate): string[] {
   const read = parseValidScenario(text);
   const resolved = buildDesignFromScenario(read);
   if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
@@ -73,17 +77,17 @@ describe("a detection or repair time given for all failure modes", () => {
   );
 });
 
-describe("a failover pair that does not model partitions", () => {
+describe("a design that can split, and does not model partitions", () => {
   const code = ["pair-partition-not-modelled"];
   it.each([
     ["architecture: active-passive", code],
     ["architecture: n+1\nnodes: 2", code],
-    ["architecture: n+1\nnodes: 6", []],
-    ["architecture: active-active\nnodes: 2", []],
+    ["architecture: n+1\nnodes: 6", ["can-split"]],
+    ["architecture: active-active\nnodes: 2", ["can-split"]],
     ["architecture: active-passive\nstate: stateless", []],
     ["architecture: active-passive\nfencing: {}", []],
     ["architecture: active-passive\nplatform: {name: patroni}", ["assumed-outside-vote", "async-loses"]],
-  ])("%s: %j", (text, codes) => expect(listWarningCodes(text, exactEstimate(1e-3))).toEqual(codes));
+  ])("%s: %j", (text, codes) => expect(listAllCodes(text, exactEstimate(1e-3))).toEqual(codes));
 });
 
 it("warns if age-based replacement is solved as if it happened at random times", () => {
@@ -130,10 +134,11 @@ describe("warnings of split-brain risks", () => {
     [2, "quorum: none", ["two-nodes-alone"]],
     [2, "quorum: {policy: votequorum, twoNode: true}", ["two-nodes-alone"]],
     [2, "quorum: {policy: votequorum, twoNode: true}\nfencing: {}", []],
-    [2, "quorum: {policy: votequorum, autoTieBreaker: lowest}", []],
-    [2, "quorum: {policy: votequorum, device: ffsplit}", []],
-    [4, "quorum: {policy: votequorum, waitForAll: true}", ["even-votes"]],
-    [4, "quorum: dynamic", []],
+    [2, "quorum: {policy: votequorum, autoTieBreaker: lowest}", ["can-split"]],
+    [2, "quorum: {policy: votequorum, device: ffsplit}", ["can-split"]],
+    [4, "quorum: {policy: votequorum, waitForAll: true}", ["even-votes", "can-split"]],
+    [4, "quorum: dynamic", ["can-split"]],
+    [3, "quorum: {stop: immediate}", []],
     [5, "quorum: {policy: votequorum, lastManStanding: true}", ["last-man-not-alone"]],
     [5, "quorum: {policy: votequorum, lastManStanding: true, waitForAll: true}\nfencing: {}", []],
   ])("%i nodes, %s: %j", { tags: "rotating" }, (nodes, quorum, codes) => {

@@ -31,9 +31,8 @@ export const quorumSection = defineScenarioSection({
       warnings.push({ code: "two-nodes-alone", ...toTypedText(text) });
     }
     if (network && votequorum?.lastManStanding && !fencing) {
-      const text =
-        "lastManStanding without fencing risks split brain. Nodes that are cut off one by one can form a second quorum from their outdated vote counts. Add fencing:";
-      warnings.push({ code: "last-man-not-alone", text });
+      const text = say`lastManStanding without fencing risks split brain. Nodes that are cut off one by one can form a second quorum from their outdated vote counts${advice`. Use ${flag("--safeguards")}, or add fencing:`}`;
+      warnings.push({ code: "last-man-not-alone", ...toTypedText(text) });
     }
     const rack = quorum?.witness?.rack;
     if (network && rack !== undefined && network.racks[rack]!.nodes > 0) {

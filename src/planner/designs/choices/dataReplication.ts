@@ -60,7 +60,7 @@ export function listDataReplicationChoices(
   const isClose = placement.isSpread || !placement.spansFacilities;
   const isAllowed = (mode: string): boolean =>
     isClose
-      ? mode === "sync" || (mode === "async" && lacksSync) || (raw !== undefined && mode === generalizeMode(raw.mode))
+      ? mode === "sync" || (mode === "async" && lacksSync) || listModesAtLeastAsSafe(raw).includes(mode)
       : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
   return REPLICATION_MODES.filter(isAllowed).map((mode) => {
     const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };
@@ -74,9 +74,12 @@ export function listDataReplicationChoices(
   });
 }
 
-/** Returns the general mode that a product's mode belongs to. */
-const generalizeMode = (mode: RawDataReplication["mode"]): string =>
-  isAsyncReplication(mode) ? "async" : modePromotesStaleStandby(mode) ? "semi-sync" : "sync";
+/** Lists the general modes that lose no more than a stated one. */
+function listModesAtLeastAsSafe(stated: RawDataReplication | undefined): readonly string[] {
+  if (!stated) return [];
+  if (isAsyncReplication(stated.mode)) return REPLICATION_MODES;
+  return modePromotesStaleStandby(stated.mode) ? ["sync", "semi-sync"] : ["sync"];
+}
 
 /** A design with a standby site names no platform, so its scenario states the lag of the platforms in the constraints. */
 function findLagOfNamedPlatform(
