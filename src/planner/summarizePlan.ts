@@ -200,7 +200,9 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
       is: kinds,
     })),
     comparison: doubtComparedOptions(comparison, unused),
-    ...(current?.candidate && { currentSetup: assessCurrentSetup(outcome, current, current.candidate) }),
+    ...(current?.candidate && {
+      currentSetup: doubtOption(assessCurrentSetup(outcome, current, current.candidate), { warnings }),
+    }),
     todayUnfit: current?.reason ?? null,
     obstacle,
     candidates: shown.map(summarize),

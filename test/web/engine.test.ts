@@ -95,6 +95,16 @@ describe("a design control", () => {
     ]);
   });
 
+  it("adds the usual safeguards, waives one, and takes them away again", () => {
+    const bare = "architecture: n+1\nnodes: 4";
+    const guarded = setControl(bare, "safeguards", "yes").scenario;
+    const waived = setControl(guarded, "needs.safeguards.waive", "fencing").scenario;
+    const again = setControl(waived, "safeguards", "no").scenario;
+    const played = [bare, guarded, waived, again].map((scenario) => simulateExperimentPlayback({ scenario }));
+    expect(played.map(({ fencing }) => fencing)).toEqual(["none", "on", "none", "none"]);
+    expect(again).not.toContain("safeguards");
+  });
+
   it("shows the fencing that was chosen, after any other", () => {
     const kinds = ["none", "self-fencing", "on"];
     for (const first of kinds)

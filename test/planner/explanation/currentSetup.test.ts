@@ -59,3 +59,8 @@ it("never calls it doing nothing in the paper if safeguards must be added", asyn
   expect(text).not.toMatch(/Do nothing|The recommendation is the current setup/);
   expect(text).toMatch(/Added RAID storage and a daily backup/);
 });
+
+it("is inconclusive if a requirement was not checked", async () => {
+  const { stdout } = await run(`${PLAN} --today active-passive/2 --rto 2m --max-utilization 50% --json`);
+  expect(JSON.parse(stdout).currentSetup.verdict).toBe("undecided");
+});
