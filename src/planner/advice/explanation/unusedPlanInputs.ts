@@ -2,6 +2,7 @@ import { createArchitectureTraitsLookup, findArchitecture } from "../../../archi
 import { runsSingleJob } from "../../../cluster/architectureTraits.js";
 import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.js";
 import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
+import type { RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
 import { advice, flag, forTerminal, say, seeFlag } from "../../../input/format/messages/message.js";
 import { DAY } from "../../../input/units/timeConstants.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
@@ -25,6 +26,7 @@ import {
   warnOfUnusedInputs,
 } from "../../../study/unusedInputs/findUnusedInputs.js";
 import { repairsOnlyInWorkingHours } from "../../../study/workload/serviceHoursDowntime.js";
+import { listModesAtLeastAsSafe } from "../../designs/choices/dataReplication.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { listRequestInputs } from "../../request/requestInputs.js";
@@ -78,7 +80,9 @@ function explainUnusedByCandidates(
       raw.nodes !== undefined &&
       !isJob &&
       say`the plan chooses the number of nodes${forTerminal(" (restrict it with --nodes or needs.constraints.maxNodes)")}`,
+    // A mode that may lose writes has an effect: it admits the candidates that do.
     "replication.mode":
+      listModesAtLeastAsSafe(document.replication as RawDataReplication | undefined).length <= 1 &&
       candidates.some(({ changes }) => (getMode(changes) ?? getMode(raw)) !== getMode(raw)) &&
       "the plan chooses the mode of replication",
     recovery:

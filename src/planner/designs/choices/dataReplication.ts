@@ -75,7 +75,7 @@ export function listDataReplicationChoices(
 }
 
 /** Lists the general modes that lose no more than a stated one. */
-function listModesAtLeastAsSafe(stated: RawDataReplication | undefined): readonly string[] {
+export function listModesAtLeastAsSafe(stated: RawDataReplication | undefined): readonly string[] {
   if (!stated) return [];
   if (isAsyncReplication(stated.mode)) return REPLICATION_MODES;
   return modePromotesStaleStandby(stated.mode) ? ["sync", "semi-sync"] : ["sync"];
