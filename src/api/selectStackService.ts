@@ -9,7 +9,7 @@ import { parseScenario } from "../scenario/parseScenario.js";
 import type { Scenario, ServiceStackSpec } from "../scenario/resolvedScenarioTypes.js";
 import type { RawScenario } from "../scenario/schema.js";
 import { serializeScenario } from "../scenario/serializeScenario.js";
-import { extractServiceScenario } from "../scenario/stack/stackSpec.js";
+import { extractServiceScenario, findIndispensableServices } from "../scenario/stack/stackSpec.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
 
 /**
@@ -41,8 +41,15 @@ export function selectStackService(text: string, fileName: string, name: string,
     scope !== undefined || environment === "none"
       ? { scope, environment, ...(scope !== undefined && { changes, practices, calibration }) }
       : { environment: undefined };
-  const rpo = own.scenario.state === "stateful" ? document.objectives?.rpo : undefined;
-  const objectives = rpo === undefined ? service.objectives : { rpo, ...service.objectives };
+  const { rto, rpo, compliance, covers } = document.objectives ?? {};
+  const inherited = omitUndefined({
+    rto: findIndispensableServices(document.stack).has(found) ? rto : undefined,
+    rpo: own.scenario.state === "stateful" ? rpo : undefined,
+  });
+  const objectives =
+    Object.keys(inherited).length > 0
+      ? omitUndefined({ ...inherited, compliance, covers, ...service.objectives })
+      : service.objectives;
   const { downtimeCost } = service;
   return serializeScenario(omitUndefined({ ...cluster, ...around, objectives, downtimeCost }), text);
 }

@@ -11,6 +11,7 @@ import { assessSystem } from "./assessment/assessSystem.js";
 import { doubtTargetsBeyondPlatform } from "./assessment/doubtBeyondPlatform.js";
 import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
 import { computeAnnualCost } from "./cost/annualCost.js";
+import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
 import { rtoAndRpoExcludeEnvironment } from "./environment/removeEnvironmentOutages.js";
 import { splitClusterDowntime } from "./forecast/clusterForecast.js";
 import { forecastProductionDowntime } from "./forecast/productionForecast.js";
@@ -63,7 +64,7 @@ export function buildRunResult(
     rtoAndRpoExcludeEnvironment(scenario) ? getAlone() : undefined,
   );
   const cost = computeAnnualCost(given, design, metrics, options.level, judgment.siteLoss.yearlyCost);
-  const scopes = forecastScopes(scenario, metrics, judgment, cost, getAlone);
+  const scopes = forecastScopes(subject, metrics, judgment, cost, getAlone);
   const result: RunResult = {
     ...assembleRunResult(subject, measurement, { ...judgment, cost, ...scopes }, options.level),
     ...(options.tabulatesFailures && {
@@ -80,12 +81,13 @@ export function buildRunResult(
 
 /** Carries the downtime and the verdicts over from the deciding scope to the others. */
 function forecastScopes(
-  scenario: Scenario,
+  cluster: ScenarioWithDesign,
   metrics: ModelMetrics,
   { objectives, rto }: DesignJudgment,
   cost: RunResult["cost"],
   getAlone: () => ClusterAlone,
 ): Pick<RunResult, "assessment" | "forecast"> {
+  const scenario = withLongRunTargets(cluster.scenario);
   const hours = resolveServiceHours(scenario.objectives);
   const { presetShare, ...split } = splitClusterDowntime(scenario, metrics);
   // A sample that suffices for the environment's outages is too small for those of the cluster, which are far shorter.
@@ -101,6 +103,7 @@ function forecastScopes(
       hours && metrics.work?.availabilityInHours && complementEstimate(metrics.work.availabilityInHours),
     inputs: scenario.spec,
     rto,
+    cluster,
     judgeClusterAlone: () => getAlone().objectives,
   };
   const forecast = forecastProductionDowntime(scenario, { whole }, metrics.unavailability, presetShare);

@@ -1,5 +1,6 @@
 import { RECOVERY_STRATEGIES } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { groupBy, unique } from "../../kernel/collections.js";
+import { meetsTarget } from "../../objectives/failures/judgeFailures.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 
 /** A link that no RPO depends on is enough while the changes take at most this share of it. */
@@ -39,7 +40,10 @@ function isProtected({ planned, needed }: TierPair): boolean {
   if (planned.verdict === "met" && (needed.verdict ?? "met") !== "met") return false;
   const never = Number.POSITIVE_INFINITY;
   if (planned.rto !== needed.rto || planned.rpo !== needed.rpo)
-    return planned.recoveryTime <= (needed.rto ?? never) && (planned.dataLoss ?? never) <= (needed.rpo ?? never);
+    return (
+      meetsTarget(planned.recoveryTime, needed.rto ?? undefined) &&
+      meetsTarget(planned.dataLoss, needed.rpo ?? undefined)
+    );
   return (
     rankStrategy(needed) < rankStrategy(planned) ||
     (needed.replica === planned.replica &&

@@ -228,7 +228,7 @@ export function findShortestTarget(
 
 /**
  * Judges a target, and finds the shortest one that the same rows reach. If the verdict took the finest episodes, so
- * does the time. A time never exceeds a target that is met, whichever estimate has shown that.
+ * does the time.
  */
 export function judgeAndTimeFailures(
   failures: Failures,
@@ -241,9 +241,12 @@ export function judgeAndTimeFailures(
   const timing = { ...rule, effort: judgment.effort === "fine" ? judgment.effort : effort, isSure: effort !== "first" };
   return {
     ...judgment,
-    findTime() {
-      const time = findShortestTarget(failures, objective, target, timing);
-      return judgment.verdict === "met" ? Math.min(time ?? target.seconds, target.seconds) : time;
-    },
+    findTime: () => reconcileTime(findShortestTarget(failures, objective, target, timing), judgment),
   };
 }
+
+/** Limits an estimated time to a target that is met, whichever estimate has shown that. Null stands for never. */
+export const reconcileTime = (
+  time: number | null,
+  { target: { seconds }, verdict }: Pick<TargetJudgment, "target" | "verdict">,
+): number | null => (verdict === "met" ? Math.min(time ?? seconds, seconds) : time);

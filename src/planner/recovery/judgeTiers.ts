@@ -63,7 +63,7 @@ export function judgeTiers(
     };
     const findLoss = (): Obstacle => {
       const meetsRpo = (by: typeof strategy, at: number): boolean =>
-        (findTierDataLoss(link, tier, by, at).dataLoss ?? Number.POSITIVE_INFINITY) <= rpo!;
+        meetsTarget(findTierDataLoss(link, tier, by, at).dataLoss, rpo);
       // Behind a slow link, a backup may be chosen only because a replica would lag even more.
       const tried = isRestored && link.stated !== undefined ? ([strategy, "pilot-light"] as const) : [strategy];
       const isLinkTooSlow = tried.some((by) => meetsRpo(by, Number.POSITIVE_INFINITY) && !meetsRpo(by, speed));

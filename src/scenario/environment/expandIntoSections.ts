@@ -12,6 +12,7 @@ import { countTotalNodes } from "../semanticChecks.js";
 import type { RawStackService } from "../stack/stackSchema.js";
 import {
   extractServiceScenario,
+  findIndispensableServices,
   findNeededServices,
   isPoolWorkload,
   serviceDefinesCluster,
@@ -151,8 +152,8 @@ export function listSimulatedAdditions(
 }
 
 /**
- * Lists the failure domains that each needed cluster or pool of a stack serves from. Services that share `stack.sites`
- * count as spread over them all, apart from a cluster that serves from only its primary site.
+ * Lists the failure domains that each needed cluster or pool of a stack serves from. Pools, external services and the
+ * alternatives of an `anyOf` count as spread over all of `stack.sites`.
  */
 function listStackLayouts(
   raw: RawScenario,
@@ -173,10 +174,8 @@ function listStackLayouts(
     const hosted = needed.filter((service) => serviceDefinesCluster(service) || isPoolWorkload(service));
     return hosted.length > 0 ? hosted.map(listOwnSites) : [[]];
   }
-  const isAlone = Object.keys(services).length === 1;
-  const standsApart = ({ architecture }: RawStackService) =>
-    isAlone || createArchitectureTraitsLookup(architecture).design.secondSite;
-  return [shared, ...needed.filter(serviceDefinesCluster).filter(standsApart).map(listOwnSites)];
+  const indispensable = [...findIndispensableServices(raw.stack!)].flatMap((key) => services[key] ?? []);
+  return [shared, ...indispensable.filter(serviceDefinesCluster).map(listOwnSites)];
 }
 
 /** Checks whether a cluster keeps its data on one volume or array that the scenario does not describe. */

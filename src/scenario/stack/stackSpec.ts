@@ -1,7 +1,7 @@
 import { withDeployRate } from "../../cluster/disruption/disruptionsSection.js";
 import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { omitUndefined } from "../../kernel/collections.js";
+import { omitUndefined, unique } from "../../kernel/collections.js";
 import { inheritDataCosts } from "../prices/dataCosts.js";
 import type { RawScenario } from "../schema.js";
 import { POOL_WORKLOAD_KEYS } from "./poolSchema.js";
@@ -187,4 +187,23 @@ export function findNeededServices(stack: RawServiceStack): Set<string> {
       if (typeof entry === "string" || entry.hard !== false || entry.takesDown)
         for (const other of listDependencyNames(entry)) needed.add(other);
   return needed;
+}
+
+/** Returns the services whose outage is enough to take a user-facing one down, whatever alternatives there are. */
+export function findIndispensableServices(stack: RawServiceStack): Set<string> {
+  const found = new Map<string, string[]>();
+  const listFor = (name: string): string[] => {
+    if (found.has(name)) return found.get(name)!;
+    found.set(name, [name]);
+    const below = (stack.services[name]?.dependsOn ?? []).flatMap((entry) => {
+      if (typeof entry === "string") return listFor(entry);
+      if (entry.hard === false) return [];
+      const alternatives = listDependencyNames(entry).map(listFor);
+      const spare = entry.anyOf ? alternatives.length - (entry.need ?? 1) : 0;
+      return alternatives.flat().filter((one) => alternatives.filter((list) => list.includes(one)).length > spare);
+    });
+    found.set(name, unique([name, ...below]));
+    return found.get(name)!;
+  };
+  return new Set(listUserFacingServices(stack).flatMap(listFor));
 }

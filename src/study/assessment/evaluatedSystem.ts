@@ -4,6 +4,7 @@ import type { Objectives } from "../../objectives/objectivesSchema.js";
 import type { AnnualCosts } from "../../results/assessmentSchema.js";
 import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
 import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
+import type { SiteLossSubject } from "../siteLoss/planRecovery.js";
 
 /** What a solver, a fault tree or a plan found out about a system, in the scope of its environment. */
 export interface EvaluatedSystem {
@@ -31,6 +32,8 @@ export interface EvaluatedService {
   /** The specifications behind the figures, in which measured durations are looked for. */
   readonly inputs: object;
   readonly rto?: RtoResult | null;
+  /** The design, if it is one cluster. A wider scope can extend its targets to the loss of its place. */
+  readonly cluster?: SiteLossSubject;
   /** Judges the RTO and the RPO on the cluster's own failures. It may simulate, so it is called only if needed. */
   judgeClusterAlone?(): readonly ObjectiveRow[];
 }

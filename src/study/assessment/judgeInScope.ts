@@ -5,6 +5,7 @@ import { sumBy } from "../../kernel/collections.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { describeDisruption } from "../../objectives/failures/disruptionRows.js";
+import type { RecoveryObjectiveName } from "../../objectives/failures/failureRow.js";
 import { judgeFailures } from "../../objectives/failures/judgeFailures.js";
 import type { ObjectiveRow, ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import {
@@ -16,6 +17,7 @@ import {
   TARGET_KEYS,
   type TargetKey,
 } from "../../objectives/rtoRpoTargets.js";
+import { buildSiteLossRow, judgeSiteLoss } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import { judgeDowntimeWithFewMeasurements } from "../../objectives/smallSampleVerdicts.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
@@ -28,6 +30,8 @@ import {
   combineUnavailability,
   listModeledEnvironmentOutages,
 } from "../environment/environmentOutages.js";
+import { coverLostPlace } from "../siteLoss/addStandby.js";
+import { assessSiteLoss } from "../siteLoss/assessSiteLoss.js";
 import type { EvaluatedService } from "./evaluatedSystem.js";
 
 /** The verdict on a target in another scope than the evaluated one, with what to expect there if it is missed. */
@@ -106,7 +110,7 @@ export function judgeInScope(
   // The loss of a place is judged on its own, whatever else a scope counts.
   if (row.lostPlace) return { verdict: row.verdict };
   const { objective, of } = parseRowName(row);
-  const { objectives, simulatedCauses = [] } = service;
+  const { objectives } = service;
   const isNarrower = isWithinScope(scope, environment.scope);
   if (scope === environment.scope || environment.name === "none" || UNAFFECTED_TARGETS.includes(objective)) return row;
   if (!isRecoveryTarget(row)) {
@@ -124,18 +128,41 @@ export function judgeInScope(
     return judgeInScope({ ...environment, scope: "cluster" }, { ...service, rto: null }, alone, scope);
   }
   if (row.verdict === "missed") return row;
-  // A partition can lose writes, and the short simulation of it does not count them.
-  if (objective === "rpo")
-    return findCoveringTarget(objectives.rpo, identifyCause("network"))?.of === of &&
-      getRecoveryTargetForDisruption(objectives.rpo, "network") !== undefined &&
-      simulatedCauses.some(({ cause }) => cause === "partition")
-      ? { verdict: "undecided" }
-      : row;
   const counted = isCovered(environment.scope) ? environment.modeledOutages : [];
   const added = changeScope(environment, scope).modeledOutages.filter(({ origin }) =>
     counted.every((old) => old.origin !== origin),
   );
-  return judgeRtoWithOutages(service, added, of) ?? row;
+  const name = objective === "rto" ? "rto" : "rpo";
+  const byMove = added.some(({ failovers }) => failovers) ? judgeMove(service, name, of) : undefined;
+  const byOutages = name === "rto" ? judgeRtoWithOutages(service, added, of) : doubtRpoInPartitions(service, of);
+  const worse = [byOutages, byMove].filter((one) => one !== undefined);
+  return worse.find(({ verdict }) => verdict === "missed") ?? worse[0] ?? row;
+}
+
+/** A partition can lose writes, and the short simulation of it does not count them. */
+function doubtRpoInPartitions(
+  { objectives: { rpo }, simulatedCauses = [] }: EvaluatedService,
+  of: TargetKey | undefined,
+): VerdictInScope | undefined {
+  const isCovered =
+    findCoveringTarget(rpo, identifyCause("network"))?.of === of &&
+    getRecoveryTargetForDisruption(rpo, "network") !== undefined;
+  return isCovered && simulatedCauses.some(({ cause }) => cause === "partition") ? { verdict: "undecided" } : undefined;
+}
+
+/** Judges a target for the lost place, which it covers once a standby ends outages that it covers. Undefined if it is met. */
+function judgeMove(
+  { cluster, objectives }: EvaluatedService,
+  name: RecoveryObjectiveName,
+  of: TargetKey | undefined,
+): VerdictInScope | undefined {
+  if ((cluster?.scenario.objectives ?? objectives).lostPlaces?.length) return undefined;
+  if (!cluster) return { verdict: "undecided" };
+  const coverage = coverLostPlace(cluster.scenario).objectives;
+  const missed = judgeSiteLoss(name, objectives[name], coverage, (place) => assessSiteLoss(cluster, place)).find(
+    ({ target, isMet }) => target.of === of && !isMet,
+  );
+  return missed && { verdict: "missed", expected: buildSiteLossRow(missed).got };
 }
 
 function judgeAvailability(

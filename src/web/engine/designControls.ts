@@ -120,7 +120,7 @@ export function buildDesignControls(
     choice("environment", "Environment", root.environment ?? TYPICAL, [TYPICAL, ...HOSTING_ENVIRONMENT_NAMES]),
     choice("quorum", "Quorum", quorum, [defaultQuorum, "majority", WITNESS]),
     choice("fencing", "Fencing", getFencing(spec), [NONE, "self-fencing", "on"]),
-    choice("safeguards", "Add the usual safeguards", scenario.hasUsualSafeguards ? "yes" : "no", ["no", "yes"]),
+    choice("safeguards", "Usual safeguards", scenario.hasUsualSafeguards ? "yes" : "no", ["no", "yes"]),
     ...(scenario.hasUsualSafeguards ? [field(WAIVE_FIELD, "Safeguards to waive", "such as backup")] : []),
     { ...field("mtbf", "MTBF of a node", "such as 2y"), value: formatInline(getStatedMtbf(cluster)) },
     field("takeover", "Failover time"),

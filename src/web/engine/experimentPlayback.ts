@@ -16,6 +16,7 @@ import { describeCollapse } from "../../report/drill/overloadText.js";
 import { capitalize } from "../../report/format/labels.js";
 import { type ChaosExperimentResult, type DrillTimelineEvent, drillResultSchema } from "../../results/drillResult.js";
 import { createJsonFormatter } from "../../results/json.js";
+import { USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -156,7 +157,9 @@ export function simulateExperimentPlayback(
     timeout: getDetectionTimeout(scenario),
     outcome: classifyPlayedOutcome(result),
     controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),
-    notes: (result.warnings ?? []).map((warning) => `Warning: ${wordForPage(warning, [])}.`),
+    notes: (result.warnings ?? [])
+      .filter(({ code }) => code !== USUAL_SAFEGUARDS_CODE)
+      .map((warning) => `Warning: ${wordForPage(warning, [])}.`),
   };
   return showRecoveryPlace(play, scenario);
 }

@@ -107,7 +107,7 @@ export const COMPARE_FIELDS: readonly Field[] = fold(
   { ...SERVER_RPO, stops: [] },
   SITE_RTO,
   SITE_RPO,
-  { name: "safeguards", label: "Add the usual safeguards", path: "safeguards", whenOn: "true" },
+  { name: "safeguards", label: "Usual safeguards", path: "safeguards", whenOn: "true" },
   { name: "waive", label: "Safeguards to waive", path: "needs.safeguards.waive", hint: "such as backup" },
   MTBF,
   FAILOVER_TIME,

@@ -39,6 +39,7 @@ export function assessRecommendation(
         ...(candidate.outageProfile?.adopted.outages.filter(({ cause }) => cause === PARTITION_CAUSE) ?? []),
       ],
       inputs: candidate.scenario.spec,
+      cluster: candidate,
     },
     cost: { ...computeCandidateCost(candidate, metrics, requirements), currency: exported.prices.currency },
   });

@@ -5,7 +5,7 @@ import { isClusterModel } from "../../../cluster/clusterModel.js";
 import { PERMANENT_OUTAGE } from "../../../cluster/disruption/neverWorksSection.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { listClusterFailures } from "../../../objectives/failures/clusterFailures.js";
-import { findShortestTarget, judgeAndTimeFailures } from "../../../objectives/failures/judgeFailures.js";
+import { findShortestTarget, judgeAndTimeFailures, reconcileTime } from "../../../objectives/failures/judgeFailures.js";
 import type { CandidateWithMetrics } from "../../../objectives/objectiveDefinition.js";
 import { NODE_RTO_ROWS } from "../../../objectives/rto.js";
 import type { RtoRpoObjective } from "../../../objectives/rtoRpoTargets.js";
@@ -59,9 +59,8 @@ export function measureServerFailure(given: ScenarioWithDesign, run?: RunResult)
     ...listClusterFailures(cluster, { compliance, rtoFrom, estimate: solveRecoveries(own) }),
     rule: { compliance, efforts: ["solved", "fine"] },
   }));
-  const target = getRecoveryTargetForDisruption(rto, "node");
+  const seconds = getRecoveryTargetForDisruption(rto, "node");
   const verdict = run?.objectives.findLast(({ name }) => NODE_RTO_ROWS.includes(name))?.verdict;
-  return target !== undefined && verdict === "met"
-    ? { ...failure, recoveryTime: Math.min(failure.recoveryTime ?? target, target) }
-    : failure;
+  if (seconds === undefined || verdict === undefined) return failure;
+  return { ...failure, recoveryTime: reconcileTime(failure.recoveryTime, { target: { seconds }, verdict }) };
 }
