@@ -10,6 +10,7 @@ import type { CandidateSummary, PlanLookups, RecommendationSummary } from "../re
 import { listDefaultPricesOfDesign } from "../study/cost/defaultPrices.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { explainDowntimePricing } from "../study/warnings/modelingAssumptionNotes.js";
+import { findNextStep, findSiteLossTurn, listPriceRanges } from "./advice/choices/choiceTurns.js";
 import { comparePracticesWithHardware } from "./advice/environment/practicesVersusHardware.js";
 import { listAddedHazards } from "./advice/explanation/addedHazards.js";
 import { estimateBadYear, summarizeCandidate } from "./advice/explanation/candidateResult.js";
@@ -26,6 +27,7 @@ import {
 import { doubtOption } from "./advice/explanation/unusedPlanInputs.js";
 import { buildOfferedOptionDetails } from "./advice/options/selectOfferedOptions.js";
 import { scheduleNodePurchases } from "./advice/purchaseSchedule.js";
+import { findChoiceIfLossIsRarer } from "./advice/recovery/assumedLossRate.js";
 import { findDataSizeBreakEvens } from "./advice/recovery/dataSizeBreakEvens.js";
 import { tabulateCandidateFailures } from "./advice/recovery/describeRecoveries.js";
 import { findFasterRecoveries } from "./advice/recovery/fasterRecoveries.js";
@@ -66,8 +68,16 @@ function prepareSearches(basis: PlanBasis, chosen: CandidateAssessment, progress
       () => formatBestCandidateProgress(chosen.candidate),
       "finding what would change the recommendation",
     );
+  const { choices = [], rows, dependsOnPrice } = summary.comparison!;
+  const isFeasible = (id: string): boolean =>
+    id === chosen.candidate.id || rows.some((row) => row.id === id && row.verdict === "met");
+  const feasible = choices.flatMap(({ choice, id }) => (isFeasible(id) ? choice : []));
+  const choiceQuery = feasible.length > 0 ? { problem: basis, chosen: chosen.candidate, feasible } : undefined;
   return {
     robustness,
+    findNextStep: () => choiceQuery && findNextStep(choiceQuery),
+    findSiteLossTurn: () => choiceQuery && findSiteLossTurn(choiceQuery),
+    findPriceRanges: () => (choiceQuery && dependsOnPrice ? listPriceRanges(choiceQuery) : undefined),
     findPurchaseSchedule: () => scheduleNodePurchases(context, chosen.candidate, requirements),
     yieldBreakEvens: () => yieldBreakEvenPoints(candidateSet, chosen, requirements, onProgress),
     findNearMissMeasure: () =>
@@ -83,7 +93,9 @@ function prepareSearches(basis: PlanBasis, chosen: CandidateAssessment, progress
 export function createPlanLookups(basis: PlanBasis, progress: ProgressCallback): PlanLookups {
   const searches = basis.chosen && prepareSearches(basis, basis.chosen, progress);
   return {
-    findSiteLossCover: () => basis.gaps.find((gap) => gap.class === "region")?.findCover(),
+    findNextStep: () => searches?.findNextStep(),
+    findSiteLossTurn: () => searches?.findSiteLossTurn(),
+    findPriceRanges: () => searches?.findPriceRanges(),
     findPurchaseSchedule: () => searches?.findPurchaseSchedule() ?? undefined,
     findNearMissMeasure: () => searches?.findNearMissMeasure(),
     findFirstDecisiveDefault: () => searches?.robustness.findFirstDecisive(),
@@ -184,8 +196,15 @@ function detailRecommendation(
   const considered = unique([...basis.considered, ...basis.space.candidates]);
   const faster = findFasterRecoveries(toSizedPlan({ ...basis, considered }, candidate), row);
   const tunedTimeouts = listTunedTimeouts(candidate);
+  const ifRarer = findChoiceIfLossIsRarer(toSizedPlan(basis, candidate));
+  const nextStep = searches.findNextStep();
+  const siteLossTurn = searches.findSiteLossTurn();
+  const priceRanges = searches.findPriceRanges();
   return {
     ...summary,
+    ...(nextStep && { nextStep }),
+    ...(siteLossTurn && { siteLossTurn }),
+    ...(priceRanges && { priceRanges }),
     ...(current && { changesFromToday: listChangesFromToday(current, candidate, rows) }),
     ...(tunedTimeouts.length > 0 && { tunedTimeouts }),
     growing: searches.findPurchaseSchedule(),
@@ -196,6 +215,7 @@ function detailRecommendation(
     ...(insight ? { insight } : { insight: analyzeClusterAloneSensitivity(candidate), insightCovers: "cluster" }),
     disasterRecovery: {
       ...disasterRecovery!,
+      ...(ifRarer && { ifRarer }),
       ...(dataSizeBreakEvens && { dataSizeBreakEvens }),
       ...(breakEven && { breakEven }),
       ...(faster.length > 0 && { faster }),

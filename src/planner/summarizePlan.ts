@@ -66,6 +66,7 @@ import { warnOfNodesForZoneLoss } from "./designs/spreadInCloud.js";
 import { type CandidateAssessment, computeCandidateCost } from "./judgment/assessCandidate.js";
 import { describeCloseCall } from "./judgment/closeCall.js";
 import { surelyMisses } from "./judgment/sureMisses.js";
+import { warnOfConflictingInputs } from "./request/conflictingInputs.js";
 import { listDroppedPlanInputs } from "./request/droppedRequestValues.js";
 import type { CandidatesWithEvaluator } from "./search/candidateSet.js";
 import type { Choice } from "./search/choose.js";
@@ -208,6 +209,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     candidates: shown.map(summarize),
     warnings: [
       ...warnings,
+      ...warnOfConflictingInputs(context),
       ...warnOfUnpricedLicense(context, candidateSet.candidates),
       ...(recommendation?.warnings.some(({ code }) => code === "link-too-slow")
         ? []

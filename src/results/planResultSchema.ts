@@ -17,12 +17,14 @@ import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js
 import { serverStepsField } from "./arithmeticSchemas.js";
 import { allowedDowntimeField, planAssessmentFields } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
+import { candidateName, candidateSummary } from "./candidateNameSchema.js";
 import { changedSettingSchema, changesFromTodaySchema } from "./changesFromTodaySchema.js";
 import { currentSetupSchema } from "./currentSetupSchema.js";
 import { backupProtectionSchema } from "./dataThreatSchemas.js";
 import { disasterRecoverySchema, siteLossCostField } from "./disasterRecoverySchema.js";
 import { releaseSchema } from "./formatVersions.js";
 import { gpuJobOptionSchema } from "./gpuJobSchema.js";
+import { choicesSchema, choiceTurnFields, haDrChoiceSchema } from "./planChoiceSchemas.js";
 import {
   downtimeReductionTableSchema,
   hostingEnvironmentSummarySchema,
@@ -39,22 +41,6 @@ import { dataSafeguardSummarySchema } from "./planSafeguardsSchema.js";
 import { runResultSchema } from "./runResult.js";
 import { unusedInputWarningsField } from "./unusedInputWarnings.js";
 
-const candidateSummary = {
-  id: stringSchema,
-  architecture: stringSchema,
-  nodes: numberSchema.describe("Nodes in one cluster."),
-  repairContract: stringSchema.nullable().describe("Null if the scenario sets its own repair times."),
-  settings: stringSchema
-    .nullable()
-    .describe("Its design choices, such as placement and replication mode; null if it has the defaults."),
-  copies: numberSchema.describe("The number of clusters, each for its own services."),
-  practices: stringListSchema
-    .exactOptional()
-    .describe(
-      "New practices, whose cost is included in infrastructure: canary, fast-rollback, on-call, overload-protection, dependency-fallbacks.",
-    ),
-};
-const candidateName = z.object(candidateSummary);
 const strategy = z.enum(["none", "dr", "ha", "ha+dr"]);
 const objective = z.enum(OBJECTIVE_NAMES);
 
@@ -65,9 +51,10 @@ const designRisk = z
 const winningDesign = z.object({
   ...candidateSummary,
   strategy,
+  choice: haDrChoiceSchema.exactOptional(),
   recovery: disasterRecoverySchema.shape.strategy
     .exactOptional()
-    .describe("How it comes back from the loss that the targets cover."),
+    .describe("How it comes back from the loss that the targets cover or the total counts."),
   infrastructure: numberSchema.describe("Its cost per year, without downtime."),
   risks: z.array(designRisk).exactOptional().describe("Its risks that a plan considers only for tight targets."),
 });
@@ -322,6 +309,7 @@ const comparedOption = candidateResult
   })
   .extend({
     ...candidateSummary,
+    choice: haDrChoiceSchema.exactOptional(),
     isBestOfStrategy: z.boolean().describe("True for the one option that represents its strategy."),
     isBaselineOnly: z
       .boolean()
@@ -345,6 +333,11 @@ const comparison = z.object({
   targets: z.array(z.object({ objective, label: stringSchema.describe("A column header, such as RTO 15m.") })),
   allowedDowntimePerYear: allowedDowntimeField,
   recoveryTargets: recoveryTargetsSchema.exactOptional(),
+  choices: choicesSchema.exactOptional(),
+  dependsOnPrice: z
+    .boolean()
+    .exactOptional()
+    .describe("True if there are several choices, and neither a target nor a price to decide between them."),
   rows: z.array(comparedOption).describe("Ordered by strategy, then by infrastructure cost."),
 });
 
@@ -390,6 +383,7 @@ export const planResultSchema = z
           .describe("When to add nodes as demand grows; null if the node count does not change."),
         strategy,
         disasterRecovery: recommendedRecoverySchema.exactOptional(),
+        ...choiceTurnFields,
         checkpointEvery: numberSchema
           .nullable()
           .describe("For a job, the seconds of work between checkpoints; null without checkpoints."),

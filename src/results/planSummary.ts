@@ -2,6 +2,7 @@
 
 import type { Message } from "../input/format/messages/message.js";
 import { restoreMessages } from "../input/format/messages/storedMessages.js";
+import type { NextStep, PriceRange, SiteLossTurn } from "./planChoiceSchemas.js";
 import type { UncoveredDisruption } from "./planEnvironmentSchemas.js";
 import type { DataSizeBreakEven, RecommendedRecovery } from "./planRecoverySchemas.js";
 import type {
@@ -20,7 +21,7 @@ export type CandidateSummary = Omit<CandidateResult, "badYear">;
 export type OfferedOptionSummary = CandidateSummary & Pick<OfferedPlanOption, "is" | "changes">;
 
 /** How the recommendation comes back from a lost site, without what would change that. */
-export type RecoverySummary = Omit<RecommendedRecovery, "dataSizeBreakEvens" | "breakEven" | "faster">;
+export type RecoverySummary = Omit<RecommendedRecovery, "dataSizeBreakEvens" | "breakEven" | "faster" | "ifRarer">;
 
 export interface RecommendationSummary
   extends Omit<
@@ -35,6 +36,9 @@ export interface RecommendationSummary
     | "robustness"
     | "insight"
     | "insightCovers"
+    | "nextStep"
+    | "siteLossTurn"
+    | "priceRanges"
   > {
   readonly disasterRecovery?: RecoverySummary;
   readonly nearMiss?: Omit<NearMiss, "measure">;
@@ -69,8 +73,12 @@ export interface PlanSummary
 
 /** The details that a screen shows only if it has room for them. Each may take many searches, and is undefined if there is none. */
 export interface PlanLookups {
-  /** The entry of `notCovered` for the loss of the site. */
-  findSiteLossCover(): UncoveredDisruption | undefined;
+  /** `recommendation.nextStep`. */
+  findNextStep(): NextStep | undefined;
+  /** `recommendation.siteLossTurn`. */
+  findSiteLossTurn(): SiteLossTurn | undefined;
+  /** `recommendation.priceRanges`. */
+  findPriceRanges(): readonly PriceRange[] | undefined;
   /** `recommendation.growing`. */
   findPurchaseSchedule(): PurchaseSchedule | undefined;
   /** `recommendation.nearMiss.measure`. */
@@ -91,11 +99,13 @@ export interface SummarizedPlan {
 
 /** Presents a complete plan as a summarized one, whose lookups only read it. */
 export function toSummarizedPlan(plan: PlanResult): SummarizedPlan {
-  const { recommendation, notCovered } = plan;
+  const { recommendation } = plan;
   return {
     summary: plan,
     lookups: {
-      findSiteLossCover: () => notCovered?.find((gap) => gap.class === "region"),
+      findNextStep: () => recommendation?.nextStep,
+      findSiteLossTurn: () => recommendation?.siteLossTurn,
+      findPriceRanges: () => recommendation?.priceRanges,
       findPurchaseSchedule: () => recommendation?.growing ?? undefined,
       findNearMissMeasure: () => getNearMissMeasure(recommendation),
       findFirstDecisiveDefault: () => recommendation?.robustness?.decisive[0],

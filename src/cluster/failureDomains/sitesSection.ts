@@ -126,7 +126,7 @@ type Document = {
   readonly detection?: DistributionNotation | undefined;
   readonly platform?: unknown;
   readonly quorum?: string | RawQuorumRule | undefined;
-  readonly needs?: { readonly survive?: string | undefined } | undefined;
+  readonly needs?: { readonly survive?: string | undefined; readonly countSiteLoss?: boolean | undefined } | undefined;
   /** Only a plan has this section in a design without a standby site. */
   readonly recovery?:
     | {
@@ -256,11 +256,12 @@ function resolveDomains(
 }
 
 /**
- * Whether the targets cover the loss of a place as if it were certain, and a domain has no other failure than that
+ * Whether the loss of a place is judged or priced by itself, and a domain has no other failure than that
  * disaster at an assumed rate. It then stays out of the long-run model.
  */
 const isLossJudgedApart = ({ kind = "site", life, fails }: RawFailureDomain, { needs }: Document): boolean =>
-  (needs?.survive ?? "none") !== "none" && (fails === false || (kind === "site" && life === undefined));
+  ((needs?.survive ?? "none") !== "none" || needs?.countSiteLoss === true) &&
+  (fails === false || (kind === "site" && life === undefined));
 
 /** Returns the time from the loss of a whole site until the others take over: its detection, and any decision. */
 function resolveSiteLossDetection(

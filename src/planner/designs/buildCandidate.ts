@@ -10,6 +10,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { sumCostOfClusters } from "../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
 import { summarizeDataSafeguards } from "../../study/design/summarizeSafeguards.js";
+import { findCountedLoss } from "../../study/siteLoss/planRecovery.js";
 import { findStandby } from "../../study/siteLoss/standby.js";
 import { getHostPatching } from "../../study/stack/pools/hostMaintenance.js";
 import { findSpreadDomainKind, findWideDomainKind } from "../request/environment/assumedHostingEnvironment.js";
@@ -18,6 +19,7 @@ import { identifyCandidate } from "./candidateNames.js";
 import type { DesignChoice, RepairContractChoice } from "./choices/designChoice.js";
 import { listKindsToSurvive } from "./choices/nodePlacement.js";
 import { OWN_REPAIR_TIMES } from "./choices/repairContracts.js";
+import { isArchitectureNamed } from "./designExclusionRules.js";
 import { computeExternalOutageProfile } from "./environment/computeExternalOutages.js";
 import { expandSiteZones } from "./environment/multiZoneScenarioChanges.js";
 import { shortenOutageProfile } from "./environment/standbyOutages.js";
@@ -88,6 +90,7 @@ export function buildCandidate(
     countNodesForLoad(spec.load) >= nodes &&
     !spec.maintenance?.length;
   const patching = fillsAllNodes && getHostPatching(createPlanPresetReader(context));
+  const isUnasked = isForLoss && !scenario.objectives.lostPlaces?.length && !isMultiSiteAsNamed(context, architecture);
   const infrastructure = sumCostOfClusters(copyCount, scenario, design);
   return {
     ...identifyCandidate(
@@ -105,9 +108,12 @@ export function buildCandidate(
     roundTrip: choice.roundTrip ?? findWriteRoundTrip(context, architecture, scenario),
     underLoad: computePeakLoadMetrics(scenario, design),
     safeguards: summarizeDataSafeguards(scenario, design, [...added, ...alreadyAdded]),
-    ...(outageProfile && { outageProfile, practices: [], isSpread: domain !== undefined, isWide }),
+    ...(outageProfile && { outageProfile, practices: [], isSpread: domain !== undefined, isWide: isWide || isUnasked }),
   };
 }
+
+const isMultiSiteAsNamed = (context: ParsedPlanRequest, architecture: Architecture): boolean =>
+  isMultiSiteArchitecture(architecture) && isArchitectureNamed(context, architecture.name);
 
 function findInputPeriods(document: RawScenarioFields): PlanCandidate["inputPeriods"] {
   const { budget, downtimeCost = document.downtimeCost } = asMappingOrEmpty(document.needs);
@@ -126,8 +132,8 @@ function classifyStrategy(
   { model }: ClusterDesign,
 ): Architecture["strategy"] {
   // With one server at each site, a failed server is a disaster too.
-  const { spec, objectives } = scenario;
-  if (secondSite && objectives.lostPlaces?.length && spec.nodes === 2 && !spec.recovery?.automatic) return "dr";
+  const { spec } = scenario;
+  if (secondSite && findCountedLoss(scenario) && spec.nodes === 2 && !spec.recovery?.automatic) return "dr";
   if (strategy !== "ha") return strategy;
   if (sharesLoad && isClusterModel(model) && countWorkSlotsNeededAtPeak(model.cluster.config) >= scenario.spec.nodes)
     return "none";

@@ -1,4 +1,5 @@
 import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
+import { listSeparateSites } from "../../cluster/failureDomains/separateSites.js";
 import { readStatedWritePeak } from "../../cluster/writePattern.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { omitUndefined } from "../../kernel/collections.js";
@@ -24,6 +25,10 @@ export function exportCandidateScenario(
   const writePeak = readStatedWritePeak({ pattern: asSection(document.pattern), needs: context.needs });
   const data = omitIfEmpty({ ...stated.data, writePeak: scenario.state === "stateful" ? writePeak : undefined });
   const { downtimeCost, slaCredit, horizon, objectives } = stated;
+  const { survive } = context.needs;
+  // The key prices the loss, and keeps it out of the long-run model of a design in several sites.
+  const hasEffect = scenario.downtimeCost !== undefined || listSeparateSites(scenario.spec.sites).length > 0;
+  const countSiteLoss = hasEffect ? context.needs.countSiteLoss : undefined;
   const cluster = omitUndefined({
     ...document,
     ...changes,
@@ -41,7 +46,7 @@ export function exportCandidateScenario(
     }),
     objectives: omitIfEmpty({ ...asSection(document.objectives), ...objectives }),
     requests: exportRequests(context),
-    needs: omitIfEmpty({ survive: context.needs.survive, data, safeguards: scenario.needs?.safeguards }),
+    needs: omitIfEmpty({ survive, countSiteLoss, data, safeguards: scenario.needs?.safeguards }),
     downtimeCost: downtimeCost ?? document.downtimeCost,
     ...(listDataThreats(scenario.spec).length > 0 && {
       dataLossCost: stated.dataLossCost ?? document.dataLossCost,

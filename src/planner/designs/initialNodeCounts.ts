@@ -4,6 +4,7 @@ import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchem
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../request/planRequest.js";
 import { countDomainsToSpreadOver, USUAL_SPREAD_DOMAIN_COUNT } from "./choices/nodePlacement.js";
+import { allowsMultipleWriters } from "./choices/platforms.js";
 import { isTwoSitePair } from "./designExclusionRules.js";
 import { estimateSpareNodeCount, type SpareNodeCountRange, type SpareSizingNodePool } from "./estimateSpareNodes.js";
 import { minNodesToSurviveZoneLoss } from "./kOutOfN.js";
@@ -40,6 +41,8 @@ export function listInitialNodeCounts(
         max,
         estimateSpareNodeCount(base, architecture, pool).max,
         getsQuorum(context, architecture) ? countStandbysForMajority(underContract, architecture, pool) : 0,
+        // Nodes that all write need a majority of the sites.
+        allowsMultipleWriters(context, architecture) ? USUAL_SPREAD_DOMAIN_COUNT - minNodes : 0,
       );
   const forLatency = allNodesServeOneService(architecture, base)
     ? Math.max(minNodes, countNodesForLatency(context))

@@ -42,7 +42,7 @@ export interface PlanCandidate extends CandidateIdentity {
   readonly practices?: readonly OperatingPracticeName[];
   /** True if the plan has spread its nodes over the zones or racks of the environment. */
   readonly isSpread?: boolean;
-  /** True if it has spread them further, over regions or buildings, although no target names those. */
+  /** True if it has spread them further, over regions, sites or buildings, although no target names those. */
   readonly isWide?: boolean;
   /** Once practices are chosen, the same candidate without them. */
   readonly cluster?: PlanCandidate;

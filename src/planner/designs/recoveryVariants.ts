@@ -12,6 +12,7 @@ import { addStandby, listFailingHomes } from "../../study/siteLoss/addStandby.js
 import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
 import { findStandby } from "../../study/siteLoss/standby.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
+import { listCountedLosses } from "../request/survivedPlace.js";
 import { identifyCandidate } from "./candidateNames.js";
 import type { DesignChoice } from "./choices/designChoice.js";
 import { listRecoveryChoices } from "./choices/recoveryStrategies.js";
@@ -79,10 +80,11 @@ export function addRecovery(context: ParsedPlanRequest, local: PlanCandidate, re
 
 /** Explains why a design in several sites is not what the request's own recovery strategy or place asks for. */
 export function explainStatedRecoveryExclusion(
-  { base, document }: ParsedPlanRequest,
+  context: ParsedPlanRequest,
   { scenario, architecture }: PlanCandidate,
 ): string | undefined {
-  const [lostPlace] = base.objectives.lostPlaces ?? [];
+  const { document } = context;
+  const [lostPlace] = listCountedLosses(context);
   if (!lostPlace || document.sites || listOccupiedPlaces(scenario.spec, lostPlace).length === 0) return undefined;
   const { secondSite } = findArchitecture(architecture)!;
   const own = {
@@ -115,7 +117,7 @@ const WITHOUT_RECOVERY: DesignChoice = { features: [], changes: { recovery: unde
 
 /**
  * Lists a local design with each way to recover elsewhere, the unprepared one first. A place of recovery is an option if
- * the targets cover the loss of the site, if the request states one, and for a single server, which it replaces.
+ * the loss of the site counts, if the request states one, and for a single server, which it replaces.
  * @param rebuild builds a variant in full. A strategy changes the model of any cluster whose site has described outages.
  */
 export function listRecoveryVariants(
@@ -125,7 +127,7 @@ export function listRecoveryVariants(
 ): PlanCandidate[] {
   const { scenario } = local;
   const traits = findArchitecture(local.architecture)!;
-  const [lostPlace] = context.base.objectives.lostPlaces ?? [];
+  const [lostPlace] = listCountedLosses(context);
   const isStated = isPlacePrepared(scenario.siteLoss.recovery);
   if (!lostPlace && !isStated && !mayReplaceServerElsewhere(context, local)) return [local];
   const choices = listRecoveryChoices(context, traits, local, lostPlace ?? findWidestLostPlace(scenario));

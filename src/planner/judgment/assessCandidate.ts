@@ -50,7 +50,7 @@ export interface AnnualCostBreakdown {
   readonly credits: ConfidenceInterval | null;
   /** Null if data loss is not priced. */
   readonly dataLoss: number | null;
-  /** The expected loss of a site; null unless the targets cover it and downtime is priced. */
+  /** The expected loss of a site; null unless it counts and downtime is priced. */
   readonly siteLoss: number | null;
   readonly total: ConfidenceInterval;
 }

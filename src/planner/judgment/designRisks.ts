@@ -1,7 +1,8 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
-import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
-import { listSiteLossTargets } from "../../objectives/siteLoss/siteLossTargets.js";
+import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import { listSiteLossTargets, withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
+import { getDataRules } from "../../platforms/clusterRules/dataModes.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 
@@ -30,24 +31,49 @@ const delaysWrites = ({ roundTrip }: PlanCandidate, { usualRoundTrip, objectives
 const rulesOutLag = ({ objectives }: PlanRequirements): boolean =>
   listSiteLossTargets(objectives.rpo, objectives).some(({ place, seconds }) => place !== "zone" && seconds === 0);
 
+/** Outside a cloud, each zone is a building of its own. */
+const spansSeveralSites = ({ scenario: { spec, prices } }: PlanCandidate): boolean =>
+  listOccupiedPlaces(spec, prices.name === "cloud" ? "site" : "zone").length > 0;
+
 /** Whether a candidate promotes an async replica in another site without an operator, which loses the last writes. */
-export function failsOverToAsyncSite({ scenario, architecture }: PlanCandidate): boolean {
-  const { spec, state, siteLoss, prices } = scenario;
+export function failsOverToAsyncSite(candidate: PlanCandidate): boolean {
+  const { spec, state, siteLoss } = candidate.scenario;
   if (state === "stateless") return false;
   const hasLag = spec.replication?.lag !== undefined;
   if (spec.recovery) return spec.recovery.automatic && hasLag;
-  // Outside a cloud, each zone is a building of its own.
-  const isStretched = listOccupiedPlaces(spec, prices.name === "cloud" ? "site" : "zone").length > 0;
   return (
     (siteLoss.recovery.isStated && siteLoss.recovery.automatic) ||
-    (isStretched && hasLag && findArchitecture(architecture)!.standbysFollow === true)
+    (spansSeveralSites(candidate) && hasLag && findArchitecture(candidate.architecture)!.standbysFollow === true)
   );
 }
 
-/** Whether the RTO for a lost site, or without one any RTO, is too short to wait for an operator. */
-function rulesOutOperator({ objectives, operatorFailoverTime }: PlanRequirements): boolean {
+/** Whether the RTO for a lost site is too short to wait for an operator. If the scenario has sites that fail, any RTO may be. */
+function rulesOutOperator({ objectives, operatorFailoverTime, countsSiteLoss }: PlanRequirements): boolean {
   if (operatorFailoverTime === undefined || operatorFailoverTime === Number.POSITIVE_INFINITY) return true;
   const { rto, lostPlaces = [] } = objectives;
-  const targets = lostPlaces.length > 0 ? listSiteLossTargets(rto, objectives) : listRtoRpoTargets(rto);
+  const targets =
+    lostPlaces.length > 0 || countsSiteLoss ? listSiteLossTargets(rto, objectives) : listRtoRpoTargets(rto);
   return targets.some(({ seconds }) => seconds < operatorFailoverTime);
 }
+
+/**
+ * Whether a candidate has an async replica within its site, although the request does not state one and its platform could
+ * keep every write.
+ */
+export function lagsByChoice(
+  candidate: PlanCandidate,
+  { hasStatedLag }: Pick<PlanRequirements, "hasStatedLag">,
+): boolean {
+  const { spec, platform } = candidate.scenario;
+  const isAsync = candidate.features.some((one) => one.kind === "replication" && one.mode === "async");
+  if (!isAsync || hasStatedLag || spec.recovery || spansSeveralSites(candidate)) return false;
+  return !platform || getDataRules(platform.name).modes.some(({ kind }) => kind !== "async");
+}
+
+/** Whether the requirements state an RPO that lets a failed server lose some writes. */
+export const allowsLostWrites = ({ objectives }: PlanRequirements): boolean =>
+  (getRecoveryTargetForDisruption(withoutSiteLoss(objectives).rpo, "node") ?? 0) > 0;
+
+/** Whether downtime has a price or a target. Only then is a design worth spreading further than the targets name. */
+export const weighsDowntime = ({ downtimeCost, slaCredit, objectives }: PlanRequirements): boolean =>
+  downtimeCost > 0 || slaCredit || objectives.availability !== undefined;

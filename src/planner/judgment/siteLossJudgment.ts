@@ -13,6 +13,7 @@ import {
 import { combineVerdicts } from "../../objectives/verdict.js";
 import { assessSiteLoss } from "../../study/siteLoss/assessSiteLoss.js";
 import { estimateYearlySiteLossCost } from "../../study/siteLoss/expectedLoss.js";
+import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 
@@ -63,17 +64,22 @@ export function addSiteLossVerdicts(
   };
 }
 
-/** Returns the expected yearly cost of the loss that the targets cover; null if they cover none, or it has no price. */
+/** Returns the place whose loss a candidate's total counts: the one that the targets cover, or else its site. */
+export const findPricedLoss = ({ scenario }: PlanCandidate, { objectives }: PlanRequirements): LostPlace | undefined =>
+  objectives.lostPlaces?.[0] ?? (scenario.needs?.countSiteLoss ? findWidestLostPlace(scenario) : undefined);
+
+/** Returns the expected yearly cost of that loss; null if the total counts none, or it has no price. */
 export function estimateSiteLossCost(candidate: PlanCandidate, requirements: PlanRequirements): number | null {
-  const [place] = requirements.objectives.lostPlaces ?? [];
-  return place && !requirements.omitsSiteLossCost
-    ? estimateYearlySiteLossCost(candidate.scenario, () => assessSiteLoss(candidate, place), requirements)
-    : null;
+  const { siteLossFactor = 1 } = requirements;
+  const place = findPricedLoss(candidate, requirements);
+  if (!place || siteLossFactor === 0) return null;
+  const cost = estimateYearlySiteLossCost(candidate.scenario, () => assessSiteLoss(candidate, place), requirements);
+  return cost && siteLossFactor * cost;
 }
 
 /** Returns a lower bound on that cost which takes no drill. */
 export function boundSiteLossCost(candidate: PlanCandidate, requirements: PlanRequirements): number {
-  const [place] = requirements.objectives.lostPlaces ?? [];
+  const place = findPricedLoss(candidate, requirements);
   const isInOnePlace = place && listOccupiedPlaces(candidate.scenario.spec, place).length === 0;
   return isInOnePlace ? (estimateSiteLossCost(candidate, requirements) ?? 0) : 0;
 }

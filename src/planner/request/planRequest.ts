@@ -185,6 +185,7 @@ export function deriveCandidateScenario(
   const needs = {
     ...(context.document.needs as RawScenarioFields | undefined),
     survive: context.needs.survive,
+    countSiteLoss: context.needs.countSiteLoss,
     surviveRansomware: undefined,
     prices: undefined,
     sites: undefined,

@@ -3,7 +3,7 @@ import type { ObjectiveName, TargetsFromOtherSections } from "../../objectives/r
 import { OBJECTIVE_NAMES, readTargetsFromOtherSections } from "../../objectives/registry.js";
 import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
 import type { ParsedPlanRequest } from "./planRequest.js";
-import { findOperatorFailoverTime, findUsualRoundTrip } from "./riskLimits.js";
+import { findOperatorFailoverTime, findUsualRoundTrip, statesAsyncReplica } from "./riskLimits.js";
 
 /** The objectives that a candidate must meet, and the prices of its outages. */
 export interface PlanRequirements {
@@ -14,8 +14,10 @@ export interface PlanRequirements {
   readonly slaCredit: boolean;
   /** Cost per second of lost data. */
   readonly dataLossCost?: number | undefined;
-  /** True to leave the expected loss of a site out of the cost. The targets still cover that loss. */
-  readonly omitsSiteLossCost?: boolean;
+  /** True if the total counts the loss of the site, whether or not the targets cover it. */
+  readonly countsSiteLoss?: boolean | undefined;
+  /** A factor on the assumed rate at which sites are lost. It changes costs, and no verdict. Default: 1. */
+  readonly siteLossFactor?: number;
   /** True to accept an inconclusive availability or RTO whose precise estimate meets the target. It is the last resort. */
   readonly acceptsCloseCall?: boolean;
   /**
@@ -25,6 +27,8 @@ export interface PlanRequirements {
   readonly operatorFailoverTime?: number;
   /** The seconds that a write may wait for another site without that being a risk, unless an objective limits them. */
   readonly usualRoundTrip?: number;
+  /** True if the request describes an async replica, and so accepts one within a site. */
+  readonly hasStatedLag?: boolean;
 }
 
 /** Lists the objectives that the requirements state. */
@@ -59,7 +63,9 @@ export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequire
     downtimeCost: base.downtimeCost ? findFirstNonzeroCostRate(base.downtimeCost) : 0,
     slaCredit: base.slaCredit !== undefined,
     dataLossCost: needs.dataLossCost?.perSecond ?? base.dataLossCost,
+    countsSiteLoss: needs.countSiteLoss,
     operatorFailoverTime: findOperatorFailoverTime(context),
     usualRoundTrip: findUsualRoundTrip(context),
+    hasStatedLag: statesAsyncReplica(context),
   };
 }

@@ -8,15 +8,17 @@ import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import { readRecoveryTime, sampleRecovery } from "../../study/siteLoss/sampleRecovery.js";
 import type { ParsedPlanRequest } from "./planRequest.js";
 
-/** Whether a request asks for automatic failover between sites, or describes an async replica. */
-function admitsAsyncFailover({ needs, document }: ParsedPlanRequest): boolean {
+/** Whether a request describes an async replica. */
+export function statesAsyncReplica({ document }: ParsedPlanRequest): boolean {
   const { mode } = asMappingOrEmpty(document.replication) as Partial<RawDataReplication>;
-  return (
-    needs.constraints?.automaticSiteFailover === true ||
-    asMappingOrEmpty(document.recovery).declare === "automatic" ||
-    (mode !== undefined && isAsyncReplication(mode))
-  );
+  return mode !== undefined && isAsyncReplication(mode);
 }
+
+/** Whether a request asks for automatic failover between sites, or describes an async replica. */
+const admitsAsyncFailover = (context: ParsedPlanRequest): boolean =>
+  context.needs.constraints?.automaticSiteFailover === true ||
+  asMappingOrEmpty(context.document.recovery).declare === "automatic" ||
+  statesAsyncReplica(context);
 
 /**
  * Returns the shortest RTO that an operator can meet after the loss of a site: with a hot standby, and with a runbook if

@@ -20,7 +20,9 @@ export const listPriceListNames = ({ needs, base }: ParsedPlanRequest): (string 
 export function withSurvivedPlace(context: ParsedPlanRequest, survive: LostPlace): ParsedPlanRequest {
   const { needs, base } = context;
   const objectives = { ...base.objectives, lostPlaces: listLostPlaces(survive, base.objectives) };
-  return { ...context, needs: { ...needs, survive }, base: { ...base, objectives } };
+  // A place of recovery in another zone is lost with its region.
+  const own = survive === "zone" && { countSiteLoss: undefined };
+  return { ...context, needs: { ...needs, survive, ...own }, base: { ...base, objectives } };
 }
 
 /** Returns the name of the widest place that a request can lose: a region in a cloud, and otherwise a site. */
@@ -45,4 +47,22 @@ export function withImpliedSurvival(context: ParsedPlanRequest): ParsedPlanReque
   if (targeted.includes("zone") && described.length === 0 && (widest === "region" || !allowsSites))
     return withSurvivedPlace(context, "zone");
   return allowsSites ? withSurvivedPlace(context, widest) : context;
+}
+
+/** Lists the places whose loss a plan designs for: those that its targets cover, or else the one that it only counts. */
+export function listCountedLosses(context: ParsedPlanRequest): readonly LostPlace[] {
+  const { lostPlaces = [] } = context.base.objectives;
+  return lostPlaces.length === 0 && context.needs.countSiteLoss ? [nameWidestPlace(context)] : lostPlaces;
+}
+
+/**
+ * Returns the request with the expected loss of its site in each total, and with designs that outlive the site. It stays as
+ * it is if it says how to treat that loss, describes sites that fail, or has complete failure data of its own.
+ */
+export function withCountedSiteLoss(context: ParsedPlanRequest): ParsedPlanRequest {
+  const { needs, base, document, environment } = context;
+  const describesSites = document.sites && base.spec.sites?.some(({ kind }) => kind === "site");
+  const isStated = (needs.survive ?? needs.countSiteLoss) !== undefined || describesSites;
+  if (isStated || environment?.name === undefined || isTrainingJob(context)) return context;
+  return { ...context, needs: { ...needs, countSiteLoss: true } };
 }

@@ -23,6 +23,8 @@ export interface CandidatesWithEvaluator {
   readonly tuningContext?: ParsedPlanRequest | undefined;
   /** Rules out clusters by a quick estimate, before they are evaluated. */
   isPlausible?(cluster: PlanCandidate): boolean;
+  /** Limits the search to some kinds of design, whatever their size. */
+  isWanted?(cluster: PlanCandidate): boolean;
   /** The plan context, if the search may add other cluster sizes. */
   readonly sizingContext?: ParsedPlanRequest | undefined;
 }

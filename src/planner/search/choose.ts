@@ -1,3 +1,4 @@
+import { unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import { formatBestCandidateProgress } from "../designs/candidateNames.js";
@@ -8,7 +9,15 @@ import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../judgment/assessCandidate.js";
 import { assessCandidate, conservativeTotalCost, listObjectivesMissedUpFront } from "../judgment/assessCandidate.js";
-import { DESIGN_RISKS, type DesignRisk, listAcceptedRisks, listDesignRisks } from "../judgment/designRisks.js";
+import {
+  allowsLostWrites,
+  DESIGN_RISKS,
+  type DesignRisk,
+  lagsByChoice,
+  listAcceptedRisks,
+  listDesignRisks,
+  weighsDowntime,
+} from "../judgment/designRisks.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
 import { missesByDataThreats } from "../judgment/sureMisses.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
@@ -77,13 +86,39 @@ export function listWithheldRisks(
 }
 
 /**
- * Finds the cheapest feasible candidate that has no other risks than these, by branch and bound: first among the clusters,
- * then among their other sizes, and then among their settings.
+ * Finds the cheapest feasible candidate that has no other risks than these. An async replica within a site takes an RPO that
+ * allows it, and a size at which no design without one is feasible.
  */
 export function chooseWithRisks(
   space: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   risks: readonly DesignRisk[],
+  progress?: ProgressCallback,
+): Choice {
+  const isAdmitted = (cluster: PlanCandidate): boolean =>
+    (!cluster.isWide || weighsDowntime(requirements)) &&
+    listDesignRisks(cluster, requirements).every((risk) => risks.includes(risk));
+  const isWanted = (cluster: PlanCandidate): boolean => space.isWanted?.(cluster) !== false && isAdmitted(cluster);
+  const lags = (cluster: PlanCandidate): boolean => lagsByChoice(cluster, requirements);
+  const lossless = branchAndBound(space, requirements, (one) => isWanted(one) && !lags(one), progress);
+  if (!allowsLostWrites(requirements)) return lossless;
+  const { chosen } = lossless;
+  const limit = chosen ? conservativeTotalCost(chosen, requirements) : Number.POSITIVE_INFINITY;
+  const mayWin = (one: PlanCandidate): boolean =>
+    lags(one) && isWanted(one) && one.nodes !== chosen?.candidate.nodes && boundTotalCost(one, requirements) < limit;
+  const fixedSizes = { ...(space.whole ?? space), sizingContext: undefined };
+  const needsLag = (nodes: number): boolean =>
+    !branchAndBound(fixedSizes, requirements, (one) => one.nodes === nodes && isAdmitted(one) && !lags(one)).chosen;
+  const sizes = unique(space.candidates.filter(mayWin).map(({ nodes }) => nodes)).filter(needsLag);
+  if (sizes.length === 0) return lossless;
+  return branchAndBound(space, requirements, (one) => isWanted(one) && (!lags(one) || sizes.includes(one.nodes)));
+}
+
+/** Finds the cheapest feasible candidate that is admitted: first among the clusters, then among their other sizes, and then among their settings. */
+function branchAndBound(
+  space: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  isAdmitted: (cluster: PlanCandidate) => boolean,
   progress?: ProgressCallback,
 ): Choice {
   const { evaluator, sizingContext, tuningContext, isPlausible = () => true } = space;
@@ -121,9 +156,7 @@ export function chooseWithRisks(
   }
 
   const considered: PlanCandidate[] = [];
-  const admit = (clusters: readonly PlanCandidate[]) =>
-    clusters.filter((cluster) => listDesignRisks(cluster, requirements).every((risk) => risks.includes(risk)));
-  for (let more = admit(space.candidates); more.length > 0; more = admit(more)) {
+  for (let more = space.candidates.filter(isAdmitted); more.length > 0; more = more.filter(isAdmitted)) {
     considered.push(...more);
     assessWhileCheaper(addBackupProtectionVariants({ ...space, candidates: more }, requirements).candidates);
     more = sizingContext

@@ -10,7 +10,7 @@ import type { ParsedPlanRequest, PlanRequest } from "../request/planRequest.js";
 import { checkDemandWithinPlanLimits, parsePlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 import { extractPlanRequirements } from "../request/planRequirements.js";
-import { withImpliedSurvival } from "../request/survivedPlace.js";
+import { withCountedSiteLoss, withImpliedSurvival } from "../request/survivedPlace.js";
 import type { CandidatesWithEvaluator } from "./candidateSet.js";
 import { createDesignSpace } from "./choose.js";
 import type { CurrentDeployment } from "./currentDeployment.js";
@@ -35,7 +35,7 @@ export function createPlanProblem(
   return "problems" in context ? context : buildPlanProblem(context, evaluator);
 }
 
-/** Parses a request, checks that it can be planned, and adds what a plan assumes: a loss to survive, an environment, a job's downtime cost. */
+/** Parses a request, checks that it can be planned, and adds what a plan assumes: a loss to survive or to count, an environment, a job's downtime cost. */
 export function resolvePlanRequest(request: PlanRequest): ParsedPlanRequest | InvalidInputResult {
   const parsed = parsePlanRequest(request);
   if ("problems" in parsed) return parsed;
@@ -43,7 +43,8 @@ export function resolvePlanRequest(request: PlanRequest): ParsedPlanRequest | In
   if (tooLarge) return { problems: [parsed.problemAt(tooLarge)] };
   const withPrice = defaultDowntimeCostToNodePrice(parsed);
   if ("problems" in withPrice) return withPrice;
-  const context = { ...chooseExternalOutageSources(withImpliedSurvival(withPrice)), spreadsWide: true };
+  const placed = { ...chooseExternalOutageSources(withImpliedSurvival(withPrice)), spreadsWide: true };
+  const context = withCountedSiteLoss(placed);
   const uncoverable = rejectRtoRpoOnExternalOutages(context);
   return uncoverable ? { problems: [context.problemAt(uncoverable)] } : context;
 }

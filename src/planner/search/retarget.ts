@@ -1,4 +1,7 @@
+import type { Objectives } from "../../objectives/objectivesSchema.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { generateCandidates } from "../designs/generateCandidates.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import { extractPlanRequirements } from "../request/planRequirements.js";
@@ -26,7 +29,7 @@ export function recommendRetargeted(
  * Returns a key for the parts of a request's targets and prices that are built into its candidates: the failure classes
  * that place the nodes, the RPO that sets a job's checkpoints, a downtime cost that weighs outages, and the price list.
  */
-export function describeCandidateInputs({ base, document }: ParsedPlanRequest): string {
+export function describeCandidateInputs({ base, document, needs }: ParsedPlanRequest): string {
   const {
     objectives: { rto, rpo, lostPlaces },
     downtimeCost: cost,
@@ -35,9 +38,37 @@ export function describeCandidateInputs({ base, document }: ParsedPlanRequest): 
   return JSON.stringify([
     [rto, rpo].map((objective) => listRtoRpoTargets(objective).flatMap(({ of }) => of ?? [])),
     lostPlaces,
+    needs.countSiteLoss,
     spec.checkpoints && rpo,
     (cost?.later ?? cost?.profile) && cost,
     document.prices,
     base.prices,
   ]);
+}
+
+/** Returns a request with other targets, and another cost of downtime per second. */
+export function withTargetsAndCost(
+  context: ParsedPlanRequest,
+  targets: Pick<Objectives, "rto" | "rpo">,
+  perSecond: number,
+): ParsedPlanRequest {
+  const { base, needs } = context;
+  const downtimeCost = scaleDowntimeCost(base, perSecond);
+  return {
+    ...context,
+    base: { ...base, objectives: { ...base.objectives, ...targets }, downtimeCost },
+    needs: { ...needs, objectives: { ...needs.objectives, ...targets }, downtimeCost },
+  };
+}
+
+/** Scales all rates of a scenario's downtime cost so that the first nonzero one is `perSecond`. Without one, it is flat. */
+function scaleDowntimeCost({ downtimeCost: cost, prices }: Scenario, perSecond: number): Scenario["downtimeCost"] {
+  const rate = cost ? findFirstNonzeroCostRate(cost) : 0;
+  if (perSecond === rate) return cost;
+  if (!cost || rate === 0) return { perSecond, currency: prices.currency };
+  const scale = <Rate extends { readonly perSecond: number }>(one: Rate): Rate => ({
+    ...one,
+    perSecond: (one.perSecond / rate) * perSecond,
+  });
+  return { ...scale(cost), later: cost.later?.map(scale) };
 }

@@ -14,14 +14,10 @@ import {
   describeExtraCost,
   describeReturn,
 } from "../plan/businessCase.js";
-import {
-  describeExcludingConstraint,
-  describeNoOption,
-  findRecommendedResult,
-  getDisplayedStrategy,
-} from "../plan/decision.js";
+import { getChoice, listChoiceRows, USUAL_CONTRACT } from "../plan/choiceRows.js";
+import { describeExcludingConstraint, describeNoOption, findRecommendedResult } from "../plan/decision.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
-import { formatCostWithDowntime, isDowntimePriced } from "../plan/planCosts.js";
+import { formatTotalAnnualCost, isDowntimePriced, roundCostParts } from "../plan/planCosts.js";
 import { buildPlannedSparesTable, describeGpuJobPlan, describeUsefulGpuTime } from "./gpuJobAnswer.js";
 
 /** States what to buy and what it costs, or else the obstacle. The answer, `--details` and the report all open with it. */
@@ -53,14 +49,14 @@ export function listPlanConclusions(plan: PlanSummary, lookups: PlanLookups): Me
 }
 
 const OPENINGS = {
-  none: "You need no redundancy: use",
-  dr: "DR is enough: use",
+  neither: "You need no redundancy: use",
+  dr: "Use DR:",
   ha: "Use HA:",
-  "ha+dr": "Use HA and DR:",
+  both: "Use HA and DR:",
 } as const;
 
-/** The repair contract that the conclusion does not name. */
-export const USUAL_CONTRACT = "next-business-day";
+/** The answer to a question that has neither a target nor a price. */
+export const DEPENDS_ON_PRICE = "The choice depends on what an hour of downtime costs you.";
 
 function describeRecommendedDesign(plan: PlanSummary): string {
   const { strategy, candidate } = plan.recommendation!;
@@ -68,8 +64,10 @@ function describeRecommendedDesign(plan: PlanSummary): string {
   const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
   const design = locateRecommendedDesign(plan, name);
   // A job with spares has no strategy, but it is not without redundancy.
-  if (strategy === "none" && candidate.nodes > 1) return `Use ${design}.`;
-  return `${OPENINGS[getDisplayedStrategy(plan.recommendation!)]} ${design}.`;
+  if (strategy === "none" && candidate.nodes > 1 && !plan.comparison?.dependsOnPrice) return `Use ${design}.`;
+  if (plan.comparison?.dependsOnPrice) return `${DEPENDS_ON_PRICE} If that is next to nothing, use ${design}.`;
+  const row = plan.comparison?.rows.find(({ id }) => id === candidate.id);
+  return `${OPENINGS[getChoice(row ?? plan.recommendation!)]} ${design}.`;
 }
 
 /** Adds to the name of the recommended design where it runs, and a witness that it needs elsewhere. */
@@ -103,7 +101,10 @@ function describeCost(plan: PlanSummary, business: BusinessCase | undefined): st
       describeReturn(business),
     ).join(" ");
   // A job's downtime shows in its useful time, and has a price that the user may not have given.
-  return isDowntimePriced(own) && !own.gpuJob
-    ? `${stated}, or ${formatCostWithDowntime(own, currency)} with downtime.`
-    : `${stated}.`;
+  if (!isDowntimePriced(own) || own.gpuJob) return `${stated}.`;
+  const neither = listChoiceRows(plan).find(({ choice }) => choice === "neither")?.option;
+  const saving = neither ? roundCostParts(neither).total - roundCostParts(own).total : 0;
+  return saving > 0
+    ? `${stated}. Counting expected losses, it saves ${formatRoughMoney(saving, currency)} a year against having neither.`
+    : `${stated}, or ${formatTotalAnnualCost(own, currency)} with expected losses.`;
 }

@@ -14,6 +14,7 @@ import {
 } from "./answer.js";
 
 export interface StagedAnswer {
+  /** Its tables may be computed only when they are read. */
   readonly opening: AnswerOpening;
   /** Lists the first caveats, which include all essential ones. */
   listFirstCaveats(): readonly Caveat[];
@@ -40,13 +41,16 @@ export function* yieldCaveatsSoFar({ listFirstCaveats, laterCaveats }: StagedAns
 
 /** Yields the text of an answer in parts, each as soon as it is known. Together they are the text of the complete answer. */
 export function* renderStagedAnswer(answer: StagedAnswer, style: TerminalStyle): Generator<string> {
-  const opening = layOutOpening(answer.opening);
   let length = 0;
-  const renderRest = (ending: Section): string => {
-    const rest = renderDocument([...opening, ending], style).slice(length);
+  const renderNew = (sections: readonly Section[]): string => {
+    const rest = renderDocument(sections, style).slice(length);
     length += rest.length;
     return rest;
   };
+  const { title, verdict, conclusion } = answer.opening;
+  yield renderNew(layOutOpening({ title, verdict, conclusion, tables: [] }));
+  const opening = layOutOpening(answer.opening);
+  const renderRest = (ending: Section): string => renderNew([...opening, ending]);
   let shown: Section = [];
   yield renderRest(shown);
   for (const caveats of yieldCaveatsSoFar(answer)) {

@@ -18,7 +18,6 @@ import {
 import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { type KeyFigure, keyFigures, type ReportBlock } from "../html/reportDocument.js";
-import { WITH_DOWNTIME_TITLE } from "../plan/planCosts.js";
 import { formatHourPrice, formatMachines, formatUsefulShare, formatWaitingShare } from "../run/gpuJobPhrases.js";
 import { formatCheckpointInterval, type JobOption } from "./jobOptions.js";
 
@@ -62,7 +61,7 @@ export function buildJobOptionsSection(options: readonly JobOption[]): Section {
     ["Servers", ({ job }) => formatInteger(job.servers + job.spares)],
     ["Cost per year", ({ costPerYear, currency }) => formatRoughMoney(costPerYear, currency)],
     options.every(({ costWithDowntime }) => costWithDowntime !== undefined) && [
-      WITH_DOWNTIME_TITLE,
+      "With downtime",
       ({ costWithDowntime, currency }) => formatRoughMoney(costWithDowntime!, currency),
     ],
     ["Waits for repairs", ({ job }) => formatWaitingShare(job.waitingShare)],

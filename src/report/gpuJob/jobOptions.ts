@@ -15,7 +15,7 @@ import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns
 import { capitalize } from "../format/labels.js";
 import { findRecommendedResult } from "../plan/decision.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
-import { roundCostWithDowntime } from "../plan/planCosts.js";
+import { roundCostParts } from "../plan/planCosts.js";
 import { formatMachines, formatSpares, listNearbySpares } from "../run/gpuJobPhrases.js";
 
 /** One way to run a job on GPUs. */
@@ -97,7 +97,7 @@ export function selectPlannedJobs(plan: PlanResult): JobOption[] {
     unavailability: one.unavailability,
     currency,
     costPerYear: one.infrastructure,
-    costWithDowntime: hasStatedDowntimeCost(plan) ? roundCostWithDowntime(one) : undefined,
+    costWithDowntime: hasStatedDowntimeCost(plan) ? roundCostParts(one).total : undefined,
     verdict: comparison?.targets[0] && one.verdict,
     objection: one.feasible ? undefined : one.why[0],
     isChosen: one === chosen,

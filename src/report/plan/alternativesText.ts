@@ -28,7 +28,7 @@ import type { TableColumn } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeCurrentSetup, findToday } from "./currentSetupText.js";
 import { findRecommendedResult } from "./decision.js";
-import { isDowntimePriced, roundCostWithDowntime, roundTotalAnnualCost } from "./planCosts.js";
+import { isDowntimePriced, roundCostParts } from "./planCosts.js";
 
 const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
   cheapest: "recommendation",
@@ -88,9 +88,7 @@ function describeSurcharge(option: OfferedOptionSummary, plan: PlanSummary): str
   const [extra, basis] =
     toRun > 0 || !isDowntimePriced(own)
       ? [toRun, ""]
-      : roundCostWithDowntime(option) > roundCostWithDowntime(own)
-        ? [roundCostWithDowntime(option) - roundCostWithDowntime(own), " with downtime"]
-        : [roundTotalAnnualCost(option) - roundTotalAnnualCost(own), " with the expected loss of the site"];
+      : [roundCostParts(option).total - roundCostParts(own).total, " with expected losses"];
   return extra > 0
     ? ` That takes fewer steps than the recommendation, but costs ${formatRoughMoney(extra, plan.currency)} a year more${basis}.`
     : "";

@@ -6,7 +6,7 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy, unique } from "../../kernel/collections.js";
-import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import { roundEstimatedCost, roundTotalCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { CurrentSetup } from "../../results/currentSetupSchema.js";
 import type {
   BillOfMaterialsItem,
@@ -17,7 +17,7 @@ import type {
 import type { PlanSummary } from "../../results/planSummary.js";
 import type { KeyFigure } from "../html/reportDocument.js";
 import { findTodayId } from "./evaluatedOptions.js";
-import { countToBuy, isDowntimePriced, roundCostWithDowntime } from "./planCosts.js";
+import { countToBuy, isDowntimePriced, roundCostParts } from "./planCosts.js";
 import { findBaselineRow } from "./strategyTable.js";
 
 /** A recommendation set against doing nothing. Amounts are per year, except for the purchases. */
@@ -27,13 +27,13 @@ export interface BusinessCase {
   readonly currency: string;
   /** The rise in the annual cost, with purchases spread over their lifetime. Null for a fall that rests on assumptions. */
   readonly extraCost: number | null;
-  /** The fall in the cost with ordinary downtime; null if downtime has no price, or the fall rests on assumptions. */
+  /** The fall in the total cost; null if downtime has no price, or the fall rests on assumptions. */
   readonly saving: number | null;
   /** True if a fall is the least that it can be, whatever the user has not stated about the current setup. */
   readonly isLowerBound?: boolean;
   /** What a rise may exceed `extraCost` by, because that is net of the saving on a contract that is only assumed. */
   readonly uncertainCost?: number;
-  /** What it saves in one loss of this place, if anything. `saving` does not count that. */
+  /** What it saves in one loss of this place, if the totals do not count that loss. */
   readonly disaster?: { readonly place: LostPlace; readonly saving: number };
   /** True if doing nothing is not known to meet the targets. */
   readonly buysTargets: boolean;
@@ -60,14 +60,14 @@ export function computeScheduledBusinessCase(
     countToBuy({ growing }, { ...item, owned: item.owned ?? (item.perNode ? kept * item.quantity : 0) }, 0);
   const priceLoss = (option: ComparedOption): number => roundEstimatedCost(option.disasterRecovery?.costPerLoss ?? 0);
   const isPrepared = (own.disasterRecovery?.place ?? "new-hardware") !== "new-hardware";
-  const perLoss = isPrepared ? priceLoss(baseline) - priceLoss(own) : 0;
+  const perLoss = isPrepared && own.siteLossCost === undefined ? priceLoss(baseline) - priceLoss(own) : 0;
   // A reader will subtract the amounts in the table, so these are the rounded ones.
   const extraCost = roundEstimatedCost(own.infrastructure) - roundEstimatedCost(baseline.infrastructure);
-  const saving = isDowntimePriced(baseline) ? roundCostWithDowntime(baseline) - roundCostWithDowntime(own) : null;
+  const saving = isDowntimePriced(baseline) ? roundCostParts(baseline).total - roundCostParts(own).total : null;
   return {
     baseline: baseline.id === findTodayId(plan) ? "today" : "no redundancy",
     currency,
-    ...limitSavings({ extraCost, saving }, own, plan.currentSetup),
+    ...limitSavings({ extraCost, saving }, own, baseline, plan.currentSetup),
     ...(perLoss > 0 && { disaster: { place: own.disasterRecovery!.lostPlace, saving: perLoss } }),
     buysTargets: Object.values(baseline.verdicts).some((verdict) => verdict !== "met"),
     purchases: recommendation.purchases
@@ -80,16 +80,16 @@ export function computeScheduledBusinessCase(
 function limitSavings(
   { extraCost, saving }: { readonly extraCost: number; readonly saving: number | null },
   own: ComparedOption,
+  { infrastructure, siteLossCost: siteLoss = 0 }: ComparedOption,
   current: CurrentSetup | undefined,
 ): Pick<BusinessCase, "extraCost" | "saving" | "isLowerBound" | "uncertainCost"> {
   if (!current) return { extraCost, saving };
   const limit = (shown: number, lowest: number, recommended: number): number | null =>
-    shown > 0
-      ? Math.max(0, Math.min(shown, roundEstimatedCost(lowest) - roundEstimatedCost(recommended))) || null
-      : shown;
-  const onCost = limit(-extraCost, current.lowestCost, own.infrastructure);
-  const ownTotal = roundCostWithDowntime(own);
-  const onTotal = saving && limit(saving, current.lowestCostWithDowntime ?? Number.POSITIVE_INFINITY, ownTotal);
+    shown > 0 ? Math.max(0, Math.min(shown, lowest - recommended)) || null : shown;
+  const onCost = limit(-extraCost, roundEstimatedCost(current.lowestCost), roundEstimatedCost(own.infrastructure));
+  const outages = (current.lowestCostWithDowntime ?? Number.POSITIVE_INFINITY) - infrastructure;
+  const lowestTotal = roundTotalCost({ infrastructure, outages, siteLoss }).total;
+  const onTotal = saving && limit(saving, lowestTotal, roundCostParts(own).total);
   const highest = roundEstimatedCost(own.infrastructure) - roundEstimatedCost(current.lowestCost);
   return {
     extraCost: onCost && -onCost,
@@ -132,7 +132,7 @@ export function listReturnFigures(business: Investment): KeyFigure[] {
     {
       label: `Net ${saving < 0 ? "cost" : "saving"} per year`,
       value: saving < 0 ? formatRise(-saving, business) : money(saving),
-      note: `against ${baseline}, counting downtime`,
+      note: `against ${baseline}, counting expected losses`,
     },
     saving > 0 && {
       label: "Payback",
@@ -168,15 +168,15 @@ const formatRise = (amount: number, { currency, uncertainCost = 0 }: Investment)
 export function describeReturn(business: BusinessCase): string | undefined {
   const { currency, saving, disaster, buysTargets, uncertainCost = 0 } = business;
   if (saving === null) return undefined;
-  if (saving === 0) return "Counting downtime too, both cost about the same.";
+  if (saving === 0) return "Counting expected losses, both cost about the same.";
   const amount = formatRoughMoney(Math.abs(saving), currency);
   if (saving > 0) {
     const payback =
       sumPurchases(business) >= 1 ? ` after depreciation, and pays back in ${formatPayback(business, saving)}` : "";
-    return `Counting downtime too, it saves ${business.isLowerBound ? "at least " : ""}${amount} a year${payback}.`;
+    return `Counting expected losses, it saves ${business.isLowerBound ? "at least " : ""}${amount} a year${payback}.`;
   }
   return flattenAndDropFalsy(
-    `Counting downtime too, the net cost is ${formatRise(-saving, business)}${buysTargets ? ": the price of your targets" : ""}.`,
+    `Counting expected losses, the net cost is ${formatRise(-saving, business)}${buysTargets ? ": the price of your targets" : ""}.`,
     disaster &&
       `That pays if a lost ${disaster.place} is likelier than ${formatOnceIn(disaster.saving / (uncertainCost - saving))}.`,
   ).join(" ");

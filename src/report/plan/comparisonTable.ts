@@ -1,5 +1,5 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
-import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDurationWithin } from "../../input/units/duration.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
@@ -13,7 +13,13 @@ import { capitalize, formatWholePercent } from "../format/labels.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { readAssumptions } from "./currentSetupText.js";
 import { findTodayId, findTwoSiteOption, type JudgedOption, type NamedOption } from "./evaluatedOptions.js";
-import { formatCostWithDowntime, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
+import {
+  formatDowntimeCost,
+  formatTotalAnnualCost,
+  isDowntimePriced,
+  roundCostParts,
+  TOTAL_TITLE,
+} from "./planCosts.js";
 import { explainOtherMisses, listRecoveryColumns, type OptionColumn } from "./recoveryText.js";
 
 /** One of the options that a decision is between, ready for display. */
@@ -139,6 +145,7 @@ export function selectMainRows(plan: PlanSummary, max: number): ComparisonRow[] 
     isRecommended ||
     option === today ||
     option.id === plan.recommendation?.nearMiss?.id ||
+    plan.comparison!.choices?.some(({ id }) => id === option.id) ||
     (option.isBestOfStrategy && !(option.strategy === "none" && today?.strategy === "none"));
   const isRival = ({ option }: ComparisonRow): number =>
     Number(plan.recommendation?.because.some(({ instead }) => instead === option.id) ?? false);
@@ -147,20 +154,18 @@ export function selectMainRows(plan: PlanSummary, max: number): ComparisonRow[] 
   return all.filter((row) => !omitted.includes(row));
 }
 
-/** Lists the columns for what the options cost: to run, and with their ordinary downtime if that has a price. */
-export const listCostColumns = (rows: readonly ComparisonRow[], currency: string): OptionColumn<JudgedOption>[] =>
-  flattenAndDropFalsy<OptionColumn<JudgedOption>>(
-    {
-      header: "Cost/yr",
-      target: "",
-      cell: ({ infrastructure }) => formatRoughMoney(infrastructure, currency),
-    },
-    rows.some(({ option }) => isDowntimePriced(option)) && {
-      header: WITH_DOWNTIME_TITLE,
-      target: "",
-      cell: (option) => formatCostWithDowntime(option, currency),
-    },
+/** Lists the columns for what the options cost: to run and, if downtime has a price, the expected losses and the total. */
+export function listCostColumns(rows: readonly ComparisonRow[], currency: string): OptionColumn<JudgedOption>[] {
+  const column = (header: string, cell: (option: JudgedOption) => string) => ({ header, target: "", cell });
+  const isPriced = rows.some(({ option }) => isDowntimePriced(option));
+  const place = rows.find(({ option }) => option.siteLossCost !== undefined)?.option.disasterRecovery?.lostPlace;
+  return flattenAndDropFalsy<OptionColumn<JudgedOption>>(
+    column("Cost/yr", ({ infrastructure }) => formatRoughMoney(infrastructure, currency)),
+    isPriced && column("Outages", (option) => formatDowntimeCost(option, currency)),
+    place && column(`Lost ${place}`, (option) => formatMoneyAmount(roundCostParts(option).siteLoss, currency)),
+    isPriced && column(TOTAL_TITLE, (option) => formatTotalAnnualCost(option, currency)),
   );
+}
 
 /** Formats the yearly downtime of an option. */
 export const formatOptionDowntime = ({ comparison }: PlanSummary, { downtimePerYear }: JudgedOption): string =>

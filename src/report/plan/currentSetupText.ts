@@ -22,17 +22,27 @@ export function describeCurrentSetup(plan: PlanSummary, isBrief: boolean): strin
   const today = findToday(plan);
   if (!today) return plan.todayUnfit === null ? [] : [`The current setup cannot run the workload: ${plan.todayUnfit}.`];
   const current = readAssumptions(plan);
-  const { assumedSafeguards, isContractAssumed, slowerContract } = current;
+  const { slowerContract } = current;
   const contract = today.repairContract && describeRepairContract(today.repairContract);
   const gap = describeGapInSafeguards(plan);
-  const assumed = flattenAndDropFalsy<string>(gap ? "these" : assumedSafeguards, isContractAssumed && contract);
   const sentences = flattenAndDropFalsy<string>(
     gap ?? ((today.verdict === "met" || !isBrief) && describeVerdict(today, current)),
-    assumed.length > 0 && `Today's figures assume ${joinWithAnd(assumed)}, which you did not state.`,
+    describeTodaysAssumptions(plan),
     slowerContract &&
       `The recommendation has ${describeRepairContract(slowerContract)}, which is slower than ${contract}.`,
   );
   return sentences.length > 0 ? [sentences.join(" ")] : [];
+}
+
+/** Names what the figures of the current setup assume; undefined if the user has stated it all. */
+export function describeTodaysAssumptions(plan: PlanSummary): string | undefined {
+  const { assumedSafeguards, isContractAssumed } = readAssumptions(plan);
+  const contract = findToday(plan)?.repairContract;
+  const assumed = flattenAndDropFalsy<string>(
+    describeGapInSafeguards(plan) ? "these" : assumedSafeguards,
+    isContractAssumed && contract && describeRepairContract(contract),
+  );
+  return assumed.length > 0 ? `Today's figures assume ${joinWithAnd(assumed)}, which you did not state.` : undefined;
 }
 
 /** Says what to add, if the current setup meets the requirements only with the safeguards that its figures assume. */

@@ -7,8 +7,7 @@ import { formatPercent } from "../../input/units/fraction.js";
 import { describeExclusionCount } from "../../planner/advice/sensitivity/explainInfeasibility.js";
 import { describeAlternative } from "../../planner/designs/candidateNames.js";
 import { describeHostingEnvironment } from "../../planner/designs/environment/reportHostingEnvironment.js";
-import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
-import type { BreakEvenPoint, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
+import type { BreakEvenPoint, PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { formatCauseLabel } from "../format/labels.js";
 
@@ -17,16 +16,6 @@ export const findRecommendedResult = <Plan extends PlanSummary>({
   recommendation,
   candidates,
 }: Plan): Plan["candidates"][number] | undefined => candidates.find(({ id }) => id === recommendation?.candidate.id);
-
-/** Returns the strategy of an option as a reader would name it: zones within one site are no DR. */
-export const getDisplayedStrategy = ({
-  strategy,
-  disasterRecovery,
-}: {
-  readonly strategy: ComparedOption["strategy"];
-  readonly disasterRecovery?: DisasterRecovery;
-}): ComparedOption["strategy"] =>
-  strategy === "ha+dr" && disasterRecovery?.place === "new-hardware" ? "ha" : strategy;
 
 /** Explains an obstacle that is no target. It names the scenario's keys, so it is only for those who wrote them. */
 export const describeExcludingConstraint = ({ obstacle }: PlanSummary): Message | undefined =>

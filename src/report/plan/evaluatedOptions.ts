@@ -25,6 +25,7 @@ export type JudgedOption = OptionFigures &
   Pick<
     ComparedOption,
     | "strategy"
+    | "choice"
     | "isBestOfStrategy"
     | "isBaselineOnly"
     | "mainCause"

@@ -19,7 +19,7 @@ import { computeBusinessCase } from "./businessCase.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
 import { findRecommendedResult } from "./decision.js";
 import { findTodayId, type JudgedOption, listEvaluatedOptions } from "./evaluatedOptions.js";
-import { isDowntimePriced, roundCostWithDowntime, roundTotalAnnualCost } from "./planCosts.js";
+import { isDowntimePriced, roundCostParts, roundTotalAnnualCost } from "./planCosts.js";
 import { describeLossyFailovers, nameCountedLoss } from "./recoveryText.js";
 import { describeWaivers } from "./safeguardsText.js";
 import type { StrategyRow } from "./strategyTable.js";
@@ -76,7 +76,7 @@ function weighCoveringRow({ notCovered }: PlanResult, rows: readonly StrategyRow
   const [own, cover] = [rows.find(({ isRecommended }) => isRecommended)?.option, rows[index]?.option];
   const [before, after] = [own, cover].map((option) => option?.disasterRecovery?.costPerLoss);
   if (before === undefined || after === undefined) return undefined;
-  const extra = roundCostWithDowntime(cover!) - roundCostWithDowntime(own!);
+  const extra = roundCostParts(cover!).total - roundCostParts(own!).total;
   if (!(extra > 0 && before > after)) return undefined;
   return `Option ${toOptionLetter(index)} is prepared, and pays if that is likelier than ${formatOnceIn((before - after) / extra)}.`;
 }
@@ -102,7 +102,7 @@ function listObjections(plan: PlanResult, option: JudgedOption, own: JudgedOptio
   if (option.id === findTodayId(plan) && computeBusinessCase(plan)?.isLowerBound)
     return ["would cost more with the contract and the safeguards that are assumed for it"];
   const money = (amount: number): string => formatRoughMoney(amount, plan.currency);
-  const extra = roundCostWithDowntime(option) - roundCostWithDowntime(own);
+  const extra = roundCostParts(option).total - roundCostParts(own).total;
   if (extra > 0) return [`would cost ${money(extra)} a year more${isDowntimePriced(own) ? " with downtime" : ""}`];
   const inTotal = roundTotalAnnualCost(option) - roundTotalAnnualCost(own);
   return option.siteLossCost && inTotal > 0 ? [`would cost ${money(inTotal)} a year more with that loss`] : [];

@@ -3,7 +3,7 @@ import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
-import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import { roundEstimatedCost, roundTotalCost } from "../../planner/advice/explanation/roundedTotals.js";
 import { formatRepairContract } from "../../planner/designs/settingLabels.js";
 import type { BillOfMaterialsItem, CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 
@@ -57,42 +57,34 @@ function listAnnualCostParts({
 const formatAmount = ({ amount, isBound }: Omit<CostPart, "label">, currency: string): string =>
   `${isBound ? "<" : ""}${formatMoneyAmount(amount, currency)}`;
 
+const hasBound = (option: PricedOption): boolean => listAnnualCostParts(option).some(({ isBound }) => isBound);
+
 /** Whether an option's downtime or lost data has a price. */
 export const isDowntimePriced = ({ outageCost, credits, dataLossCost }: PricedOption): boolean =>
   Boolean(outageCost || credits || dataLossCost);
 
+/** Returns the parts of an option's total cost per year as they are shown, and their sum. */
+export const roundCostParts = ({ infrastructure, outageCost, credits, dataLossCost, siteLossCost = 0 }: PricedOption) =>
+  roundTotalCost({
+    infrastructure,
+    outages: sumBy([outageCost, credits], (cost) => cost?.mean ?? cost?.high ?? 0) + (dataLossCost ?? 0),
+    siteLoss: siteLossCost,
+  });
+
 /** Returns an option's total cost per year as it is shown everywhere: exact if it is a price, and otherwise rounded. */
-export function roundTotalAnnualCost(option: PricedOption): number {
-  const { infrastructure, outageCost, credits, dataLossCost, siteLossCost = 0 } = option;
-  const losses = sumBy([outageCost, credits], (cost) => cost?.mean ?? cost?.high ?? 0) + (dataLossCost ?? 0);
-  return isDowntimePriced(option)
-    ? roundEstimatedCost(infrastructure + losses + siteLossCost)
-    : Math.round(infrastructure);
-}
+export const roundTotalAnnualCost = (option: PricedOption): number =>
+  isDowntimePriced(option) ? roundCostParts(option).total : Math.round(option.infrastructure);
 
 /** Formats an option's total cost per year: its infrastructure, plus the expected losses that are priced. */
 export const formatTotalAnnualCost = (option: PricedOption, currency: string): string =>
-  formatAmount(
-    { amount: roundTotalAnnualCost(option), isBound: listAnnualCostParts(option).some(({ isBound }) => isBound) },
-    currency,
-  );
-
-/** Returns what an option costs with its ordinary downtime, as it is shown. No assumed loss of the site is part of that. */
-export const roundCostWithDowntime = (option: PricedOption): number =>
-  roundEstimatedCost(roundTotalAnnualCost({ ...option, siteLossCost: 0 }));
-
-export const formatCostWithDowntime = (option: PricedOption, currency: string): string =>
-  formatTotalAnnualCost({ ...option, siteLossCost: 0 }, currency);
+  formatAmount({ amount: roundTotalAnnualCost(option), isBound: hasBound(option) }, currency);
 
 /** The title of that cost in every table. */
-export const WITH_DOWNTIME_TITLE = "With downtime";
+export const TOTAL_TITLE = "Total";
 
 /** Formats the expected annual cost of ordinary downtime, with the SLA credits and the lost data that it causes. */
-export function formatDowntimeCost(option: PricedOption, currency: string): string {
-  const [, ...losses] = listAnnualCostParts({ ...option, siteLossCost: 0 });
-  const amount = roundEstimatedCost(sumBy(losses, (part) => part.amount));
-  return formatAmount({ amount, isBound: losses.some(({ isBound }) => isBound) }, currency);
-}
+export const formatDowntimeCost = (option: PricedOption, currency: string): string =>
+  formatAmount({ amount: roundCostParts(option).outages, isBound: hasBound(option) }, currency);
 
 /** Describes an option's annual cost: "about $14,900/year ($14,120 infrastructure + $740 expected downtime)". */
 export function describeAnnualCost(option: PricedOption, currency: string): string {

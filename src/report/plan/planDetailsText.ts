@@ -27,7 +27,7 @@ import {
   UNCOVERED_RISKS_TITLE,
 } from "./decision.js";
 import { type EvaluatedOption, findTodayId, listEvaluatedOptions, nameCandidate } from "./evaluatedOptions.js";
-import { formatCostWithDowntime, formatTotalAnnualCost, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
+import { formatTotalAnnualCost, isDowntimePriced, TOTAL_TITLE } from "./planCosts.js";
 import {
   buildDecidingReasonsSection,
   buildDecisionSection,
@@ -182,8 +182,7 @@ export function buildAllOptionsSection(plan: PlanResult): Section {
   const columns: (TableColumn<EvaluatedOption> | false)[] = [
     ["Option", (option) => `${capitalize(option.name)}${option.id === findTodayId(plan) ? " (today)" : ""}`],
     ["Cost per year", ({ infrastructure }) => formatMoneyAmount(infrastructure, currency)],
-    options.some(isDowntimePriced) && [WITH_DOWNTIME_TITLE, (option) => formatCostWithDowntime(option, currency)],
-    nameCountedLoss(plan) !== undefined && ["Total", (option) => formatTotalAnnualCost(option, currency)],
+    options.some(isDowntimePriced) && [TOTAL_TITLE, (option) => formatTotalAnnualCost(option, currency)],
     ["Downtime per year", ({ downtimePerYear }) => formatPointEstimate(downtimePerYear, formatRoughDuration)],
     ["Result", ({ id, why }) => (id === recommendation?.candidate.id ? "Recommended." : why.map(toSentence).join(" "))],
   ];

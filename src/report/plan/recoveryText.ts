@@ -85,21 +85,28 @@ export function explainOtherMisses(
 /**
  * Lists the columns for a failed server and for a lost site, which hold the verdicts on the RTO and RPO. There are none
  * for a job, or in a plan that an earlier release saved.
+ * @param isBrief true for narrow columns, which leave out the lost data where no target covers it.
  */
-export function listRecoveryColumns({ comparison }: PlanSummary): OptionColumn<Partial<OptionRecoveries>>[] {
+export function listRecoveryColumns(
+  { comparison }: PlanSummary,
+  isBrief = false,
+): OptionColumn<Partial<OptionRecoveries>>[] {
   const { recoveryTargets, rows = [] } = comparison ?? {};
   const lostPlace = rows[0]?.disasterRecovery?.lostPlace;
   if (!recoveryTargets || !lostPlace) return [];
+  const breakTitle = (title: string): string => (isBrief ? title.replace(/ (?=fails|is lost)/, "\n") : title);
+  const format = (half: Half | undefined, limits: RecoveryTargets["siteLoss"]): Inline =>
+    formatHalf(isBrief && half?.dataLoss && limits.rpo === null ? { ...half, dataLoss: 0 } : half, limits);
   return [
     {
-      header: SERVER_FAILURE_TITLE,
+      header: breakTitle(SERVER_FAILURE_TITLE),
       target: formatLimits(recoveryTargets.serverFailure),
-      cell: ({ serverFailure }) => formatHalf(serverFailure, recoveryTargets.serverFailure),
+      cell: ({ serverFailure }) => format(serverFailure, recoveryTargets.serverFailure),
     },
     {
-      header: titleSiteLoss(lostPlace),
+      header: breakTitle(titleSiteLoss(lostPlace)),
       target: formatLimits(recoveryTargets.siteLoss),
-      cell: ({ disasterRecovery }) => formatHalf(disasterRecovery, recoveryTargets.siteLoss),
+      cell: ({ disasterRecovery }) => format(disasterRecovery, recoveryTargets.siteLoss),
     },
   ];
 }
@@ -111,6 +118,22 @@ export function describeLossyFailovers({ recommendation }: PlanSummary): string 
   const often =
     lossy >= 0.95 ? `about ${formatNumber(lossy, 2)} times a year` : `about once in ${formatInterval(YEAR / lossy)}`;
   return `It fails over to the other site by itself${lossy > 0 ? `, ${often},` : ""} and loses the last writes each time: up to ${formatJudgedDuration(dataLoss ?? 0)} in ${formatPercent(share ?? 1)} of cases.`;
+}
+
+/** Says which writes the recommendation loses, where a brief table leaves them out; undefined if it loses none. */
+export function describeLostWrites({ comparison, recommendation }: PlanSummary): string | undefined {
+  const { serverFailure, disasterRecovery } =
+    comparison?.rows.find(({ id }) => id === recommendation?.candidate.id) ?? {};
+  if (!serverFailure || !disasterRecovery) return undefined;
+  const limits = comparison!.recoveryTargets!;
+  const losses = [
+    { seconds: serverFailure.dataLoss, rpo: limits.serverFailure.rpo, event: "a failed server" },
+    { seconds: disasterRecovery.dataLoss, rpo: limits.siteLoss.rpo, event: `a lost ${disasterRecovery.lostPlace}` },
+  ].filter(({ seconds, rpo }) => seconds && rpo === null);
+  const parts = [...groupBy(losses, ({ seconds }) => formatJudgedDuration(seconds!))].map(
+    ([time, same], i) => `${time}${i === 0 ? " of writes" : ""} with ${same.map(({ event }) => event).join(" or ")}`,
+  );
+  return parts.length > 0 ? `It loses up to ${parts.join(", and ")}.` : undefined;
 }
 
 /** Says in sentences what the recommendation's recovery from a lost site takes, risks and is worth. */
@@ -138,7 +161,7 @@ export function nameCountedLoss({ comparison }: PlanSummary): string | undefined
 /** States the rate of disasters on which a plan's choice rests; undefined if it rests on none. */
 export function describeAssumedLossRate(plan: PlanSummary): string | undefined {
   const loss = nameCountedLoss(plan);
-  return loss && `The choice assumes ${loss}.`;
+  return loss && `The totals assume ${loss}.`;
 }
 
 /** Returns the bytes per service that a plan's recommendation holds. */

@@ -19,6 +19,7 @@ import {
 } from "../format/document.js";
 import { describeYearlyRecovery, titleSiteLoss } from "../format/recoveryPhrases.js";
 import { COSTS_NOTE } from "../html/sharedReportParts.js";
+import { getChoice } from "./choiceRows.js";
 import {
   type ComparisonRow,
   explainSharedOutages,
@@ -28,16 +29,15 @@ import {
 } from "./comparisonTable.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
 import { readAssumptions } from "./currentSetupText.js";
-import { getDisplayedStrategy } from "./decision.js";
 import { findTodayId, type JudgedOption } from "./evaluatedOptions.js";
-import { formatCostWithDowntime, formatDowntimeCost, isDowntimePriced, WITH_DOWNTIME_TITLE } from "./planCosts.js";
+import { formatDowntimeCost, formatTotalAnnualCost, isDowntimePriced, TOTAL_TITLE } from "./planCosts.js";
 import { describeThreatRates, explainOtherMisses } from "./recoveryText.js";
 
 const STRATEGY_NAMES = {
-  none: "No redundancy",
+  neither: "Neither",
   dr: "Disaster recovery (DR)",
   ha: "High availability (HA)",
-  "ha+dr": "HA and DR",
+  both: "Both",
 } as const;
 
 /** An option on the first page, labeled with its strategy. */
@@ -70,12 +70,12 @@ export function selectStrategyRows(plan: PlanResult): StrategyRow[] {
     .filter((row) => !rivals.includes(row))
     .slice(0, Math.max(0, MIN_ROWS - rivals.length - (baseline ? 1 : 0)));
   const todaysLabel = readAssumptions(plan).assumedSafeguards.length > 0 ? "Only add safeguards" : "Do nothing";
-  const baselineLabel = today === undefined ? STRATEGY_NAMES.none : todaysLabel;
+  const baselineLabel = today === undefined ? STRATEGY_NAMES.neither : todaysLabel;
   return [
     ...(baseline ? [{ ...baseline, label: baselineLabel }] : []),
     ...others
       .filter((row) => rivals.includes(row) || fillers.includes(row))
-      .map((row) => ({ ...row, label: STRATEGY_NAMES[getDisplayedStrategy(row.option)] })),
+      .map((row) => ({ ...row, label: STRATEGY_NAMES[getChoice(row.option)] })),
   ];
 }
 
@@ -103,10 +103,10 @@ export function buildStrategyComparison(plan: PlanResult, rows: readonly Strateg
     [strong(`${toOptionLetter(i)}. ${label}`), `${isRecommended ? " Recommended." : ""}\n`, muted(name)],
     formatRoughMoney(option.infrastructure, currency),
     downtime,
-    ...(isPriced ? [formatDowntimeCost(option, currency), formatCostWithDowntime(option, currency)] : []),
+    ...(isPriced ? [formatDowntimeCost(option, currency), formatTotalAnnualCost(option, currency)] : []),
     ...columns.map(({ cell, header }) => [...breakOnlyAtCommas(cell(option)), ...priceLoss(option, header)]),
   ]);
-  const figures = ["Cost per year", "Downtime per year", ...(isPriced ? ["Downtime cost", WITH_DOWNTIME_TITLE] : [])];
+  const figures = ["Cost per year", "Downtime per year", ...(isPriced ? ["Downtime cost", TOTAL_TITLE] : [])];
   const targets = columns.some(({ target }) => target)
     ? [
         [
@@ -169,8 +169,8 @@ function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
     verdicts.includes(null) && "– not evaluated",
     explainOtherMisses(plan, rows).map((text) => text.slice(0, -1)),
   );
-  const absent = Object.entries({ none: "no redundancy", dr: "DR alone", ha: "HA alone" })
-    .filter(([strategy]) => rows.every(({ option }) => getDisplayedStrategy(option) !== strategy))
+  const absent = Object.entries({ neither: "no redundancy", dr: "DR alone", ha: "HA alone" })
+    .filter(([strategy]) => rows.every(({ option }) => getChoice(option) !== strategy))
     .map(([, name]) => name);
   return flattenAndDropFalsy(
     verdicts.length > 0 && `${marks.join(", ")}.`,

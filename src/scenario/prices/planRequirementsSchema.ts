@@ -105,6 +105,12 @@ export const planRequirementsSchema = strictObjectSchema({
     .boolean()
     .optional()
     .describe("If true, the targets must also hold after ransomware. Default: true if survive lists ransomware."),
+  countSiteLoss: z
+    .boolean()
+    .optional()
+    .describe(
+      "If true, the total cost includes the expected loss of the site, or of the region in a cloud, although the RTO and RPO do not cover it. Default: true in a plan for one cluster that adds the outages of an environment; otherwise false.",
+    ),
   downtimeCost: downtimeCostSchema.optional(),
   slaCredit: slaCreditSchema.optional(),
   dataLossCost: dataCostFields.dataLossCost,
@@ -241,6 +247,7 @@ export const planRequirementsSchema = strictObjectSchema({
 
 /** The keys of `needs:` that a simulation reads too, for the data, its safeguards and the loss of a site. */
 export const SIMULATED_NEEDS: readonly string[] = [
+  "countSiteLoss",
   "data",
   "dataLossCost",
   "dataValue",

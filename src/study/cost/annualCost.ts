@@ -20,6 +20,7 @@ import { listBackupProtectionItems } from "../dataThreats/backupProtectionCost.j
 import { estimateYearlyDataLossCost } from "../dataThreats/dataLossCost.js";
 import { needsUnstatedArbiter } from "../platform/platformQuorum.js";
 import { restateAsRecoveryStrategy, type SecondSite } from "../siteLoss/asRecoveryStrategy.js";
+import { findCountedLoss } from "../siteLoss/planRecovery.js";
 import { countOwnedLinks, findSentRate, sizeRecoveryLink, sumDataSize } from "../siteLoss/recoveryLink.js";
 import { countDataSafeguardPurchases } from "./dataSafeguardCosts.js";
 import {
@@ -132,7 +133,7 @@ function listItems(scenario: Scenario, design: PricedDesign, secondSite?: Second
   const buys = getPurchases(design, state);
   const { writtenOff, ...items } = prices.items;
   const { size, isSizeAssumed } = spec.backup.data;
-  const writeRate = scenario.objectives.lostPlaces?.length
+  const writeRate = findCountedLoss(scenario)
     ? findSentRate(scenario, design)
     : (needs?.data?.writeRate ?? 0) * readSentShare(scenario);
   const { priceFactor: linePrice } = sizeRecoveryLink(scenario, design, true);

@@ -1,5 +1,6 @@
 import { isSeparateSiteKind, listSeparateSites } from "../../cluster/failureDomains/separateSites.js";
 import type { Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findCountedLoss } from "../siteLoss/planRecovery.js";
 import { countUnpaidCabinets } from "./placeOfRecovery.js";
 import { listStaffHoursForSites, nameForRecovery, SHARED_RECOVERY_PURCHASES } from "./recoveryCosts.js";
 
@@ -41,7 +42,7 @@ function countAdditionalSites({ spec, prices }: Scenario): number {
 export function countSitePurchases(scenario: Scenario, linePrice: number): Readonly<Record<string, number>> {
   const additional = countAdditionalSites(scenario);
   // A site that is to outlive the first is in another facility, which may rent no less than a cabinet.
-  const cabinets = scenario.objectives.lostPlaces?.length ? additional : 0;
+  const cabinets = findCountedLoss(scenario) ? additional : 0;
   return {
     siteNetwork: additional,
     siteSpace: cabinets * countUnpaidCabinets(scenario.prices, Math.floor(scenario.spec.nodes / (additional + 1))),

@@ -5,14 +5,14 @@ import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
 import { assessSiteLoss } from "./assessSiteLoss.js";
 import { estimateYearlySiteLossCost } from "./expectedLoss.js";
-import { asksAboutSiteLoss, findWidestLostPlace, type SiteLossSubject } from "./planRecovery.js";
+import { asksAboutSiteLoss, findCountedLoss, findWidestLostPlace, type SiteLossSubject } from "./planRecovery.js";
 import { summarizeDisasterRecovery } from "./summarizeRecovery.js";
 
 /** What the loss of a site adds to the result of a design. */
 export interface EvaluatedSiteLoss {
   readonly disasterRecovery: DisasterRecovery | undefined;
   readonly rows: readonly ObjectiveRow[];
-  /** Null unless the targets cover the loss and downtime has a price. */
+  /** Null unless the loss counts and downtime has a price. */
   readonly yearlyCost: number | null;
 }
 
@@ -20,7 +20,7 @@ export interface EvaluatedSiteLoss {
 export function evaluateSiteLoss(subject: SiteLossSubject): EvaluatedSiteLoss {
   const { scenario } = subject;
   const { objectives, downtimeCost, dataLossCost } = scenario;
-  const [lostPlace] = objectives.lostPlaces ?? [];
+  const lostPlace = findCountedLoss(scenario);
   const prices = { downtimeCost: downtimeCost ? findFirstNonzeroCostRate(downtimeCost) : 0, dataLossCost };
   return {
     disasterRecovery: asksAboutSiteLoss(scenario) ? summarizeDisasterRecovery(subject) : undefined,

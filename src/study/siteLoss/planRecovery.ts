@@ -41,9 +41,13 @@ export interface PlannedRecovery extends Pick<SiteLossOutcome, "strategy" | "pla
 export const findWidestLostPlace = ({ objectives, prices }: Scenario): LostPlace =>
   objectives.lostPlaces?.[0] ?? (prices.name === "cloud" ? "region" : "site");
 
-/** Whether a scenario has a recovery strategy, or targets that cover the loss of a place. */
-export const asksAboutSiteLoss = ({ objectives, siteLoss }: Scenario): boolean =>
-  Boolean(objectives.lostPlaces?.length) || siteLoss.recovery.isStated;
+/** Returns the place whose loss the targets cover, or else the total cost counts; undefined if there is none. */
+export const findCountedLoss = (scenario: Scenario): LostPlace | undefined =>
+  scenario.objectives.lostPlaces?.length || scenario.needs?.countSiteLoss ? findWidestLostPlace(scenario) : undefined;
+
+/** Whether a scenario has a recovery strategy, or counts the loss of a place. */
+export const asksAboutSiteLoss = (scenario: Scenario): boolean =>
+  findCountedLoss(scenario) !== undefined || scenario.siteLoss.recovery.isStated;
 
 /** Works out the steps and the data loss of a design's recovery strategy, for the loss of a place with all its nodes. */
 export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): PlannedRecovery {

@@ -24,7 +24,7 @@ import { sumPracticeStaffHours } from "../../request/environment/externalOutageP
 import { formatOperatingPractices, type OperatingPracticeName } from "../../request/environment/operatingPractices.js";
 import { planRequestIfTuningAllowed } from "../../search/tuneSettings.js";
 import { listOperationalPrerequisites } from "../explanation/operationalPrerequisites.js";
-import { judgeEachObjective } from "../options/compareOptions.js";
+import { judgeEachObjective } from "../options/judgeEachObjective.js";
 import { describeRecoveries } from "../recovery/describeRecoveries.js";
 import { findCoveringDesign, type RecommendedPlan } from "./coveringDesigns.js";
 import { estimateCorruptionRecovery, estimateRecoveryTime, type RecoveryTimeAndDataLoss } from "./estimateRecovery.js";

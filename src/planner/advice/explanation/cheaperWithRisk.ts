@@ -39,7 +39,7 @@ export function findCheaperWithRisk(
     totalPerYear: conservativeTotalCost(found, requirements),
     savingPerYear,
     ...toTypedText(
-      say`For ${saving} less${requirements.downtimeCost > 0 ? " with downtime" : ""}, ${describeAlternative(candidate, chosen.candidate)} ${RISK_TEXTS[risk](candidate)}.`,
+      say`For ${saving} less${requirements.downtimeCost > 0 ? " in total" : ""}, ${describeAlternative(candidate, chosen.candidate)} ${RISK_TEXTS[risk](candidate)}.`,
     ),
   };
 }

@@ -56,7 +56,8 @@ function explainUnusedByCandidates(
 ): ReasonsForNoEffect {
   const isJob = runsSingleJob(createArchitectureTraitsLookup(base.architecture).design);
   const isSingleSite = candidates.every(({ scenario }) => !isMultiSite(scenario));
-  const isRecovered = Boolean(base.objectives.lostPlaces?.length) || base.siteLoss.recovery.isStated;
+  const isRecovered =
+    Boolean(base.objectives.lostPlaces?.length || needs.countSiteLoss) || base.siteLoss.recovery.isStated;
   const isUnusedByAll = (field: string): boolean =>
     candidates.length > 0 &&
     candidates.every(({ scenario, design }) => explainUnusedFailoverFields(scenario, design)[field]);

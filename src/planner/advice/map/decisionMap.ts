@@ -10,18 +10,18 @@ import {
 } from "../../../objectives/rtoRpoTargets.js";
 import { listSiteLossTargets } from "../../../objectives/siteLoss/siteLossTargets.js";
 import type { DecisionMap, WinningDesign } from "../../../results/planResultSchema.js";
-import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDowntimeCost.js";
-import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { computeAnnualCostPerNode } from "../../../study/cost/annualCost.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
+import { findCountedLoss } from "../../../study/siteLoss/planRecovery.js";
+import { findDeliveredChoice } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { listAcceptedRisks, listDesignRisks } from "../../judgment/designRisks.js";
 import { rejectRtoRpoOnExternalOutages } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { type PlanRequirements, withoutObjective } from "../../request/planRequirements.js";
 import type { PlanProblem } from "../../search/planProblem.js";
-import { recommendRetargeted } from "../../search/retarget.js";
+import { recommendRetargeted, withTargetsAndCost } from "../../search/retarget.js";
 import { extractCandidateIdentity } from "../explanation/candidateResult.js";
 import { fillGrid } from "./fillGrid.js";
 
@@ -141,10 +141,11 @@ function listTargetAxis(objectives: Objectives, name: "rto" | "rpo", listUsual: 
 export function toWinningDesign(candidate: PlanCandidate, requirements: PlanRequirements): WinningDesign {
   const acceptedAnyway = listAcceptedRisks(withoutObjective(withoutObjective(requirements, "rto"), "rpo"));
   const risks = listDesignRisks(candidate, requirements).filter((risk) => !acceptedAnyway.includes(risk));
-  const [lostPlace] = candidate.scenario.objectives.lostPlaces ?? [];
+  const lostPlace = findCountedLoss(candidate.scenario);
   return {
     ...extractCandidateIdentity(candidate),
     strategy: candidate.strategy,
+    choice: findDeliveredChoice(candidate),
     ...(lostPlace && { recovery: assessSiteLoss(candidate, lostPlace).strategy }),
     infrastructure: candidate.infrastructure,
     ...(risks.length > 0 && { risks }),
@@ -163,30 +164,4 @@ function listRoundCostsPerHour({ base, services }: ParsedPlanRequest, own: numbe
   const usual = getExponent(services * computeAnnualCostPerNode(base) || 1000) - 1;
   const first = own === 0 ? usual : Math.min(getExponent(own), Math.max(usual, getExponent(own) + 1 - COST_DECADES));
   return range(3 * COST_DECADES + 1).map((i) => Number(`${[1, 2, 5][i % 3]}e${first + Math.floor(i / 3)}`));
-}
-
-function withTargetsAndCost(
-  context: ParsedPlanRequest,
-  targets: Pick<Objectives, "rto" | "rpo">,
-  perSecond: number,
-): ParsedPlanRequest {
-  const { base, needs } = context;
-  const downtimeCost = scaleDowntimeCost(base, perSecond);
-  return {
-    ...context,
-    base: { ...base, objectives: { ...base.objectives, ...targets }, downtimeCost },
-    needs: { ...needs, objectives: { ...needs.objectives, ...targets }, downtimeCost },
-  };
-}
-
-/** Scales all rates of a scenario's downtime cost so that the first nonzero one is `perSecond`. Without one, it is flat. */
-function scaleDowntimeCost({ downtimeCost: cost, prices }: Scenario, perSecond: number): Scenario["downtimeCost"] {
-  const rate = cost ? findFirstNonzeroCostRate(cost) : 0;
-  if (perSecond === rate) return cost;
-  if (!cost || rate === 0) return { perSecond, currency: prices.currency };
-  const scale = <Rate extends { readonly perSecond: number }>(one: Rate): Rate => ({
-    ...one,
-    perSecond: (one.perSecond / rate) * perSecond,
-  });
-  return { ...scale(cost), later: cost.later?.map(scale) };
 }

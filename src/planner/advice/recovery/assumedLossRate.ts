@@ -3,7 +3,7 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import type { RecommendedRecovery } from "../../../results/planRecoverySchemas.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
-import { estimateSiteLossCost } from "../../judgment/siteLossJudgment.js";
+import { estimateSiteLossCost, findPricedLoss } from "../../judgment/siteLossJudgment.js";
 import { estimateTotalAnnualCost } from "../../search/candidateSet.js";
 import { findCheapestFeasible } from "../../search/choose.js";
 import type { SizedPlan } from "./dataSizeBreakEvens.js";
@@ -15,7 +15,7 @@ import type { SizedPlan } from "./dataSizeBreakEvens.js";
 export function findChoiceIfLossIsRarer({ space, requirements, chosen }: SizedPlan): RecommendedRecovery["ifRarer"] {
   const own = estimateSiteLossCost(chosen, requirements);
   if (own === null) return undefined;
-  const ordinary = { ...requirements, omitsSiteLossCost: true };
+  const ordinary = { ...requirements, siteLossFactor: 0 };
   const other = findCheapestFeasible(space, ordinary)?.candidate;
   if (!other) return undefined;
   const total = (one: PlanCandidate): number => estimateTotalAnnualCost(space, one, ordinary);
@@ -24,7 +24,7 @@ export function findChoiceIfLossIsRarer({ space, requirements, chosen }: SizedPl
   if (!(saving >= 1 && risk > saving)) return undefined;
   const assumed = chosen.scenario.siteLoss.mtbf / YEAR;
   const yearsBetweenLosses = (assumed * risk) / saving;
-  const [place] = requirements.objectives.lostPlaces!;
+  const place = findPricedLoss(chosen, requirements);
   return {
     id: other.id,
     yearsBetweenLosses,

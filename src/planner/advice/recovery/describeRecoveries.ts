@@ -17,7 +17,7 @@ import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import { assessCandidate } from "../../judgment/assessCandidate.js";
 import { createCandidateWithMetrics } from "../../judgment/metricsForObjectiveChecks.js";
-import { listSiteLossVerdicts } from "../../judgment/siteLossJudgment.js";
+import { findPricedLoss, listSiteLossVerdicts } from "../../judgment/siteLossJudgment.js";
 import { type PlanRequirements, withOnlyObjective } from "../../request/planRequirements.js";
 import { describeServerFailure } from "./serverFailure.js";
 
@@ -59,7 +59,7 @@ function priceLoss(
   return {
     costPerLoss: perYear * yearsBetweenLosses,
     meanTime: findMeanOutage(findOutcome()),
-    ...(requirements.objectives.lostPlaces?.[0] && { yearsBetweenLosses }),
+    ...(findPricedLoss(candidate, requirements) && { yearsBetweenLosses }),
   };
 }
 

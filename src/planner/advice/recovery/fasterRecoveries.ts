@@ -6,6 +6,7 @@ import { withRtoRpoTarget } from "../../../objectives/rtoRpoTargets.js";
 import { listSiteLossTargets } from "../../../objectives/siteLoss/siteLossTargets.js";
 import type { FasterRecovery, OptionRecoveries } from "../../../results/planRecoverySchemas.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
+import { hasLocalFailover } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { annualDowntime } from "../../evaluation/candidateEvaluator.js";
 import { assessCandidate } from "../../judgment/assessCandidate.js";
@@ -66,8 +67,6 @@ export function findFasterRecoveries(plan: SizedPlan, own: Partial<OptionRecover
     Boolean(objectives.lostPlaces?.length) && find("disasterRecovery", affordable, tighten),
   );
 }
-
-const hasLocalFailover = ({ strategy }: PlanCandidate): boolean => strategy === "ha" || strategy === "ha+dr";
 
 /** Says what the faster option costs and gains, and in which ways it is worse. */
 function describeTrade({ space, requirements, chosen }: SizedPlan, faster: PlanCandidate, gain: string): string {

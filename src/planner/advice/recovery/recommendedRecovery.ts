@@ -18,19 +18,16 @@ import type { PlanRequirements } from "../../request/planRequirements.js";
 import { estimateTotalAnnualCost } from "../../search/candidateSet.js";
 import { findCheapestFeasible } from "../../search/choose.js";
 import { needsThirdSite } from "../explanation/operationalPrerequisites.js";
-import { findChoiceIfLossIsRarer } from "./assumedLossRate.js";
 import type { SizedPlan } from "./dataSizeBreakEvens.js";
 
 /** Reports how the recommendation comes back from the loss of its site. */
 export function summarizeRecommendedRecovery(query: SizedPlan): RecoverySummary {
   const { chosen, requirements } = query;
-  const ifRarer = findChoiceIfLossIsRarer(query);
   return {
     ...summarizeDisasterRecovery(chosen),
     isRequired: Boolean(requirements.objectives.lostPlaces?.length),
     needsThirdSite: needsThirdSite(chosen.scenario),
     ...(failsOverToAsyncSite(chosen) && { lossyFailoversPerYear: countLossyFailovers(query) }),
-    ...(ifRarer && { ifRarer }),
   };
 }
 
@@ -59,7 +56,7 @@ export function findRecoveryBreakEven({
 }: SizedPlan): RecommendedRecovery["breakEven"] {
   if (!(requirements.downtimeCost > 0)) return undefined;
   const place = findWidestLostPlace(chosen.scenario);
-  const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives) };
+  const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives), siteLossFactor: 0 };
   const compare = (prepared: PlanCandidate, unprepared: PlanCandidate) => {
     const [extraCostPerYear, savingPerLoss] = [
       (one: PlanCandidate) => estimateTotalAnnualCost(space, one, local),

@@ -1,13 +1,6 @@
-import { formatMoneyAmount } from "../../../input/format/numbers.js";
 import { HOUR, YEAR } from "../../../input/units/timeConstants.js";
 import { bisect, geometricMean } from "../../../kernel/math/bisection.js";
 import { shiftEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
-import {
-  MONEY_PERIOD_DAY,
-  MONEY_PERIOD_HOUR,
-  MONEY_PERIOD_YEAR,
-  type MoneyPeriod,
-} from "../../../objectives/moneyRatePeriod.js";
 import type { BreakEvenPoint } from "../../../results/planResultSchema.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -21,6 +14,7 @@ import {
   expandPracticeVariants,
 } from "../../search/candidateSet.js";
 import { findCheapestFeasible } from "../../search/choose.js";
+import { describePriceLimit } from "../explanation/describePriceLimit.js";
 
 /**
  * Break-even points at which an hour of downtime costs more than this many years of infrastructure are unrealistic and
@@ -130,21 +124,6 @@ function confirmBreakEven(
     isNarrow: (a, b) => Math.abs(a / b - 1) < 3 * CHECK_OFFSET,
   });
   const [at, other] = [geometricMean(low, high), recommendAt(high)];
-  const { prices, downtimeCost: cost } = chosen.scenario;
-  const price = `${formatCostRate(at, prices.currency, chosen.inputPeriods.downtimeCost)}${cost?.profile ? " (averaged over all hours)" : ""}${cost?.later ? " (the initial rate; later rates scale with it)" : ""}`;
-  const text = `If downtime costs ${direction === "above" ? "over" : "under"} ${price}, choose ${describeAlternative(other, chosen)}.`;
+  const text = `If downtime costs ${describePriceLimit(chosen, direction, at)}, choose ${describeAlternative(other, chosen)}.`;
   return { input: "downtimeCost", direction, value: at, surelyAt: high, to: other.id, text };
-}
-
-/**
- * Formats a cost per second in the period that the request used. If there is none, or the amount would be below 1, it
- * uses the shortest period in which the amount is at least 100.
- */
-function formatCostRate(perSecond: number, currency: string, inputPeriod: MoneyPeriod | undefined): string {
-  const fallback =
-    [MONEY_PERIOD_HOUR, MONEY_PERIOD_DAY].find(({ seconds }) => perSecond * seconds >= 100) ?? MONEY_PERIOD_YEAR;
-  const period = inputPeriod && perSecond * inputPeriod.seconds >= 1 ? inputPeriod : fallback;
-  const amount = Number((perSecond * period.seconds).toPrecision(3));
-  // Whole units are within 1% only from 50 on.
-  return `${formatMoneyAmount(amount, currency, 50)} ${period.label}`;
 }

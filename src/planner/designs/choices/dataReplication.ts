@@ -11,14 +11,13 @@ import {
   type RawDataReplication,
 } from "../../../cluster/replication/replicationSchema.js";
 import { getLagPreset, selectReplicaKind } from "../../../cluster/siteRecovery/replicaKind.js";
-import { getPlatform } from "../../../platforms/registry.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import { REPLICATION_MODES } from "./designFeature.js";
 import type { NodePlacement } from "./nodePlacement.js";
-import { findRemoteReplicaRules, listNamedPlatforms, readStatedReplica } from "./platforms.js";
+import { allowsMultipleWriters, findRemoteReplicaRules, readStatedReplica } from "./platforms.js";
 import { computeRoundTrip, estimateSiteDistance } from "./siteDistance.js";
 
 export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
@@ -46,7 +45,7 @@ export function listDataReplicationChoices(
   if (base.state === "stateless") return [unreplicated];
   const sites = layOutFailureDomains((placement.changes.sites ?? document.sites) as RawFailureDomain[] | undefined);
   const roundTrip = computeRoundTrip(meters ?? estimateSiteDistance(context, sites));
-  if (design.majorityDecides) return [{ ...unreplicated, roundTrip }];
+  if (design.majorityDecides || allowsMultipleWriters(context, design)) return [{ ...unreplicated, roundTrip }];
   if (!supportsDataReplicas(design)) return placement.spansFacilities ? null : [unreplicated];
   const lag = findLagOfNamedPlatform(context, design);
   if (!raw && !placement.spansFacilities)
@@ -54,13 +53,12 @@ export function listDataReplicationChoices(
   const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
   // Within one failure domain the replica is close, however far away the other domains are.
   const link = placement.domainCount === 1 ? {} : { distance, line };
-  const lacksSync = listNamedPlatforms(context).some((name) => getPlatform(name).acrossSites.replication === "async");
-  // Within a site or a region, the nodes are close enough for synchronous replication. Multi-site designs do not distinguish
-  // semi-sync from sync, since the other site takes over only when told to.
+  // Within a site or a region, semi-sync gains nothing over sync. Multi-site designs do not distinguish the two, since the
+  // other site takes over only when told to.
   const isClose = placement.isSpread || !placement.spansFacilities;
   const isAllowed = (mode: string): boolean =>
     isClose
-      ? mode === "sync" || (mode === "async" && lacksSync) || listModesAtLeastAsSafe(raw).includes(mode)
+      ? mode !== "semi-sync" || listModesAtLeastAsSafe(raw).includes(mode)
       : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
   return REPLICATION_MODES.filter(isAllowed).map((mode) => {
     const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };

@@ -14,7 +14,7 @@ import { evenSplitPartSize, listSubsets, unique } from "../../../kernel/collecti
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { findWideDomainKind, listSpreadDomainKinds } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { listPriceListNames } from "../../request/survivedPlace.js";
+import { listCountedLosses, listPriceListNames } from "../../request/survivedPlace.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import type { DesignFeature } from "./designFeature.js";
 import { findMaxAllowedSites } from "./siteLimit.js";
@@ -184,7 +184,7 @@ export function listKindsToSurvive(
   context: ParsedPlanRequest,
   priceLists = listPriceListNames(context),
 ): FailureDomainKind[] {
-  const { lostPlaces = [] } = context.document.sites ? {} : context.base.objectives;
+  const lostPlaces = context.document.sites ? [] : listCountedLosses(context);
   const toKinds = (place: LostPlace): FailureDomainKind[] =>
     place === "zone" ? [place] : priceLists.map((list) => (list === "cloud" ? "region" : "site"));
   return unique(lostPlaces.flatMap(toKinds));

@@ -9,14 +9,10 @@ import { chooseStandbyData, listUsableModes } from "../../../scenario/safeguards
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
 import { type DesignChoice, mergeDesignChoices } from "./designChoice.js";
-import { lagsAsConfigured } from "./platforms.js";
 
 const STORAGE_ON_NODES = { kind: "ceph", in: ON_NODES } as const;
 
-/**
- * Lists a design choice with each further way in which its platform can keep data within a site. An async replica is
- * offered where it saves the shared storage, and where it may be what runs today.
- */
+/** Lists a design choice with each further way in which its platform, if any, can keep data within a site. */
 export function listPlatformDataVariants(
   context: ParsedPlanRequest,
   design: ArchitectureTraits,
@@ -27,17 +23,16 @@ export function listPlatformDataVariants(
   const name = asMappingOrEmpty(platform).name as PlatformName | undefined;
   if (name && stretchesStorage(context, name, design, nodes, choice)) return [withStretchedStorage(choice, nodes)];
   const isOpen = (storage ?? replication ?? volume) === undefined && (design.failsOver || design.placesPods);
-  if (!name || !isOpen || !requiresDataSafeguard(findRequiredDataSafeguards(context), "storage")) return [choice];
-  const usable = listUsableModes(name, design, nodes);
-  const usual = chooseStandbyData(name, design, nodes);
-  const mayRunToday = context.needs.today && usual === "sync" && lagsAsConfigured(context, name);
+  if (!isOpen || !requiresDataSafeguard(findRequiredDataSafeguards(context), "storage")) return [choice];
+  const hasReplica = design.standbysFollow && context.base.state === "stateful";
+  const usable = name ? listUsableModes(name, design, nodes) : hasReplica ? ["sync", "async"] : [];
   const others = flattenAndDropFalsy<DesignChoice>(
     usable.includes("nodes") && {
       features: [{ kind: "storageOnNodes" }],
       changes: { storage: STORAGE_ON_NODES },
     },
     usable.includes("async") &&
-      (usual === "array" || mayRunToday) && {
+      chooseStandbyData(name, design, nodes) !== "async" && {
         features: [{ kind: "replication", mode: "async" }],
         changes: { replication: { mode: "async" } },
       },

@@ -30,7 +30,7 @@ export function listAllowedPlatforms(
 
 /** Whether one of the allowed platforms lets every node of a stateful service write. */
 export const allowsMultipleWriters = (context: ParsedPlanRequest, design: ArchitectureTraits): boolean =>
-  listAllowedPlatforms(context, design)?.some((name) => getPlatform(name).writtenEverywhere) ?? false;
+  listNamedPlatforms(context).some((name) => supports(name, design) && getPlatform(name).writtenEverywhere);
 
 /** Lists the platforms to try for a design: each one that the constraints name, or else the scenario's. */
 export function listPlatformChoices(context: ParsedPlanRequest, design: ArchitectureTraits): readonly DesignChoice[] {

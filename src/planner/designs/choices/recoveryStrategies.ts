@@ -17,7 +17,7 @@ import { allowsDatabaseReplica, findRemoteReplicaRules } from "./platforms.js";
 
 export const RECOVERY_CHOICE_DOC_ROW: DesignVariableDocRow = {
   varies:
-    "recovery from a lost site, if the targets cover that: a restore, a pilot light, or a warm or hot standby, in a cloud or at a second site",
+    "recovery from a lost site, if the targets or the total count that: a restore, a pilot light, or a warm or hot standby, in a cloud or at a second site",
   costs: "see [the cost of a place of recovery](recovery-costs.md)",
   fixedBy: "`survive`, `constraints.cloud`; `recovery` at the top level",
 };
@@ -45,13 +45,12 @@ function listAllowedChoices(
   const { cloud, automaticSiteFailover } = needs.constraints ?? {};
   const { max, third } = needs.sites ?? {};
   const places: [RecoveryPlace, PreparedPlace][] = [];
+  // A stated strategy or place wins over the limit of one site.
+  if (max === 1 && (stated.strategy ?? stated.place) === undefined) return [];
   if (cloud !== false) places.push(["cloud", !isRented ? "cloud" : lostPlace === "zone" ? "zone" : "region"]);
-  if (!isRented && max !== 1) places.push(["second-site", "second-site"]);
+  if (!isRented) places.push(["second-site", "second-site"]);
   const strategies = STRATEGIES.filter(
-    (one) =>
-      one === (stated.strategy ?? one) &&
-      (max !== 1 || one === "restore") &&
-      (!isStandby(one) || allowsDatabaseReplica(context)),
+    (one) => one === (stated.strategy ?? one) && (!isStandby(one) || allowsDatabaseReplica(context)),
   );
   const thirdSite = stated.thirdSite || true;
   const mayAutomate = automaticSiteFailover !== false && third !== false && stated.declare === undefined;

@@ -5,6 +5,7 @@ import { distanceSchema } from "../../../input/document/quantityFieldSchemas.js"
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
+import { listCountedLosses } from "../../request/survivedPlace.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 
 /** Returns the round trip over a distance in meters, in seconds, if there is a distance. */
@@ -30,7 +31,7 @@ export function estimateSiteDistance(
   if (listSeparateSites(domains).length === 0) return undefined;
   const spansRegions =
     listSeparateSites(domains, (kind) => kind === "region").length > 0 ||
-    (!context.document.sites && context.base.objectives.lostPlaces?.includes("region"));
+    (!context.document.sites && listCountedLosses(context).includes("region"));
   const assume = () =>
     (presets ?? createPlanPresetReader(context)).meters("needs.sites.distances", "settings.regions.distance");
   return findStatedDistance(context) ?? (spansRegions ? assume() : undefined);

@@ -1,0 +1,42 @@
+// The four choices of a plan, as its answer, its paper and its charts name them.
+
+import { describeClusterThenRecovery } from "../../planner/designs/candidateNames.js";
+import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
+import type { HaDrChoice } from "../../results/planChoiceSchemas.js";
+import type { CandidateIdentity, ComparedOption } from "../../results/planResultSchema.js";
+import type { PlanSummary } from "../../results/planSummary.js";
+
+export const CHOICE_NAMES: Readonly<Record<HaDrChoice, string>> = {
+  neither: "Neither",
+  dr: "DR",
+  ha: "HA",
+  both: "Both",
+};
+
+/** The repair contract that the name of a design leaves out. */
+export const USUAL_CONTRACT = "next-business-day";
+
+/** Returns the choice of an option. A plan from before 0.8.0 has only its strategy, in which zones within one site count as DR. */
+export function getChoice({
+  choice,
+  strategy,
+  disasterRecovery,
+}: Pick<ComparedOption, "choice" | "strategy"> & { readonly disasterRecovery?: DisasterRecovery }): HaDrChoice {
+  const isInOneSite = disasterRecovery?.place === "new-hardware";
+  return choice ?? ({ none: "neither", dr: "dr", ha: "ha", "ha+dr": isInOneSite ? "ha" : "both" } as const)[strategy];
+}
+
+/** Lists the best design of each choice. It is empty for a job, and for a plan from before 0.8.0. */
+export const listChoiceRows = ({ comparison }: PlanSummary): { choice: HaDrChoice; option: ComparedOption }[] =>
+  (comparison?.choices ?? []).map(({ choice, id }) => ({
+    choice,
+    option: comparison!.rows.find((row) => row.id === id)!,
+  }));
+
+/** Names a design within a sentence, without the usual repair contract or one that all options have. */
+export function describeChoiceDesign({ recommendation, comparison }: PlanSummary, design: CandidateIdentity): string {
+  const isCommon = comparison!.rows.every(({ repairContract }) => repairContract === design.repairContract);
+  const isRented = design.repairContract?.startsWith("cloud") === true;
+  const repairContract = isCommon && isRented ? design.repairContract : USUAL_CONTRACT;
+  return describeClusterThenRecovery(design, { ...(recommendation?.candidate ?? design), repairContract });
+}
