@@ -1,4 +1,6 @@
+import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { groupBy } from "../../../src/kernel/collections.js";
+import { estimateSiteLossCost } from "../../../src/planner/judgment/siteLossJudgment.js";
 import type { Answer } from "../answerSystem.js";
 import { formatCommand, isClusterPlan } from "../questions.js";
 import { INDIFFERENCE, type Law } from "./law.js";
@@ -8,9 +10,16 @@ const omitPrice = ({ question }: Answer): string =>
 
 const readPrice = ({ result }: Answer): number => result.outcome.requirements.downtimeCost;
 
-function hasMoreDowntime(dearer: Answer, cheaper: Answer): boolean {
-  const [own, other] = [dearer, cheaper].map(({ result }) => result.outcome.chosen?.metrics.unavailability);
-  return !own || own.low > INDIFFERENCE * other.high;
+/** Returns the share of time that a design is down because its site is lost, if the plan counts that. */
+function estimateLostShare({ chosen, requirements }): number {
+  const perSecond = { ...requirements, downtimeCost: 1, dataLossCost: 0 };
+  return (estimateSiteLossCost(chosen.candidate, perSecond) ?? 0) / YEAR;
+}
+
+function hasMoreDowntime({ result: { outcome: own } }: Answer, { result: { outcome: other } }: Answer): boolean {
+  if (!own.chosen) return true;
+  const least = own.chosen.metrics.unavailability.low + estimateLostShare(own);
+  return least > INDIFFERENCE * (other.chosen.metrics.unavailability.high + estimateLostShare(other));
 }
 
 /** If downtime costs more, the plan of a cluster still finds a design, and one with no more downtime. */

@@ -1,6 +1,7 @@
 import { checkBillTotal } from "./billTotal.js";
 import { checkDowntimePrice } from "./downtimePrice.js";
 import { checkExportedPlan } from "./exportedPlan.js";
+import { checkForcedChoice } from "./forcedChoice.js";
 import type { Law } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
 import { checkCloseCall, checkRelaxations, checkSeed, checkSharedSearch, checkTicks } from "./planScreen.js";
@@ -14,7 +15,8 @@ export const LAWS: Readonly<Record<string, Law>> = {
   "a total is the sum of its bill": checkBillTotal,
   "run confirms an exported plan": checkExportedPlan,
   "stating a value that a plan chose changes nothing": checkStatedChoice,
-  "a higher price of downtime never buys more downtime": checkDowntimePrice,
+  "a higher price of downtime never buys more downtime, the lost site included": checkDowntimePrice,
+  "no forced choice beats the free search": checkForcedChoice,
   "the shared search chooses what the command does": checkSharedSearch,
   "what a plan says to relax works": checkRelaxations,
   "another seed gets the same plan": checkSeed,

@@ -1,7 +1,7 @@
 // The exceptions are those of "A stricter target can get a cheaper plan" in docs/reference/limits.md.
 import { minBy } from "../../../src/kernel/collections.js";
 import { findCheaperWithRisk } from "../../../src/planner/advice/explanation/cheaperWithRisk.js";
-import { listDesignRisks } from "../../../src/planner/judgment/designRisks.js";
+import { lagsByChoice, listDesignRisks } from "../../../src/planner/judgment/designRisks.js";
 import type { Answer } from "../answerSystem.js";
 import { isClusterPlan, isLaxer } from "../questions.js";
 import { INDIFFERENCE, type Law } from "./law.js";
@@ -26,6 +26,8 @@ function readExactTotal({ recommended, purchases, assessment, disasterRecovery }
 function isExplainedByRisk(lax: Answer, strict: Answer): boolean {
   if (!isClusterPlan(lax.question)) return false;
   const { chosen, requirements } = strict.result.outcome;
+  // An async replica within a site takes a stated RPO, and targets that no lossless design of its size meets.
+  if (lagsByChoice(chosen.candidate, requirements)) return true;
   if (listDesignRisks(chosen.candidate, requirements).length === 0) return false;
   const laxer = lax.result.outcome;
   const named = laxer.chosen && findCheaperWithRisk(laxer.space, laxer.chosen, laxer.requirements);
