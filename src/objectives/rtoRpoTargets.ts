@@ -18,7 +18,7 @@ export interface RecoveryObjectives {
 }
 
 /** The causes that can have a target of their own, in place of that of their class. */
-const OVERRIDING_KEYS = ["storage", "network"] as const;
+export const OVERRIDING_KEYS = ["storage", "network"] as const;
 type OverridingKey = (typeof OVERRIDING_KEYS)[number];
 
 /** What a target can be stated for. */

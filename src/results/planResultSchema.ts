@@ -193,6 +193,23 @@ const relaxationStep = z.object({
     "The id of the option that then meets the requirements. If a constraint is dropped, it is not among the candidates.",
   ),
   text: stringSchema,
+  narrowed: z
+    .object({
+      targets: z.array(
+        z.object({
+          objective: z.enum(["rto", "rpo"]),
+          byClass: z
+            .record(stringSchema, z.union([numberSchema, z.literal("any")]))
+            .describe("The whole target in seconds, with the keys that it has in a scenario."),
+          notation: stringSchema.describe("The same as the value of --rto or --rpo."),
+        }),
+      ),
+      to: stringSchema.describe("The id of the option that a plan with these targets chooses."),
+    })
+    .exactOptional()
+    .describe(
+      "The RTO and RPO of this relaxation and those in after, relaxed only for the causes that miss them. If present, text describes these.",
+    ),
 });
 
 // The annotation is needed because declaration files cannot express an inferred recursive type.

@@ -2,7 +2,7 @@ import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { advice, flag, type Message, say, setFlag } from "../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import type { PlanResult } from "../../results/planResultSchema.js";
+import type { PlanResult, RequirementRelaxation } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { toSummarizedPlan } from "../../results/planSummary.js";
 import { listPlanConclusions } from "../answer/planConclusion.js";
@@ -42,15 +42,27 @@ export function buildDecisionSection(plan: PlanResult): Section {
   ];
 }
 
-/** Lists the ways to meet the requirements of an infeasible plan, with the flag for a waiver. */
+/** Lists the ways to meet the requirements of an infeasible plan, with the flags for a waiver or a target by cause. */
 export function listRelaxationsWithFlags({ obstacle }: PlanSummary): Message[] {
   const texts = describeConstraintRelaxations(obstacle);
   return texts.map((text, i) =>
     obstacle?.waiver && i === texts.length - 1
       ? say`${text}${advice` ${setFlag("--waive", obstacle.waiver.safeguard, "Use")}.`}`
-      : text,
+      : say`${text}${adviseNarrowedTargets(obstacle!.relaxations[i]!)}`,
   );
 }
+
+/** Names the flags that relax an RTO or RPO only for the causes that miss it. */
+function adviseNarrowedTargets(relaxation: RequirementRelaxation): Message {
+  const [first, second] = relaxation.narrowed?.targets ?? [];
+  if (!first) return "";
+  const other = second ? say` ${flag(`--${second.objective}`, second.notation)}` : "";
+  return advice` ${setFlag(`--${first.objective}`, first.notation, "Use")}${other}${changesMore(relaxation) ? " along with the other changes" : ""}.`;
+}
+
+/** Whether a relaxation, with those before it, changes anything but the RTO and the RPO. */
+const changesMore = ({ objective, after }: RequirementRelaxation): boolean =>
+  (objective !== "rto" && objective !== "rpo") || (after !== undefined && changesMore(after));
 
 /** Builds the section with those ways. */
 export function buildRelaxationsSection(plan: PlanResult): Section {

@@ -3,7 +3,7 @@ import type { Message } from "../../../input/format/messages/message.js";
 import { say, toTypedText } from "../../../input/format/messages/message.js";
 import { camelCaseToWords, formatCountWithNoun, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../../input/units/fraction.js";
-import { roundDurationDown, roundDurationUp } from "../../../input/units/roundDuration.js";
+import { roundDurationUp } from "../../../input/units/roundDuration.js";
 import { groupBy, minBy, unique } from "../../../kernel/collections.js";
 import { isDisruptionClassUnmodeled } from "../../../objectives/failures/modeledCauses.js";
 import { explainUnmodeledDisruption, formatRtoRpoTarget } from "../../../objectives/formatRtoRpoCompliance.js";
@@ -35,7 +35,6 @@ import {
   withoutObjective,
 } from "../../request/planRequirements.js";
 import {
-  BRACKET_RATIO,
   type CandidatesWithEvaluator,
   expandPracticeVariants,
   findThresholdByBisection,
@@ -45,9 +44,11 @@ import {
 import { findCheapestFeasible } from "../../search/choose.js";
 import { addBackupProtectionVariants, applyAllTunableSettings } from "../../search/tuneSettings.js";
 import { explainExternalDowntimeFloor } from "../environment/downtimeFloor.js";
+import { describeNarrowedTarget, narrowRelaxation } from "./narrowRelaxation.js";
+import { roundThreshold } from "./roundThreshold.js";
 
 /** A relaxation of an objective, as opposed to a constraint. */
-interface ObjectiveRelaxation extends Omit<RequirementRelaxation, "to" | "text" | "after"> {
+interface ObjectiveRelaxation extends Omit<RequirementRelaxation, "to" | "text" | "after" | "narrowed"> {
   readonly objective: ObjectiveName;
   /** The relaxed target, as a noun phrase: "an RTO of 2m". */
   readonly target: string;
@@ -55,13 +56,43 @@ interface ObjectiveRelaxation extends Omit<RequirementRelaxation, "to" | "text" 
   readonly after?: ObjectiveRelaxation;
 }
 
-const listRelaxedTargets = ({ after, target }: ObjectiveRelaxation): string[] =>
-  after ? [...listRelaxedTargets(after), target] : [target];
+/** Lists a relaxation after those that it builds on. */
+const listSteps = (last: ObjectiveRelaxation): ObjectiveRelaxation[] =>
+  last.after ? [...listSteps(last.after), last] : [last];
+
+const formatWayOut = (targets: string, candidate: PlanCandidate): string =>
+  `Accept ${targets}, and choose ${describeCandidate(candidate)}.`;
 
 function describeRelaxation(relaxation: ObjectiveRelaxation): RequirementRelaxation {
   const { target: _, candidate, after, ...fields } = relaxation;
-  const text = `Accept ${joinWithAnd(listRelaxedTargets(relaxation))}, and choose ${describeCandidate(candidate)}.`;
+  const targets = listSteps(relaxation).map(({ target }) => target);
+  const text = formatWayOut(joinWithAnd(targets), candidate);
   return { ...fields, to: candidate.id, text, ...(after && { after: describeRelaxation(after) }) };
+}
+
+/** Describes a relaxation, with its RTO and RPO limited to the causes that miss them. */
+function describeWayOut(
+  candidateSet: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  relaxation: ObjectiveRelaxation,
+): RequirementRelaxation {
+  const steps = listSteps(relaxation);
+  const others = steps.filter(({ objective }) => getObjectiveDefinition(objective).relaxation.to !== "search");
+  const relaxed = steps.reduce(applyRelaxation, requirements);
+  const narrowed = narrowRelaxation(candidateSet, relaxation.candidate, requirements, relaxed, (changed) =>
+    others.reduce(applyRelaxation, changed),
+  );
+  if (!narrowed) return describeRelaxation(relaxation);
+  const { targets, candidate } = narrowed;
+  const phrases = [
+    ...targets.map((one) => describeNarrowedTarget(one, requirements)),
+    ...others.map(({ target }) => target),
+  ];
+  return {
+    ...describeRelaxation(relaxation),
+    text: formatWayOut(phrases.join(", plus "), candidate),
+    narrowed: { targets, to: candidate.id },
+  };
 }
 
 /**
@@ -94,7 +125,10 @@ export function explainInfeasibility(
   );
   const relaxed = alone.length + constraintRelaxations.length > 0 ? alone : relaxSeveral(candidateSet, requirements);
   relaxed.sort((a, b) => totalRelaxationFactor(a, requirements) - totalRelaxationFactor(b, requirements));
-  const relaxations = [...relaxed.map(describeRelaxation), ...constraintRelaxations];
+  const relaxations = [
+    ...relaxed.map((one) => describeWayOut(candidateSet, requirements, one)),
+    ...constraintRelaxations,
+  ];
   const excludes = listStatedObjectives(requirements).map((objective) =>
     countExcluded(candidateSet, requirements, objective),
   );
@@ -306,9 +340,7 @@ function relaxTime(
       ? findThresholdByBisection(isMet, target, reached)
       : tuned && from(tuned, Math.max(target, reached / MIN_SPEEDUP.settings));
   const found = shorter && isMet(roundDurationUp(shorter.at)) ? shorter.at : reached;
-  // A bisection ends just above a threshold, which is often a round time itself.
-  const round = roundDurationDown(found);
-  const value = round < found && round * BRACKET_RATIO >= found && isMet(round) ? round : roundDurationUp(found);
+  const value = roundThreshold(found, isMet);
   const to = findCheapestFeasible(candidateSet, at(requirements, value))?.candidate ?? best.candidate;
   return {
     objective,
