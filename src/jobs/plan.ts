@@ -17,6 +17,7 @@ import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
 import type { RawScenarioFields } from "../scenario/rawScenarioFields.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
+import { cannotAdvance } from "../study/workload/gpuJob.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import { judgeOtherReading, selectChosenQuotes } from "./otherReading/judgeOtherReading.js";
 import { planForDisaster, planForFailedHost } from "./plan/inventoryPlan.js";
@@ -148,6 +149,7 @@ export function summarizePlanJob(
 const meetsTargets = (plan: PlanSummary): boolean =>
   plan.recommendation !== null &&
   plan.recommendation.closeCall?.verdict !== "undecided" &&
+  !cannotAdvance(plan.candidates.find(({ id }) => id === plan.recommendation?.candidate.id)?.gpuJob) &&
   listUncheckedRequirements(plan).length === 0;
 
 function planStack(request: PlanJobRequest, { progress, map }: PlanJobOptions): PlanOutcome {

@@ -19,6 +19,7 @@ import { addSloAssessment, addStackSloAssessment } from "../study/slo/addSloMetr
 import type { ServiceStackWithDesigns } from "../study/stack/clusterDesignsAndDomains.js";
 import { evaluateStack } from "../study/stack/evaluateStack.js";
 import { analyzeInputUncertainty } from "../study/whatMattersMost/presetUncertaintyAnalysis.js";
+import { cannotAdvance } from "../study/workload/gpuJob.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import type { ParsedValidScenario } from "./requests/resolveScenarioDesigns.js";
 import { resolveClusterOrStackOrThrow } from "./requests/resolveScenarioDesigns.js";
@@ -103,7 +104,7 @@ function runCluster(
     ...(serverFailure && { serverFailure }),
     ...(variants && analyzeInputUncertainty(variants, evaluated, solver)),
   };
-  return { kind: "result", result, areTargetsMet: meetsTargets(result.assessment) };
+  return { kind: "result", result, areTargetsMet: meetsTargets(result.assessment) && !cannotAdvance(result.gpuJob) };
 }
 
 function runStack(subject: ServiceStackWithDesigns, solver: SolverRunOptions, options: RunJobOptions): StackOutcome {

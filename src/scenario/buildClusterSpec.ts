@@ -26,7 +26,7 @@ import type { DistributionNotation } from "../input/distributions/notationSchema
 import type { PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
 import { markForTailOversampling } from "../kernel/distributions/lognormal.js";
 import type { RawFailureMode } from "./clusterSchema.js";
-import { adaptGpuLifetime, GPU_RESTART_MODE, hasGpuServerFailures } from "./gpuJob/gpuFailures.js";
+import { adaptGpuLifetime, GPU_RESTART_MODE } from "./gpuJob/gpuFailures.js";
 import { countGpusPerServer } from "./gpuJob/gpuServers.js";
 import type { RawScenario } from "./schema.js";
 
@@ -61,7 +61,7 @@ export function buildClusterSpec(raw: RawScenario, nodes: number, context: Clust
     load: buildLoad(raw.service, defaults),
     utilizationLimit: resolveUtilizationLimit(raw, hasTimeout, defaults),
     ...(hasTimeout && { requestsWithTimeout: requests }),
-    crews: resolveCrews(raw, classes, context),
+    crews: resolveCrews(raw, context),
     takeover: {
       ...buildFailoverTimes(raw, forSections),
       coverage: raw.coverage ?? defaults.fraction("coverage", "operations.coverage"),
@@ -265,15 +265,10 @@ function buildRepair(
   return { repair, aroundTheClock: defaults.word("repair.hours", preset("hours")) === "around the clock" };
 }
 
-function resolveCrews(
-  raw: RawScenario,
-  classes: readonly NodeClassSpec[],
-  { defaults, contract }: ClusterSpecBuildContext,
-): number {
+function resolveCrews(raw: RawScenario, { defaults, contract }: ClusterSpecBuildContext): number {
   if (raw.crews !== undefined) return raw.crews;
   const hasOwnContract = Object.hasOwn(raw.repairContracts ?? {}, raw.repairContract ?? "");
-  if (countGpusPerServer(raw) > 0 && hasGpuServerFailures({ classes }) && !hasOwnContract)
-    return defaults.crews("crews", "failures.gpu.crews");
+  if (countGpusPerServer(raw) > 0 && !hasOwnContract) return defaults.crews("crews", "failures.gpu.crews");
   const withContract = raw.repairContract !== undefined || raw.repair === undefined;
   return defaults.crews("crews", withContract ? `repair.${contract()}.crews` : "operations.crews");
 }

@@ -16,7 +16,7 @@ const SCREENS: [command: string, counts: number[]][] = [
   ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", [0, 8, 8, 0, 2400]],
   ["plan --rto node=1m,site=4h --rpo 5m --survive site --data-size 4TB", [5, 203, 53, 0, 0]],
   ["plan --survive site,ransomware --rto 1h --rpo 15m --data-size 4TB", [87, 486, 41, 7650, 0]],
-  ["plan --gpus 1024 --mtbf 1y", [46, 72, 21, 0, 0]],
+  ["plan --gpus 1024 --mtbf 1y", [53, 65, 60, 0, 802_000]],
   ["plan --rto 5m --rpo 1m --downtime-cost $8000/h", [5, 121, 67, 0, 0]],
   ["plan --rto 4h --rpo 1h", [6, 240, 74, 0, 0]],
   ["plan --prices cloud --max-sites 3 --rto 30s --rpo 0s", [28, 133, 37, 38_000, 0]],

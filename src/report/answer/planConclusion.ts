@@ -18,6 +18,7 @@ import { getChoice, listChoiceRows, USUAL_CONTRACT } from "../plan/choiceRows.js
 import { describeExcludingConstraint, describeNoOption, findRecommendedResult } from "../plan/decision.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
 import { formatTotalAnnualCost, isDowntimePriced, roundCostParts } from "../plan/planCosts.js";
+import { describeStalledJob } from "../run/gpuJobPhrases.js";
 import { buildPlannedSparesTable, describeGpuJobPlan, describeUsefulGpuTime } from "./gpuJobAnswer.js";
 
 /** States what to buy and what it costs, or else the obstacle. The answer, `--details` and the report all open with it. */
@@ -35,6 +36,8 @@ export function listPlanConclusions(plan: PlanSummary, lookups: PlanLookups): Me
       ),
     ];
   const job = findRecommendedResult(plan)?.gpuJob;
+  const stalled = describeStalledJob(job);
+  if (stalled) return flattenAndDropFalsy(unchecked, stalled);
   const business =
     findTodayId(plan) === undefined
       ? undefined

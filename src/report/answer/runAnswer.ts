@@ -28,7 +28,7 @@ import { describeGuessedSiteLoss, describeRareFailure } from "../run/assumedRate
 import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
 import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
-import { describeBadWeeks, describeGpuSpares, formatUsefulShare } from "../run/gpuJobPhrases.js";
+import { describeBadWeeks, describeGpuSpares, describeStalledJob, formatUsefulShare } from "../run/gpuJobPhrases.js";
 import { describeDowntimeRange } from "../run/influentialDefaults.js";
 import { buildHistorySections, describeFailedRequests } from "../run/keyFacts.js";
 import { describeModeledDesign } from "../run/objectiveVerdictText.js";
@@ -62,6 +62,7 @@ export function buildRunAnswer(result: RunResult): Answer {
     title: getScenarioTitle(scenario),
     verdict: labelVerdict(assessment),
     conclusion: flattenAndDropFalsy(
+      describeStalledJob(result.gpuJob),
       describeVerdict(assessment, "The cluster", nameOwnFailures([result])),
       describeSloVerdict(result),
       result.gpuJob && describeGpuSpares(result.gpuJob, result.unavailability),

@@ -1,6 +1,7 @@
 import { formatInteger, formatMoneyAmount } from "../../input/format/numbers.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import type { GpuJob, GpuJobOption } from "../../results/gpuJobSchema.js";
+import { cannotAdvance } from "../../study/workload/gpuJob.js";
 
 /** Above this share of waiting with the best number of spares, the repairs are the limit. */
 const MAX_USUAL_WAITING = 0.5;
@@ -31,6 +32,16 @@ export function describeGpuSpares(
 /** Formats the useful time of a job, in the same way for every answer and chart. */
 export const formatUsefulShare = (share: number): string =>
   share < 0.001 ? "under 0.1%" : share > 0.99 ? formatPercent(share, 2) : `${(100 * share).toFixed(1)}%`;
+
+/** Says that a job makes no progress, and what stops it; undefined if it advances. */
+export function describeStalledJob(job: GpuJobOption | undefined): string | undefined {
+  if (!job || !cannotAdvance(job)) return undefined;
+  const remedy =
+    job.waitingShare > MAX_USUAL_WAITING
+      ? "It needs more technicians, faster repairs or more spares."
+      : "It needs fewer failures, or faster checkpoints and restarts.";
+  return `The job cannot advance: ${formatUsefulShare(job.usefulShare!)} of its time is useful. ${remedy}`;
+}
 
 /** Formats the price of one useful hour of one GPU. */
 export const formatHourPrice = ({ costPerUsefulGpuHour: price }: GpuJobOption, currency: string): string =>

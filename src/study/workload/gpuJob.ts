@@ -53,6 +53,10 @@ export function assessGpuJob(gpus: number, scenario: Scenario): GpuJob {
 /** A job with less useful time than this makes no progress that could have a price. */
 export const MIN_USEFUL_SHARE = 0.001;
 
+/** Whether a job is known to make next to no progress. That misses the purpose of the job, whatever its targets. */
+export const cannotAdvance = (job: Pick<GpuJobOption, "usefulShare"> | undefined): boolean =>
+  job?.usefulShare != null && job.usefulShare < MIN_USEFUL_SHARE;
+
 /** Divides a job's yearly cost by the hours in which its GPUs do work that is kept. */
 export function priceUsefulTime(gpus: number, costPerYear: number, { work }: ModelMetrics): UsefulGpuTime {
   const usefulShare = work?.effectiveTime?.mean ?? null;

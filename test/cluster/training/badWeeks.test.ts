@@ -56,8 +56,8 @@ describe("the closed form of a job", () => {
     { gpus: 256, service: { spares: 20 }, coverage: "70%" },
     { gpus: 1024, service: { spares: 4 } },
     { gpus: 1024, mttr: "1d", checkpoints: { every: "4h", restart: { exponential: "30m" } } },
-    { gpus: 1024, mtbf: "1y", repairContract: "next-business-day", service: { spares: 9 } },
-    { gpus: 512, mtbf: "1y", repairContract: "next-business-day", service: { spares: 1 }, coverage: "70%" },
+    { gpus: 1024, mtbf: "1y", repairContract: "next-business-day", crews: 1, service: { spares: 9 } },
+    { gpus: 512, mtbf: "1y", repairContract: "next-business-day", crews: 1, service: { spares: 1 }, coverage: "70%" },
     { gpus: 1024, mtbf: "1y", mttr: { fixed: "2d" }, crews: 1, service: { spares: 4 } },
   ])("agrees with a simulation of %j", { tags: "rotating" }, (job) => {
     const solved = computeJobMetrics(build(job).scenario.spec);
