@@ -5,6 +5,7 @@ import { explainMapOmission, mapDecisions } from "../planner/advice/map/decision
 import { chooseRecommendation, explainPlan, explainPlanBriefly } from "../planner/clusterPlan.js";
 import { judgeLocalChanges } from "../planner/recovery/planBothHalves.js";
 import { findPlaceToRecover, statesDisasterToSurvive } from "../planner/recovery/recoverySelection.js";
+import { areHostsInOneZone } from "../planner/recovery/totalPlan.js";
 import { isStackPlanRequest } from "../planner/request/planRequest.js";
 import { resolveRequestKeys } from "../planner/request/resolveRequestKeys.js";
 import { createPlanProblem } from "../planner/search/planProblem.js";
@@ -24,6 +25,7 @@ import { planForDisaster, planForFailedHost } from "./plan/inventoryPlan.js";
 import type { DesignCache } from "./plan/planJudge.js";
 import type { PlanInputs } from "./plan/siteRecovery.js";
 import { createRecoveryPlan, createStackPlanWithRecovery, markProvisionedColumns } from "./plan/siteRecovery.js";
+import { addUncoveredSiteLoss } from "./plan/uncoveredSiteLoss.js";
 import { answerAndReportDroppedValues } from "./requests/rerunWithOtherValues.js";
 import { addColumnUses } from "./requests/tableAccount.js";
 
@@ -93,7 +95,7 @@ export function planJob(given: PlanJobRequest, options: PlanJobOptions = {}): Pl
     case "stackPlan":
       return planStack(request, options);
     case "inventoryCapacity":
-      return planSite(request, planInventoryHosts);
+      return addLossOfHosts(planSite(request, planInventoryHosts), request);
     case "recoveryPlan":
       return planSite(request, (one) => planRecovery(one, options), FIELDS_OF_EVERY_RECOVERY);
   }
@@ -158,13 +160,19 @@ function planStack(request: PlanJobRequest, { progress, map }: PlanJobOptions): 
   const place = findPlaceToRecover(scenario);
   const result = place
     ? createStackPlanWithRecovery(request, place, progress)
-    : unwrapOrThrowInputError(createStackPlan(scenario, progress));
+    : addUncoveredSiteLoss(unwrapOrThrowInputError(createStackPlan(scenario, progress)), request);
   return { kind: "stackPlan", result, areTargetsMet: (result.overall?.verdict ?? judgeLocalChanges(result)) === "met" };
 }
 
 function planInventoryHosts(request: PlanJobRequest): SitePlanOutcome {
   const { result, document } = planForFailedHost(request, request.inventory!);
   return { kind: "inventoryCapacity", result, hostScenario: document, areTargetsMet: result.total!.verdict === "met" };
+}
+
+/** Adds the expected cost of a lost site, unless the hosts span several. */
+function addLossOfHosts(outcome: SitePlanOutcome, request: PlanJobRequest): SitePlanOutcome {
+  if (outcome.kind !== "inventoryCapacity" || !areHostsInOneZone(outcome.result)) return outcome;
+  return { ...outcome, result: addUncoveredSiteLoss(outcome.result, request) };
 }
 
 function planRecovery(request: PlanJobRequest, { progress }: PlanJobOptions): SitePlanOutcome {

@@ -51,8 +51,16 @@ export function addPlannedHosts(
   stack: StackPlanResult,
   plan: InventoryCapacityResult | RecoveryPlanResult,
 ): StackPlanResult {
-  const { purchase, total, warnings: _, columns: __, ...hosts } = "clusters" in plan ? plan : selectHosts(plan)!;
-  const added = { ...stack, ...(purchase && { purchase }), hosts, total: total! };
+  const planned = "clusters" in plan ? plan : selectHosts(plan)!;
+  const { purchase, total, uncoveredSiteLoss, warnings: _, columns: __, ...hosts } = planned;
+  const { uncoveredSiteLoss: _ofStack, ...changes } = stack;
+  const added = {
+    ...changes,
+    ...(purchase && { purchase }),
+    hosts,
+    total: total!,
+    ...(uncoveredSiteLoss && { uncoveredSiteLoss }),
+  };
   if ("clusters" in plan || !hasRecovery(stack)) return added;
   const { disasterRecovery } = plan;
   const costPerYear = stack.overall.costPerYear + (disasterRecovery.costPerYear - stack.disasterRecovery.costPerYear);

@@ -220,7 +220,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.4",
       adds: "failureTable, changes.settings, the priority of each step of a runbook, and for an inventory purchase, hosts and total",
     },
-    { ...WITH_ALLOWED_DOWNTIME, version: "1.5" },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.5", adds: `${WITH_ALLOWED_DOWNTIME.adds}, uncoveredSiteLoss` },
   ],
   "recovery-plan": [
     { ...INITIAL_VERSION, since: "0.5.0" },
@@ -298,7 +298,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
       version: "1.3",
       adds: `${WITH_NEEDS.adds}, failureTable, total, clusters.room, clusters.purchase, and designs, arrayBreakEven, isHostAssumed and leavesOut in purchase`,
     },
-    { ...WITH_ALLOWED_DOWNTIME, version: "1.4" },
+    { ...WITH_ALLOWED_DOWNTIME, version: "1.4", adds: `${WITH_ALLOWED_DOWNTIME.adds}, uncoveredSiteLoss` },
   ],
   verify: [INITIAL_VERSION],
   check: [

@@ -312,7 +312,7 @@ export const plannedHostsFields = {
       "The hosts of an inventory and their storage, as in capacity. Absent if several clusters are sized apart.",
     ),
   hosts: inventoryCapacityResultSchema
-    .omit({ purchase: true, total: true, warnings: true, columns: true })
+    .omit({ purchase: true, total: true, uncoveredSiteLoss: true, warnings: true, columns: true })
     .exactOptional()
     .describe("The rest of the answer of capacity."),
   total: planTotalField,

@@ -17,7 +17,7 @@ import { formatDataSize } from "../../input/format/numbers.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { parseDataRate } from "../../input/units/dataSize.js";
 import type { RecoveryPlan } from "../../planner/recovery/createRecoveryPlan.js";
-import { planInventoryRecovery, planStackRecovery } from "../../planner/recovery/createRecoveryPlan.js";
+import { askInventoryRecovery, askStackRecovery, planRecovery } from "../../planner/recovery/createRecoveryPlan.js";
 import type { RecoveryRequest } from "../../planner/recovery/decideRecovery.js";
 import { listMoveChanges } from "../../planner/recovery/moveChanges.js";
 import { planBothHalves } from "../../planner/recovery/planBothHalves.js";
@@ -81,7 +81,7 @@ export interface PlanInputs {
 }
 
 /** Parses the options of a recovery, and says what they have measured. */
-function parseRecoveryOptions({ scenario, inventory, recovery = {} }: PlanInputs): {
+export function parseRecoveryOptions({ scenario, inventory, recovery = {} }: PlanInputs): {
   request: RecoveryRequest;
   read: string[];
 } {
@@ -110,6 +110,19 @@ function parseRecoveryOptions({ scenario, inventory, recovery = {} }: PlanInputs
   return { request: { tiers, restores, link: speed, purchase, varyDefaults }, read };
 }
 
+/** Returns the part of an inventory that a recovery covers, and the scenario flags that no option replaces. */
+export function selectRecoveredMachines(
+  { scenario, recovery = {} }: PlanInputs,
+  inventory: Inventory,
+): { inventory: Inventory; scenario: Pick<PlanRequest, "catalog" | "overrides"> } {
+  const clusters = recovery.cluster === undefined ? inventory.clusters : [selectCluster(inventory, recovery.cluster)];
+  const overrides = filterOverrides(
+    scenario.overrides ?? {},
+    (path) => recovery[HOST_OPTIONS_BY_FIELD[path]] === undefined,
+  );
+  return { inventory: { ...inventory, clusters }, scenario: { catalog: scenario.catalog, overrides } };
+}
+
 /**
  * Plans the recovery of an inventory, and says what was read.
  * @param local what local changes add to the request, if any are planned.
@@ -119,27 +132,18 @@ export function recoverInventory(
   inventory: Inventory,
   local?: Partial<RecoveryRequest>,
 ): RecoveryPlanResult {
-  const { scenario, recovery = {} } = inputs;
   const { request, read: measured } = parseRecoveryOptions(inputs);
-  const clusters = recovery.cluster === undefined ? inventory.clusters : [selectCluster(inventory, recovery.cluster)];
-  const overrides = filterOverrides(
-    scenario.overrides ?? {},
-    (path) => recovery[HOST_OPTIONS_BY_FIELD[path]] === undefined,
-  );
+  const selected = selectRecoveredMachines(inputs, inventory);
   const doubts = restoreMessages(inventory, listInventoryWarnings(inventory));
   const plan = unwrapOrThrowWithDoubts(
-    planInventoryRecovery(
-      { ...inventory, clusters },
-      { ...request, ...local },
-      { catalog: scenario.catalog, overrides },
-    ),
+    planRecovery(askInventoryRecovery(selected.inventory, { ...request, ...local }, selected.scenario)),
     inventory.file,
     doubts,
   );
   const leftOut = inventory.leftOut.filter(
     ({ kind, reason }) => kind === "workload" && !(inventory.listedVms && reason === "noSize"),
   );
-  const read = describeInventory({ ...inventory, leftOut, warnings: [], rowWarnings: [] }, clusters);
+  const read = describeInventory({ ...inventory, leftOut, warnings: [], rowWarnings: [] }, selected.inventory.clusters);
   return { ...plan, read: [...read, ...measured], warnings: [...plan.warnings, ...warnOfDoubts(doubts)] };
 }
 
@@ -158,14 +162,14 @@ function prepareBothHalves(inputs: PlanInputs, place: LostPlace): (progress?: Pr
     inventory
       ? recoverInventory({ ...inputs, scenario }, inventory, more)
       : unwrapOrThrowInputError(
-          planStackRecovery(scenario, local.asked, stack, { ...request, ...more, today: local.today }),
+          planRecovery(askStackRecovery(scenario, local.asked, stack, { ...request, ...more, today: local.today })),
         );
   const unchanged = { spent: 0, varyDefaults: false };
   const today = recover(local.today, unchanged);
   const recoverAll = (strategy: TierStrategy): SiteRecovery => {
     const all = { ...scenario, overrides: { ...scenario.overrides, "recovery.strategy": strategy } };
-    return unwrapOrThrowInputError(planStackRecovery(all, local.asked, local.today, { ...request, ...unchanged }))
-      .disasterRecovery;
+    const question = askStackRecovery(all, local.asked, local.today, { ...request, ...unchanged });
+    return unwrapOrThrowInputError(planRecovery(question)).disasterRecovery;
   };
   const hasOwnTiers = inventory !== undefined || request.tiers !== undefined;
   const moves = hasOwnTiers

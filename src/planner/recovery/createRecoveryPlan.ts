@@ -43,7 +43,7 @@ import { describeRansomware, judgeAttackedTiers } from "./ransomwareRecovery.js"
 import type { Protection } from "./recommendProtection.js";
 import { createStrategyResolver, resolveRecoveryTerms } from "./recoveryTerms.js";
 import { listRecoveryWarnings } from "./recoveryWarnings.js";
-import { assessRestoreOnly } from "./restoreOnly.js";
+import { assessRestoreOnly, countOwnedHosts, hasHostsElsewhere } from "./restoreOnly.js";
 import { findTierDataLoss } from "./siteLink.js";
 import { readServiceTargets, readSiteRansomware } from "./splitStackRequest.js";
 import { buildStackTiers } from "./stackTiers.js";
@@ -51,12 +51,16 @@ import { findWhatToMeasure } from "./whatToMeasure.js";
 
 export type RecoveryPlan = Omit<RecoveryPlanResult, "read">;
 
-/** Plans the recovery of an inventory's VMs after the loss of their site. */
-export function planInventoryRecovery(
+/** Plans the recovery of a site, or passes on the problems of its question. */
+export const planRecovery = (question: RecoveryQuestion | InvalidInputResult): RecoveryPlan | InvalidInputResult =>
+  "problems" in question ? question : planRecoveryOfSite(question);
+
+/** Builds the question of how to recover an inventory's VMs after the loss of their site. */
+export function askInventoryRecovery(
   inventory: Inventory,
   request: RecoveryRequest,
   scenario: Pick<PlanRequest, "catalog" | "overrides">,
-): RecoveryPlan | InvalidInputResult {
+): RecoveryQuestion | InvalidInputResult {
   const [currency = "USD"] = listCurrencies(request.purchase);
   const prices = buildPricesIn(currency);
   const terms = resolveRecoveryTerms({ ...scenario, fileName: inventory.file }, { prices });
@@ -68,24 +72,20 @@ export function planInventoryRecovery(
     prices &&
     !request.purchase.exchangeRate &&
     say`Prices that your quotes do not give are converted at $1 = ${prices.exchange}.${advice` Give your rate with ${flag("--exchange-rate")}.`}`;
-  return planRecoveryOfSite({
-    site: { ...site, notes: flattenAndDropFalsy(!request.stretched && site.notes, rate) },
-    terms,
-    request,
-  });
+  return { site: { ...site, notes: flattenAndDropFalsy(!request.stretched && site.notes, rate) }, terms, request };
 }
 
 /**
- * Plans the recovery of a stack's services after the loss of their site.
+ * Builds the question of how to recover a stack's services after the loss of their site.
  * @param asked the scenario of the request, with the targets for that loss.
  * @param stack its stack, with any local changes.
  */
-export function planStackRecovery(
+export function askStackRecovery(
   input: PlanRequest,
   asked: RawScenarioFields,
   stack: ServiceStackWithDesigns,
   request: RecoveryRequest,
-): RecoveryPlan | InvalidInputResult {
+): RecoveryQuestion | InvalidInputResult {
   const { objectives, prices, environment, backup, needs } = asked;
   const { survive, surviveRansomware, immutableCopy, budget, constraints } = asMappingOrEmpty(needs);
   const { cloud, settings, automaticSiteFailover } = asMappingOrEmpty(constraints);
@@ -107,9 +107,7 @@ export function planStackRecovery(
   const site = catchUnparsable(() =>
     buildStackTiers(stack, targets, input.fileName, request.tiers, terms, request.today),
   );
-  return site instanceof UnparsableFileError
-    ? { problems: [site.problem] }
-    : planRecoveryOfSite({ site, terms, request });
+  return site instanceof UnparsableFileError ? { problems: [site.problem] } : { site, terms, request };
 }
 
 function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
@@ -123,9 +121,8 @@ function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
   const purchases = [...protection.purchases, ...copies.chosen.purchases];
   const described = describeProtection({ ...protection, purchases, cost });
   const ransomware = describeRansomware(decision.ransomware, copies, getRecoveryShare(scenario));
-  const { owned } = request.purchase;
-  const ownedHosts = typeof owned === "object" ? owned.count : 0;
-  const hasHosts = ownedHosts >= (site.hosts.minimum ?? 1) || site.tiers.every(({ failover }) => failover);
+  const ownedHosts = countOwnedHosts(question);
+  const hasHosts = hasHostsElsewhere(question);
   const unprepared = hasHosts ? undefined : createSimulator("new-hardware");
   const { restoreOnly, today, isExhaustive } = assessRestoreOnly(createSimulator("second-site"), unprepared, link);
   const fastDecisionTime =

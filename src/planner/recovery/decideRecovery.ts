@@ -91,13 +91,26 @@ export function findRestoreRate({
   return { bytesPerSecond: stated ?? restoreRate, source: stated === undefined ? "assumed" : "stated" };
 }
 
+/** What any recovery of a site is simulated with, whatever protects it. */
+interface RecoverySimulation extends Pick<RecoveryDecision, "defaults"> {
+  readonly tiers: readonly RecoveryTier[];
+  readonly link: LinkTerms;
+  /** The bits per second of a link that exists. */
+  readonly statedSpeed: number | undefined;
+  readonly restoreRate: number;
+  createSimulator(place: RecoveryPlace, declare?: RawRecovery["declare"]): TierSimulator;
+}
+
 /**
- * Decides how to protect each tier, where, and how to keep a clean copy.
+ * Resolves the limits of a recovery, and simulates nothing yet.
  * @param changed limits that count as stated, in place of the question's.
  */
-export function decideRecovery(question: RecoveryQuestion, changed: Partial<RecoveryLimits> = {}): RecoveryDecision {
+export function prepareSimulation(
+  question: RecoveryQuestion,
+  changed: Partial<RecoveryLimits> = {},
+): RecoverySimulation {
   const { site, terms, request } = question;
-  const { scenario, places, recovery, mayTune } = terms;
+  const { scenario, recovery } = terms;
   const defaults = createPresetDefaultsTracker(terms.catalog);
   const coversSite = terms.survive.includes("site");
   const tiers = coversSite ? site.tiers : site.tiers.map((tier) => ({ ...tier, rto: undefined, rpo: undefined }));
@@ -126,6 +139,18 @@ export function decideRecovery(question: RecoveryQuestion, changed: Partial<Reco
     const resolve = createStrategyResolver(terms, place, declare);
     return new TierSimulator(tiers, { ...timing, getStrategy: (strategy) => resolve(strategy).recovery });
   };
+  return { defaults, tiers, link, statedSpeed: stated, restoreRate, createSimulator };
+}
+
+/**
+ * Decides how to protect each tier, where, and how to keep a clean copy.
+ * @param changed limits that count as stated, in place of the question's.
+ */
+export function decideRecovery(question: RecoveryQuestion, changed: Partial<RecoveryLimits> = {}): RecoveryDecision {
+  const { site, terms, request } = question;
+  const { scenario, places, recovery, mayTune } = terms;
+  const { defaults, tiers, link, statedSpeed, restoreRate, createSimulator } = prepareSimulation(question, changed);
+  const coversSite = terms.survive.includes("site");
   const presets = defaults.unrecorded;
   const mayDecideFaster = mayTune && recovery.declare === undefined && scenario.objectives.rtoFrom !== "declaration";
   const decisions = flattenAndDropFalsy<DecisionOption>(
@@ -143,7 +168,7 @@ export function decideRecovery(question: RecoveryQuestion, changed: Partial<Reco
     ? ((request.place && byPlace[request.place]) ?? choosePlace(options, request.purchase, budget))
     : { ...options[0]!, purchases: [], cost: 0 };
   const protection = request.stretched ? stretchProtection(chosen, request.stretched, defaults) : chosen;
-  const linkSpeed = crossesLinkAfterAttack(site) ? stated : undefined;
+  const linkSpeed = crossesLinkAfterAttack(site) ? statedSpeed : undefined;
   const attack = modelRansomware(
     site.tiers,
     terms,

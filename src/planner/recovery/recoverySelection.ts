@@ -9,7 +9,8 @@ import { getServiceFields } from "../stack/applyStackPatches.js";
 import { describesSeveralSites } from "../stack/stackPlanRequest.js";
 import { parseLocalRequest } from "./splitStackRequest.js";
 
-const readDocument = ({ text, fileName, catalog, overrides }: PlanRequest): RawScenarioFields =>
+/** Returns the normalized scenario of a request, with its flags. It need not be valid. */
+export const readDocument = ({ text, fileName, catalog, overrides }: PlanRequest): RawScenarioFields =>
   asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
 
 /** Whether a request says that its targets must hold after ransomware. */

@@ -4,8 +4,9 @@ import { BoundedCache, memoize } from "../../kernel/memoize.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { listAwaitedTiers, sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
-import type { TierSimulator } from "../../study/siteLoss/tiers/tierSimulator.js";
+import type { RecoverySchedule, TierSimulator } from "../../study/siteLoss/tiers/tierSimulator.js";
 import { roundUp } from "./bottlenecks.js";
+import type { RecoveryQuestion } from "./decideRecovery.js";
 import { judgeTiers } from "./judgeTiers.js";
 import { findBestOrder, orderByDueTime, priceDowntime } from "./orderRestores.js";
 import { traceProgress } from "./recoveryTimeline.js";
@@ -36,6 +37,27 @@ function findNeededRates(simulator: TierSimulator, strategies: readonly TierStra
   });
 }
 
+/** Returns the number of hosts that the user has at the place of recovery. */
+export const countOwnedHosts = ({ request: { purchase } }: RecoveryQuestion): number =>
+  typeof purchase.owned === "object" ? purchase.owned.count : 0;
+
+/** Whether a recovery can begin without waiting for new hardware. */
+export const hasHostsElsewhere = (question: RecoveryQuestion): boolean =>
+  countOwnedHosts(question) >= (question.site.hosts.minimum ?? 1) ||
+  question.site.tiers.every(({ failover }) => failover);
+
+/** Finds the best order in which to restore every tier from its present backups. */
+export function scheduleRestores(simulator: TierSimulator): { schedule: RecoverySchedule; isExhaustive: boolean } {
+  const { tiers } = simulator;
+  const strategies = tiers.map((): TierStrategy => "restore");
+  const { order, isExhaustive } = findBestOrder(
+    simulator,
+    strategies,
+    tiers.map(({ rto }) => rto),
+  );
+  return { schedule: { strategies, order }, isExhaustive };
+}
+
 /**
  * Simulates a recovery in which every tier is restored from its present backups, in the best order.
  * @param unprepared the simulator that waits for new hardware, unless the user has hosts elsewhere.
@@ -46,13 +68,8 @@ export function assessRestoreOnly(
   link: LinkTerms,
 ): Required<Pick<SiteRecovery, "restoreOnly" | "today" | "isExhaustive">> {
   const { tiers } = simulator;
-  const strategies = tiers.map((): TierStrategy => "restore");
-  const { order, isExhaustive } = findBestOrder(
-    simulator,
-    strategies,
-    tiers.map(({ rto }) => rto),
-  );
-  const schedule = { strategies, order };
+  const { schedule, isExhaustive } = scheduleRestores(simulator);
+  const { strategies } = schedule;
   const getTier = simulator.simulate(schedule);
   const speed = link.stated ?? Number.POSITIVE_INFINITY;
   const rates = findNeededRates(simulator, strategies);

@@ -91,3 +91,7 @@ export interface PlannedHosts extends Pick<InventoryPlan, "document" | "zoneFail
   /** What they add to the annual cost of the present ones, with depreciation. */
   readonly addedCostPerYear: number;
 }
+
+/** Whether the planned hosts of an inventory would all be lost with one site. */
+export const areHostsInOneZone = (result: InventoryCapacityResult): boolean =>
+  listHostPurchases(result)[0]!.designs![0]!.zones === 1;

@@ -3,7 +3,7 @@ import { flagAside, say } from "../../input/format/messages/message.js";
 import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { formatNumber } from "../../input/format/numbers.js";
 import { listSome } from "../../input/format/wordingHelpers.js";
-import { listHostPurchases } from "../../planner/recovery/totalPlan.js";
+import { areHostsInOneZone } from "../../planner/recovery/totalPlan.js";
 import type { InventoryCapacityResult, TodaysDensity } from "../../results/inventoryCapacityResultSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
 import { buildDesignsTable, comparesDesigns, listDesignRemarks } from "../capacity/designText.js";
@@ -15,6 +15,7 @@ import { buildPlannedHostsTable, describeAssumedHost } from "../capacity/totalTe
 import type { Section } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { describeUncoveredSiteLoss } from "../format/uncoveredSiteLoss.js";
 import { type Answer, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeWiderScope } from "./downtimeByScope.js";
 import { describeMissedFailures, describeUncoveredFailures, isServerOrSite } from "./failureCaveats.js";
@@ -55,9 +56,8 @@ export function buildInventoryAnswer(result: InventoryCapacityResult): Answer {
       ...(assessment ? describeWiderScope(assessment).filter(({ isEssential }) => isEssential) : []),
       ...listWarningCaveats(warnings.filter((warning) => !qualifiesVerdict(warning))),
       ...essential(
-        result.total &&
-          listHostPurchases(result)[0]!.designs![0]!.zones === 1 &&
-          say`Not covered: a lost site${flagAside("--max-sites", "2")}.`,
+        describeUncoveredSiteLoss(result.uncoveredSiteLoss) ??
+          (result.total && areHostsInOneZone(result) && say`Not covered: a lost site${flagAside("--max-sites", "2")}.`),
       ),
       ...essential(listTotalsRead(result).join(" "), joinMessages(restoreMessages(result, notes))),
       ...optional(density ? describeAssumedDensity(density) : describeInventoryRules(result)),

@@ -1,6 +1,7 @@
 import { hasRecovery } from "../../results/convertPlanFormats.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { describeUncoveredSiteLoss } from "../format/uncoveredSiteLoss.js";
 import { concludeStackPlan } from "../stackPlan/stackPlanConclusion.js";
 import { isPortfolio } from "../stackPlan/stackPlanSentences.js";
 import { buildChangesSection, buildStackTargetsSection } from "../stackPlan/stackPlanTables.js";
@@ -30,6 +31,7 @@ export function buildStackPlanAnswer(plan: StackPlanResult): Answer {
       ...describeUncoveredFailures(plan.failureTable),
       ...warnings,
       ...essential(
+        describeUncoveredSiteLoss(plan.uncoveredSiteLoss),
         plan.notes,
         plan.changes.flatMap(({ recommended, name, notes }) =>
           recommended && notes.length > 0 ? `"${name}": ${notes.join(" ")}` : [],

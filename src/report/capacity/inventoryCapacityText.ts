@@ -12,6 +12,7 @@ import { layOutConclusion } from "../answer/conclusion.js";
 import { muted, paragraph, type Section, verdictMark } from "../format/document.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
 import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { describeUncoveredSiteLoss } from "../format/uncoveredSiteLoss.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildDesignsTable, listDesignRemarks } from "./designText.js";
 import { concludeInventory, qualifiesVerdict } from "./inventoryConclusion.js";
@@ -47,6 +48,7 @@ export const listInventoryFindings = (result: InventoryCapacityResult): Message[
     density && describeDensity(density),
     purchase && describeNewHosts(purchase),
     describeAssumedHost(result),
+    describeUncoveredSiteLoss(result.uncoveredSiteLoss),
   );
 };
 

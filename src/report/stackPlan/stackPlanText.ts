@@ -12,6 +12,7 @@ import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
 import { headline, list, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { createDocumentFormatter, renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { describeUncoveredSiteLoss } from "../format/uncoveredSiteLoss.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildMeasuresSection } from "../plan/planDetailsText.js";
 import { buildChangedInputsSection } from "../plan/planDiffText.js";
@@ -85,7 +86,10 @@ function buildSections(plan: StackPlanResult & { readonly read?: readonly string
     buildPlanScopeTable(isPortfolio(plan) ? { ...plan, assessment: null } : plan, "service failures"),
     showsTargets ? buildStackTargetsSection(plan) : [],
     buildBreakEvenSection(plan),
-    titledSection("Keep in mind", list(listStackPlanLimits(plan))),
+    titledSection(
+      "Keep in mind",
+      list(flattenAndDropFalsy(describeUncoveredSiteLoss(plan.uncoveredSiteLoss), listStackPlanLimits(plan))),
+    ),
     buildWarningsSection(listOtherWarnings(plan)),
   ];
 }

@@ -1,3 +1,4 @@
+import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
@@ -22,8 +23,8 @@ const findMean = memoize(
 /** Returns the mean outage after a loss, in seconds. */
 export const findMeanOutage = ({ outages }: SiteLossOutcome): number => findMean(outages);
 
-/** Returns the mean length of the outage, in which a second that costs twice the first nonzero rate counts twice. */
-function weighOutage({ outages }: SiteLossOutcome, cost: EscalatingDowntimeCost | undefined): number {
+/** Returns the mean length of sampled outages, in which a second that costs twice the first nonzero rate counts twice. */
+export function weighOutages(outages: Float64Array, cost: EscalatingDowntimeCost | undefined): number {
   if (!cost?.later) return findMean(outages);
   const total = outages.reduce((sum, time) => sum + cost.perSecond * time + computeOutageEscalationCost(cost, time), 0);
   return total / outages.length / findFirstNonzeroCostRate(cost);
@@ -33,8 +34,12 @@ function weighOutage({ outages }: SiteLossOutcome, cost: EscalatingDowntimeCost 
 export function priceSiteLoss(scenario: Scenario, outcome: SiteLossOutcome, prices: LossPrices): number {
   const { downtimeCost, dataLossCost = 0 } = prices;
   const data = outcome.dataLoss === null ? (scenario.dataValue ?? 0) : outcome.dataLoss * dataLossCost;
-  return downtimeCost * weighOutage(outcome, scenario.downtimeCost) + data;
+  return downtimeCost * weighOutages(outcome.outages, scenario.downtimeCost) + data;
 }
+
+/** Whether a site among these failure domains fails at a rate of its own, so that the long-run model counts its loss. */
+export const hasOwnLossRate = (domains: readonly FailureDomainSpec[]): boolean =>
+  domains.some(({ kind, fails }) => kind === "site" && fails);
 
 /**
  * Returns the expected yearly cost of the loss at its assumed rate. It is null without a downtime cost, and if the
@@ -45,9 +50,7 @@ export function estimateYearlySiteLossCost(
   findOutcome: () => SiteLossOutcome,
   prices: LossPrices,
 ): number | null {
-  const hasOwnRate = scenario.spec.sites?.some(
-    ({ kind, fails, first, end }) => kind === "site" && fails && end > first,
-  );
+  const hasOwnRate = hasOwnLossRate(scenario.spec.sites?.filter(({ first, end }) => end > first) ?? []);
   if (prices.downtimeCost === 0 || hasOwnRate) return null;
   return (priceSiteLoss(scenario, findOutcome(), prices) * YEAR) / scenario.siteLoss.mtbf;
 }

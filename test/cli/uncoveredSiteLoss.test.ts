@@ -1,0 +1,56 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { runHasim } from "./runCli.js";
+
+const FILES = {
+  "app.yaml": "stack: {services: {db: {architecture: single}}}\nneeds: {constraints: {architectures: [single]}}",
+  "rising.yaml": `stack: {services: {db: {architecture: single}}}
+downtimeCost: {flat: $9000/h, after: {1h: $18000/h}}`,
+  "own-rate.yaml": `scope: infrastructure
+stack: {sites: [{name: a, kind: site, life: 20y, repair: 10d}], services: {db: {architecture: single, in: {a: 1}}}}`,
+  "vms.csv": readFileSync("scenarios/inventory/office.csv", "utf8"),
+};
+const PRICE = "--downtime-cost $9000/h";
+
+const plan = (args: string) => runHasim(`plan ${args}`.split(" "), FILES);
+
+async function ask(args: string) {
+  const { stdout, stderr } = await plan(`${args} --json`);
+  expect(stdout, stderr).not.toBe("");
+  return JSON.parse(stdout);
+}
+
+async function expectLossOfDoingNothing(subject: string, place: string): Promise<void> {
+  const { uncoveredSiteLoss } = await ask(`${subject} ${PRICE}`);
+  const planned = await ask(`${subject} ${PRICE} --survive ${place}`);
+  const costPerLoss = planned.disasterRecovery.today.downtimeCost;
+  expect(uncoveredSiteLoss).toMatchObject({ lostPlace: place, yearsBetweenLosses: 50, costPerLoss, currency: "USD" });
+  expect(uncoveredSiteLoss.costPerYear).toBeCloseTo(costPerLoss / 50);
+  expect(planned).not.toHaveProperty("uncoveredSiteLoss");
+  expect((await plan(`${subject} ${PRICE}`)).stdout).toContain(`--survive ${place}`);
+}
+
+test("a plan for a stack gives the expected loss of doing nothing about a lost site", () =>
+  expectLossOfDoingNothing("app.yaml", "site"));
+
+test.each([
+  ["app.yaml --prices cloud", "region"],
+  ["vms.csv --growth 10%", "site"],
+])("so does plan %s, for a lost %s", { tags: "deep" }, expectLossOfDoingNothing);
+
+test("a price that doubles after an hour doubles all but that hour of the loss", { tags: "deep" }, async () => {
+  const [flat, rising] = [await ask(`app.yaml ${PRICE}`), await ask("rising.yaml")];
+  expect(rising.uncoveredSiteLoss.costPerLoss).toBeCloseTo(2 * flat.uncoveredSiteLoss.costPerLoss - 9000);
+});
+
+test.each([
+  "app.yaml",
+  `app.yaml ${PRICE} --survive none`,
+  `app.yaml ${PRICE} --scope cluster`,
+  `own-rate.yaml ${PRICE}`,
+  `vms.csv ${PRICE} --growth 10% --survive none`,
+  `vms.csv ${PRICE} --growth 10% --mtbf 3y`,
+  `vms.csv ${PRICE} --zones 2`,
+])("plan %s gives no expected loss", { tags: "deep" }, async (args) => {
+  expect(await ask(args)).not.toHaveProperty("uncoveredSiteLoss");
+});
