@@ -1,6 +1,9 @@
 // The search is held against itself, as a database's optimizer is: the same question, with one choice made for it.
+import { listSeparateSites } from "../../../src/cluster/failureDomains/separateSites.js";
 import { InputError } from "../../../src/input/diagnostics/inputError.js";
+import type { PlanCandidate } from "../../../src/planner/designs/planCandidate.js";
 import { lagsByChoice, listDesignRisks } from "../../../src/planner/judgment/designRisks.js";
+import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import { sampleCases } from "../../releaseRun.js";
 import type { Answer, AnsweredSystem } from "../answerSystem.js";
 import { formatCommand, isClusterPlan } from "../questions.js";
@@ -23,6 +26,21 @@ export const listForcedChoices = (isStateless: boolean): string[] => [
 /** CI forces one choice in this many, since each builds its designs anew. */
 const STEP = 64;
 
+/** The exceptions are those of "The rule" in docs/reference/planner.md. */
+function needsConsent(candidate: PlanCandidate, requirements: PlanRequirements): boolean {
+  const { nodes, features, scenario } = candidate;
+  const { sites = [], recovery } = scenario.spec;
+  const serving = recovery ? nodes / 2 : nodes;
+  const isInOneZone = sites.every(({ kind, first, end }) => kind !== "zone" || end - first >= serving);
+  const isSemiSync = features.some((one) => one.kind === "replication" && one.mode === "semi-sync");
+  return (
+    listDesignRisks(candidate, requirements).length > 0 ||
+    lagsByChoice(candidate, requirements) ||
+    (isSemiSync && listSeparateSites(sites).length === 0) ||
+    (scenario.prices.name === "cloud" && serving > 1 && isInOneZone && (recovery !== undefined || sites.length === 0))
+  );
+}
+
 /** Reports a forced choice that meets the targets at a lower total than the free search, without a risk that needs consent. */
 export async function force(
   free: Answer,
@@ -35,9 +53,7 @@ export async function force(
   });
   const chosen = forced?.outcome.chosen;
   if (chosen?.verdict !== "met") return [];
-  const { requirements } = free.result.outcome;
-  if (listDesignRisks(chosen.candidate, requirements).length > 0 || lagsByChoice(chosen.candidate, requirements))
-    return [];
+  if (needsConsent(chosen.candidate, free.result.outcome.requirements)) return [];
   const [own, other] = [free.isMet ? free.result.cost.total.low : Number.POSITIVE_INFINITY, forced!.cost!.total.high];
   if (own <= INDIFFERENCE * other) return [];
   const problem = `The free search costs ${own.toFixed()} a year, and ${chosen.candidate.id} ${other.toFixed()}.`;

@@ -53,7 +53,7 @@ export function listDataReplicationChoices(
   const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
   // Within one failure domain the replica is close, however far away the other domains are.
   const link = placement.domainCount === 1 ? {} : { distance, line };
-  // Within a site or a region, semi-sync gains nothing over sync. Multi-site designs do not distinguish the two, since the
+  // Within a site or a region, semi-sync risks writes for little, so it has to be stated. Multi-site designs do not distinguish the two, since the
   // other site takes over only when told to.
   const isClose = placement.isSpread || !placement.spansFacilities;
   const isAllowed = (mode: string): boolean =>
