@@ -108,8 +108,10 @@ describe("the answer of a plan", () => {
     const plan = readStoredPlan("crm-rto-2d");
     const candidate = { ...plan.recommendation.candidate, repairContract: "next-business-day" };
     const usual = { ...plan, recommendation: { ...plan.recommendation, candidate } };
-    expect(unwrap(render(buildPlanAnswer(usual)))).toContain("assume next-business-day repairs.");
-    expect(unwrap(render(buildPlanAnswer(readStoredPlan("over-budget"))))).toContain("assume 4-hour hardware support.");
+    expect(unwrap(render(buildPlanAnswer(usual)))).toContain("assume next-business-day repairs, unless noted.");
+    expect(unwrap(render(buildPlanAnswer(readStoredPlan("over-budget"))))).toContain(
+      "Neither is a single server (4-hour hardware support).",
+    );
   });
 
   it("names the changes to a stack in its first sentence", () => {

@@ -82,7 +82,7 @@ describe("the answer, the details and the report", () => {
       "plan vms.csv --rto 30d --survive ransomware --set dataValue=$90000000",
       /ransomware once in 10 years/,
     ],
-    ["stackPlan", "plan stack.yaml", /ransomware once in 10 years.*Payback/],
+    ["stackPlan", "plan stack.yaml", /ransomware once in 10 years.*Net saving/, /Payback|undefined/],
     ["recoveryPlan", "plan stack.yaml --survive site --rto site=8h", /For a lost site/],
     ["stackPlan", "plan rented.yaml", /Net cost/, /Payback|guess:/],
   ])(

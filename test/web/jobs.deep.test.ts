@@ -234,6 +234,17 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await expect.poll(() => page.getByLabel("Scenario text").inputValue(), { timeout: 60_000 }).toContain("rto: 96h");
   });
 
+  it("gives the choice for each range of prices if it has neither a target nor a price", async () => {
+    const page = await openTab({ tab: "decide", decide: { service: {} } });
+    await skipDecisionMap(page);
+    await page.locator(".tables th", { hasText: "An hour costs" }).waitFor();
+    expect(await readInnerText(page, "h1")).toMatch(/^It depends/);
+    await field(page, "Downtime cost").fill("$5000/h");
+    await page.locator("h1", { hasText: /^DR: / }).waitFor();
+    await page.locator(".tables .chosen").waitFor();
+    expect(await page.locator(".tables tbody th").allInnerTexts()).toEqual(["Neither", "DR", "HA", "Both"]);
+  });
+
   it("takes a whole question in the notation of the flags, and plays the loss of the site", async () => {
     const page = await openTab({ tab: "decide", decide: { service: { rto: "?", rpo: "5m", "data-size": "4TB" } } });
     await skipDecisionMap(page);

@@ -1,6 +1,6 @@
 import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { type Message, toTypedText } from "../../input/format/messages/message.js";
-import { formatInteger, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { describeClusterThenRecovery } from "../../planner/designs/candidateNames.js";
 import { getFeatures } from "../../planner/designs/settingLabels.js";
@@ -108,6 +108,6 @@ function describeCost(plan: PlanSummary, business: BusinessCase | undefined): st
   const neither = listChoiceRows(plan).find(({ choice }) => choice === "neither")?.option;
   const saving = neither ? roundCostParts(neither).total - roundCostParts(own).total : 0;
   return saving > 0
-    ? `${stated}. Counting expected losses, it saves ${formatRoughMoney(saving, currency)} a year against having neither.`
+    ? `${stated}. Counting expected losses, it saves ${formatMoneyAmount(saving, currency)} a year against having neither.`
     : `${stated}, or ${formatTotalAnnualCost(own, currency)} with expected losses.`;
 }

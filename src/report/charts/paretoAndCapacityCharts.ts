@@ -9,6 +9,7 @@ import type { capacityPlanResultSchema } from "../../results/capacityResultSchem
 import type { planResultSchema } from "../../results/planResultSchema.js";
 import { describeCountedCauses, describePlanCauses, SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { type EvaluatedOption, findTodayId, listEvaluatedOptions } from "../plan/evaluatedOptions.js";
+import { outlineDesign } from "./map/designOutline.js";
 import { getScenarioTitle } from "./scenarioTitle.js";
 import { placeLabelsWithoutOverlap, samplePolyline } from "./style/labelPlacement.js";
 import { wrapToPixels } from "./style/textWidth.js";
@@ -115,11 +116,7 @@ export function createParetoChart(plan: PlanChartData): Chart {
   };
   return {
     title: createChartTitle(
-      describeChoice(
-        candidates,
-        numbered.find(({ isChosen }) => isChosen),
-        currency,
-      ),
+      describeChoice(plan, candidates),
       "Dashed: the least downtime at each cost",
       describePlanCauses(plan),
       getScenarioTitle(scenario),
@@ -137,12 +134,20 @@ export function createParetoChart(plan: PlanChartData): Chart {
 }
 
 function describeChoice(
+  { recommendation, comparison, currency }: PlanChartData,
   candidates: readonly EvaluatedOption[],
-  chosen: { readonly text: string; readonly infrastructure: number } | undefined,
-  currency: string,
 ): string {
-  if (chosen)
-    return `Of ${formatCountWithNoun(candidates.length, "option")}, number ${chosen.text} is recommended, at about ${formatRoughMoney(chosen.infrastructure, currency)} a year`;
+  const chosen = candidates.find(({ id }) => id === recommendation?.candidate.id);
+  if (recommendation && chosen) {
+    const { infrastructure } = chosen;
+    const { outline } = outlineDesign({
+      ...recommendation.candidate,
+      strategy: recommendation.strategy,
+      infrastructure,
+    });
+    const rank = comparison?.dependsOnPrice ? "cheapest" : "best";
+    return `The ${rank} of ${formatCountWithNoun(candidates.length, "option")}: ${outline}, at about ${formatRoughMoney(infrastructure, currency)} a year`;
+  }
   const met = candidates.filter(({ verdict }) => verdict === "met").length;
   const inconclusive = candidates.filter(({ verdict }) => verdict === "undecided").length;
   const count = `${met} of ${formatCountWithNoun(candidates.length, "option")} ${met === 1 ? "meets" : "meet"}`;

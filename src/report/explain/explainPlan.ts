@@ -61,10 +61,10 @@ export function explainClusterPlan({ recommendation, currency, assessment }: Pla
   );
   const losses =
     annualCost - infrastructureCost >= 1 &&
-    `Expected downtime and data loss add ${money(annualCost - infrastructureCost)}: ${money(annualCost)} a year in all.`;
+    `Expected losses add ${money(annualCost - infrastructureCost)}: ${money(annualCost)} a year in all.`;
   return [
     [TITLE, ...times.map((text) => paragraph(text, { hang: 2 }))],
-    flattenAndDropFalsy(buildBill(lines, currency, 15), losses && paragraph(losses)),
+    flattenAndDropFalsy(buildBill(lines, currency, lines.length), losses && paragraph(losses)),
   ];
 }
 

@@ -3,13 +3,14 @@
 import { BESIDES_ASSUMED_RATE } from "../../cluster/restoreTime.js";
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { REPLICAS } from "../../cluster/siteRecovery/replicaKind.js";
-import { formatDataSize, formatLinkSpeed, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { formatJudgedDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent, formatPercentile } from "../../input/units/fraction.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import type { RecoveryTargets } from "../../results/planRecoverySchemas.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { ServerFailure } from "../../results/serverFailureSchema.js";
+import { formatPartsOfSum } from "./partsOfSum.js";
 
 /** The time and the data that one kind of incident takes, in seconds. Null if the service or its data does not return. */
 interface RecoveryFigures {
@@ -111,6 +112,8 @@ export function describeSiteLoss(recovery: DisasterRecovery): string {
   ].join(" ");
 }
 
-/** Splits an annual cost into money and staff time: "$9,200 paid, $4,000 staff time". */
-export const describeCostSplit = (total: number, staff: number, currency: string): string =>
-  `${formatRoughMoney(total - staff, currency)} paid, ${formatRoughMoney(staff, currency)} staff time`;
+/** Splits an annual cost into parts that add up: "$9,200 equipment and fees, $4,000 staff time". Equipment counts by its depreciation. */
+export function describeCostSplit(total: number, staff: number, currency: string): string {
+  const [time, rest] = formatPartsOfSum([staff, total - staff], currency);
+  return `${rest} equipment and fees, ${time} staff time`;
+}

@@ -57,6 +57,7 @@ const replacePages = (
 ): ReportDocument => ({
   ...usual,
   title,
+  keepsTypeSize: false,
   firstPage: [JOB_TERMS, ...firstPage],
   appendices: [secondPage, ...usual.appendices.filter(({ isPrinted }) => !isPrinted)],
 });

@@ -55,12 +55,17 @@ function listTexts(block: ReportBlock): readonly Inline[] {
   }
 }
 
-/** Explains, directly below the conclusion, each term that the first page uses. */
-export function addGlossary(report: ReportDocument): ReportDocument {
+/**
+ * Explains each term that the first page uses.
+ * @param position the number of blocks between the conclusion and the glossary.
+ */
+export function addGlossary(report: ReportDocument, position = 0): ReportDocument {
   const page = [...report.conclusion.sentences, ...report.firstPage.flatMap(listTexts)].map(toPlainText).join(" ");
   const isUsed = (term: string): boolean => new RegExp(`(?<!semi-)\\b${term.replace("+", "\\+")}s?\\b`, "i").test(page);
   const entries = Object.entries(MEANINGS)
     .filter(([term]) => isUsed(term))
     .flatMap(([term, meaning]) => [strong(`${term}:`), muted(` ${meaning}. `)]);
-  return entries.length > 0 ? { ...report, firstPage: [paragraph(entries), ...report.firstPage] } : report;
+  return entries.length > 0
+    ? { ...report, firstPage: report.firstPage.toSpliced(position, 0, paragraph(entries)) }
+    : report;
 }

@@ -3,7 +3,7 @@ import { renderHtmlPage } from "../format/renderHtmlPage.js";
 import { omitAdvice, omitInlineAdvice } from "./omitAdvice.js";
 import { renderHtmlBlocks, renderHtmlInline } from "./renderHtmlBlocks.js";
 import type { ReportAppendix, ReportDocument } from "./reportDocument.js";
-import { REPORT_CSS } from "./reportStyle.js";
+import { FULL_SIZE_PRINT_CSS, REPORT_CSS } from "./reportStyle.js";
 
 /** A title with more characters is set in smaller type, to leave the first page its room. */
 const LONG_TITLE_LENGTH = 100;
@@ -18,21 +18,22 @@ const FOLDED_NOTE =
  * @param figures the HTML of each chart, by name.
  */
 export function layOutReport(
-  { kind, title, conclusion, firstPage, appendices, isOnePage, isDense }: ReportDocument,
+  { kind, title, conclusion, firstPage, appendices, isOnePage, keepsTypeSize }: ReportDocument,
   figures: ReadonlyMap<string, string>,
 ): string {
   const sentences = conclusion.sentences.map((text) => `<p>${renderHtmlInline(omitInlineAdvice(text))}</p>`);
   const isCrowded =
     isOnePage && renderHtmlBlocks(firstPage, { figures: new Map(), headingTag: "h2" }).length > CROWDED_PAGE_LENGTH;
   const summary = [
-    `<section id="summary"${isOnePage ? ` class="alone${isCrowded ? " crowded" : ""}"` : isDense ? ' class="dense"' : ""}>`,
+    `<section id="summary"${isOnePage ? ` class="alone${isCrowded ? " crowded" : ""}"` : ""}>`,
     `<p class="kind">${escapeXml(kind)}</p>`,
     `<h1${title.length > LONG_TITLE_LENGTH ? ' class="long"' : ""}>${escapeXml(title)}</h1>`,
     `<div class="conclusion is-${conclusion.tone ?? "neutral"}">${sentences.join("\n")}</div>`,
     renderHtmlBlocks(omitAdvice(firstPage), { figures, headingTag: "h2" }),
     "</section>",
   ];
-  return renderHtmlPage(title, [...summary, ...renderAppendices(appendices, figures)].join("\n"), REPORT_CSS);
+  const css = keepsTypeSize ? REPORT_CSS + FULL_SIZE_PRINT_CSS : REPORT_CSS;
+  return renderHtmlPage(title, [...summary, ...renderAppendices(appendices, figures)].join("\n"), css);
 }
 
 /** Renders the printed appendices, and then those for engineers. */

@@ -15,8 +15,8 @@ export interface ReportDocument {
   readonly appendices: readonly ReportAppendix[];
   /** True if the first page is printed in smaller type, to hold several tables. */
   readonly isOnePage?: boolean;
-  /** True if the first of two pages is printed in smaller type, to hold a second table. */
-  readonly isDense?: boolean;
+  /** True if nothing is printed in less than 9 pt, and the text takes as many pages as that needs. */
+  readonly keepsTypeSize?: boolean;
 }
 
 /** What the author adds to the top of a report. */

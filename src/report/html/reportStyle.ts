@@ -81,7 +81,6 @@ summary h2 { display: inline; padding: 0; border: 0; font-size: 1.05em; }
   #summary ~ * :is(th, td) { padding-block: .12em; }
   #summary:not(.alone) .table { font-size: .88em; } #summary:not(.alone) :is(th, td) { padding: .15em .35em; } 
   #summary:not(.alone):has(> .columns) { font-size: 8.5pt; line-height: 1.28; } #summary .columns h2 { margin-top: .7em; }
-  #summary.dense:has(> .columns) { font-size: 7.6pt; line-height: 1.25; } .dense ul { padding-left: 1.5em; }
   #summary figure svg { max-height: 115mm; }
   #summary.alone { font-size: 8pt; line-height: 1.25; } #summary.crowded { font-size: 7pt; }
   .alone h1 { font-size: 1.4em; } #summary.alone h2 { margin-top: .7em; } .alone :is(th, td) { padding: .12em .35em; }
@@ -90,11 +89,17 @@ summary h2 { display: inline; padding: 0; border: 0; font-size: 1.05em; }
   .table, figure { overflow: visible; }
   figure svg { max-width: 90%; }
   :is(#services, #after) svg { max-width: 100%; max-height: 225mm; }
-  :is(#after, #map) { margin: .8em 0 0; text-align: center; } :is(#after, #map) svg { max-height: 96mm; }
-  /* The map shrinks to the room that the text leaves on its page. */
-  section:has(> #map) { display: flex; flex-direction: column; height: calc(100vh - 7mm); } section:has(> #map) > * { flex: none; }
-  section > #map:last-child { display: flex; flex: 0 1 auto; flex-direction: column; align-items: center; min-height: 60mm; }
-  section > #map .light { display: contents; } section > #map svg { min-height: 0; }
+  #after { margin: .8em 0 0; text-align: center; } #after svg { max-height: 96mm; }
   tr, figure, li, .conclusion, .diagram, .figures { break-inside: avoid; }
   h2, h3, thead, p:has(+ .table, + ul, + pre) { break-after: avoid; }
+}`;
+
+/** Overrides the smaller type of `REPORT_CSS` in print. Charts keep their size, at which their text is 9 pt, and the margins leave room for them on A4. */
+export const FULL_SIZE_PRINT_CSS = `
+@page { margin: 14mm 11mm; @bottom-right { font-size: 9pt; } }
+@media print {
+  section, details, .table, table, th, td, ul, dt, dd, pre, code, .muted, .kind, .folded, .diagram, .markers, .conclusion + p { font-size: 9pt !important; }
+  #summary + section { break-before: auto; } #summary + section h2 { margin-top: 1.2em; }
+  .columns, table { break-inside: avoid; }
+  figure svg { max-width: none; }
 }`;

@@ -2,7 +2,7 @@
 
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatOnceIn } from "../../input/format/frequency.js";
-import { formatRoughMoney } from "../../input/format/numbers.js";
+import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy, unique } from "../../kernel/collections.js";
@@ -17,7 +17,7 @@ import type {
 import type { PlanSummary } from "../../results/planSummary.js";
 import type { KeyFigure } from "../html/reportDocument.js";
 import { findTodayId } from "./evaluatedOptions.js";
-import { countToBuy, isDowntimePriced, roundCostParts } from "./planCosts.js";
+import { computeAvoidedLoss, countToBuy, isDowntimePriced, roundCostParts } from "./planCosts.js";
 import { findBaselineRow } from "./strategyTable.js";
 
 /** A recommendation set against doing nothing. Amounts are per year, except for the purchases. */
@@ -29,6 +29,10 @@ export interface BusinessCase {
   readonly extraCost: number | null;
   /** The fall in the total cost; null if downtime has no price, or the fall rests on assumptions. */
   readonly saving: number | null;
+  /** The fall in the expected losses; null if downtime has no price. */
+  readonly avoidedLoss: number | null;
+  /** The fall in the total cost if all that is assumed about the current setup is true. */
+  readonly nominalSaving: number | null;
   /** True if a fall is the least that it can be, whatever the user has not stated about the current setup. */
   readonly isLowerBound?: boolean;
   /** What a rise may exceed `extraCost` by, because that is net of the saving on a contract that is only assumed. */
@@ -65,8 +69,10 @@ export function computeScheduledBusinessCase(
   const extraCost = roundEstimatedCost(own.infrastructure) - roundEstimatedCost(baseline.infrastructure);
   const saving = isDowntimePriced(baseline) ? roundCostParts(baseline).total - roundCostParts(own).total : null;
   return {
-    baseline: baseline.id === findTodayId(plan) ? "today" : "no redundancy",
+    baseline: baseline.id === findTodayId(plan) ? "today" : comparison?.choices ? "having neither" : "no redundancy",
     currency,
+    avoidedLoss: isDowntimePriced(baseline) ? computeAvoidedLoss(own, baseline) : null,
+    nominalSaving: saving,
     ...limitSavings({ extraCost, saving }, own, baseline, plan.currentSetup),
     ...(perLoss > 0 && { disaster: { place: own.disasterRecovery!.lostPlace, saving: perLoss } }),
     buysTargets: Object.values(baseline.verdicts).some((verdict) => verdict !== "met"),
@@ -101,9 +107,8 @@ function limitSavings(
   };
 }
 
-type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster" | "uncertainCost"> & {
-  readonly baseline?: string;
-};
+type Investment = Pick<BusinessCase, "currency" | "saving" | "purchases" | "disaster" | "uncertainCost"> &
+  Partial<Pick<BusinessCase, "baseline" | "nominalSaving">>;
 
 const sumPurchases = ({ purchases }: Investment): number => sumBy(purchases, ({ price }) => price);
 
@@ -111,37 +116,37 @@ const sumPurchases = ({ purchases }: Investment): number => sumBy(purchases, ({ 
 const computeCashFlow = ({ purchases }: Investment, saving: number): number =>
   saving + sumBy(purchases, ({ price, every }) => (price * YEAR) / every);
 
-/** Formats the simple payback period of an investment that saves money. */
+/** Formats the simple payback period of purchases that save money. */
 function formatPayback(business: Investment, saving: number): string {
   const upFront = sumPurchases(business);
-  if (upFront < 1) return "at once";
   const months = Math.ceil((12 * upFront) / computeCashFlow(business, saving));
   return months <= 24 ? formatCountWithNoun(months, "month") : `${(months / 12).toFixed(1)} years`;
 }
 
 /**
- * Lists the net saving and its payback as key figures. An investment that saves nothing has no payback, but a frequency of
+ * Lists the net saving and its payback as key figures. Only purchases have a payback. An investment that saves nothing has a frequency of
  * disasters from which it pays. There are none if downtime has no price.
  */
 export function listReturnFigures(business: Investment): KeyFigure[] {
-  const { saving, currency, disaster, baseline = "today", uncertainCost = 0 } = business;
+  const { saving, currency, disaster, baseline = "today", uncertainCost = 0, nominalSaving } = business;
   if (saving === null) return [];
   const money = (amount: number): string => formatRoughMoney(amount, currency);
   const upFront = sumPurchases(business);
   return flattenAndDropFalsy<KeyFigure>(
     {
       label: `Net ${saving < 0 ? "cost" : "saving"} per year`,
-      value: saving < 0 ? formatRise(-saving, business) : money(saving),
-      note: `against ${baseline}, counting expected losses`,
-    },
-    saving > 0 && {
-      label: "Payback",
-      value: formatPayback(business, saving),
+      value: saving < 0 ? formatRise(-saving, business) : formatMoneyAmount(saving, currency),
       note:
-        upFront < 1
-          ? "nothing more to pay up front"
-          : `of ${money(upFront)} more up front, at ${money(computeCashFlow(business, saving))} a year before depreciation`,
+        nominalSaving && nominalSaving > saving
+          ? `at least; ${formatMoneyAmount(nominalSaving, currency)} if ${baseline} is as assumed`
+          : `against ${baseline}, counting expected losses`,
     },
+    saving > 0 &&
+      upFront >= 1 && {
+        label: "Payback",
+        value: formatPayback(business, saving),
+        note: `of ${money(upFront)} more up front, at ${money(computeCashFlow(business, saving))} a year before depreciation`,
+      },
     saving < 0 &&
       disaster && {
         label: `Saved if the ${disaster.place} is lost`,
@@ -157,19 +162,19 @@ export function describeExtraCost(business: BusinessCase): string | undefined {
   if (extraCost === null) return undefined;
   if (extraCost === 0 && !uncertainCost) return `as much as ${baseline}`;
   if (extraCost >= 0) return `${formatRise(extraCost, business)} more than ${baseline}`;
-  return `${isLowerBound ? "at least " : ""}${formatRoughMoney(-extraCost, currency)} less than ${baseline}`;
+  return `${isLowerBound ? "at least " : ""}${formatMoneyAmount(-extraCost, currency)} less than ${baseline}`;
 }
 
 /** Formats a rise in the cost, as a range if it depends on an assumed contract. */
 const formatRise = (amount: number, { currency, uncertainCost = 0 }: Investment): string =>
-  unique([amount, amount + uncertainCost].map((one) => formatRoughMoney(one, currency))).join(" to ");
+  unique([amount, amount + uncertainCost].map((one) => formatMoneyAmount(one, currency))).join(" to ");
 
 /** Says whether the spending pays back, or else what it is for; undefined if downtime has no price. */
 export function describeReturn(business: BusinessCase): string | undefined {
   const { currency, saving, disaster, buysTargets, uncertainCost = 0 } = business;
   if (saving === null) return undefined;
   if (saving === 0) return "Counting expected losses, both cost about the same.";
-  const amount = formatRoughMoney(Math.abs(saving), currency);
+  const amount = formatMoneyAmount(Math.abs(saving), currency);
   if (saving > 0) {
     const payback =
       sumPurchases(business) >= 1 ? ` after depreciation, and pays back in ${formatPayback(business, saving)}` : "";

@@ -27,6 +27,8 @@ export interface ComparisonRow {
   readonly option: JudgedOption;
   /** Its name, with its new practices, and with its repair contract unless that is the recommendation's. */
   readonly name: string;
+  /** The same, without saying that it is today's. */
+  readonly design: string;
   readonly isRecommended: boolean;
   readonly downtime: string;
   /** The verdict on each of `comparison.targets`; null if it was not evaluated. */
@@ -59,12 +61,11 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
     comparison?.rows.map((option) => ({ ...option, name: name(option) })),
     fitsColumns && twoSites,
   );
+  const additions = readAssumptions(plan).assumedSafeguards.length > 0 ? ", with safeguards added" : "";
   return named.map(({ name, ...option }) => ({
     option,
-    name:
-      option.id === today
-        ? `Today: ${name}${readAssumptions(plan).assumedSafeguards.length > 0 ? ", with safeguards added" : ""}`
-        : capitalize(name),
+    name: option.id === today ? `Today: ${name}${additions}` : capitalize(name),
+    design: capitalize(name) + (option.id === today ? additions : ""),
     isRecommended: option.id === recommendation?.candidate.id,
     downtime: formatOptionDowntime(plan, option),
     verdicts: comparison!.targets.map(({ objective }) => option.verdicts[objective] ?? null),

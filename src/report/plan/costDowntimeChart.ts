@@ -135,7 +135,7 @@ export function drawCostDowntimeChart(all: readonly ChartedOption[], currency: s
         drawLine(toX(i * step), bottom, toX(i * step), bottom + 5, 'opacity=".5"') +
         drawText(formatMoneyAmount(i * step, currency), toPercent(toX(i * step)), bottom + 15, i ? "middle" : "start"),
     ),
-    drawText("Annual cost, without downtime →", "100%", bottom + 35, "end"),
+    drawText("Cost per year, without losses →", "100%", bottom + 35, "end"),
     ...front
       .slice(1)
       .map(({ x, y }, i) => drawLine(front[i].x, front[i].y, x, y, 'stroke-dasharray="4 3" opacity=".6"')),

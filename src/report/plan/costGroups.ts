@@ -1,14 +1,24 @@
 // The cost of a recommendation, grouped as a buyer would.
 
-import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
+import { formatMoneyAmount } from "../../input/format/numbers.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { sumBy } from "../../kernel/collections.js";
+import { sum, sumBy } from "../../kernel/collections.js";
+import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { BillOfMaterialsItem, PlanResult } from "../../results/planResultSchema.js";
 import { muted, paragraph, type Section, strong, table, titledSection } from "../format/document.js";
-import { computeFirstYearCost, countToBuy } from "./planCosts.js";
+import { formatPartsOfSum, roundPartsOfSum } from "../format/partsOfSum.js";
+import { countToBuy } from "./planCosts.js";
 
 type Recommendation = NonNullable<PlanResult["recommendation"]>;
 type Items = readonly BillOfMaterialsItem[];
+
+interface CostGroup {
+  readonly name: string;
+  readonly items: Items;
+}
+
+const STAFF = "Staff time";
 
 /** The keys of the price list in each group. The id of an item starts with its key. */
 const KEYS_BY_GROUP: Readonly<Record<string, string>> = {
@@ -20,7 +30,7 @@ const KEYS_BY_GROUP: Readonly<Record<string, string>> = {
   Network: `loadBalancer siteLine siteBackupLine siteNetwork smallSiteNetwork cloudNetwork cloudVpn
     crossZoneTraffic crossRegionTraffic trafficSteering`,
   Licenses: "clusterLicence softwareLicence servingLicence vmReplication diskReplication",
-  Staff: "staffHour siteUpkeep siteFailoverTests standbyUpkeep",
+  [STAFF]: "staffHour siteUpkeep siteFailoverTests standbyUpkeep",
 };
 /** The group of the items that a user has added to the price list. */
 const OTHER = "Other";
@@ -35,45 +45,54 @@ export const sumUpFront = (recommendation: Recommendation, items: Items = recomm
 
 const sumPerYear = (items: Items): number => sumBy(items, (one) => (one.quantity * one.each * YEAR) / one.every);
 
-/** Formats some amounts and then their sum, all rounded to the third digit of that sum so that they add up. */
-function formatColumn(amounts: readonly number[], currency: string): string[] {
-  const sumFirst = (count: number): number => sumBy(amounts.slice(0, count), (amount) => amount);
-  const total = sumFirst(amounts.length);
-  const unit = Number(`1e${Math.max(0, String(Math.round(total)).length - 3)}`);
-  const round = (amount: number): number => unit * Math.round(amount / unit);
-  const format = (rounded: number, exact: number): string =>
-    exact === 0 ? "–" : `${rounded === 0 ? "<" : ""}${formatMoneyAmount(rounded || unit, currency)}`;
+/** Formats the amount of each group, and then their sum. Staff time is rounded as it is in the conclusion. */
+function formatColumn(groups: readonly CostGroup[], sumItems: (items: Items) => number, currency: string): string[] {
+  const ordered = groups.toSorted((a, b) => Number(b.name === STAFF) - Number(a.name === STAFF));
+  const amounts = ordered.map(({ items }) => sumItems(items));
+  const texts = formatPartsOfSum(amounts, currency);
   return [
-    ...amounts.map((amount, i) => format(round(sumFirst(i + 1)) - round(sumFirst(i)), amount)),
-    format(round(total), total),
+    ...groups.map((group) => (sumItems(group.items) === 0 ? "–" : texts[ordered.indexOf(group)]!)),
+    sum(amounts) === 0 ? "–" : formatMoneyAmount(sum(roundPartsOfSum(amounts)), currency),
   ];
+}
+
+/** Divides the cost per year into depreciation, fees and staff time, and gives the cash of the first year. Empty if nothing is depreciated. */
+function explainCash(recommendation: Recommendation, currency: string): Section {
+  const { purchases } = recommendation;
+  const lasting = purchases.filter(({ every }) => every > YEAR);
+  if (lasting.length === 0) return [];
+  const staff = purchases.filter((item) => !lasting.includes(item) && findCostGroup(item.what) === STAFF);
+  const fees = purchases.filter((item) => !lasting.includes(item) && !staff.includes(item));
+  const amounts = [staff, lasting, fees].map(sumPerYear);
+  const [time, depreciation, running] = formatPartsOfSum(amounts, currency);
+  const owned = lasting.some((item) => item.owned) ? ", also of the servers that you own" : "";
+  const parts = flattenAndDropFalsy(
+    `${running} of fees`,
+    staff.length > 0 && `${time} of staff time`,
+    `${depreciation} of depreciation${owned}`,
+  );
+  const upFront = roundEstimatedCost(sumUpFront(recommendation));
+  const cash = formatMoneyAmount(upFront + roundPartsOfSum(amounts)[2]!, currency);
+  const first = recommendation.growing
+    ? "The fees are those of the full size, and later nodes are not in the price up front."
+    : `In the first year, the cash that you pay is ${cash}: the fees${upFront > 0 ? " and the price up front" : ""}.`;
+  return [paragraph(muted(`The cost per year is ${joinWithAnd(parts)}. ${first}`))];
 }
 
 /** Builds the table of costs: what is paid up front, and the cost per year with that spread out. */
 export function buildCostSection(recommendation: Recommendation, currency: string): Section {
-  const { purchases } = recommendation;
   const groups = [...Object.keys(KEYS_BY_GROUP), OTHER]
-    .map((name) => ({ name, items: purchases.filter(({ what }) => findCostGroup(what) === name) }))
+    .map((name) => ({ name, items: recommendation.purchases.filter(({ what }) => findCostGroup(what) === name) }))
     .filter(({ items }) => items.length > 0);
-  const upFront = formatColumn(
-    groups.map(({ items }) => sumUpFront(recommendation, items)),
-    currency,
-  );
-  const perYear = formatColumn(
-    groups.map(({ items }) => sumPerYear(items)),
-    currency,
-  );
+  const upFront = formatColumn(groups, (items) => sumUpFront(recommendation, items), currency);
+  const perYear = formatColumn(groups, sumPerYear, currency);
   const rows = [
     ...groups.map(({ name }, i) => [name, upFront[i]!, perYear[i]!]),
     ["Total", upFront.at(-1)!, perYear.at(-1)!].map(strong),
   ];
-  const first = formatRoughMoney(computeFirstYearCost(recommendation), currency);
-  const lasting = purchases.filter(({ every }) => every > YEAR);
-  const owned = lasting.some((item) => item.owned) ? ", also of the servers that you own" : "";
-  const note = `The cost per year includes ${formatRoughMoney(sumPerYear(lasting), currency)} of depreciation${owned}. In the first year you spend ${first} in all.`;
   return titledSection(
     "Estimated costs",
     table(rows, { header: ["Item", "Up front", "Per year"] }),
-    ...(lasting.length > 0 ? [paragraph(muted(note))] : []),
+    ...explainCash(recommendation, currency),
   );
 }

@@ -2,7 +2,7 @@
 
 import { formatOnceIn } from "../../input/format/frequency.js";
 import { wordMessage } from "../../input/format/messages/wordMessage.js";
-import { formatRoughMoney } from "../../input/format/numbers.js";
+import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
@@ -19,7 +19,7 @@ import { computeBusinessCase } from "./businessCase.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
 import { findRecommendedResult } from "./decision.js";
 import { findTodayId, type JudgedOption, listEvaluatedOptions } from "./evaluatedOptions.js";
-import { isDowntimePriced, roundCostParts, roundTotalAnnualCost } from "./planCosts.js";
+import { isDowntimePriced, roundCostParts } from "./planCosts.js";
 import { describeLossyFailovers, nameCountedLoss } from "./recoveryText.js";
 import { describeWaivers } from "./safeguardsText.js";
 import type { StrategyRow } from "./strategyTable.js";
@@ -45,18 +45,11 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   const objections = [...groupBy(rivals, ({ objection }) => objection)].map(
     ([objection, same]) => `${joinWithAnd(same.map(({ letter }) => letter))} ${objection}.`,
   );
-  return flattenAndDropFalsy(`Of ${count}, ${rank}${basis}.`, describeExpectedLosses(plan, rows), objections);
-}
-
-/** Says what the assumed rate of disasters adds to each option. */
-function describeExpectedLosses({ currency }: PlanResult, rows: readonly StrategyRow[]): string | false {
-  const losses = rows.flatMap(({ option: { siteLossCost } }, i) =>
-    siteLossCost ? { amount: formatRoughMoney(Math.ceil(siteLossCost), currency), letter: toOptionLetter(i) } : [],
+  return flattenAndDropFalsy(
+    `Of ${count}, ${rank}${basis}.`,
+    nameCountedLoss(plan) && "That rate is a guess.",
+    objections,
   );
-  const parts = [...groupBy(losses, ({ amount }) => amount)].map(
-    ([amount, same]) => `${amount} for ${joinWithAnd(same.map(({ letter }) => letter))}`,
-  );
-  return parts.length > 0 && `That rate is a guess. At that rate, the expected loss per year is ${parts.join("; ")}.`;
 }
 
 /** Warns that the recommendation has no place of recovery, and says when one would pay. */
@@ -65,7 +58,8 @@ export function describeExposure(plan: PlanResult, rows: readonly StrategyRow[])
   if (recovery?.place !== "new-hardware" || recovery.isRequired) return [];
   return flattenAndDropFalsy(
     `The design is not prepared for a lost ${recovery.lostPlace} (${describeRecoveryOutcome(recovery)}), and no target asks for that.`,
-    weighCoveringRow(plan, rows) ?? recovery.breakEven?.text,
+    // If the totals count the loss, the figures that turn the choice say when DR pays.
+    !nameCountedLoss(plan) && (weighCoveringRow(plan, rows) ?? recovery.breakEven?.text),
   );
 }
 
@@ -101,11 +95,9 @@ function listObjections(plan: PlanResult, option: JudgedOption, own: JudgedOptio
   if (Object.values(verdicts).includes("undecided")) return ["may miss a target"];
   if (option.id === findTodayId(plan) && computeBusinessCase(plan)?.isLowerBound)
     return ["would cost more with the contract and the safeguards that are assumed for it"];
-  const money = (amount: number): string => formatRoughMoney(amount, plan.currency);
   const extra = roundCostParts(option).total - roundCostParts(own).total;
-  if (extra > 0) return [`would cost ${money(extra)} a year more${isDowntimePriced(own) ? " with downtime" : ""}`];
-  const inTotal = roundTotalAnnualCost(option) - roundTotalAnnualCost(own);
-  return option.siteLossCost && inTotal > 0 ? [`would cost ${money(inTotal)} a year more with that loss`] : [];
+  const basis = isDowntimePriced(own) ? " in total" : "";
+  return extra > 0 ? [`would cost ${formatMoneyAmount(extra, plan.currency)} a year more${basis}`] : [];
 }
 
 /** Lists the faster recoveries that a little more money buys, and the price of each risk that the targets leave out. */
@@ -143,7 +135,7 @@ export function listDoubts(plan: PlanResult): string[] {
     describeWaivers(recommendation),
     describeLossyFailovers(plan),
     describeDataThreats(backupProtection?.threats),
-    recovery?.ifRarer?.text,
+    !recommendation!.siteLossTurn && recovery?.ifRarer?.text,
     beyond.length > 0 && `Recovery from ${joinWithAnd(beyond, "or")} would miss your targets with every option.`,
     first ?? text ?? (assumed && `${DEFAULTS_NOTE} ${toSentence(assumed)}`),
     describeForecastAccuracy(plan),

@@ -71,6 +71,12 @@ export const roundCostParts = ({ infrastructure, outageCost, credits, dataLossCo
     siteLoss: siteLossCost,
   });
 
+/** Returns by how much an option lowers the expected losses of a year, as a reader would subtract those that are shown. */
+export function computeAvoidedLoss(option: PricedOption, baseline: PricedOption): number {
+  const [before, after] = [baseline, option].map(roundCostParts).map(({ outages, siteLoss }) => outages + siteLoss);
+  return before! - after!;
+}
+
 /** Returns an option's total cost per year as it is shown everywhere: exact if it is a price, and otherwise rounded. */
 export const roundTotalAnnualCost = (option: PricedOption): number =>
   isDowntimePriced(option) ? roundCostParts(option).total : Math.round(option.infrastructure);

@@ -40,10 +40,12 @@ import {
 import { describePracticesForProduction } from "./practicesText.js";
 import { describeAssumedDataSize, nameCountedLoss } from "./recoveryText.js";
 import { buildRobustnessSection } from "./robustnessText.js";
+import { buildPriceRangesSection } from "./turningFigures.js";
 
 /** Formats a plan in full: the decision, all its reasons, and everything that was considered. */
 export const formatPlanDetails = createDocumentFormatter((plan: PlanResult): Section[] => [
   [...buildDecisionSection(plan), ...buildDecidingReasonsSection(plan)],
+  buildPriceRangesSection(plan),
   buildComparisonSection(plan),
   buildChangesFromTodaySection(plan),
   describeTunedTimeouts(plan).map((text) => paragraph(text)),
@@ -137,7 +139,7 @@ export function buildMeasuresSection({ measures, currency }: Pick<PlanResult, "m
 
 const explainTotals = (plan: PlanResult): Section =>
   flattenAndDropFalsy(nameCountedLoss(plan)).map((loss) =>
-    paragraph(muted(`A total includes downtime, and assumes ${loss}.`), { indent: 2 }),
+    paragraph(muted(`A total includes the expected losses from outages and from ${loss}.`), { indent: 2 }),
   );
 
 const findRecommendedIndex = ({ recommendation }: PlanResult, results: readonly { id: string }[]): number =>

@@ -1,15 +1,15 @@
 import { joinMessages } from "../../input/format/messages/combineMessages.js";
-import { formatRoughMoney } from "../../input/format/numbers.js";
+import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import { getNearMissMeasure, toSummarizedPlan } from "../../results/planSummary.js";
 import { describeTargetsAtRisk } from "../answer/downtimeByScope.js";
-import { listPlanConclusions } from "../answer/planConclusion.js";
+import { DEPENDS_ON_PRICE, listPlanConclusions } from "../answer/planConclusion.js";
 import { SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { buildAssumptionList } from "../format/assumptionsAndProvenance.js";
-import { heading, list, paragraph, type Section, titledSection } from "../format/document.js";
-import { listOtherWarnings } from "../format/uncheckedRequirements.js";
+import { heading, list, paragraph, type Section, strong, titledSection } from "../format/document.js";
+import { describeUncheckedRequirements, listOtherWarnings } from "../format/uncheckedRequirements.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { buildDowntimeSection } from "../html/downtimeTables.js";
 import { addGlossary } from "../html/glossary.js";
@@ -56,53 +56,53 @@ import { buildRecommendationPage, listPlanConditions, listSecondSiteConditions }
 import { describeRecommendedRecovery } from "./recoveryText.js";
 import { listDecisiveDefaults } from "./robustnessText.js";
 import { describeConstraintRelaxations } from "./safeguardsText.js";
-import { buildStrategyComparison, type StrategyRow, selectStrategyRows } from "./strategyTable.js";
+import {
+  buildAvoidedLossSection,
+  buildStrategyComparison,
+  type StrategyRow,
+  selectStrategyRows,
+} from "./strategyTable.js";
+import { buildPriceRangesSection, listTurningFigures } from "./turningFigures.js";
 
 type Recommendation = NonNullable<PlanResult["recommendation"]>;
 
 /**
- * Builds the report of `plan` as a decision paper of two printed pages, for readers who do not know hasim. Whatever can
+ * Builds the report of `plan` as a decision paper of two or three printed pages, for readers who do not know hasim. Whatever can
  * grow without limit is folded away.
  */
 export function buildPlanReport(plan: PlanResult): ReportDocument {
-  const { recommendation, assessment } = plan;
+  const { recommendation } = plan;
   const chosen = findRecommendedResult(plan);
-  const options = listEvaluatedOptions(plan);
   const rows = selectStrategyRows(plan);
-  return addGlossary({
+  const dependsOnPrice = plan.comparison?.dependsOnPrice === true;
+  const opening = [
+    ...(recommendation && chosen && !dependsOnPrice ? [keyFigures(listCostFigures(plan, recommendation, chosen))] : []),
+    ...buildPriceRangesSection(plan),
+    ...buildAvoidedLossSection(plan, rows),
+    ...flattenAndDropFalsy(listTurningFigures(plan).join(" ")).map((text) => paragraph(strong(text))),
+    ...buildStrategyComparison(plan, rows),
+  ];
+  const paper: ReportDocument = {
     kind: "Decision paper",
     title: createReportTitle(plan.scenario, "Should we invest in high availability or disaster recovery?"),
-    conclusion: {
-      tone: recommendation ? getAdviceTone(assessment) : "fail",
-      sentences: flattenAndDropFalsy(
-        listPlanConclusions(plan, toSummarizedPlan(plan).lookups),
-        describeExcludingConstraint(plan) && "The constraints rule out every design. An appendix says why.",
-        describeGapInSafeguards(plan),
-        joinMessages([
-          ...describeInconclusive(plan, getNearMissMeasure(recommendation)).slice(0, MAX_DOUBTS),
-          ...(assessment ? describeTargetsAtRisk(assessment) : []),
-          // The paper of a training job has this among its limits.
-          ...(chosen?.gpuJob ? [] : describeExposure(plan, rows)),
-        ]),
-      ),
-    },
-    isDense: recommendation?.changesFromToday !== undefined,
+    conclusion: dependsOnPrice
+      ? { tone: undefined, sentences: [...describeUncheckedRequirements(plan), DEPENDS_ON_PRICE] }
+      : buildConclusion(plan, rows),
+    keepsTypeSize: true,
     firstPage: [
+      ...opening,
       buildInputsParagraph(
         plan.asked,
-        options.some(({ outageCost }) => outageCost),
+        listEvaluatedOptions(plan).some(({ outageCost }) => outageCost),
       ),
       ...(plan.hazards ?? []).map((text) => paragraph(text)),
-      ...(recommendation && chosen ? [keyFigures(listCostFigures(plan, recommendation, chosen))] : []),
-      ...buildStrategyComparison(plan, rows),
-      ...(recommendation
-        ? buildFindings(plan, rows)
-        : [columns(buildChartSection(plan, rows), buildObstacles(plan, FIRST_PAGE_LIST_ROOM))]),
+      ...(recommendation && !dependsOnPrice ? buildFindings(plan, rows) : []),
+      ...(recommendation ? [] : [columns(buildChartSection(plan, rows), buildObstacles(plan, FIRST_PAGE_LIST_ROOM))]),
     ],
     appendices: [
       recommendation && chosen
         ? printedAppendix(
-            "The recommendation",
+            dependsOnPrice ? "If downtime costs next to nothing" : "The recommendation",
             buildRecommendationPage(plan, recommendation, { title: CHANGES_TITLE, items: rankChanges(plan) }),
             plan.map ? chart("map") : buildPlanScopeSection(plan),
           )
@@ -113,7 +113,26 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
           ),
       ...listTechnicalAppendices(plan),
     ],
-  });
+  };
+  return addGlossary(paper, opening.length);
+}
+
+function buildConclusion(plan: PlanResult, rows: readonly StrategyRow[]): ReportDocument["conclusion"] {
+  const { recommendation, assessment } = plan;
+  return {
+    tone: recommendation ? getAdviceTone(assessment) : "fail",
+    sentences: flattenAndDropFalsy(
+      listPlanConclusions(plan, toSummarizedPlan(plan).lookups),
+      describeExcludingConstraint(plan) && "The constraints rule out every design. An appendix says why.",
+      describeGapInSafeguards(plan),
+      joinMessages([
+        ...describeInconclusive(plan, getNearMissMeasure(recommendation)).slice(0, MAX_DOUBTS),
+        ...(assessment ? describeTargetsAtRisk(assessment) : []),
+        // The paper of a training job has this among its limits.
+        ...(findRecommendedResult(plan)?.gpuJob ? [] : describeExposure(plan, rows)),
+      ]),
+    ),
+  };
 }
 
 function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
@@ -178,23 +197,29 @@ const buildPlanScopeSection = ({ assessment }: PlanResult): Section =>
 /** The doubts about the verdict that the conclusion has room for. */
 const MAX_DOUBTS = 2;
 
-/** Lists the annual cost, the saving and the payback, as far as there is something to compare with. */
+/** Lists the avoided loss, the annual cost, the saving and the payback, as far as there is something to compare with. */
 function listCostFigures(plan: PlanResult, recommendation: Recommendation, chosen: CandidateResult): KeyFigure[] {
   const money = (amount: number): string => formatRoughMoney(amount, plan.currency);
   const business = computeBusinessCase(plan);
   const upFront = sumUpFront(recommendation);
+  const avoidedLoss = business?.avoidedLoss ?? 0;
   return flattenAndDropFalsy<KeyFigure>(
+    avoidedLoss > 0 && {
+      label: "Loss avoided",
+      value: formatMoneyAmount(avoidedLoss, plan.currency),
+      note: `expected per year, against ${business!.baseline}`,
+    },
     {
       label: "Cost per year",
       value: money(chosen.infrastructure),
       note: business && describeExtraCost(business),
     },
+    business && listReturnFigures(business),
     upFront > 0 && {
-      label: "Up front",
+      label: "Cash up front",
       value: money(upFront),
       note: "for hardware; the cost per year includes its depreciation",
     },
-    business && listReturnFigures(business),
   );
 }
 
@@ -214,7 +239,8 @@ function describeChartFinding(plan: PlanResult, rows: readonly StrategyRow[]): s
   const options = listEvaluatedOptions(plan);
   const count = formatCountWithNoun(options.length, "option");
   const chosen = rows.findIndex(({ isRecommended }) => isRecommended);
-  if (plan.recommendation) return `${chosen < 0 ? "The diamond" : toOptionLetter(chosen)} is the best of ${count}`;
+  if (plan.recommendation)
+    return `${chosen < 0 ? "The diamond" : toOptionLetter(chosen)} is the ${plan.comparison?.dependsOnPrice ? "cheapest" : "best"} of ${count}`;
   return `Of ${count}, none ${options.some(({ verdict }) => verdict === "undecided") ? "clearly " : ""}meets every target`;
 }
 

@@ -13,9 +13,10 @@ import { describeExcludingConstraint, findRecommendedResult, UNCOVERED_RISKS_TIT
 import { listEvaluatedOptions } from "./evaluatedOptions.js";
 import { adviseThorough, describeInconclusive } from "./inconclusiveText.js";
 import { describeAnnualCost } from "./planCosts.js";
-import { describeAssumedLossRate, describeRecommendedRecovery } from "./recoveryText.js";
+import { describeRecommendedRecovery } from "./recoveryText.js";
 import { describeConstraintRelaxations, describeSafeguardsAndPractices } from "./safeguardsText.js";
 import { listDecidingReasons } from "./strategyReason.js";
+import { listTurningFigures } from "./turningFigures.js";
 
 const toParagraphs = (sentences: readonly Message[]): Section => sentences.map((text) => paragraph(text, { hang: 2 }));
 
@@ -32,7 +33,7 @@ export function buildDecisionSection(plan: PlanResult): Section {
         describeInconclusive(plan, plan.recommendation?.nearMiss?.measure, adviseThorough(plan)),
         describeExcludingConstraint(plan),
         own && `In total: ${describeAnnualCost(own, plan.currency)}.`,
-        describeAssumedLossRate(plan),
+        listTurningFigures(plan),
         describeSafeguardsAndPractices(plan.recommendation),
         plan.hazards,
         describeRecommendedRecovery(plan),

@@ -44,7 +44,9 @@ export function buildRecommendationPage(
   return [
     columns(
       [
-        heading(`Recommended design${copies > 1 ? ` (one of ${copies} copies)` : ""}`),
+        heading(
+          `${plan.comparison?.dependsOnPrice ? "Cheapest" : "Recommended"} design${copies > 1 ? ` (one of ${copies} copies)` : ""}`,
+        ),
         buildDesignDiagram(recommendation, services),
         ...[...describeDesign(recommendation), ...describeTunedTimeouts(plan)].map((text) => paragraph(text)),
       ],

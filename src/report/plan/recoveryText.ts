@@ -144,8 +144,8 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
     recovery.isRequired && describeRecoveryLink(recovery),
     describeLossyFailovers(plan),
     plan.recommendation!.cheaperWithRisk?.text,
-    recovery.breakEven?.text,
-    recovery.ifRarer?.text,
+    // One rate is enough, and that at which the choice turns is stated with the totals.
+    !plan.recommendation!.siteLossTurn && flattenAndDropFalsy(recovery.breakEven?.text, recovery.ifRarer?.text),
     recovery.faster?.map(({ text }) => text),
   );
 }

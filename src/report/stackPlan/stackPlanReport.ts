@@ -5,6 +5,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatAvailability } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
+import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
 import { hasRecovery } from "../../results/convertPlanFormats.js";
 import type { ChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
@@ -182,7 +183,7 @@ function listOptionAppendices(plan: StackPlanResult): ReportAppendix[] {
 /** Lists what the recommended changes save, and their payback if they save anything. Empty if downtime has no price. */
 function listSavingFigures({ today, recommendation: best, currency }: StackPlanResult): KeyFigure[] {
   if (!best?.changes[0] || today.loss === null) return [];
-  const saving = today.totalCost - best.totalCost;
+  const saving = roundEstimatedCost(today.totalCost - best.totalCost);
   const purchases = best.purchases
     .filter(({ quantity, every }) => quantity > 0 && every > YEAR)
     .map(({ quantity, each, every }) => ({ price: quantity * each, every }));

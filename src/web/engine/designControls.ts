@@ -145,7 +145,7 @@ export function buildDesignControls(
     field("repairContract", "Repair contract"),
     field("downtimeCost", "Downtime cost", "such as $500/min"),
     field("seed", "Random seed", "1"),
-    field(ANY_KEY, "Any other key or default", "such as failures.os.mtbf=2y"),
+    field(ANY_KEY, "Any key or default", "such as failures.os.mtbf=2y"),
     ...settings.map((name) => field(`platform.settings.${name}`, `${platform?.name}: ${name}`)),
   ];
 }

@@ -28,7 +28,7 @@ const AXES: Readonly<Record<string, readonly string[]>> = {
   downtime: ["Downtime/year (log scale)", "Downtime by phase"],
   cost: ["Annual cost (USD)"],
   front: ["Infrastructure cost (USD/year)", "Downtime/year per service (log scale)", "Inconclusive", "Misses a target"],
-  map: ["Recovery time objective (RTO)", "Cost of an hour of downtime", "Cost a year, without downtime"],
+  map: ["Recovery time objective (RTO)", "Cost of an hour of downtime", "Cost a year, without losses"],
   changes: ["Extra cost (USD/year)", "Downtime (hours/year)", "Budget $25,000", "Recommended", "Today"],
   after: ["Users", "failover 5m", "single point of failure"],
   sweep: ["coverage", "Downtime/year per service (log scale)"],

@@ -52,6 +52,20 @@ const WIDE_FONT_CSS = ["", "-Bold"]
   })
   .join("\n");
 
+/** A4 is 210 mm wide, and each margin 11 mm. */
+const A4_TEXT_WIDTH_PX = Math.floor((188 * 96) / 25.4);
+
+/** Runs in the page, and lists the visible texts that are under 9 pt, or 12 px, after a chart's scaling. */
+function listSmallTexts(): string[] {
+  return [...document.querySelectorAll("main *")]
+    .filter((one) => one.checkVisibility() && [...one.childNodes].some(({ nodeValue }) => nodeValue?.trim()))
+    .filter((one) => {
+      const { a = 1, b = 0 } = one.getScreenCTM?.() ?? {};
+      return Number.parseFloat(getComputedStyle(one).fontSize) * Math.hypot(a, b) < 11.99;
+    })
+    .map(({ textContent }) => textContent);
+}
+
 describe("a plan's report, printed", { tags: "chromium" }, () => {
   let browser: Browser;
   beforeAll(async () => {
@@ -60,7 +74,7 @@ describe("a plan's report, printed", { tags: "chromium" }, () => {
   afterAll(() => browser?.close());
 
   it.each(Object.entries(PLANS))(
-    "has one page for the decision and one for its details, on A4 and Letter, with %s",
+    "has at most four pages with its map, and no type under 9 pt, on A4 and Letter, with %s",
     { tags: "rotating" },
     async (_, create) => {
       const page = await browser.newPage({ viewport: { width: 375, height: 700 } });
@@ -70,10 +84,12 @@ describe("a plan's report, printed", { tags: "chromium" }, () => {
         (await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g)!.length;
       await page.addStyleTag({ content: `${WIDE_FONT_CSS} body { font-family: Wide; }` });
       await page.evaluate("document.fonts.ready");
-      expect({ A4: await countPages("A4"), Letter: await countPages("Letter") }).toEqual({ A4: 2, Letter: 2 });
-      // The map gives way to a few more lines of text.
-      await page.addStyleTag({ content: "section:has(> #map) > h2 { padding-top: 25mm; }" });
-      expect(await countPages("Letter")).toBe(2);
+      for (const format of ["A4", "Letter"]) expect(await countPages(format), format).toBeLessThanOrEqual(4);
+      await page.emulateMedia({ media: "print" });
+      await page.setViewportSize({ width: A4_TEXT_WIDTH_PX, height: 1000 });
+      // A browser shrinks a page that is wider than the paper.
+      expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(A4_TEXT_WIDTH_PX);
+      expect(await page.evaluate(listSmallTexts)).toEqual([]);
     },
   );
 });

@@ -8,6 +8,7 @@ import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { buildPlanAnswer, formatPlanAnswer } from "../../../src/report/answer/planAnswer.js";
 import { toPlainText } from "../../../src/report/format/document.js";
 import { buildCostSection, findCostGroup } from "../../../src/report/plan/costGroups.js";
+import { roundCostParts } from "../../../src/report/plan/planCosts.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { selectStrategyRows } from "../../../src/report/plan/strategyTable.js";
@@ -35,6 +36,27 @@ describe.each(CLUSTER_PLANS)("the plan %s", (name) => {
     expect(rows.filter(({ option, label }) => option.id.startsWith("single/") && label.includes("HA"))).toEqual([]);
   });
 
+  it("has a table whose sums agree, and the totals of the screen", () => {
+    const table = buildPlanReport(plan).firstPage.find(({ header }) => header?.includes("Total"));
+    expect(table !== undefined).toBe(plan.comparison.rows.some(({ outageCost }) => outageCost));
+    const rows = (table?.rows ?? []).map((cells) => cells.slice(1).map(toPlainText));
+    const sumLosses = (row) => row.slice(2, -1).reduce((sum, cell) => sum + toNumber(cell), 0);
+    const baseline = rows.find(([avoided]) => avoided === "–");
+    for (const row of rows) {
+      expect(toNumber(row[1]) + sumLosses(row)).toBe(toNumber(row.at(-1)));
+      expect((row[0].startsWith("-") ? -1 : 1) * toNumber(row[0]) + sumLosses(row)).toBe(sumLosses(baseline));
+      if (plan.comparison.choices) expect(unwrap(formatPlanAnswer(plan, STYLE))).toContain(row.slice(1).join(" "));
+    }
+  });
+
+  it("gives the figures that turn the choice in its details and on page one, and no second rate", async () => {
+    const { nextStep, siteLossTurn, disasterRecovery } = plan.recommendation ?? {};
+    for (const text of [unwrap(formatPlanDetails(plan, STYLE)), await readFirstPage(buildPlanReport(plan))]) {
+      for (const turn of [nextStep, siteLossTurn].filter(Boolean)) expect(text).toContain(turn.text);
+      if (siteLossTurn && disasterRecovery.ifRarer) expect(text).not.toContain(disasterRecovery.ifRarer.text);
+    }
+  });
+
   it("explains each term of the trade on page one", async () => {
     const html = await renderWithoutCharts(buildPlanReport(plan));
     // The tooltips of a chart are not printed.
@@ -47,29 +69,40 @@ describe.each(CLUSTER_PLANS)("the plan %s", (name) => {
   });
 });
 
-describe("a plan that must survive a lost site, and saves nothing without one", () => {
+describe("a plan that must survive a lost site", () => {
   const plan = readStoredPlan("lost-site");
   const [today] = plan.comparison.rows;
   const own = plan.comparison.rows.find(({ id }) => id === plan.recommendation.candidate.id);
   const readPage = () => readFirstPage(buildPlanReport(plan));
 
-  it("prints the assumed rate everywhere, and no total that includes it on the screen or page one", async () => {
-    const short = [unwrap(formatPlanAnswer(plan, STYLE)), await readPage()];
-    for (const text of [...short, unwrap(formatPlanDetails(plan, STYLE))]) expect(text).toContain("once in 50 years");
-    for (const text of short) {
-      const amounts = text.match(/\$[\d,]+/g).map(toNumber);
-      expect(amounts).toContain(Number((today.infrastructure + today.outageCost.mean).toPrecision(3)));
-      expect(amounts).not.toContain(Number(today.total.mean.toPrecision(3)));
+  it("prints the assumed rate everywhere, and the same total that includes it", async () => {
+    const { total } = roundCostParts(today);
+    expect(Math.abs(total / today.total.mean - 1)).toBeLessThan(0.005);
+    for (const text of [
+      unwrap(formatPlanAnswer(plan, STYLE)),
+      await readPage(),
+      unwrap(formatPlanDetails(plan, STYLE)),
+    ]) {
+      expect(text).toContain("once in 50 years");
+      expect(text.match(/\$[\d,]+/g).map(toNumber)).toContain(total);
     }
   });
 
-  it("has no payback, but the rate at which both options cost the same", async () => {
-    const page = await readPage();
-    expect(page).not.toMatch(/pay(s )?back/i);
-    const years = toNumber(/likelier than once in ([\d,]+) years/.exec(page)[1]);
-    const total = (one) => one.infrastructure + one.outageCost.mean + (one.siteLossCost * 50) / years;
-    // Two digits of the rate, on a quarter of the total.
-    expect(Math.abs(total(own) / total(today) - 1)).toBeLessThan(0.05 / 4);
+  it("leads with the avoided loss, which less the extra cost is the saving", () => {
+    const [{ figures }] = buildPlanReport({ ...plan, currentSetup: undefined }).firstPage;
+    const [avoided, cost, saving] = figures;
+    expect(avoided.label).toBe("Loss avoided");
+    expect(toNumber(avoided.value) - toNumber(cost.note)).toBe(toNumber(saving.value));
+  });
+
+  it("tells cash from depreciation, in amounts that agree on both pages", async () => {
+    const text = readPrintedText(await renderWithoutCharts(buildPlanReport(plan)));
+    const read = (pattern) => toNumber(new RegExp(pattern.replace("#", "(\\$[\\d,]+)")).exec(text)[1]);
+    const [fees, depreciation, staff] = ["# of fees", "# of depreciation", "# of staff time"].map(read);
+    expect(fees + depreciation).toBe(read("# equipment and fees"));
+    expect([read("# staff time"), read("Staff time – #")]).toEqual([staff, staff]);
+    expect(fees + depreciation + staff).toBe(read("Cost per year #"));
+    expect(read("cash that you pay is #")).toBe(fees + read("Cash up front #"));
   });
 
   it("prices a lost site by its mean outage", () => {
@@ -84,6 +117,17 @@ describe("a plan that must survive a lost site, and saves nothing without one", 
     expect(await readPage()).toContain(faster.text);
     expect(await readPage()).toMatch(/Covering data corruption costs \$140 a year more to run\. .* because/);
   });
+});
+
+it("a plan without a target or a price has the ranges of its screen in its paper and details, and recommends no row", {
+  tags: "deep",
+}, async () => {
+  const plan = computePlan("needs: {constraints: {maxNodes: 2, repairContracts: [four-hour]}}");
+  const [ranges] = /An hour costs .* once in 50 years\./.exec(unwrap(formatPlanAnswer(plan, STYLE)));
+  const page = await readFirstPage(buildPlanReport(plan));
+  expect(page).toContain(ranges);
+  expect(unwrap(formatPlanDetails(plan, STYLE))).toContain(ranges);
+  expect(page).not.toMatch(/recommended/i);
 });
 
 it("a plan names the rate of losses below which a restore beats its replica", { tags: ["deep", "rotating"] }, () => {

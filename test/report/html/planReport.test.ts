@@ -1,10 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { formatMoneyAmount, formatRoughMoney } from "../../../src/input/format/numbers.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { unique } from "../../../src/kernel/collections.js";
 import { createPlanCharts } from "../../../src/report/charts/chartsByCommand.js";
 import { listReturnFigures } from "../../../src/report/plan/businessCase.js";
 import { buildDesignDiagram } from "../../../src/report/plan/designDiagram.js";
-import { formatCostWithDowntime } from "../../../src/report/plan/planCosts.js";
+import { findTodayId } from "../../../src/report/plan/evaluatedOptions.js";
+import { formatTotalAnnualCost } from "../../../src/report/plan/planCosts.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { selectStrategyRows } from "../../../src/report/plan/strategyTable.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
@@ -32,12 +34,14 @@ describe("the first page of a plan's report", () => {
     const positions = [
       "Should we invest in high availability or disaster recovery?",
       "Use HA: a 2-node active-passive cluster",
+      "Loss avoided",
+      `Cost per year ${money(own!)} ${formatMoneyAmount(own! - baseline!, "USD")} more than having neither`,
+      `Cash up front ${money(upFront)}`,
+      "What each choice avoids and costs",
+      "How each choice recovers",
       "RTO: the longest outage you accept.",
       "Your inputs: RTO 15min; downtime cost $10/min;",
-      `Cost per year ${money(own!)} ${money(own! - baseline!)} more than no redundancy`,
-      `Up front ${money(upFront)}`,
-      "Options compared",
-      "A and B would miss the target for a failed server.",
+      "A would miss the target for a failed server.",
       "What could make this wrong",
       "Downtime in production is a rough forecast that can be off by a factor of several.",
     ].map((part) => {
@@ -47,9 +51,22 @@ describe("the first page of a plan's report", () => {
     expect(positions).toEqual(positions.toSorted((a, b) => a - b));
   });
 
-  it("sets HA against DR and doing nothing, with costs and a mark for each target", async () => {
-    expect(await readFirstPage(buildPlanReport(getPlan()))).toMatch(
-      /A server fails The site is lost Your targets 15m A\. No redundancy [^$]+\$[^✓]+ ✗[^✓]+ B\. Disaster recovery \(DR\) [^$]+\$[^✓]+ ✗[^✓]+ C\. High availability \(HA\) Recommended\. [^$]+\$[^✗]+ ✓/,
+  it("sets the four choices against today, with costs and a mark for each target", async () => {
+    const page = await readFirstPage(buildPlanReport(readStoredPlan("lost-site")));
+    expect(page).toMatch(
+      /Loss avoided Cost\/yr Outages Lost site Total A\. Neither, as today \(misses.* B\. Disaster recovery \(DR\) \(misses.* C\. High availability \(HA\) \(misses.* D\. Both \(recommended\)/,
+    );
+    expect(page).toMatch(
+      /A server fails The site is lost Your targets [^✓✗]+ A\.[^✓✗]+✗[^✓✗]+✗[^✓✗]+ B\.[^✓✗]+✗[^✓✗]+✓[^✓✗]+ C\.[^✓✗]+✓[^✓✗]+✗[^✓✗]+ D\.[^✓✗]+✓[^✓✗]+✓/,
+    );
+  });
+
+  it("compares the strategies of a plan that was saved without the four choices", async () => {
+    const saved = JSON.parse(JSON.stringify(readStoredPlan("lost-site")), (key, value) =>
+      ["choice", "choices", "nextStep", "siteLossTurn"].includes(key) ? undefined : value,
+    );
+    expect(await readFirstPage(buildPlanReport(saved))).toMatch(
+      /A\. Today .*Disaster recovery \(DR\) .*Both \(recommended\)/,
     );
   });
 
@@ -92,11 +109,13 @@ describe("the report of a plan with a current setup", () => {
     const rest = readAppendices(buildPlanReport(plan));
     for (const { option, downtime, verdicts } of selectStrategyRows(plan)) {
       const missed = plan.comparison!.targets.filter((_, i) => verdicts[i] === "missed").map(({ label }) => label);
-      const figures = `${formatMoneyAmount(option.infrastructure, "USD")} ${formatCostWithDowntime(option, "USD")} ${downtime}`;
+      const figures = `${formatMoneyAmount(option.infrastructure, "USD")} ${formatTotalAnnualCost(option, "USD")} ${downtime}`;
       expect(rest).toContain(missed.length > 0 ? `${figures} It misses ${missed.join(" and ")}.` : figures);
     }
     const twoSites = plan.notCovered!.find((gap) => gap.class === "region")!.design!;
-    expect(selectStrategyRows(plan).map(({ option }) => option.id)).toContain(twoSites.id);
+    expect(selectStrategyRows(plan).map(({ option }) => option.id)).toEqual(
+      unique([findTodayId(plan), ...plan.comparison!.choices!.map(({ id }) => id)]),
+    );
     const count = new Set([...plan.candidates, ...plan.comparison!.rows, twoSites].map(({ id }) => id)).size;
     const texts = [await readFirstPage(buildPlanReport(plan)), ...createPlanCharts(plan).get("front")!.title.text].join(
       " ",
@@ -110,13 +129,17 @@ describe("the report of a plan with a current setup", () => {
     expect(readAppendices(report)).toMatch(/is the best of.* A \(today\)/);
     expect(JSON.stringify(createPlanCharts(getUpgrade()).get("front"))).toContain("today: single server");
   });
+
+  it("names the recommended design in the title of its chart", () => {
+    expect(createPlanCharts(getUpgrade()).get("front")!.title.text.join(" ")).toContain("2-node active-passive");
+  });
 });
 
 it.each([
   // $12,000 up front. The saving is net of $2,400 of depreciation, so $12,000 a year comes in.
   [9600, 12_000, "12 months"],
   [600, 12_000, "4.0 years"],
-  [9600, 0, "at once"],
+  [9600, 0, undefined],
   [-100, 12_000, undefined],
 ])("a net saving of $%d a year on a purchase of $%d has a payback of: %s", (saving, price, payback) => {
   const figures = listReturnFigures({ currency: "USD", saving, purchases: [{ price, every: 5 * YEAR }] });

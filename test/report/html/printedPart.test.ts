@@ -1,6 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { capacity, report } from "../../../src/index.js";
+import { roundCostParts } from "../../../src/report/plan/planCosts.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
+import { selectStrategyRows } from "../../../src/report/plan/strategyTable.js";
 import { buildStackPlanReport } from "../../../src/report/stackPlan/stackPlanReport.js";
 import { PLAN_SOURCES, readStoredPlan, type StoredPlanName } from "../storedPlans.js";
 import { INSIDER_WORDS, readFirstPage, readPrintedText, renderWithoutCharts } from "./reportHelpers.js";
@@ -23,12 +25,25 @@ describe.each(Object.keys(PLAN_SOURCES) as StoredPlanName[])("the decision paper
     expect(html).toContain("Run this command");
   });
 
-  it("prints no estimate with more than three digits", async () => {
+  it("prints no estimate with more than three digits, except sums and differences of those that it prints", async () => {
     // A budget that would be enough is a limit, which rounding could make too low.
     const text = readPrintedText(await renderWithoutCharts(paper)).replaceAll(/budget of \$[\d,]+/g, "");
     const amounts = readAmounts(text);
     expect(amounts.length).toBeGreaterThan(3);
-    expect(amounts.filter((amount) => amount !== Number(amount.toPrecision(3)))).toEqual([]);
+    const isRough = (amount: number): boolean => amount === Number(amount.toPrecision(3));
+    const rows = "candidates" in plan ? selectStrategyRows(plan).map(({ option }) => roundCostParts(option)) : [];
+    expect(rows.flatMap(({ total, ...parts }) => Object.values(parts)).every(isRough)).toBe(true);
+    const derived = rows.flatMap((a) =>
+      rows.flatMap((b) => {
+        const [total, cost] = [a.total - b.total, a.infrastructure - b.infrastructure];
+        return [a.total, total, cost, total - cost];
+      }),
+    );
+    const [fees] = readAmounts(text.slice(text.indexOf("The cost per year is")));
+    const [upFront] = readAmounts(text.slice(text.indexOf("Cash up front")));
+    expect(amounts.filter((amount) => !isRough(amount) && ![...derived, fees! + upFront!].includes(amount))).toEqual(
+      [],
+    );
   });
 });
 

@@ -9,7 +9,9 @@ import {
   createBoxAndLineDiagram,
   createChartTitle,
   type DiagramBox,
+  type DiagramLine,
   type DiagramShapes,
+  LABEL_LINE_HEIGHT,
   MAX_CHART_WIDTH,
   measureWidestLabel,
   SMALL_FONT_SIZE,
@@ -17,25 +19,26 @@ import {
 import { outlineDesign } from "./designOutline.js";
 import { describeMapFinding } from "./mapFinding.js";
 import { buildMapKey, findKeyEntry, type MapKeyEntry } from "./mapKey.js";
+import { isSameCell, listRectangles, listRegions, type MapCell, type MapRegion } from "./mapRegions.js";
 
 /** Sizes in pixels. The title of the cost axis is above the plot, and the RTO axis below it. */
-const [PLOT_TOP, ROW_HEIGHT, AXIS_HEIGHT, LINE_HEIGHT, PADDING] = [18, 19, 40, 18, 2];
+const [PLOT_TOP, ROW_HEIGHT, AXIS_HEIGHT, LINE_HEIGHT, PADDING] = [18, 30, 40, 18, 2];
 /** The distance of the key's text from the left edge, and from its costs. */
 const KEY_INDENT = 26;
 
-type MapCell = DecisionMap["own"];
+const NO_DESIGN = "No design meets the targets";
+const GAP_MARK = "–";
 
 /** A cell of the map or a sample in its key. It has no entry if no design meets the targets. */
 interface Tile {
   readonly box: DiagramBox;
   readonly entry: MapKeyEntry | undefined;
-  readonly isOwn?: boolean;
 }
 
 /** Returns the pixels that a cell, or a rectangle of cells, covers. */
 type Locate = (first: MapCell, last?: MapCell) => DiagramBox;
 
-/** Creates the decision map: the number of the design that wins at each RTO and downtime cost or RPO, and a key. */
+/** Creates the decision map: the design that wins at each RTO and downtime cost or RPO, in the color of its choice, and a key. */
 export function createDecisionMapChart(
   map: DecisionMap,
   { scenario, currency }: Pick<PlanResult, "scenario" | "currency">,
@@ -53,25 +56,28 @@ export function createDecisionMapChart(
   });
   const designs = map.designs.map(outlineDesign);
   const entries = buildMapKey(designs, currency);
-  const tiles = map.cells.flatMap((winners, row) =>
-    winners.map(
-      (winner, column): Tile => ({
-        box: locate({ row, column }),
-        entry: winner === null ? undefined : findKeyEntry(entries, designs[winner]),
-        isOwn: row === map.own.row && column === map.own.column,
-      }),
-    ),
+  const grid = map.cells.map((winners) =>
+    winners.map((winner) => (winner === null ? undefined : findKeyEntry(entries, designs[winner]))),
   );
-  const key = drawKey(map.cells.flat().includes(null) ? [...entries, undefined] : entries, bottom + AXIS_HEIGHT);
+  const tiles = grid.flatMap((winners, row) =>
+    winners.map((entry, column) => ({ box: locate({ row, column }), entry })),
+  );
+  const regions = listRegions(grid);
+  const key = drawKey(entries, map.cells.flat().includes(null), bottom + AXIS_HEIGHT);
   return {
     title: createChartTitle(
       describeMapFinding(map, currency),
-      `Each cell shows the best design for its targets${map.downtimeCostsPerHour.some((cost) => cost > 0) ? ", counting the cost of downtime" : ""}`,
+      `Each area names the best design${map.downtimeCostsPerHour.some((cost) => cost > 0) ? ", counting expected losses" : " for its targets"}`,
       "Yours is framed",
       getScenarioTitle(scenario),
     ),
     ...createBoxAndLineDiagram(MAX_CHART_WIDTH, key.bottom, [
       ...drawTiles(tiles),
+      {
+        lines: regions.flatMap(({ cells }) => listBorders(cells, locate)),
+        mark: { style: "onColour", strokeCap: "square" },
+      },
+      ...regions.map((region) => nameRegion(region, map.own, locate)),
       { boxes: [locate(map.own)], mark: { style: "frame" } },
       ...drawAxes(map, rowLabels, locate),
       ...key.shapes,
@@ -94,15 +100,54 @@ const drawText = (lines: readonly TextLine[], align = "center"): DiagramShapes[]
 
 const getCenter = ({ left, right, top, bottom }: DiagramBox) => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
 
-const drawTiles = (tiles: readonly Tile[]): DiagramShapes[] => [
-  ...[...groupBy(tiles, ({ entry }) => entry?.color)].map(([color, same]) => ({
-    boxes: same.map(({ box }) => ({ ...box, right: box.right - 1, bottom: box.bottom - 1 })),
-    mark: { ...(color ? { color } : { style: "quiet" }), opacity: 0.45, cornerRadius: 2 },
-  })),
-  ...drawText(
-    tiles.map(({ box, entry, isOwn = false }) => ({ ...getCenter(box), text: entry?.number ?? "–", isBold: isOwn })),
-  ),
-];
+const drawTiles = (tiles: readonly Tile[]): DiagramShapes[] =>
+  [...groupBy(tiles, ({ entry }) => entry?.color)].flatMap(([color, same]) =>
+    color ? { boxes: same.map(({ box }) => box), mark: { color, stroke: "#ffffff", strokeOpacity: 0.3 } } : [],
+  );
+
+/** Lists the sides of a region's cells that no other of its cells touches. */
+function listBorders(cells: readonly MapCell[], locate: Locate): DiagramLine[] {
+  return cells.flatMap(({ row, column }) => {
+    const { left, right, top, bottom } = locate({ row, column });
+    const sides: readonly (DiagramLine & { readonly beyond: MapCell })[] = [
+      { from: [left, top], to: [right, top], beyond: { row: row + 1, column } },
+      { from: [left, bottom], to: [right, bottom], beyond: { row: row - 1, column } },
+      { from: [left, top], to: [left, bottom], beyond: { row, column: column - 1 } },
+      { from: [right, top], to: [right, bottom], beyond: { row, column: column + 1 } },
+    ];
+    return sides.filter(({ beyond }) => !cells.some((cell) => isSameCell(cell, beyond)));
+  });
+}
+
+/** Lists the names of a region, the fullest first. The last fits any cell. */
+const listNames = (entry: MapKeyEntry | undefined): string[] =>
+  entry
+    ? [`${entry.number}. ${entry.choice}: ${entry.outline}`, `${entry.number}. ${entry.choice}`, entry.number]
+    : [NO_DESIGN, "No design", GAP_MARK];
+
+/** Writes the fullest name that fits into a region, and keeps it clear of the framed cell if the region has another. */
+function nameRegion(
+  { winner, cells }: MapRegion<MapKeyEntry | undefined>,
+  own: MapCell,
+  locate: Locate,
+): DiagramShapes {
+  const free = cells.length > 1 ? cells.filter((cell) => !isSameCell(cell, own)) : cells;
+  const boxes = listRectangles(free).map(({ first, last }) => locate(first, last));
+  const mark = { style: winner ? "onColour" : "soft" };
+  for (const name of listNames(winner))
+    for (const box of boxes) {
+      const width = box.right - box.left - 4 * PADDING;
+      const lines = wrapToPixels(name, width, SMALL_FONT_SIZE);
+      const breaksWord = measureWidestLabel(name.split(" ")) > width;
+      if (breaksWord || lines.length * LABEL_LINE_HEIGHT > box.bottom - box.top) continue;
+      const { x, y } = getCenter(box);
+      return {
+        labels: lines.map((text, i) => ({ text, x, y: y + LABEL_LINE_HEIGHT * (i - (lines.length - 1) / 2) })),
+        mark,
+      };
+    }
+  return { labels: [], mark };
+}
 
 const formatTarget = (seconds: number | null): string => (seconds === null ? "none" : formatDuration(seconds));
 
@@ -142,9 +187,10 @@ function drawAxes(map: DecisionMap, rowLabels: readonly string[], locate: Locate
   ];
 }
 
-/** Draws the key from `top` down: a sample, the name and the cost of each entry. */
+/** Draws the key from `top` down: a sample, the name and the cost of each entry, and the mark of cells without a design. */
 function drawKey(
-  entries: readonly (MapKeyEntry | undefined)[],
+  entries: readonly MapKeyEntry[],
+  hasGaps: boolean,
   top: number,
 ): { shapes: DiagramShapes[]; bottom: number } {
   const textWidth = MAX_CHART_WIDTH - KEY_INDENT;
@@ -154,20 +200,22 @@ function drawKey(
       bottom += LINE_HEIGHT;
       return { text, x: KEY_INDENT, y: bottom - LINE_HEIGHT / 2 };
     });
-  const header = addLines(entries[0] ? "Cost a year, without downtime" : "");
+  const header = addLines(entries[0] ? "Cost a year, without losses" : "");
   const rows = entries.map((entry) => {
     const box = { left: 0, right: LINE_HEIGHT, top: bottom, bottom: bottom + LINE_HEIGHT };
-    const name = entry ? `${entry.strategy}: ${entry.outline}${entry.variant}` : "No design meets the targets";
-    const costs = entry ? [{ text: entry.cost, x: MAX_CHART_WIDTH, y: getCenter(box).y }] : [];
+    const name = `${entry.choice}: ${entry.outline}${entry.variant}`;
+    const costs = [{ text: entry.cost, x: MAX_CHART_WIDTH, y: getCenter(box).y }];
     const names = addLines(name, textWidth - KEY_INDENT - measureWidestLabel(costs.map(({ text }) => text)));
-    return { box, entry, costs, names, cautions: addLines(entry?.caution ?? "") };
+    return { box, entry, costs, names, cautions: addLines(entry.caution) };
   });
-  const hasVariants = entries.some((entry) => entry && entry.designs.length > 1);
+  const gaps = addLines(hasGaps ? NO_DESIGN : "").flatMap((line) => [line, { ...line, x: 6, text: GAP_MARK }]);
+  const hasVariants = entries.some((entry) => entry.designs.length > 1);
   const note = hasVariants
-    ? header.map((line) => ({ ...line, x: 0, text: "Support, backups and procedures vary within a color." }))
+    ? header.map((line) => ({ ...line, x: 0, text: "Support, backups and procedures vary within an area." }))
     : [];
   const shapes = [
     ...drawTiles(rows),
+    { labels: rows.map(({ box, entry }) => ({ ...getCenter(box), text: entry.number })), mark: { style: "onColour" } },
     ...drawText(
       rows.flatMap(({ names }) => names),
       "left",
@@ -176,7 +224,7 @@ function drawKey(
       rows.flatMap(({ costs }) => costs),
       "right",
     ),
-    { labels: [...note, ...rows.flatMap(({ cautions }) => cautions)], mark: { style: "soft", align: "left" } },
+    { labels: [...note, ...gaps, ...rows.flatMap(({ cautions }) => cautions)], mark: { style: "soft", align: "left" } },
     { labels: header.map((line) => ({ ...line, x: MAX_CHART_WIDTH })), mark: { style: "soft", align: "right" } },
   ];
   return { shapes, bottom };

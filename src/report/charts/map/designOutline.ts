@@ -3,10 +3,15 @@ import { formatCandidate } from "../../../planner/designs/candidateNames.js";
 import { type DesignFeature, isPlacement, isRecovery } from "../../../planner/designs/choices/designFeature.js";
 import { formatFeature, formatRepairContract, getFeatures } from "../../../planner/designs/settingLabels.js";
 import { getPracticeLabel } from "../../../planner/request/environment/operatingPractices.js";
+import type { HaDrChoice } from "../../../results/planChoiceSchemas.js";
 import type { WinningDesign } from "../../../results/planResultSchema.js";
+import { CHOICE_NAMES, getChoice } from "../../plan/choiceRows.js";
 
-/** The name of a design in two parts. */
+/** The choice of a design, and its name in two parts. */
 export interface DesignOutline {
+  readonly choice: HaDrChoice;
+  /** "Neither", "DR", "HA" or "Both". */
+  readonly choiceName: string;
   /** Its cluster, placement and recovery: "2-node active-passive, in 2 racks, pilot light in a cloud". */
   readonly outline: string;
   /** Its other settings, its repair contract and its practices. */
@@ -15,7 +20,7 @@ export interface DesignOutline {
 
 const isMain = (feature: DesignFeature): boolean => isPlacement(feature) || isRecovery(feature);
 
-/** Adds its name, in two parts, to a design. */
+/** Adds its choice and its name to a design. */
 export function outlineDesign<Design extends WinningDesign>(design: Design): Design & DesignOutline {
   const features = getFeatures(design);
   const plain = { ...design, settings: null, features: [], practices: [] };
@@ -25,5 +30,6 @@ export function outlineDesign<Design extends WinningDesign>(design: Design): Des
     design.repairContract !== null && formatRepairContract(design.repairContract),
     design.practices?.map(getPracticeLabel),
   );
-  return { ...design, outline, details };
+  const choice = getChoice(design);
+  return { ...design, choice, choiceName: CHOICE_NAMES[choice], outline, details };
 }

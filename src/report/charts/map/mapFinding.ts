@@ -1,30 +1,45 @@
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
+import { includesDr } from "../../../planner/designs/haDrChoice.js";
 import type { DecisionMap } from "../../../results/planResultSchema.js";
+import { getChoice } from "../../plan/choiceRows.js";
 
-/** Says where on a map high availability wins. Each condition holds in all of its cells that have a recommendation. */
+/** Says where on a map HA and DR win. Each condition holds in all of its cells that have a recommendation. */
 export function describeMapFinding(map: DecisionMap, currency: string): string {
-  const { designs, cells, rtos, rpos, downtimeCostsPerHour: costs } = map;
-  if (rpos && designs.length > 0) return describeWhereRestoreWins(map, rpos);
-  const isHa = designs.map(({ strategy }) => strategy === "ha" || strategy === "ha+dr");
+  const { designs, rpos } = map;
   if (designs.length === 0) return "No RTO on this map lets an option meet your other requirements";
-  if (!isHa.includes(true)) return "High availability wins nowhere on this map";
-  if (designs.length === 1) return "One high-availability design wins wherever your requirements can be met";
-  if (!isHa.includes(false)) return "High availability wins wherever your requirements can be met";
-  const isAllHa = (part: DecisionMap["cells"]): boolean => {
+  if (rpos) return describeWhereRestoreWins(map, rpos);
+  const choices = designs.map(getChoice);
+  const hasHa = choices.map((choice) => choice === "ha" || choice === "both");
+  const hasDr = choices.map(includesDr);
+  return flattenAndDropFalsy(
+    `HA wins ${describeWhere(map, hasHa, currency)}`,
+    hasDr.includes(true) && `DR wins ${describeWhere(map, hasDr, currency)}`,
+  ).join(". ");
+}
+
+/** Says where the designs that are marked in `isMeant` win: "if the RTO is 1h or less". */
+function describeWhere(
+  { cells, rtos, downtimeCostsPerHour: costs }: DecisionMap,
+  isMeant: readonly boolean[],
+  currency: string,
+): string {
+  if (!isMeant.includes(true)) return "nowhere on this map";
+  if (!isMeant.includes(false)) return "wherever your requirements can be met";
+  const winAll = (part: DecisionMap["cells"]): boolean => {
     const winners = part.flat().filter((design) => design !== null);
-    return winners.length > 0 && winners.every((design) => isHa[design]);
+    return winners.length > 0 && winners.every((design) => isMeant[design]);
   };
-  const rto = rtos.findLast((_, column) => isAllHa(cells.map((row) => row.slice(0, column + 1))));
-  const cost = costs.find((_, row) => isAllHa(cells.slice(row)));
+  const rto = rtos.findLast((_, column) => winAll(cells.map((row) => row.slice(0, column + 1))));
+  const cost = costs.find((_, row) => winAll(cells.slice(row)));
   const conditions = flattenAndDropFalsy(
     typeof rto === "number" && `the RTO is ${formatDuration(rto)} or less`,
     cost !== undefined && `downtime costs ${formatMoneyAmount(cost, currency)}/h or more`,
   );
   return conditions.length > 0
-    ? `HA wins if ${conditions.join(", or ")}`
-    : "High availability wins only at some combinations of RTO and downtime cost";
+    ? `if ${conditions.join(", or ")}`
+    : "only at some combinations of RTO and downtime cost";
 }
 
 /** Says from which targets on a restore wins everywhere, so that no replica at another site is needed. */

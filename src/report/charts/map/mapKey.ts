@@ -3,10 +3,13 @@
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import { unique } from "../../../kernel/collections.js";
 import type { DesignRisk } from "../../../planner/judgment/designRisks.js";
+import type { HaDrChoice } from "../../../results/planChoiceSchemas.js";
 import type { WinningDesign } from "../../../results/planResultSchema.js";
+import type { DesignOutline } from "./designOutline.js";
 
-interface MappedDesign extends Pick<WinningDesign, "strategy" | "infrastructure"> {
-  readonly outline: string;
+interface MappedDesign
+  extends Pick<WinningDesign, "infrastructure">,
+    Pick<DesignOutline, "choice" | "choiceName" | "outline"> {
   readonly details?: readonly string[];
   readonly risks?: readonly DesignRisk[];
 }
@@ -17,25 +20,24 @@ export interface MapKeyEntry {
   /** Letters are taken by the options on the first page of the paper. */
   readonly number: string;
   readonly color: string;
-  readonly strategy: string;
+  /** "Neither", "DR", "HA" or "Both". */
+  readonly choice: string;
   readonly outline: string;
   /** Its settings, as in " (sync replica)", if nothing else tells it from another entry; otherwise empty. */
   readonly variant: string;
-  /** The annual cost without downtime: "$26,400", or "$26,400 to $28,000" if the settings change it. */
+  /** The annual cost without losses: "$26,400", or "$26,400 to $28,000" if the settings change it. */
   readonly cost: string;
   /** Why a more expensive design can win under looser targets; empty if these have no risk. */
   readonly caution: string;
 }
 
-export const STRATEGY_TITLES: Readonly<Record<WinningDesign["strategy"], string>> = {
-  none: "Neither HA nor DR",
-  dr: "DR",
-  ha: "HA",
-  "ha+dr": "HA and DR",
+/** Each is darker than the last, so that they differ in black and white too. Dark text is readable on all. */
+const COLORS: Readonly<Record<HaDrChoice, string>> = {
+  neither: "#f3f1ea",
+  dr: "#f9d28a",
+  ha: "#93bdea",
+  both: "#5aa86e",
 };
-
-/** Neighbors in this list are far apart in hue, since designs of similar cost are neighbors on the map. */
-const COLORS = ["#de7a1d", "#4a86d0", "#4f9f47", "#a066c9", "#e0c020", "#e0507a", "#20b5b5", "#8a6a4f"];
 
 const RISKS: Readonly<Record<DesignRisk, string>> = {
   "async-failover": "it switches sites by itself and loses the last writes",
@@ -45,19 +47,19 @@ const RISKS: Readonly<Record<DesignRisk, string>> = {
 const describeRisks = ({ risks = [] }: MappedDesign): string =>
   risks.length > 0 ? `Considered only for tight targets: ${risks.map((risk) => RISKS[risk]).join(", and ")}.` : "";
 
-const identify = ({ strategy, outline, risks }: MappedDesign): string => JSON.stringify([strategy, outline, risks]);
+const identify = ({ choice, outline, risks }: MappedDesign): string => JSON.stringify([choice, outline, risks]);
 
 /** Names what all designs of an entry have, and some design of another entry with the same name lacks. */
 function describeVariant(designs: readonly MappedDesign[], all: readonly MappedDesign[]): string {
-  const { strategy, outline, details = [] } = designs[0]!;
-  const namesakes = all.filter((one) => one.strategy === strategy && one.outline === outline && !designs.includes(one));
+  const { choice, outline, details = [] } = designs[0]!;
+  const namesakes = all.filter((one) => one.choice === choice && one.outline === outline && !designs.includes(one));
   const isCommon = (group: readonly MappedDesign[], detail: string): boolean =>
     group.every((design) => design.details?.includes(detail));
   const distinctive = details.filter((detail) => isCommon(designs, detail) && !isCommon(namesakes, detail));
   return distinctive.length > 0 ? ` (${distinctive.join(", ")})` : "";
 }
 
-/** Gives the designs of a map their numbers and colors, the cheapest first. */
+/** Gives the designs of a map their numbers, the cheapest first, and the color of their choice. */
 export function buildMapKey(winners: readonly MappedDesign[], currency: string): MapKeyEntry[] {
   const sorted = winners.toSorted(
     (a, b) =>
@@ -72,8 +74,8 @@ export function buildMapKey(winners: readonly MappedDesign[], currency: string):
   return groups.map((designs, i) => ({
     designs,
     number: `${i + 1}`,
-    color: COLORS[i % COLORS.length]!,
-    strategy: STRATEGY_TITLES[designs[0].strategy],
+    color: COLORS[designs[0].choice],
+    choice: designs[0].choiceName,
     outline: designs[0].outline,
     variant: describeVariant(designs, winners),
     cost: unique([designs[0], designs.at(-1)!].map((one) => formatRoughMoney(one.infrastructure, currency))).join(

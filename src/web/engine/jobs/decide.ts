@@ -75,7 +75,10 @@ export const judgeService = (question: ServiceQuestion): { readonly chosen: Name
 
 /** A cell of the map: its design, null if there is none, or undefined while it is unknown. */
 export type MapCell =
-  | Pick<NamedDesign, "outline" | "details" | "name" | "strategy" | "infrastructure" | "currency" | "risks">
+  | Pick<
+      NamedDesign,
+      "outline" | "details" | "name" | "choice" | "choiceName" | "infrastructure" | "currency" | "risks"
+    >
   | null
   | undefined;
 
@@ -117,6 +120,8 @@ const summarizeService = (question: ServiceQuestion): SummarizedPlan =>
 export interface ServiceAnswer extends DisplayedOpening, Reproduction {
   /** The scenario of the recommended design; null if there is none. */
   readonly scenario: string | null;
+  /** True if neither a target nor a price decides between the choices. */
+  readonly dependsOnPrice: boolean;
 }
 
 /**
@@ -131,6 +136,7 @@ export function answerService(question: ServiceQuestion): ServiceAnswer {
     command: ["plan", ...files.map(({ name }) => name), ...toArguments(listFields(question), question.form)],
     files,
     scenario: formatRecommendedScenario(plan.summary),
+    dependsOnPrice: plan.summary.comparison?.dependsOnPrice === true,
   };
 }
 

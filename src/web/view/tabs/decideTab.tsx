@@ -1,7 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { formatRoughMoney } from "../../../input/format/numbers.js";
 import { formatRoughDuration } from "../../../input/units/duration.js";
-import { STRATEGY_TITLES } from "../../../report/charts/map/mapKey.js";
 import type { NamedDesign } from "../../engine/jobs/decide.js";
 import { withStatedDefaults } from "../../forms/defaultFields.js";
 import type { Field } from "../../forms/field.js";
@@ -115,8 +114,21 @@ const TAKEAWAY: Takeaway = {
   }),
 };
 
+const CHOICE_TITLES = { neither: "Neither HA nor DR", dr: "DR", ha: "HA", both: "HA and DR" };
+
+/** The fields that decide between the choices. */
+const DECIDING_FIELDS = ["rto", "rpo", "downtime-cost", "availability", "budget", "survive"];
+
+/** Whether the choice is open until downtime has a price. Empty fields tell that before the table does. */
+const dependsOnPrice = (): boolean =>
+  reasons.isBusy.value
+    ? needsText.value === undefined && DECIDING_FIELDS.every((name) => !serviceForm.value[name])
+    : reasons.result.value?.dependsOnPrice === true;
+
 function Recommendation({ design }: { design: NamedDesign | null }) {
   const isWaiting = useSignal(false);
+  const isOpen = dependsOnPrice();
+  const title = design && `${CHOICE_TITLES[design.choice]}: ${design.outline}`;
   const watch = async () => {
     isWaiting.value = true;
     const scenario = (await reasons.whenCurrent())?.scenario;
@@ -128,9 +140,16 @@ function Recommendation({ design }: { design: NamedDesign | null }) {
   return (
     <>
       <div class="conclusion" aria-live="polite">
-        <h1>{design ? `${STRATEGY_TITLES[design.strategy]}: ${design.outline}` : "No design meets these targets"}</h1>
+        <h1>
+          {design
+            ? isOpen
+              ? "It depends on what an hour of downtime costs you"
+              : title
+            : "No design meets these targets"}
+        </h1>
         {design ? (
           <p>
+            {isOpen && `If that is next to nothing, the cheapest design wins: ${design.outline}. `}
             About <b>{formatRoughMoney(design.infrastructure, design.currency)}</b> a year, and{" "}
             <b>{formatRoughDuration(design.downtimePerYear)}</b> of downtime.
             {design.details.length > 0 && ` With ${design.details.join(", ")}.`}

@@ -66,7 +66,7 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
                   class={cell ? "cell" : `cell ${cell === null ? "infeasible" : "unknown"}`}
                   style={{ "--hue": findKeyEntry(entries, cell)?.color }}
                   title={cell?.name}
-                  aria-label={`${RTO.label} ${columns[column]}, ${rowField.label} ${rowStop}: ${cell ? `${getNumber(cell)}, ${cell.name}` : cell === null ? "no design" : "not known yet"}`}
+                  aria-label={`${RTO.label} ${columns[column]}, ${rowField.label} ${rowStop}: ${cell ? `${getNumber(cell)}, ${findKeyEntry(entries, cell)?.choice}: ${cell.name}` : cell === null ? "no design" : "not known yet"}`}
                   aria-current={row === own[0] && column === own[1]}
                   tabIndex={row === (own[0] ?? 0) && column === (own[1] ?? 0) ? 0 : -1}
                   onClick={() => choose(row, column)}
@@ -87,13 +87,13 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
         </div>
         <div class="key-list">
           <ul>
-            {entries.map(({ number, color, strategy, outline, variant, cost, caution }) => (
+            {entries.map(({ number, color, choice, outline, variant, cost, caution }) => (
               <li key={number}>
                 <i class="cell" style={{ "--hue": color }}>
                   {number}
                 </i>
                 <div>
-                  {strategy}: <span>{outline}</span>
+                  {choice}: <span>{outline}</span>
                   {variant}
                   {caution && <p class="aside">{caution}</p>}
                 </div>
@@ -107,7 +107,7 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
               </li>
             )}
           </ul>
-          <p class="aside">The cost a year of each, without downtime.</p>
+          <p class="aside">The cost a year of each, without losses.</p>
         </div>
       </div>
     </LiveCard>
