@@ -57,5 +57,5 @@ export interface DisasterRecovery extends InferReadonlySchemaType<typeof disaste
 export const siteLossCostField = numberSchema
   .exactOptional()
   .describe(
-    "The expected annual cost of losing the site, at an assumed rate. It is part of total, but of no downtime or saving. Present if the targets cover that loss and downtime has a price.",
+    "The expected annual cost of losing the site, at an assumed rate. It is part of total, but of no downtime. Present if downtime has a price, and the targets cover that loss or needs.countSiteLoss counts it.",
   );

@@ -19,7 +19,6 @@ import { identifyCandidate } from "./candidateNames.js";
 import type { DesignChoice, RepairContractChoice } from "./choices/designChoice.js";
 import { listKindsToSurvive } from "./choices/nodePlacement.js";
 import { OWN_REPAIR_TIMES } from "./choices/repairContracts.js";
-import { isArchitectureNamed } from "./designExclusionRules.js";
 import { computeExternalOutageProfile } from "./environment/computeExternalOutages.js";
 import { expandSiteZones } from "./environment/multiZoneScenarioChanges.js";
 import { shortenOutageProfile } from "./environment/standbyOutages.js";
@@ -31,6 +30,7 @@ import { addRequiredSafeguards, findRequiredDataSafeguards } from "./safeguards/
 import { explainSplitBrainRejection } from "./safeguards/splitBrainRisk.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 import { createPlanPresetReader } from "./settings/planPresetReader.js";
+import { isMultiSiteAsNamed } from "./usefulChoices.js";
 
 /** Builds the candidate for one design choice and contract, with its safeguards, or refuses it. */
 export function buildCandidate(
@@ -111,9 +111,6 @@ export function buildCandidate(
     ...(outageProfile && { outageProfile, practices: [], isSpread: domain !== undefined, isWide: isWide || isUnasked }),
   };
 }
-
-const isMultiSiteAsNamed = (context: ParsedPlanRequest, architecture: Architecture): boolean =>
-  isMultiSiteArchitecture(architecture) && isArchitectureNamed(context, architecture.name);
 
 function findInputPeriods(document: RawScenarioFields): PlanCandidate["inputPeriods"] {
   const { budget, downtimeCost = document.downtimeCost } = asMappingOrEmpty(document.needs);

@@ -1,8 +1,9 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
-import { type Message, toText } from "../../input/format/messages/message.js";
-import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { type Message, say, seeFlag, toText } from "../../input/format/messages/message.js";
+import { getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../request/planRequest.js";
+import { extractPlanRequirements } from "../request/planRequirements.js";
 import { buildCandidate } from "./buildCandidate.js";
 import { type DesignChoice, mergeDesignChoices, type RepairContractChoice } from "./choices/designChoice.js";
 import { refuseBeyondPlatform } from "./choices/platformLimits.js";
@@ -13,13 +14,14 @@ import {
   isArchitectureAllowed,
   listExcludedDesignChoices,
 } from "./designExclusionRules.js";
-import { listInitialNodeCounts } from "./initialNodeCounts.js";
+import { type ClusterSize, listInitialNodeCounts } from "./initialNodeCounts.js";
 import { listDesignChoices } from "./listDesignChoices.js";
 import type { PlanCandidate } from "./planCandidate.js";
 import { explainStandbyDuplicate, explainStatedRecoveryExclusion, listRecoveryVariants } from "./recoveryVariants.js";
 import { dropRefusals, isRefusal, type Refusal } from "./refusal.js";
 import { countSurvivorsToPlanFor, explainOverloadExclusion } from "./safeSizes.js";
 import { refuseSingleZones } from "./spreadInCloud.js";
+import { findMotives, isUsefulChoice, type Motives } from "./usefulChoices.js";
 
 /** An architecture, or some of its design choices, that a plan does not consider, with the reason. */
 export interface ExcludedDesign extends Refusal {
@@ -29,7 +31,7 @@ export interface ExcludedDesign extends Refusal {
 /**
  * Generates every candidate worth assessing (architecture × size × repair contract × design choices), in registry
  * order.
- * @param sizedFor the same request with the targets and the downtime cost that select the sizes.
+ * @param sizedFor the same request with the targets and the downtime cost that select the sizes and the useful choices.
  */
 export function generateCandidates(
   context: ParsedPlanRequest,
@@ -41,10 +43,12 @@ export function generateCandidates(
   const candidates: PlanCandidate[] = [];
   const unfit: ExcludedDesign[] = [];
   const contracts = listRepairContractChoices(context);
+  const motives = findMotives(extractPlanRequirements(sizedFor));
   for (const architecture of ARCHITECTURES) {
     const exclusion =
       explainArchitectureExclusion(context, architecture) ?? explainMultiWriterExclusion(context, architecture);
-    const attempts = exclusion === undefined ? listForArchitecture(context, sizedFor, architecture, contracts) : [];
+    const attempts =
+      exclusion === undefined ? listForArchitecture(context, sizedFor, architecture, contracts, motives) : [];
     const built = dropRefusals(attempts);
     const refusals = exclusion === undefined ? attempts.filter(isRefusal) : [toExclusion(exclusion)];
     candidates.push(...built);
@@ -95,6 +99,7 @@ function listForArchitecture(
   sizedFor: ParsedPlanRequest,
   architecture: Architecture,
   contracts: readonly RepairContractChoice[],
+  motives: Motives,
 ): (PlanCandidate | Refusal)[] {
   // Slower repairs require more spares.
   const sized = contracts.flatMap((contract) => {
@@ -106,59 +111,81 @@ function listForArchitecture(
       }),
     );
   });
-  const sizes = new Map(sized.map(({ nodes, domainCount }) => [`${nodes} ${domainCount}`, { nodes, domainCount }]));
+  const sizes = new Map(sized.map(({ nodes, domainCount = 0 }) => [`${nodes} ${domainCount}`, { nodes, domainCount }]));
   return [...sizes.values()].flatMap(({ nodes, domainCount }) => {
     const applicable = sized
-      .filter((entry) => entry.nodes === nodes && entry.domainCount === domainCount)
+      .filter((entry) => entry.nodes === nodes && (entry.domainCount ?? 0) === domainCount)
       .map(({ contract }) => contract);
-    return buildSizeOnce(context, architecture, nodes, applicable, domainCount);
+    return buildSizeOnce(context, architecture, { nodes, domainCount }, applicable, motives);
   });
 }
 
-const builtSizes = memoize((_: ParsedPlanRequest) => new Map<string, (PlanCandidate | Refusal)[]>(), new WeakMap());
+type Attempts = (PlanCandidate | Refusal)[];
 
-/** Builds the candidates of one size. Every search of a request gets the same objects, so that they are evaluated once. */
-export const buildSizeOnce = (
+/** A design choice, and its candidates once they are asked for. */
+interface Draft {
+  readonly choice: DesignChoice;
+  build(): Attempts;
+}
+
+const draftsBySize = memoize((_: ParsedPlanRequest) => new Map<string, Draft[]>(), new WeakMap());
+
+/** Builds the useful candidates of one size. Every search of a request gets the same objects, so that they are evaluated once. */
+export function buildSizeOnce(
   context: ParsedPlanRequest,
   architecture: Architecture,
-  nodes: number,
+  { nodes, domainCount = 0 }: ClusterSize,
   contracts: readonly RepairContractChoice[],
-  domainCount = 0,
-): readonly (PlanCandidate | Refusal)[] =>
-  getOrCompute(
-    builtSizes(context),
-    [architecture.name, nodes, domainCount, ...contracts.map(({ name }) => name)].join(),
-    () =>
-      refuseSingleZones(
-        context,
-        architecture,
-        buildCandidatesWithNodeCount(context, architecture, nodes, contracts, domainCount),
-      ),
+  motives: Motives,
+): Attempts {
+  const key = [architecture.name, nodes, domainCount, ...contracts.map(({ name }) => name)].join();
+  const drafts = getOrCompute(draftsBySize(context), key, () =>
+    listDrafts(context, architecture, nodes, contracts, domainCount),
   );
+  const useful = drafts.filter(({ choice }) => isUsefulChoice(context, architecture, choice, motives));
+  if (drafts.length > 0 && useful.length === 0) return [ONLY_FOR_SITE_LOSS];
+  return refuseSingleZones(context, architecture, buildDrafts(useful));
+}
 
-/** Builds an architecture's candidates of one size, spread over at least `domainCount` failure domains. */
-export function buildCandidatesWithNodeCount(
+const ONLY_FOR_SITE_LOSS = toExclusion(
+  say`it is for the loss of a site, which the targets do not cover${seeFlag("--survive")}`,
+);
+
+/** Builds all candidates of an architecture of one size, spread over at least `domainCount` failure domains. */
+export const buildCandidatesWithNodeCount = (
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
   contracts = listRepairContractChoices(context),
   domainCount = 0,
-): (PlanCandidate | Refusal)[] {
-  const choices = listDesignChoices(context, architecture, nodes, domainCount);
-  if (choices.length === 0)
-    return [{ kind: "placement", why: "its nodes are too far apart to share storage, and it has no replication" }];
-  return choices.flatMap((choice) =>
-    contracts.flatMap((contract): (PlanCandidate | Refusal)[] => {
-      const build = (one: DesignChoice) => buildCandidate(context, architecture, nodes, one, contract);
-      const built = build(choice);
-      if (isRefusal(built)) return [built];
-      const why = explainOverloadExclusion(context, built);
-      if (why !== undefined) return [{ kind: "overload", why }];
-      const unwanted = explainStatedRecoveryExclusion(context, built) ?? explainStandbyDuplicate(context, built);
-      if (unwanted !== undefined) return [toExclusion(unwanted)];
-      return listRecoveryVariants(context, built, (recovery) => build(mergeDesignChoices(choice, recovery))).map(
-        (variant) => refuseBeyondPlatform(context, variant) ?? variant,
-      );
-    }),
-  );
+): Attempts => buildDrafts(listDrafts(context, architecture, nodes, contracts, domainCount));
+
+const buildDrafts = (drafts: readonly Draft[]): Attempts =>
+  drafts.length === 0
+    ? [{ kind: "placement", why: "its nodes are too far apart to share storage, and it has no replication" }]
+    : drafts.flatMap(({ build }) => build());
+
+function listDrafts(
+  context: ParsedPlanRequest,
+  architecture: Architecture,
+  nodes: number,
+  contracts: readonly RepairContractChoice[],
+  domainCount: number,
+): Draft[] {
+  const buildVariants = (choice: DesignChoice, contract: RepairContractChoice): Attempts => {
+    const build = (one: DesignChoice) => buildCandidate(context, architecture, nodes, one, contract);
+    const built = build(choice);
+    if (isRefusal(built)) return [built];
+    const why = explainOverloadExclusion(context, built);
+    if (why !== undefined) return [{ kind: "overload", why }];
+    const unwanted = explainStatedRecoveryExclusion(context, built) ?? explainStandbyDuplicate(context, built);
+    if (unwanted !== undefined) return [toExclusion(unwanted)];
+    return listRecoveryVariants(context, built, (recovery) => build(mergeDesignChoices(choice, recovery))).map(
+      (variant) => refuseBeyondPlatform(context, variant) ?? variant,
+    );
+  };
+  return listDesignChoices(context, architecture, nodes, domainCount).map((choice) => ({
+    choice,
+    build: lazily(() => contracts.flatMap((contract) => buildVariants(choice, contract))),
+  }));
 }

@@ -14,7 +14,7 @@ import { countSurvivorsToPlanFor } from "./safeSizes.js";
 import { allNodesServeOneService, hostsMultipleServices } from "./servicesPerArchitecture.js";
 
 /** A node count, and optionally the number of failure domains that the nodes must be spread over. */
-interface ClusterSize {
+export interface ClusterSize {
   readonly nodes: number;
   readonly domainCount?: number;
 }

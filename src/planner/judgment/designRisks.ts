@@ -1,7 +1,7 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
-import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
-import { listSiteLossTargets, withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
+import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
+import { listSiteLossTargets } from "../../objectives/siteLoss/siteLossTargets.js";
 import { getDataRules } from "../../platforms/clusterRules/dataModes.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
@@ -69,11 +69,3 @@ export function lagsByChoice(
   if (!isAsync || hasStatedLag || spec.recovery || spansSeveralSites(candidate)) return false;
   return !platform || getDataRules(platform.name).modes.some(({ kind }) => kind !== "async");
 }
-
-/** Whether the requirements state an RPO that lets a failed server lose some writes. */
-export const allowsLostWrites = ({ objectives }: PlanRequirements): boolean =>
-  (getRecoveryTargetForDisruption(withoutSiteLoss(objectives).rpo, "node") ?? 0) > 0;
-
-/** Whether downtime has a price or a target. Only then is a design worth spreading further than the targets name. */
-export const weighsDowntime = ({ downtimeCost, slaCredit, objectives }: PlanRequirements): boolean =>
-  downtimeCost > 0 || slaCredit || objectives.availability !== undefined;

@@ -1,5 +1,6 @@
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { isPlacePrepared } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import type { ObjectiveAssessment } from "../../objectives/objectiveDefinition.js";
 import type { ObjectiveName } from "../../objectives/registry.js";
 import {
@@ -82,4 +83,12 @@ export function boundSiteLossCost(candidate: PlanCandidate, requirements: PlanRe
   const place = findPricedLoss(candidate, requirements);
   const isInOnePlace = place && listOccupiedPlaces(candidate.scenario.spec, place).length === 0;
   return isInOnePlace ? (estimateSiteLossCost(candidate, requirements) ?? 0) : 0;
+}
+
+/** Returns a lower bound that holds with any settings. They can hasten only a prepared recovery or one from logs, or save priced data. */
+export function boundSiteLossCostIfTuned(candidate: PlanCandidate, requirements: PlanRequirements): number {
+  const { siteLoss, spec, dataValue } = candidate.scenario;
+  const isDataPriced = (requirements.dataLossCost ?? dataValue) !== undefined;
+  const mayFall = isPlacePrepared(siteLoss.recovery) || spec.backup.logs !== undefined || isDataPriced;
+  return mayFall ? 0 : boundSiteLossCost(candidate, requirements);
 }

@@ -6,19 +6,19 @@ import { getCandidateBeforePractices } from "../designs/environment/candidateBef
 import type { ExcludedDesign } from "../designs/generateCandidates.js";
 import { generateCandidates } from "../designs/generateCandidates.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
+import { findMotives } from "../designs/usefulChoices.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../judgment/assessCandidate.js";
 import { assessCandidate, conservativeTotalCost, listObjectivesMissedUpFront } from "../judgment/assessCandidate.js";
 import {
-  allowsLostWrites,
   DESIGN_RISKS,
   type DesignRisk,
   lagsByChoice,
   listAcceptedRisks,
   listDesignRisks,
-  weighsDowntime,
 } from "../judgment/designRisks.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
+import { boundSiteLossCostIfTuned } from "../judgment/siteLossJudgment.js";
 import { missesByDataThreats } from "../judgment/sureMisses.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import { type PlanRequirements, withoutObjective } from "../request/planRequirements.js";
@@ -95,13 +95,14 @@ export function chooseWithRisks(
   risks: readonly DesignRisk[],
   progress?: ProgressCallback,
 ): Choice {
+  const { isPriced, limitsDowntime, allowsLostWrites } = findMotives(requirements);
   const isAdmitted = (cluster: PlanCandidate): boolean =>
-    (!cluster.isWide || weighsDowntime(requirements)) &&
+    (!cluster.isWide || isPriced || limitsDowntime) &&
     listDesignRisks(cluster, requirements).every((risk) => risks.includes(risk));
   const isWanted = (cluster: PlanCandidate): boolean => space.isWanted?.(cluster) !== false && isAdmitted(cluster);
   const lags = (cluster: PlanCandidate): boolean => lagsByChoice(cluster, requirements);
   const lossless = branchAndBound(space, requirements, (one) => isWanted(one) && !lags(one), progress);
-  if (!allowsLostWrites(requirements)) return lossless;
+  if (!allowsLostWrites) return lossless;
   const { chosen } = lossless;
   const limit = chosen ? conservativeTotalCost(chosen, requirements) : Number.POSITIVE_INFINITY;
   const mayWin = (one: PlanCandidate): boolean =>
@@ -174,7 +175,8 @@ function branchAndBound(
       .map(getCandidateBeforePractices);
 
   if (tuningContext) {
-    const bound = memoize((cluster: PlanCandidate) => totalCostLowerBound(cluster, requirements));
+    const findFixedLoss = (cluster: PlanCandidate): number => boundSiteLossCostIfTuned(cluster, requirements);
+    const bound = memoize((one: PlanCandidate) => totalCostLowerBound(one, requirements) + findFixedLoss(one));
     for (const cluster of considered.filter(({ untuned }) => !untuned).sort((a, b) => bound(a) - bound(b))) {
       if (bound(cluster) >= getLimit()) break;
       const tuned = isPlausible(cluster) && tuneCandidate(tuningContext, evaluator, cluster, requirements, getLimit());

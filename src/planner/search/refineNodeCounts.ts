@@ -9,6 +9,7 @@ import { buildSizeOnce } from "../designs/generateCandidates.js";
 import { createNodeCountFilter, listNodeCountsSurvivingDomainLoss } from "../designs/initialNodeCounts.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import { isRefusal } from "../designs/refusal.js";
+import { findMotives } from "../designs/usefulChoices.js";
 import { annualDowntime } from "../evaluation/candidateEvaluator.js";
 import {
   type CandidateAssessment,
@@ -16,6 +17,7 @@ import {
   listObjectivesMissedUpFront,
 } from "../judgment/assessCandidate.js";
 import { computeFailureFreeCost, totalCostLowerBound } from "../judgment/practiceVariants.js";
+import { estimateSiteLossCost } from "../judgment/siteLossJudgment.js";
 import { MAX_PLAN_NODES, type ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 
@@ -68,7 +70,13 @@ export function findNextNodeCountsToEvaluate(
       .filter((size) => size > smallest && size <= MAX_PLAN_NODES && !sizes.includes(size))
       .filter(createNodeCountFilter(context, architecture))
       .flatMap((size) =>
-        buildSizeOnce(context, architecture, size, contracts, Math.min(domainCount ?? 0, countDomains(candidate))),
+        buildSizeOnce(
+          context,
+          architecture,
+          { nodes: size, domainCount: Math.min(domainCount ?? 0, countDomains(candidate)) },
+          contracts,
+          findMotives(requirements),
+        ),
       )
       .flatMap((other) => (isRefusal(other) ? [] : other));
   });
@@ -114,11 +122,11 @@ function mayBenefitFromNodes(assessment: CandidateAssessment, requirements: Plan
   const phases = Object.values(cluster.phases).reduce((sum, { mean }) => sum + (mean ?? 0), 0);
   const waiting = sumBy(["capacityLost", "quorumLost", "overload"], (phase) => cluster.phases[phase]?.mean ?? 0);
   const avoidable = waiting > 0 ? waiting / phases : 0;
-  if (feasible)
-    return (
-      avoidable * (conservativeTotalCost(assessment, requirements) - computeFailureFreeCost(candidate, requirements)) >
-      price
-    );
+  if (feasible) {
+    const fixed =
+      computeFailureFreeCost(candidate, requirements) + (estimateSiteLossCost(candidate, requirements) ?? 0);
+    return avoidable * (conservativeTotalCost(assessment, requirements) - fixed) > price;
+  }
   const { availability = 1 } = requirements.objectives;
   const isOnlyDowntime = misses.every(({ objective }) => objective === "availability");
   const left = annualDowntime(metrics) - avoidable * annualDowntime(cluster);

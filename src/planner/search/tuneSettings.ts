@@ -17,7 +17,7 @@ import {
   listObjectivesMissedUpFront,
 } from "../judgment/assessCandidate.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
-import { listSiteLossMisses } from "../judgment/siteLossJudgment.js";
+import { boundSiteLossCostIfTuned, listSiteLossMisses } from "../judgment/siteLossJudgment.js";
 import { isNoticedTooLate, missesByDataThreats } from "../judgment/sureMisses.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
@@ -99,7 +99,7 @@ export function tuneCandidate(
   if (!isWithinReach(helping, { ...untuned, byObjective: rto.byObjective }, requirements, max)) return null;
   const affordable = helping.filter((setting) => {
     const tuned = tune([setting]);
-    return tuned && totalCostLowerBound(tuned, requirements) < max;
+    return tuned && totalCostLowerBound(tuned, requirements) + boundSiteLossCostIfTuned(cluster, requirements) < max;
   });
   return affordable.length > 0 ? minimizeSettings(affordable, assess, requirements) : null;
 }

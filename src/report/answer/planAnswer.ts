@@ -95,7 +95,14 @@ export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAns
         : [
             () => describeDecisiveDefault(lookUp(lookups.findFirstDecisiveDefault)),
             () => describeDecisiveDataSize(plan, lookUp(lookups.findDataSizeBreakEvens)),
-            () => optional((backupProtection?.wouldChangeIf[0] ?? lookUp(lookups.findFirstBreakEven))?.text),
+            // With a price, the next step is the break-even point that matters.
+            () =>
+              optional(
+                (
+                  backupProtection?.wouldChangeIf[0] ??
+                  (hasPricedChoices(plan) ? undefined : lookUp(lookups.findFirstBreakEven))
+                )?.text,
+              ),
             () => optional(describeTies(plan), TYPICAL_VALUES),
           ],
   };

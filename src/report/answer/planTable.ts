@@ -8,7 +8,7 @@ import type { Span } from "../format/document.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { describePercentile, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
-import { CHOICE_NAMES, describeChoiceDesign, listChoiceRows, USUAL_CONTRACT } from "../plan/choiceRows.js";
+import { CHOICE_NAMES, listChoiceRows, nameChoiceDesign, USUAL_CONTRACT } from "../plan/choiceRows.js";
 import {
   type ComparisonRow,
   findReference,
@@ -59,7 +59,7 @@ function selectRows(plan: PlanSummary): ComparisonRow[] {
 const describeChoices = (plan: PlanSummary): string[] =>
   listChoiceRows(plan)
     .filter(({ option }) => option.id !== plan.recommendation?.candidate.id)
-    .map(({ choice, option }) => `${CHOICE_NAMES[choice]} is ${describeChoiceDesign(plan, option)}.`);
+    .map(({ choice, option }) => `${CHOICE_NAMES[choice]}: ${nameChoiceDesign(plan, option)}.`);
 
 /** Says why the arrow is not on the lowest total that meets the targets, if it is not. */
 function explainTie(rows: readonly ComparisonRow[]): string | undefined {
@@ -157,7 +157,7 @@ export function buildOptionsTable(plan: PlanSummary): Section {
     rows.some(({ verdicts }) => verdicts.includes("undecided")) && "? is inconclusive.",
     explainOtherMisses(plan, rows, unquantified),
     describeTimes(plan, rows),
-    costs.length > 1 && "The total adds the expected losses of a year.",
+    costs.length > 1 && "Losses are per year.",
     describeThreatRates(plan),
     showsDowntime && plan.assessment && describeDowntimeBasis(plan.assessment),
     describeSimulatedRows(plan, rows),

@@ -1,6 +1,8 @@
 // The four choices of a plan, as its answer, its paper and its charts name them.
 
-import { describeClusterThenRecovery } from "../../planner/designs/candidateNames.js";
+import { formatCandidate } from "../../planner/designs/candidateNames.js";
+import { type DesignFeature, isPlacement } from "../../planner/designs/choices/designFeature.js";
+import { getFeatures } from "../../planner/designs/settingLabels.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import type { HaDrChoice } from "../../results/planChoiceSchemas.js";
 import type { CandidateIdentity, ComparedOption } from "../../results/planResultSchema.js";
@@ -33,10 +35,18 @@ export const listChoiceRows = ({ comparison }: PlanSummary): { choice: HaDrChoic
     option: comparison!.rows.find((row) => row.id === id)!,
   }));
 
-/** Names a design within a sentence, without the usual repair contract or one that all options have. */
-export function describeChoiceDesign({ recommendation, comparison }: PlanSummary, design: CandidateIdentity): string {
+/** The features that say what a design is. The others are settings, which the details name. */
+const isStructural = (feature: DesignFeature): boolean =>
+  isPlacement(feature) ||
+  ["recovery", "replication", "storageOnNodes", "sharedRaid", "thirdSiteWitness", "prices"].includes(feature.kind);
+
+/** Names a design briefly: "one server, pilot light in a cloud". It leaves out the usual repair contract, and that of a cloud. */
+export function nameChoiceDesign({ recommendation, comparison }: PlanSummary, design: CandidateIdentity): string {
   const isCommon = comparison!.rows.every(({ repairContract }) => repairContract === design.repairContract);
   const isRented = design.repairContract?.startsWith("cloud") === true;
   const repairContract = isCommon && isRented ? design.repairContract : USUAL_CONTRACT;
-  return describeClusterThenRecovery(design, { ...(recommendation?.candidate ?? design), repairContract });
+  return formatCandidate(
+    { ...design, features: getFeatures(design).filter(isStructural) },
+    { ...(recommendation?.candidate ?? design), features: [], repairContract },
+  );
 }

@@ -6,7 +6,7 @@ import type { PriceRange } from "../../results/planChoiceSchemas.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { muted, paragraph, type Section, table } from "../format/document.js";
 import { describePercentile, formatRecovery, SERVER_FAILURE_TITLE, titleSiteLoss } from "../format/recoveryPhrases.js";
-import { CHOICE_NAMES, describeChoiceDesign } from "./choiceRows.js";
+import { CHOICE_NAMES, nameChoiceDesign } from "./choiceRows.js";
 import { findTodayId } from "./evaluatedOptions.js";
 
 /** Builds the table of the choice for each range of prices of downtime, with today's setup if the plan knows it. */
@@ -38,10 +38,8 @@ export function buildPriceRangesTable(plan: PlanSummary, ranges: readonly PriceR
   ]);
   const years = ranges[0]?.yearsBetweenLosses;
   const legend = flattenAndDropFalsy(
-    unique(
-      ranges.map(({ choice, design }) => `${CHOICE_NAMES[choice]} starts with ${describeChoiceDesign(plan, design)}.`),
-    ),
-    ranges.length > 1 && "Within a range, a higher price buys a faster design.",
+    unique(ranges.map(({ choice, design }) => `${CHOICE_NAMES[choice]}: ${nameChoiceDesign(plan, design)}.`)),
+    ranges.length > 1 && "These are the cheapest in their ranges; a higher price buys a faster one.",
     describePercentile(share),
     years === undefined
       ? `The ranges leave out the loss of the ${lostPlace}.`

@@ -137,7 +137,7 @@ export function findSiteLossTurn({ problem, chosen, feasible }: ChoiceQuery): Si
   return years === undefined
     ? {
         yearsBetweenLosses: null,
-        text: `DR pays even if the ${place} is never lost (assumed: ${formatOnceIn(assumed)}), because it ends long outages too.`,
+        text: `DR pays even if the ${place} is never lost (assumed: ${formatOnceIn(assumed)}).`,
       }
     : { yearsBetweenLosses: years, text: `DR pays unless the ${place} is lost less than ${describeRate(years)}.` };
 }

@@ -14,8 +14,8 @@ import type { ComparedOption, OptionComparison } from "../../../results/planResu
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import { findDeliveredChoice } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
+import { findMotives } from "../../designs/usefulChoices.js";
 import { type CandidateAssessment, computeCandidateCost } from "../../judgment/assessCandidate.js";
-import { weighsDowntime } from "../../judgment/designRisks.js";
 import { withOperatingPractices } from "../../judgment/practiceVariants.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import { listStatedObjectives } from "../../request/planRequirements.js";
@@ -84,7 +84,7 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
 /** Whether a request has no target, no price of any loss and no disaster to survive. */
 const hasNothingToDecideBy = ({ scenario }: PlanCandidate, requirements: PlanRequirements): boolean =>
   listStatedObjectives(requirements).length === 0 &&
-  !weighsDowntime(requirements) &&
+  !findMotives(requirements).isPriced &&
   (requirements.dataLossCost ?? scenario.dataValue) === undefined &&
   !requirements.objectives.lostPlaces?.length &&
   listDataThreats(scenario.spec).length === 0;
