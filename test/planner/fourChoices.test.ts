@@ -19,7 +19,7 @@ it.each([
   ["", true],
   ["--max-sites 1", true],
   ["--prices cloud --zones 3", true],
-  ["--mtbf 2y --set needs.countSiteLoss=true", true],
+  ["--mtbf 2y --count-site-loss true", true],
   ["--survive none", false],
   ["--mtbf 2y", false],
   ["--scope cluster", false],
@@ -34,7 +34,6 @@ it.each([
   ["--max-sites 1 --recovery-strategy pilot-light", "--recovery-strategy pilot-light"],
   ["--max-sites 1 --recovery-place cloud", "--recovery-place cloud"],
   ["--max-sites 1 --regions 2 --prices cloud", "2 regions"],
-  ["--max-sites 2 --survive none", "--survive none"],
   ["--witness cloud --third-site false", "--third-site false"],
   ["--platform patroni --platforms galera", "Patroni"],
 ])("inputs that conflict get a warning: %s", async (flags, named) => {

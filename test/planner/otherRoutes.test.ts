@@ -25,7 +25,8 @@ describe("the plans for one server as a cluster and as a stack", () => {
     ["an RTO and a downtime cost", { objectives: { rto: "60s" }, downtimeCost: "$200/min" }, 2],
     ["an RPO", { objectives: { rpo: "0s" } }, 1],
   ])("buy the same pair and no practice for %s, in under 40 lines", (_, targets, racks) => {
-    const needs = { ...targets, constraints: UP_TO_A_PAIR };
+    // A stack's plan searches no places of recovery unasked.
+    const needs = { ...targets, survive: "none", constraints: UP_TO_A_PAIR };
     const [alone, inStack] = [plan({ needs }), planStack({ ...ONE_SERVER, needs })];
     expect(alone.recommendation!.candidate).toMatchObject({ nodes: 2, practices: [] });
     expect(alone.recommendation!.candidate.settings).toBe(racks === 2 ? "in 2 racks" : null);
@@ -58,6 +59,7 @@ describe("a plan for a cluster", () => {
       needs: {
         objectives: { availability: "99.99%" },
         safeguards: { waive: ["fencing"] },
+        survive: "none",
         constraints: UP_TO_A_PAIR,
       },
     });

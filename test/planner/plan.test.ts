@@ -231,7 +231,7 @@ describe("the interface", () => {
     const [first] = formatPlanDetails(cachedPlan(needs("objectives: {rto: 48h}")), { color: false, width: 120 }).split(
       "\n",
     );
-    expect(first).toBe("DR is enough: use backup and restore on one server.");
+    expect(first).toBe("You need no redundancy: use backup and restore on one server.");
   });
 });
 

@@ -83,7 +83,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/guides/ransomware-recovery.md": { codes: [1] },
   "docs/guides/one-file.md": { codes: [0, 0, 0], writes: { "company.yaml": "purchase:\n  growth: 10%" } },
   "docs/guides/overload.md": { codes: [1] },
-  "docs/guides/plan.md": { codes: [0] },
+  "docs/guides/plan.md": { codes: [0, 0, 0] },
   "docs/guides/decision-map.md": { codes: [0], pictures: ["map"] },
   "docs/guides/decision-paper.md": { codes: [0], writes: { "plan.html": "Billing" } },
   "docs/guides/recovery-strategies.md": {

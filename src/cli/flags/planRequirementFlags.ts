@@ -75,6 +75,10 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
     describe: "Distance from the primary site to each other site, such as 400km,900km.",
     isList: true,
   },
+  "count-site-loss": {
+    field: "needs.countSiteLoss",
+    describe: "Whether the total counts the expected loss of the site. Default: true, unless you give failure data.",
+  },
   "third-site": { field: "needs.sites.third", describe: "Whether a third site is available for a quorum witness." },
   "write-within": { field: "needs.sites.writeWithin", describe: writeLatencyObjective.flag },
   "max-nodes": { field: "needs.constraints.maxNodes", describe: "Maximum number of nodes to consider." },

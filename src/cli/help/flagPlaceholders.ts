@@ -11,7 +11,7 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   list: "survive price-lists distances repair-contracts architectures platforms waive seeds keep-services",
   "name=value": "set columns severities phases",
   "name=values": "vary",
-  "true|false": "third-site cloud settings new-practices safeguards automatic-site-failover downgrades",
+  "true|false": "third-site count-site-loss cloud settings new-practices safeguards automatic-site-failover downgrades",
   cost: "downtime-cost data-loss-cost data-value budget power-price server-price array-price",
   rate: "demand capacity-per-node restore-rate write-rate link start-rate exchange-rate",
   date: "since until from date",

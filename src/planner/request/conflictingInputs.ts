@@ -13,7 +13,7 @@ const CONFLICT_CODE = "conflicting-inputs";
 
 /** Warns of the inputs that contradict each other, and says which one the plan follows. A contradiction without a winner is an error. */
 export function warnOfConflictingInputs({ needs, base, document }: ParsedPlanRequest): ScenarioWarning[] {
-  const { max = 0, third } = needs.sites ?? {};
+  const { max, third } = needs.sites ?? {};
   const { platforms } = needs.constraints ?? {};
   const { recovery } = base.siteLoss;
   const oneSite = flag("--max-sites", 1);
@@ -30,10 +30,6 @@ export function warnOfConflictingInputs({ needs, base, document }: ParsedPlanReq
     max === 1 &&
       places.length > 1 &&
       say`${places.length} ${places[0]}s are stated, but ${oneSite} allows one; the limit wins`,
-    max > 1 &&
-      needs.survive === "none" &&
-      !document.sites &&
-      say`${flag("--max-sites", max)} asks to survive the loss of a site, which ${flag("--survive", "none")} leaves out; the latter wins`,
     third === false &&
       asMappingOrEmpty(document.quorum).witness !== undefined &&
       say`${flag("--witness")} states a witness, but ${flag("--third-site", "false")} leaves no site for one; the witness wins`,

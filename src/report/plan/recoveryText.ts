@@ -94,17 +94,16 @@ export function listRecoveryColumns(
   const { recoveryTargets, rows = [] } = comparison ?? {};
   const lostPlace = rows[0]?.disasterRecovery?.lostPlace;
   if (!recoveryTargets || !lostPlace) return [];
-  const breakTitle = (title: string): string => (isBrief ? title.replace(/ (?=fails|is lost)/, "\n") : title);
   const format = (half: Half | undefined, limits: RecoveryTargets["siteLoss"]): Inline =>
     formatHalf(isBrief && half?.dataLoss && limits.rpo === null ? { ...half, dataLoss: 0 } : half, limits);
   return [
     {
-      header: breakTitle(SERVER_FAILURE_TITLE),
+      header: isBrief ? "Server fails" : SERVER_FAILURE_TITLE,
       target: formatLimits(recoveryTargets.serverFailure),
       cell: ({ serverFailure }) => format(serverFailure, recoveryTargets.serverFailure),
     },
     {
-      header: breakTitle(titleSiteLoss(lostPlace)),
+      header: isBrief ? `${capitalize(lostPlace)} is lost` : titleSiteLoss(lostPlace),
       target: formatLimits(recoveryTargets.siteLoss),
       cell: ({ disasterRecovery }) => format(disasterRecovery, recoveryTargets.siteLoss),
     },

@@ -26,7 +26,7 @@ const FLAGGED_KEYS: Readonly<Record<string, string>> = {
   "slo.": "target window longerThan",
   "drill.": "platform fault faults for trials thresholds",
   "experiment.": "trials thresholds",
-  "needs.": "survive budget prices dataLossCost dataValue immutableCopy today upgrades thorough",
+  "needs.": "survive countSiteLoss budget prices dataLossCost dataValue immutableCopy today upgrades thorough",
   "needs.data.": "size restoreRate dailyChange writeRate writePeak link",
   "needs.backup.": "every takes",
   "needs.services.0.": "count kind growth season peak latencyP99 demand capacityPerNode minimum",

@@ -27,13 +27,15 @@ needs: {${needs}, constraints: {architectures: [${architectures}], maxNodes: 2, 
 const PRODUCTION = "scope: production";
 
 describe("on preset failure data", () => {
-  it.each(["cloud", "own-hardware"])("no single machine meets four nines with %s prices", (prices) => {
-    const needs = "{objectives: {availability: 99.99%}, constraints: {maxNodes: 1, settings: false}}";
+  it.each(["cloud", "own-hardware"])("no single machine in one place meets four nines with %s prices", (prices) => {
+    const needs = "{objectives: {availability: 99.99%}, sites: {max: 1}, constraints: {maxNodes: 1, settings: false}}";
     expect(findRecommendation(`prices: ${prices}\nstate: stateless\nneeds: ${needs}`)).toBeNull();
   });
 
   it("99.99% in production takes practices and a second region, which costs less than on-call, and the text, JSON and report say so", () => {
-    const planned = plan(buildRequest("objectives: {availability: 99.99%}, downtimeCost: $100/min", PRODUCTION));
+    const planned = plan(
+      buildRequest("objectives: {availability: 99.99%}, downtimeCost: $100/min, survive: none", PRODUCTION),
+    );
     const { candidate, scenario: exported } = planned.recommendation!;
     expect(candidate).toMatchObject({ nodes: 2, settings: "in 2 regions" });
     expect(candidate.practices).not.toContain("on-call");

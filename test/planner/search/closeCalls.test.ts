@@ -34,7 +34,7 @@ test("a plan leads with the restore that lies at the RTO", () => {
   const constraints = { architectures: ["backup-and-restore", "active-passive"] };
   const result = plan({
     backup: { success: "95%" },
-    needs: { objectives: { rto: "8h", rpo: "1h", availability: "99.8%" }, constraints },
+    needs: { objectives: { rto: "8h", rpo: "1h", availability: "99.8%" }, survive: "none", constraints },
   });
   const { nearMiss, scenario } = result.recommendation;
   expect(nearMiss).toMatchObject({

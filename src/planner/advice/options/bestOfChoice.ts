@@ -1,9 +1,10 @@
 // The design that stands for each of the four choices in a plan's table.
 
 import { minBy } from "../../../kernel/collections.js";
+import { withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import type { HaDrChoice } from "../../../results/planChoiceSchemas.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
-import { findDeliveredChoice, findIntendedChoice } from "../../designs/haDrChoice.js";
+import { findDeliveredChoice, findIntendedChoice, includesDr } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { type CandidateAssessment, listObjectivesMissedUpFront } from "../../judgment/assessCandidate.js";
 import { listAcceptedRisks, listDesignRisks } from "../../judgment/designRisks.js";
@@ -47,13 +48,21 @@ const countMissedObjectives = ({ misses, verdict }: CandidateAssessment): number
 /** Finds the best design of a choice that the plan does not recommend; undefined if the constraints leave none. */
 export function findBestOfChoice(query: ComparisonQuery, choice: HaDrChoice): CandidateAssessment | undefined {
   const isOption = (candidate: PlanCandidate): boolean => findIntendedChoice(candidate) === choice;
-  const best = findCheapestThatMeets(query, isOption) ?? findNearestMiss(query, choice, isOption);
+  const { requirements } = query;
+  const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives) };
+  // Without DR, a design may miss only the targets for the site, which no other design of that choice meets either.
+  const mayMeetLocally = !includesDr(choice) && local.objectives !== requirements.objectives;
+  const best =
+    findCheapestThatMeets(query, requirements, isOption) ??
+    (mayMeetLocally ? findCheapestThatMeets(query, local, isOption) : undefined) ??
+    findNearestMiss(query, choice, isOption);
   return best && findDeliveredChoice(best.candidate) === choice ? best : undefined;
 }
 
 /** Repeats the plan's search among some designs. It takes no risk that the recommendation does without. */
 function findCheapestThatMeets(
-  { candidateSet, requirements, chosen, ranking }: ComparisonQuery,
+  { candidateSet, chosen, ranking }: ComparisonQuery,
+  requirements: PlanRequirements,
   isWanted: (candidate: PlanCandidate) => boolean,
 ): CandidateAssessment | undefined {
   if (!chosen) return undefined;

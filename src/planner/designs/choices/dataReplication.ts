@@ -11,13 +11,14 @@ import {
   type RawDataReplication,
 } from "../../../cluster/replication/replicationSchema.js";
 import { getLagPreset, selectReplicaKind } from "../../../cluster/siteRecovery/replicaKind.js";
+import { getPlatform } from "../../../platforms/registry.js";
 import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import { REPLICATION_MODES } from "./designFeature.js";
 import type { NodePlacement } from "./nodePlacement.js";
-import { allowsMultipleWriters, findRemoteReplicaRules, readStatedReplica } from "./platforms.js";
+import { allowsMultipleWriters, findRemoteReplicaRules, listNamedPlatforms, readStatedReplica } from "./platforms.js";
 import { computeRoundTrip, estimateSiteDistance } from "./siteDistance.js";
 
 export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
@@ -53,12 +54,13 @@ export function listDataReplicationChoices(
   const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
   // Within one failure domain the replica is close, however far away the other domains are.
   const link = placement.domainCount === 1 ? {} : { distance, line };
+  const lacksSync = listNamedPlatforms(context).some((name) => getPlatform(name).acrossSites.replication === "async");
   // Within a site or a region, semi-sync risks writes for little, so it has to be stated. Multi-site designs do not distinguish the two, since the
   // other site takes over only when told to.
   const isClose = placement.isSpread || !placement.spansFacilities;
   const isAllowed = (mode: string): boolean =>
     isClose
-      ? mode !== "semi-sync" || listModesAtLeastAsSafe(raw).includes(mode)
+      ? mode === "sync" || (mode === "async" && (!raw || lacksSync)) || listModesAtLeastAsSafe(raw).includes(mode)
       : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
   return REPLICATION_MODES.filter(isAllowed).map((mode) => {
     const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };

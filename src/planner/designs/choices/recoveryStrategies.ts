@@ -45,12 +45,16 @@ function listAllowedChoices(
   const { cloud, automaticSiteFailover } = needs.constraints ?? {};
   const { max, third } = needs.sites ?? {};
   const places: [RecoveryPlace, PreparedPlace][] = [];
-  // A stated strategy or place wins over the limit of one site.
-  if (max === 1 && (stated.strategy ?? stated.place) === undefined) return [];
+  // A stated strategy or place wins over the limit of one site. A target for the site still gets a restore in a cloud.
+  const isInOneSite = max === 1 && (stated.strategy ?? stated.place) === undefined;
+  if (isInOneSite && !context.base.objectives.lostPlaces?.length) return [];
   if (cloud !== false) places.push(["cloud", !isRented ? "cloud" : lostPlace === "zone" ? "zone" : "region"]);
-  if (!isRented) places.push(["second-site", "second-site"]);
+  if (!isRented && !isInOneSite) places.push(["second-site", "second-site"]);
   const strategies = STRATEGIES.filter(
-    (one) => one === (stated.strategy ?? one) && (!isStandby(one) || allowsDatabaseReplica(context)),
+    (one) =>
+      one === (stated.strategy ?? one) &&
+      (!isInOneSite || one === "restore") &&
+      (!isStandby(one) || allowsDatabaseReplica(context)),
   );
   const thirdSite = stated.thirdSite || true;
   const mayAutomate = automaticSiteFailover !== false && third !== false && stated.declare === undefined;
@@ -104,7 +108,13 @@ export function listRecoveryChoices(
     `${lostPlace} ${isRented} ${rules.remoteLagPreset} ${rules.replicaKinds}`,
     () => listAllowedChoices(context, lostPlace, isRented, rules),
   );
+  const isStrategyStated = asMappingOrEmpty(context.document.recovery).strategy !== undefined;
   // Where one node carries the load, a warm standby is as fast as a hot one.
-  const needsHot = countRecoveryNodes(local) > 1 || asMappingOrEmpty(context.document.recovery).strategy !== undefined;
-  return allowed.filter(({ strategy }) => needsHot || strategy !== "hot-standby");
+  const needsHot = countRecoveryNodes(local) > 1 || isStrategyStated;
+  // A standby is a further node. Only a target for the site, or a stated strategy, takes it beyond the limit on nodes.
+  const { maxNodes = Number.POSITIVE_INFINITY } = context.needs.constraints ?? {};
+  const hasRoom = spec.nodes < maxNodes || isStrategyStated || Boolean(context.base.objectives.lostPlaces?.length);
+  return allowed.filter(
+    ({ strategy }) => (needsHot || strategy !== "hot-standby") && (hasRoom || !isStandby(strategy)),
+  );
 }
