@@ -48,6 +48,7 @@ import {
   selectDistinctDesigns,
 } from "./advice/explanation/unusedPlanInputs.js";
 import { describeWriteLatency } from "./advice/explanation/writeLatency.js";
+import { type SearchedChoices, searchOtherChoices } from "./advice/options/bestOfChoice.js";
 import { compareOptions } from "./advice/options/compareOptions.js";
 import { hasVariant, type OptionRanking, rankOptions } from "./advice/options/rankOptions.js";
 import { listChangesFromCurrent, selectOfferedOptions } from "./advice/options/selectOfferedOptions.js";
@@ -98,7 +99,8 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
   const { context, requirements, current, considered, rejected, space, chosen } = outcome;
   const { evaluator } = space;
   const nearMiss = chosen && findNearMiss(space, chosen, requirements);
-  const candidateSet = selectShortlist(outcome, nearMiss);
+  const searched: SearchedChoices = chosen ? searchOtherChoices(space, requirements, chosen.candidate) : new Map();
+  const candidateSet = selectShortlist(outcome, [...(nearMiss ? [nearMiss.candidate] : []), ...searched.values()]);
   const ranking = rankOptions(candidateSet, requirements, chosen);
   const mayQualify = (cluster: PlanCandidate): boolean => !surelyMisses(cluster, requirements);
   const assessments = ranking.list(mayQualify);
@@ -145,6 +147,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     ranking,
     assessments,
     chosen,
+    searched,
     mentioned,
     cheapest,
   });

@@ -108,6 +108,16 @@ describe("the choice", { tags: "deep" }, () => {
     expect(assessment.targets.map(({ name, verdict }) => `${name} ${verdict}`)).toEqual(["rto met", "rpo met"]);
   });
 
+  it("says so if failure data have left the lost site out of the totals", async () => {
+    const { stdout } = await runHasim(splitCommand("plan --downtime-cost '$5000/h' --mtbf 2y"));
+    expect(stdout).toMatch(/The totals leave out a lost site.*--count-site-loss/s);
+  });
+
+  it("is weighed against the best design of each other choice", async () => {
+    const { comparison, candidates } = (await runCommand("plan --downtime-cost '$30000/h'")).result;
+    expect(candidates.map(({ id }) => id)).toEqual(expect.arrayContaining(comparison.choices.map(({ id }) => id)));
+  });
+
   it("can spread a platform whose nodes all write over sites", async () => {
     const flags = "--platforms galera --survive site --rto 2m --rpo 0s --cloud false --data-size 500GB";
     expect(findDeliveredChoice(await choose(flags))).toBe("both");

@@ -34,8 +34,7 @@ export const isMultiSiteAsNamed = (context: ParsedPlanRequest, architecture: Arc
 /**
  * Whether a design choice could win. These cannot, unless the request asks for them:
  * - several sites without a price, since several buildings avoid the same outages for less;
- * - several buildings without a limit on downtime, if a price counts the loss of the site that holds them all;
- * - several regions with neither;
+ * - several buildings or regions without a price or a limit on downtime;
  * - an async replica within a site, without an RPO that allows it.
  */
 export function isUsefulChoice(
@@ -44,13 +43,12 @@ export function isUsefulChoice(
   { features }: DesignChoice,
   { isPriced, limitsDowntime, allowsLostWrites }: Motives,
 ): boolean {
-  const { document, needs, base } = context;
+  const { document, base } = context;
   if (document.sites || base.objectives.lostPlaces?.length || isMultiSiteAsNamed(context, architecture)) return true;
   const domain = features.find((feature) => feature.kind === "spread")?.domain;
   if (domain === "site") return isPriced;
-  if (domain === "region") return isPriced || limitsDowntime;
-  if (domain === "zone" && !listPriceListNames(context).includes("cloud"))
-    return limitsDowntime || (isPriced && !needs.countSiteLoss);
+  const isBuilding = domain === "zone" && !listPriceListNames(context).includes("cloud");
+  if (domain === "region" || isBuilding) return isPriced || limitsDowntime;
   const isAsync = features.some((feature) => feature.kind === "replication" && feature.mode === "async");
   return !isAsync || allowsLostWrites || document.replication !== undefined || listNamedPlatforms(context).length > 0;
 }

@@ -11,6 +11,7 @@ import {
   type RecoveryObjectiveName,
 } from "../../objectives/failures/failureRow.js";
 import type { FailureTableRow } from "../../objectives/failures/failureTable.js";
+import { meetsTarget } from "../../objectives/failures/judgeFailures.js";
 import { nameIncidents } from "../../objectives/formatRtoRpoCompliance.js";
 import { isOverridingKey } from "../../objectives/rtoRpoTargets.js";
 import { type Caveat, essential } from "./answer.js";
@@ -38,10 +39,21 @@ function listWorstRows(rows: readonly FailureTableRow[], name: RecoveryObjective
   return others.length > 0 ? [worst, findWorstRow(others, name)] : [worst];
 }
 
+/** Whether the outages of a place stay within the target for its loss, which a reader takes to cover them too. */
+const isWithinTargetForLoss = (
+  table: readonly FailureTableRow[],
+  row: FailureTableRow,
+  name: RecoveryObjectiveName,
+): boolean =>
+  table.some(
+    ({ perYear, class: of, [name]: judged }) =>
+      perYear === null && of === row.class && judged && meetsTarget(row[FIGURE_BY_OBJECTIVE[name]], judged.target),
+  );
+
 /** Names the worst failures that each target leaves out, if they would miss. */
 export const describeUncoveredFailures = (table: readonly FailureTableRow[] = []): Caveat[] =>
   RECOVERY_OBJECTIVES.flatMap((name) => {
-    const rows = table.filter(({ wouldMiss }) => wouldMiss?.includes(name));
+    const rows = table.filter((row) => row.wouldMiss?.includes(name) && !isWithinTargetForLoss(table, row, name));
     return essential(
       rows.length > 0 &&
         `Not covered by the ${name.toUpperCase()}: ${listWorstRows(rows, name)

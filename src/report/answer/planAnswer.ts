@@ -27,6 +27,8 @@ import {
   describeAssumedLossRate,
   describeLossyFailovers,
   describeLostWrites,
+  describeOmittedLoss,
+  describeSemiSync,
   findAssumedDataSize,
 } from "../plan/recoveryText.js";
 import { describeWaivers } from "../plan/safeguardsText.js";
@@ -78,7 +80,7 @@ export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAns
       ...describeDataRisks(plan),
       ...essential(recommendation?.writeLatency, recommendation?.cheaperWithRisk),
       ...essential(lookUp(lookups.findNextStep)?.text),
-      ...essential(lookUp(lookups.findSiteLossTurn)?.text ?? describeAssumedLossRate(plan)),
+      ...essential(lookUp(lookups.findSiteLossTurn)?.text ?? describeAssumedLossRate(plan), describeOmittedLoss(plan)),
       ...essential(recommendation?.cheaperWithoutStaff?.text),
       ...(plan.assessment ? describeWiderScope(plan.assessment).filter(({ isEssential }) => isEssential) : []),
       ...essential(
@@ -170,6 +172,7 @@ function describeDataRisks(plan: PlanSummary): Caveat[] {
   return essential(
     describeWaivers(recommendation),
     describeLossyFailovers(plan) ?? (hasPricedChoices(plan) && describeLostWrites(plan)),
+    describeSemiSync(plan),
     describeDataThreats(backupProtection?.threats),
     uncovered.length > 0 &&
       `${notCovered.length > 0 ? UNCOVERED_RISKS_TITLE : "Not covered"}: ${joinWithAnd(uncovered)}.`,

@@ -66,9 +66,9 @@ function describeRecommendedDesign(plan: PlanSummary): string {
   const own = { ...candidate, practices: [] };
   const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
   const design = locateRecommendedDesign(plan, name);
-  // A job with spares has no strategy, but it is not without redundancy.
-  if (strategy === "none" && candidate.nodes > 1 && !plan.comparison?.dependsOnPrice) return `Use ${design}.`;
   if (plan.comparison?.dependsOnPrice) return `${DEPENDS_ON_PRICE} If that is next to nothing, use ${design}.`;
+  // A job with spares has no strategy, but it is not without redundancy.
+  if (strategy === "none" && candidate.nodes > 1) return `Use ${design}.`;
   const row = plan.comparison?.rows.find(({ id }) => id === candidate.id);
   return `${OPENINGS[getChoice(row ?? plan.recommendation!)]} ${design}.`;
 }

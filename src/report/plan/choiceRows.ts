@@ -40,13 +40,27 @@ const isStructural = (feature: DesignFeature): boolean =>
   isPlacement(feature) ||
   ["recovery", "replication", "storageOnNodes", "sharedRaid", "thirdSiteWitness", "prices"].includes(feature.kind);
 
+const SHORT_SETTING_NAMES: Partial<Record<DesignFeature["kind"], string>> = {
+  logShipping: "log shipping",
+  fastDeclaration: "runbook",
+};
+
+/** Names a setting that changes the figures of a recovery, without its time. Undefined for any other feature. */
+export function shortenSetting({ kind }: DesignFeature): DesignFeature | undefined {
+  const label = SHORT_SETTING_NAMES[kind];
+  return label === undefined ? undefined : { kind: "unknown", label };
+}
+
 /** Names a design briefly: "one server, pilot light in a cloud". It leaves out the usual repair contract, and that of a cloud. */
 export function nameChoiceDesign({ recommendation, comparison }: PlanSummary, design: CandidateIdentity): string {
   const isCommon = comparison!.rows.every(({ repairContract }) => repairContract === design.repairContract);
   const isRented = design.repairContract?.startsWith("cloud") === true;
   const repairContract = isCommon && isRented ? design.repairContract : USUAL_CONTRACT;
   return formatCandidate(
-    { ...design, features: getFeatures(design).filter(isStructural) },
+    {
+      ...design,
+      features: getFeatures(design).flatMap((one) => (isStructural(one) ? one : (shortenSetting(one) ?? []))),
+    },
     { ...(recommendation?.candidate ?? design), features: [], repairContract },
   );
 }

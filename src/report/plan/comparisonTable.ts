@@ -11,6 +11,7 @@ import type { PlanSummary } from "../../results/planSummary.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { capitalize, formatWholePercent } from "../format/labels.js";
 import { markVerdict } from "../format/verdictBlocks.js";
+import { shortenSetting } from "./choiceRows.js";
 import { readAssumptions } from "./currentSetupText.js";
 import { findTodayId, findTwoSiteOption, type JudgedOption, type NamedOption } from "./evaluatedOptions.js";
 import {
@@ -72,19 +73,9 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
   }));
 }
 
-const SHORT_SETTING_NAMES: Partial<Record<DesignFeature["kind"], string>> = {
-  logShipping: "log shipping",
-  fastDeclaration: "runbook",
-};
-
-/** Leaves out the times of an option's settings if it has both of these, whose names would fill several lines. */
-function abridge(features: DesignFeature[]): DesignFeature[] {
-  if (features.filter(({ kind }) => kind in SHORT_SETTING_NAMES).length < 2) return features;
-  return features.map((feature) => {
-    const label = SHORT_SETTING_NAMES[feature.kind];
-    return label ? { kind: "unknown", label } : feature;
-  });
-}
+/** Leaves out the times of an option's settings if it has several, whose names would fill several lines. */
+const abridge = (features: DesignFeature[]): DesignFeature[] =>
+  features.filter(shortenSetting).length < 2 ? features : features.map((one) => shortenSetting(one) ?? one);
 
 /** Leaves out the features that three or more rows of one architecture all have, since they tell none apart. */
 function listDistinctiveFeatures(option: ComparedOption, rows: readonly ComparedOption[]): DesignFeature[] {

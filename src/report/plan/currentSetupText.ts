@@ -25,8 +25,10 @@ export function describeCurrentSetup(plan: PlanSummary, isBrief: boolean): strin
   const { slowerContract } = current;
   const contract = today.repairContract && describeRepairContract(today.repairContract);
   const gap = describeGapInSafeguards(plan);
+  // Without a target, every design meets the requirements.
+  const hasVerdict = plan.comparison?.targets.length !== 0 || today.verdict !== "met" || today.is.includes("cheapest");
   const sentences = flattenAndDropFalsy<string>(
-    gap ?? ((today.verdict === "met" || !isBrief) && describeVerdict(today, current)),
+    gap ?? (hasVerdict && (today.verdict === "met" || !isBrief) && describeVerdict(today, current)),
     describeTodaysAssumptions(plan),
     slowerContract &&
       `The recommendation has ${describeRepairContract(slowerContract)}, which is slower than ${contract}.`,

@@ -1,15 +1,18 @@
 import { DATA_THREAT_LABELS, DATA_THREAT_NAMES } from "../../cluster/disruption/dataThreatSections.js";
 import { formatOnceIn } from "../../input/format/frequency.js";
-import { formatDataSize, formatNumber } from "../../input/format/numbers.js";
+import { advice, flag, type Message, say } from "../../input/format/messages/message.js";
+import { formatDataSize, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatInterval, formatJudgedDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy } from "../../kernel/collections.js";
 import { SEARCHED_SIZE_FACTORS } from "../../planner/advice/recovery/dataSizeBreakEvens.js";
+import { getFeatures } from "../../planner/designs/settingLabels.js";
 import type { DataSizeBreakEven, OptionRecoveries, RecoveryTargets } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
+import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import { type Inline, muted } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import {
@@ -142,6 +145,7 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
   return flattenAndDropFalsy(
     recovery.isRequired && describeRecoveryLink(recovery),
     describeLossyFailovers(plan),
+    describeSemiSync(plan),
     plan.recommendation!.cheaperWithRisk?.text,
     // One rate is enough, and that at which the choice turns is stated with the totals.
     !plan.recommendation!.siteLossTurn && flattenAndDropFalsy(recovery.breakEven?.text, recovery.ifRarer?.text),
@@ -162,6 +166,23 @@ export function describeAssumedLossRate(plan: PlanSummary): string | undefined {
   const loss = nameCountedLoss(plan);
   return loss && `The totals assume ${loss}.`;
 }
+
+/** Says that the totals leave out the loss of the site, if only the user's failure data made them do so. */
+export function describeOmittedLoss({ comparison, recommendation, currency, asked }: PlanSummary): Message | undefined {
+  const own = comparison?.choices && comparison.rows.find(({ id }) => id === recommendation?.candidate.id);
+  const { costPerLoss, lostPlace } = own?.disasterRecovery ?? {};
+  const { survive, countSiteLoss } = asMappingOrEmpty(asked.needs);
+  if (!costPerLoss || own?.siteLossCost !== undefined || (survive ?? countSiteLoss) !== undefined) return undefined;
+  const amount = formatRoughMoney(costPerLoss, currency);
+  return say`The totals leave out a lost ${lostPlace!}, which would cost about ${amount}${advice`; to count it, add ${flag("--count-site-loss", "true")}`}.`;
+}
+
+/** Says how a recommended semi-sync replica can lose writes; undefined for any other design. */
+export const describeSemiSync = ({ recommendation }: PlanSummary): string | undefined =>
+  recommendation &&
+  getFeatures(recommendation.candidate).some((one) => one.kind === "replication" && one.mode === "semi-sync")
+    ? "A semi-sync replica lets writes go on while it is cut off, and a failover then loses them."
+    : undefined;
 
 /** Returns the bytes per service that a plan's recommendation holds. */
 export const findAssumedDataSize = ({ recommendation, services }: PlanSummary): number =>

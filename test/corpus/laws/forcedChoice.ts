@@ -36,6 +36,7 @@ function needsConsent(candidate: PlanCandidate, requirements: PlanRequirements):
   return (
     listDesignRisks(candidate, requirements).length > 0 ||
     lagsByChoice(candidate, requirements) ||
+    (recovery !== undefined && serving > 1 && scenario.state === "stateful") ||
     (isSemiSync && listSeparateSites(sites).length === 0) ||
     (scenario.prices.name === "cloud" && serving > 1 && isInOneZone && (recovery !== undefined || sites.length === 0))
   );

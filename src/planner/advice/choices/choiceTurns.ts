@@ -24,7 +24,7 @@ export interface ChoiceQuery {
 
 /** A search walks in steps of this factor, and then narrows the last one down to the second. */
 const STEP_FACTOR = 4;
-const RESOLUTION = 1.02;
+const RESOLUTION = 1.01;
 
 /** Finds the value nearest to `from`, on the way to `to`, at which `hasTurned` holds; undefined if there is none. */
 function findTurn(from: number, to: number, hasTurned: (value: number) => boolean): number | undefined {
@@ -65,8 +65,8 @@ function createStepFinder({ problem, chosen, feasible }: ChoiceQuery) {
 
 /** Says what to do to get from one choice to another. */
 function describeStep(from: HaDrChoice, to: HaDrChoice): string {
-  if (from === "neither") return `Add ${{ neither: "nothing", dr: "DR", ha: "HA", both: "HA and DR" }[to]}`;
   if (to === "neither") return "You need neither";
+  if (from === "neither") return `Add ${{ dr: "DR", ha: "HA", both: "HA and DR" }[to]}`;
   if (to === "both") return `Add ${from === "dr" ? "HA" : "DR"}`;
   return `${to === "dr" ? "DR" : "HA"} alone is cheaper`;
 }

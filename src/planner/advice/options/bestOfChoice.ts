@@ -2,7 +2,7 @@
 
 import { minBy } from "../../../kernel/collections.js";
 import { withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
-import type { HaDrChoice } from "../../../results/planChoiceSchemas.js";
+import { HA_DR_CHOICES, type HaDrChoice } from "../../../results/planChoiceSchemas.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import { findDeliveredChoice, findIntendedChoice, includesDr } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -32,6 +32,7 @@ export interface ComparisonQuery {
   /** The candidates that may meet the requirements, lowest total cost first. */
   readonly assessments: readonly CandidateAssessment[];
   readonly chosen: CandidateAssessment | null;
+  readonly searched: SearchedChoices;
   /** Other candidates that the plan's text refers to. */
   readonly mentioned: readonly PlanCandidate[];
   /** The candidates that would win without one of the requirements. */
@@ -45,30 +46,42 @@ export const hasSameShape = (candidate: PlanCandidate, other: PlanCandidate): bo
 const countMissedObjectives = ({ misses, verdict }: CandidateAssessment): number =>
   verdict === "undecided" ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
 
-/** Finds the best design of a choice that the plan does not recommend; undefined if the constraints leave none. */
-export function findBestOfChoice(query: ComparisonQuery, choice: HaDrChoice): CandidateAssessment | undefined {
-  const isOption = (candidate: PlanCandidate): boolean => findIntendedChoice(candidate) === choice;
-  const { requirements } = query;
+/** An architecture with a standby site stands for no choice without DR, even if both its sites would be lost together. */
+const isOptionFor =
+  (choice: HaDrChoice) =>
+  (candidate: PlanCandidate): boolean =>
+    findIntendedChoice(candidate) === choice && (includesDr(choice) || !candidate.scenario.spec.recovery);
+
+/** The design that a search has found for each choice. */
+export type SearchedChoices = ReadonlyMap<HaDrChoice, PlanCandidate>;
+
+/**
+ * Repeats a plan's search for each choice that it does not recommend, and takes no risk that the recommendation does without.
+ * A choice without DR may miss the targets for the site, since none of its designs meets those.
+ */
+export function searchOtherChoices(
+  space: CandidatesWithEvaluator,
+  requirements: PlanRequirements,
+  chosen: PlanCandidate,
+): SearchedChoices {
+  const risks = [...listAcceptedRisks(requirements), ...listDesignRisks(chosen, requirements)];
   const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives) };
-  // Without DR, a design may miss only the targets for the site, which no other design of that choice meets either.
-  const mayMeetLocally = !includesDr(choice) && local.objectives !== requirements.objectives;
-  const best =
-    findCheapestThatMeets(query, requirements, isOption) ??
-    (mayMeetLocally ? findCheapestThatMeets(query, local, isOption) : undefined) ??
-    findNearestMiss(query, choice, isOption);
-  return best && findDeliveredChoice(best.candidate) === choice ? best : undefined;
+  const search = (choice: HaDrChoice): PlanCandidate | undefined =>
+    chooseWithRisks({ ...space, isWanted: isOptionFor(choice) }, includesDr(choice) ? requirements : local, risks)
+      .chosen?.candidate;
+  return new Map(
+    HA_DR_CHOICES.filter((choice) => choice !== findDeliveredChoice(chosen)).flatMap((choice) => {
+      const found = search(choice);
+      return found ? [[choice, found]] : [];
+    }),
+  );
 }
 
-/** Repeats the plan's search among some designs. It takes no risk that the recommendation does without. */
-function findCheapestThatMeets(
-  { candidateSet, chosen, ranking }: ComparisonQuery,
-  requirements: PlanRequirements,
-  isWanted: (candidate: PlanCandidate) => boolean,
-): CandidateAssessment | undefined {
-  if (!chosen) return undefined;
-  const risks = [...listAcceptedRisks(requirements), ...listDesignRisks(chosen.candidate, requirements)];
-  const found = chooseWithRisks({ ...candidateSet.whole!, isWanted }, requirements, risks).chosen;
-  return found ? ranking.assess(found.candidate) : undefined;
+/** Finds the best design of a choice that the plan does not recommend; undefined if the constraints leave none. */
+export function findBestOfChoice(query: ComparisonQuery, choice: HaDrChoice): CandidateAssessment | undefined {
+  const found = query.searched.get(choice);
+  const best = found ? query.ranking.assess(found) : findNearestMiss(query, choice, isOptionFor(choice));
+  return best && findDeliveredChoice(best.candidate) === choice ? best : undefined;
 }
 
 /**

@@ -3,7 +3,6 @@ import { memoize } from "../../../kernel/memoize.js";
 import { listRtoRpoTargets, withRtoRpoTarget } from "../../../objectives/rtoRpoTargets.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
-import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
 import { conservativeTotalCost, listObjectivesMissedUpFront } from "../../judgment/assessCandidate.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import { listStatedObjectives, withObjective, withoutObjective } from "../../request/planRequirements.js";
@@ -28,10 +27,11 @@ const NEAREST_TO_CURRENT = 10;
 /**
  * Selects the clusters that a plan lists, and among which it looks for break-even points: all that the search has
  * evaluated, those that its alternatives need, and a few more. The recommendation does not depend on it.
+ * @param rivals the designs that other searches have found.
  */
 export function selectShortlist(
   { context, requirements, current, space, chosen, considered, listEvaluated }: PlanProblem & Choice,
-  nearMiss: CandidateAssessment | null,
+  rivals: readonly PlanCandidate[],
 ): CandidatesWithEvaluator {
   const { evaluator, tuningContext } = space;
   const bound = memoize((cluster: PlanCandidate) => boundTotalCost(cluster, requirements));
@@ -52,7 +52,7 @@ export function selectShortlist(
   const forRelaxations = chosen ? [] : listClustersForRelaxations(space, requirements);
   const listed = new Set([
     ...(forRelaxations ? [...listEvaluated(), ...forRelaxations] : all),
-    ...[chosen, nearMiss].flatMap((one) => (one ? getCandidateBeforePractices(one.candidate) : [])),
+    ...[...(chosen ? [chosen.candidate] : []), ...rivals].map(getCandidateBeforePractices),
     ...notable.filter(
       (cluster) => context.needs.thorough || bound(cluster) <= total || cluster.infrastructure <= budget,
     ),
