@@ -131,7 +131,6 @@ describe("ordinary questions", { tags: "deep" }, () => {
     "run --arch active-passive --rto 30s --availability 99.99%",
     "compare --arch single,backup-and-restore,active-passive,n+1 --services 5",
     "plan --rto 1m --rpo 5m",
-    "plan --availability 99.99% --downtime-cost $5000/h",
     "capacity --demand 3600/s --capacity-per-node 1000/s --growth 20% --horizon 3y --availability 99.99% --zones 3",
     "drill --platform patroni",
   ])("hasim %s takes about 120 words, without a warning or a scope's name", { tags: "rotating" }, async (command) => {
@@ -139,6 +138,13 @@ describe("ordinary questions", { tags: "deep" }, () => {
     expect(countWords(text)).toBeLessThan(135);
     expect(text).not.toMatch(/Warning|scope/);
     expect(text).toMatch(/\nMore: --details\n$/);
+  });
+
+  it("has about 200 words for a plan with a price, which adds four totals and the figures that turn the choice", async () => {
+    const text = await ask("plan --availability 99.99% --downtime-cost $5000/h");
+    expect(countWords(text)).toBeLessThan(220);
+    expect(text).not.toMatch(/Warning|scope/);
+    expect(text).toMatch(/\nAdd HA if .*\nDR pays .*\nMore: --details\n$/s);
   });
 
   it("takes the same design in any order, and derives the ratio of costs from the table", async () => {

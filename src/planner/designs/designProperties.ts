@@ -27,7 +27,6 @@ const FEATURE_SOURCES: Readonly<Record<DesignFeature["kind"], "feature" | "scena
   namedDomains: "scenario",
   colocated: "scenario",
   replication: "scenario",
-  sharedRaid: "scenario",
   storageOnNodes: "scenario",
   witness: "scenario",
   thirdSiteWitness: "scenario",

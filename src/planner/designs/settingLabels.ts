@@ -97,8 +97,6 @@ function getWording(feature: DesignFeature): Wording {
       return { label: "a vote at a third site", text: "witness at a third site", article: "a" };
     case "fencing":
       return { label: "fencing" };
-    case "sharedRaid":
-      return { label: "shared RAID storage" };
     case "storageOnNodes":
       return { label: "storage on the nodes" };
     case "diskReplica":
@@ -198,7 +196,6 @@ const FIXED_FEATURES: readonly DesignFeature[] = [
       "offsiteBackup",
       "diskReplica",
       "noCheckpoints",
-      "sharedRaid",
       "storageOnNodes",
     ] as const
   ).map((kind) => ({ kind })),

@@ -38,7 +38,7 @@ export const listChoiceRows = ({ comparison }: PlanSummary): { choice: HaDrChoic
 /** The features that say what a design is. The others are settings, which the details name. */
 const isStructural = (feature: DesignFeature): boolean =>
   isPlacement(feature) ||
-  ["recovery", "replication", "storageOnNodes", "sharedRaid", "thirdSiteWitness", "prices"].includes(feature.kind);
+  ["recovery", "replication", "storageOnNodes", "thirdSiteWitness", "prices"].includes(feature.kind);
 
 const SHORT_SETTING_NAMES: Partial<Record<DesignFeature["kind"], string>> = {
   logShipping: "log shipping",

@@ -13,7 +13,7 @@ const SINGLE_WRITERS = ["single", "backup-and-restore", "active-passive", "quoru
 const STANDBY_SITES = ["pilot-light", "warm-standby", "hot-standby"];
 
 /** Naming a design in which every node writes is the user's consent that the application can do that. */
-export const listForcedChoices = (isStateless: boolean): string[] => [
+const listForcedChoices = (isStateless: boolean): string[] => [
   ...[...SINGLE_WRITERS, ...STANDBY_SITES, ...(isStateless ? ["active-active", "multi-site"] : [])].map(
     (name) => `--arch ${name}`,
   ),
@@ -43,11 +43,7 @@ function needsConsent(candidate: PlanCandidate, requirements: PlanRequirements):
 }
 
 /** Reports a forced choice that meets the targets at a lower total than the free search, without a risk that needs consent. */
-export async function force(
-  free: Answer,
-  flag: string,
-  { planner }: Pick<AnsweredSystem, "planner">,
-): Promise<Violation[]> {
+async function force(free: Answer, flag: string, { planner }: Pick<AnsweredSystem, "planner">): Promise<Violation[]> {
   const question = { ...free.question, subject: `${free.question.subject} ${flag}`, hasScreen: false };
   const forced = await planner.answer(question).catch((error) => {
     if (!(error instanceof InputError)) throw error;

@@ -23,9 +23,13 @@ const getChosen = ({ result }: Pick<Answer, "result">) => result.outcome.chosen?
 /** A plan pays staff hours for a faster decision. Someone who states that time has it already, so it costs them nothing. */
 const isBought = (setting: string): boolean => /^(recovery|backup)\.declare=\{/.test(setting);
 
+/** Stated storage is shared by all nodes. So that of a single server would describe an array for each cluster, which a plan does not choose. */
+const isOwnDisk = (setting: string, { nodes }: { nodes: number }): boolean =>
+  nodes === 1 && setting.startsWith("storage.");
+
 const listChosenSettings = (answer: Answer): string[] =>
   SECTIONS.flatMap((section) => listSettings(section, getChosen(answer).changes[section])).filter(
-    (setting) => !isBought(setting),
+    (setting) => !isBought(setting) && !isOwnDisk(setting, getChosen(answer)),
   );
 
 /** Describes a plan by what stating a value must not change. */

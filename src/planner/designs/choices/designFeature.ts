@@ -30,7 +30,6 @@ export type DesignFeature =
         | "offsiteBackup"
         | "diskReplica"
         | "noCheckpoints"
-        | "sharedRaid"
         | "storageOnNodes";
     }
   /** How and where the design is recovered after the loss of its site. */

@@ -1,7 +1,6 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import { ON_NODES } from "../../../cluster/failureDomains/place.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
-import type { DataMode } from "../../../platforms/clusterRules/dataModes.js";
 import type { PlatformName } from "../../../platforms/registry.js";
 import { getPlatform } from "../../../platforms/registry.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
@@ -26,21 +25,17 @@ export function listPlatformDataVariants(
   const isOpen = (storage ?? replication ?? volume) === undefined && (design.failsOver || design.placesPods);
   if (!isOpen || !requiresDataSafeguard(findRequiredDataSafeguards(context), "storage")) return [choice];
   const hasReplica = design.standbysFollow && context.base.state === "stateful";
-  const usable = name ? listUsableModes(name, design, nodes) : hasReplica ? ["sync", "async", "array"] : [];
-  const isAlternative = (kind: DataMode["kind"]): boolean =>
-    usable.includes(kind) && chooseStandbyData(name, design, nodes) !== kind;
+  const usable = name ? listUsableModes(name, design, nodes) : hasReplica ? ["sync", "async"] : [];
   const others = flattenAndDropFalsy<DesignChoice>(
     usable.includes("nodes") && {
       features: [{ kind: "storageOnNodes" }],
       changes: { storage: STORAGE_ON_NODES },
     },
-    isAlternative("async") && {
-      features: [{ kind: "replication", mode: "async" }],
-      changes: { replication: { mode: "async" } },
-    },
-    // The writes of a pair wait while its sync replica fails, which shared storage avoids.
-    isAlternative("array") &&
-      nodes === 2 && { features: [{ kind: "sharedRaid" }], changes: { storage: { kind: "raid" } } },
+    usable.includes("async") &&
+      chooseStandbyData(name, design, nodes) !== "async" && {
+        features: [{ kind: "replication", mode: "async" }],
+        changes: { replication: { mode: "async" } },
+      },
   );
   return [choice, ...others.map((other) => mergeDesignChoices(choice, other))];
 }

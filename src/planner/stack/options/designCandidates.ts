@@ -195,9 +195,7 @@ function buildSizes(
       const choice = withUsualReplication(service, architecture, draft);
       const candidate = choice && buildCandidate(context, architecture, nodes, choice);
       if (!candidate || isRefusal(candidate) || candidate.copies !== 1) return [];
-      // A change to a stack keeps the usual way of holding data.
-      const isUnusual = candidate.features.some(({ kind }) => kind === "sharedRaid");
-      if (isUnusual || lagsByChoice(candidate, { hasStatedLag: statesAsyncReplica(context) })) return [];
+      if (lagsByChoice(candidate, { hasStatedLag: statesAsyncReplica(context) })) return [];
       const isUnsafeSize = nodes !== service.today.nodes && explainOverloadExclusion(context, candidate);
       return isUnsafeSize ? [] : [{ context, architecture, candidate }];
     });
