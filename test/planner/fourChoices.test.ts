@@ -118,6 +118,11 @@ describe("the choice", { tags: "deep" }, () => {
     expect(candidates.map(({ id }) => id)).toEqual(expect.arrayContaining(comparison.choices.map(({ id }) => id)));
   });
 
+  it("exports an async pair whose RPO run confirms", async () => {
+    const { scenario } = await choosePlan("plan --rto 45s --rpo 1m");
+    expect((await runCommand("run pair.yaml", { "pair.yaml": JSON.stringify(scenario) })).isMet).toBe(true);
+  });
+
   it("can spread a platform whose nodes all write over sites", async () => {
     const flags = "--platforms galera --survive site --rto 2m --rpo 0s --cloud false --data-size 500GB";
     expect(findDeliveredChoice(await choose(flags))).toBe("both");

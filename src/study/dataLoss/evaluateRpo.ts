@@ -1,10 +1,19 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { computeRpoResult } from "../../objectives/dataLoss/rpoResult.js";
+import { listModeledCauses } from "../../objectives/failures/modeledCauses.js";
 import type { DataLossRates } from "../../objectives/objectiveDefinition.js";
 import type { RpoResult } from "../../objectives/objectiveResultSchemas.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findSplitBrainRisk } from "../../scenario/safeguards/splitBrain.js";
 import { computeLostWorkDistribution } from "../workload/checkpoints/lostWork.js";
+
+/** Without partitions or stalls, a design that is safe from split brain needs no allowance for one that its sample has not seen. */
+const canSplit = (scenario: Scenario, model: ClusterDesign["model"]): boolean =>
+  listModeledCauses(model).includes("network") ||
+  scenario.spec.stalls !== undefined ||
+  findSplitBrainRisk(scenario) !== undefined;
 
 /** Collects how often a design loses data and, for a job, how much. */
 export const collectLossRates = (
@@ -14,7 +23,8 @@ export const collectLossRates = (
 ): DataLossRates => ({
   incidents,
   dataLosses,
-  splitBrains: splitBrain.incidentsPerYear,
+  splitBrains:
+    splitBrain.incidentsPerYear.mean || canSplit(scenario, model) ? splitBrain.incidentsPerYear : exactEstimate(0),
   lostWork: computeLostWorkDistribution(scenario.spec.checkpoints, model),
 });
 

@@ -58,10 +58,13 @@ export function listDataReplicationChoices(
   // Within a site or a region, semi-sync risks writes for little, so it has to be stated. Multi-site designs do not distinguish the two, since the
   // other site takes over only when told to.
   const isClose = placement.isSpread || !placement.spansFacilities;
-  const isAllowed = (mode: string): boolean =>
-    isClose
-      ? mode === "sync" || (mode === "async" && (!raw || lacksSync)) || listModesAtLeastAsSafe(raw).includes(mode)
-      : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
+  const isAllowedNearby = {
+    sync: true,
+    "semi-sync": raw !== undefined && !isAsyncReplication(raw.mode) && modePromotesStaleStandby(raw.mode),
+    async: !raw || lacksSync || isAsyncReplication(raw.mode),
+  };
+  const isAllowed = (mode: (typeof REPLICATION_MODES)[number]): boolean =>
+    isClose ? isAllowedNearby[mode] : mode !== "semi-sync" || !isMultiSiteArchitecture(design);
   return REPLICATION_MODES.filter(isAllowed).map((mode) => {
     const settings = raw?.mode === mode ? raw : { mode, ...(mode !== "async" && { writeWithin }) };
     return {
