@@ -110,7 +110,7 @@ describe("the answer of a plan", () => {
     const usual = { ...plan, recommendation: { ...plan.recommendation, candidate } };
     expect(unwrap(render(buildPlanAnswer(usual)))).toContain("assume next-business-day repairs, unless noted.");
     expect(unwrap(render(buildPlanAnswer(readStoredPlan("over-budget"))))).toContain(
-      "Neither is a single server (4-hour hardware support).",
+      "Neither: single server, 4-hour hardware support.",
     );
   });
 

@@ -1,5 +1,5 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
-import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { type Estimate, exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { computeRpoResult } from "../../objectives/dataLoss/rpoResult.js";
 import { listModeledCauses } from "../../objectives/failures/modeledCauses.js";
@@ -9,11 +9,15 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { findSplitBrainRisk } from "../../scenario/safeguards/splitBrain.js";
 import { computeLostWorkDistribution } from "../workload/checkpoints/lostWork.js";
 
-/** Without partitions or stalls, a design that is safe from split brain needs no allowance for one that its sample has not seen. */
-const canSplit = (scenario: Scenario, model: ClusterDesign["model"]): boolean =>
-  listModeledCauses(model).includes("network") ||
-  scenario.spec.stalls !== undefined ||
-  findSplitBrainRisk(scenario) !== undefined;
+/** Without partitions or stalls, an async replica that is safe from split brain needs no allowance for one that its sample has not seen. */
+function estimateSplitBrains(scenario: Scenario, model: ClusterDesign["model"], observed: Estimate): Estimate {
+  const isOnlyAllowance = !observed.mean && Number.isFinite(observed.high);
+  const canSplit = (): boolean =>
+    listModeledCauses(model).includes("network") ||
+    scenario.spec.stalls !== undefined ||
+    findSplitBrainRisk(scenario) !== undefined;
+  return isOnlyAllowance && scenario.spec.replication?.lag && !canSplit() ? exactEstimate(0) : observed;
+}
 
 /** Collects how often a design loses data and, for a job, how much. */
 export const collectLossRates = (
@@ -23,8 +27,7 @@ export const collectLossRates = (
 ): DataLossRates => ({
   incidents,
   dataLosses,
-  splitBrains:
-    splitBrain.incidentsPerYear.mean || canSplit(scenario, model) ? splitBrain.incidentsPerYear : exactEstimate(0),
+  splitBrains: estimateSplitBrains(scenario, model, splitBrain.incidentsPerYear),
   lostWork: computeLostWorkDistribution(scenario.spec.checkpoints, model),
 });
 
