@@ -95,18 +95,22 @@ describe("what matters most", { tags: "deep" }, () => {
     expect(after.warnings.filter((warning) => "field" in warning)).toEqual([]);
   });
 
-  it.each(["--rto 4h --rpo 15m --survive site", "--rto 15m --prices cloud", "--downtime-cost $9000/h"])(
-    "in plan %s is no longer assumed with the arguments that it gives",
-    { tags: "rotating" },
-    async (flags) => {
-      const listDecisive = async (...more: string[]) =>
-        (JSON.parse(await print(`plan ${flags} --json`, ...more)) as PlanResult).recommendation!.robustness!.decisive;
-      const before = await listDecisive();
-      expect(pasteHint(await print(`plan ${flags}`))).toEqual(before[0]!.setWith);
-      const after = await listDecisive(...before.flatMap(({ setWith }) => setWith!));
-      expect(after.filter(({ preset }) => before.some((one) => one.preset === preset))).toEqual([]);
-    },
-  );
+  // A plan that the price alone decides shows the two figures that turn its choice in place of a hint.
+  it.each([
+    ["--rto 4h --rpo 15m --survive site", true],
+    ["--rto 15m --prices cloud", true],
+    ["--downtime-cost $9000/h --rto 5m", true],
+    ["--downtime-cost $9000/h", false],
+  ])("in plan %s is no longer assumed with the arguments that it gives", { tags: "rotating" }, async (flags, hints) => {
+    const listDecisive = async (...more: string[]) =>
+      (JSON.parse(await print(`plan ${flags} --json`, ...more)) as PlanResult).recommendation!.robustness!.decisive;
+    const before = await listDecisive();
+    const screen = await print(`plan ${flags}`);
+    if (hints) expect(pasteHint(screen)).toEqual(before[0]!.setWith);
+    else expect(unwrap(screen)).toMatch(/if downtime costs over \$[\d,]+ an hour\. DR pays /);
+    const after = await listDecisive(...before.flatMap(({ setWith }) => setWith!));
+    expect(after.filter(({ preset }) => before.some((one) => one.preset === preset))).toEqual([]);
+  });
 });
 
 describe("a default screen", { tags: "deep" }, () => {
