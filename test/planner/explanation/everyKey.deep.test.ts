@@ -126,7 +126,7 @@ needs.backup: {every: 90d}
 needs.safeguards: {required: true}
 needs.survive: site
 needs.surviveRansomware: true
-needs.countSiteLoss: false
+needs.countSiteLoss: true
 needs.data.dailyChange: 90%
 needs.data.writePeak: 20
 needs.data.link: 1Mbit/s
