@@ -20,6 +20,7 @@ test.each(["run", "plan"])("%s exits with 1 only if the job cannot advance", { t
   const args = `${command} --gpus 1536 --mtbf 5000h --mttr 48h`.split(" ");
   const stalled = await runHasim([...args, "--crews", "1"]);
   expect(stalled.stdout).toMatch(/^The job cannot advance/);
+  if (command === "plan") expect(stalled.stdout).not.toMatch(/→|Choose whichever/);
   expect(stalled.code).toBe(1);
   expect((await runHasim(args)).code).toBe(0);
 });

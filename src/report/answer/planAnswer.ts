@@ -11,6 +11,7 @@ import type { PlanResult } from "../../results/planResultSchema.js";
 import type { DecisiveAssumption } from "../../results/planRobustnessSchema.js";
 import { type PlanSummary, type SummarizedPlan, toSummarizedPlan } from "../../results/planSummary.js";
 import { WITNESS_LABELS } from "../../study/design/summarizeSafeguards.js";
+import { cannotAdvance } from "../../study/workload/gpuJob.js";
 import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
 import {
@@ -92,7 +93,7 @@ export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAns
     ],
     // Any small change moves the best number of spares by one. A choice by price alone has had the figures that turn it.
     laterCaveats:
-      spares || isDecidedByPrice(plan)
+      spares || isDecidedByPrice(plan) || cannotAdvance(job)
         ? [() => optional(TYPICAL_VALUES)]
         : [
             () => describeDecisiveDefault(lookUp(lookups.findFirstDecisiveDefault)),

@@ -4,6 +4,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatPercentile } from "../../input/units/fraction.js";
 import { describeRepairContract } from "../../planner/designs/settingLabels.js";
 import type { PlanSummary } from "../../results/planSummary.js";
+import { cannotAdvance } from "../../study/workload/gpuJob.js";
 import type { Span } from "../format/document.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
 import { describePercentile, describeYearlyRecovery } from "../format/recoveryPhrases.js";
@@ -18,6 +19,7 @@ import {
   listCostColumns,
   selectMainRows,
 } from "../plan/comparisonTable.js";
+import { findRecommendedResult } from "../plan/decision.js";
 import type { JudgedOption } from "../plan/evaluatedOptions.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
 import { isDowntimePriced, roundCostParts } from "../plan/planCosts.js";
@@ -31,7 +33,8 @@ const MAX_OPTIONS = 4;
 /** Lists the columns for the targets other than the RTO, the RPO and the availability, which have their own. */
 const listOtherTargets = (plan: PlanSummary) =>
   (plan.comparison?.targets ?? []).filter(
-    ({ objective }) => !["availability", ...(listRecoveryColumns(plan)[0] ? ["rto", "rpo"] : [])].includes(objective),
+    ({ objective }) =>
+      !["availability", ...(listRecoveryColumns(plan).length > 0 ? ["rto", "rpo"] : [])].includes(objective),
   );
 
 /** Whether the table has a column for a lost site. A plan from before 0.8.0 has it if a target covers that, or if there is room. */
@@ -150,7 +153,8 @@ export function buildOptionsTable(plan: PlanSummary): Section {
     ? [[muted("Your targets"), ...columns.map(({ target }) => muted(target))]]
     : [];
   const cells = rows.map(({ name, option }): Inline[] => [name, ...columns.map(({ cell }) => cell(option))]);
-  const recommended = rows.findIndex(({ isRecommended }) => isRecommended);
+  const isStalled = cannotAdvance(findRecommendedResult(plan)?.gpuJob);
+  const recommended = isStalled ? -1 : rows.findIndex(({ isRecommended }) => isRecommended);
   const legend = flattenAndDropFalsy(
     describeChoices(plan),
     explainTie(rows),

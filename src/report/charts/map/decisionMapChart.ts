@@ -22,7 +22,11 @@ import { buildMapKey, findKeyEntry, type MapKeyEntry } from "./mapKey.js";
 import { isSameCell, listRectangles, listRegions, type MapCell, type MapRegion } from "./mapRegions.js";
 
 /** Sizes in pixels. The title of the cost axis is above the plot, and the RTO axis below it. */
-const [PLOT_TOP, ROW_HEIGHT, AXIS_HEIGHT, LINE_HEIGHT, PADDING] = [18, 30, 40, 18, 2];
+const PLOT_TOP = 18;
+const ROW_HEIGHT = 30;
+const AXIS_HEIGHT = 40;
+const LINE_HEIGHT = 18;
+const PADDING = 2;
 /** The distance of the key's text from the left edge, and from its costs. */
 const KEY_INDENT = 26;
 
@@ -200,7 +204,7 @@ function drawKey(
       bottom += LINE_HEIGHT;
       return { text, x: KEY_INDENT, y: bottom - LINE_HEIGHT / 2 };
     });
-  const header = addLines(entries[0] ? "Cost a year, without losses" : "");
+  const header = addLines(entries.length > 0 ? "Cost a year, without losses" : "");
   const rows = entries.map((entry) => {
     const box = { left: 0, right: LINE_HEIGHT, top: bottom, bottom: bottom + LINE_HEIGHT };
     const name = `${entry.choice}: ${entry.outline}${entry.variant}`;
