@@ -12,3 +12,15 @@ export const COMPARED_ARCHITECTURES: readonly (readonly [name: string, summary: 
   ["warm-standby", "Second site, scaled down"],
   ["multi-site", "Both sites serve"],
 ];
+
+/** What a comparison shows unless the user lists designs: one server, the three classic clusters, and a standby site. */
+export const USUAL_ARCHITECTURES: readonly string[] = [
+  "single",
+  "n+1",
+  "active-passive",
+  "active-active",
+  "warm-standby",
+];
+
+/** The number of services that they run unless the user describes the work. */
+export const USUAL_SERVICE_COUNT = 5;

@@ -1,5 +1,6 @@
 import { loadPresetCatalog } from "../api/presetCatalog.js";
 import { createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
+import type { ScenarioSource } from "../jobs/compare/alternativeBuilder.js";
 import type { ParsedValidScenario } from "../jobs/requests/resolveScenarioDesigns.js";
 import {
   resolveClusterOrStackOrThrow,
@@ -43,12 +44,26 @@ export function readDesignScenario(file: string | undefined, overrides: Scenario
  * @throws InputError
  */
 export function readScenarioWithFlags(file: string | undefined, name: string, overrides: ScenarioOverrides = {}) {
-  const text = file === undefined ? "{}" : readInputText(file);
-  const all = file === undefined ? overrides : { ...getStatedOverrides(file), ...overrides };
-  const parsed = unwrapOrThrowInputError(parseScenario(text, file ?? name, loadPresetCatalog(), all));
+  const source = readScenarioSource(file, name, overrides);
+  const parsed = unwrapOrThrowInputError(parseScenario(source.text, source.fileName, source.catalog, source.overrides));
   if (!COMMANDS_LISTING_WARNINGS.has(getReproductionArgs()[0] ?? "")) printInputWarnings(parsed.scenario.inputWarnings);
   return parsed;
 }
+
+/**
+ * Reads the text of a scenario file, with all overrides that apply to it, and parses nothing.
+ * @throws InputError
+ */
+export const readScenarioSource = (
+  file: string | undefined,
+  name: string,
+  overrides: ScenarioOverrides,
+): ScenarioSource => ({
+  text: file === undefined ? "{}" : readInputText(file),
+  fileName: file ?? name,
+  catalog: loadPresetCatalog(),
+  overrides: file === undefined ? overrides : { ...getStatedOverrides(file), ...overrides },
+});
 
 /** The commands whose results list a scenario's input warnings. The others print them to stderr. */
 const COMMANDS_LISTING_WARNINGS: ReadonlySet<string> = new Set(["run", "solve", "compare", "check"]);

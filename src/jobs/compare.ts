@@ -2,8 +2,8 @@
 
 import { catchInputProblems, createInputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { measureServerFailure } from "../planner/advice/recovery/serverFailure.js";
-import { meetsTargets } from "../results/assessmentSchema.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
+import { listComparedDesigns, listFailingDesigns } from "../results/comparisonRows.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import type { EqualWorkloadSizing } from "../study/compare/clusterCountForWorkload.js";
 import { countCopiesForEqualWorkload } from "../study/compare/clusterCountForWorkload.js";
@@ -64,15 +64,15 @@ export function createRequestForArchitectures(
   workload: WorkloadRequest,
   build: (sizing: ScenarioOverrides) => ScenarioWithDesign,
   extent: ComparisonExtent = "all",
-): CompareRequest {
+): SizedDesigns {
   const resolve: DesignFromOverridesFn = (sizing) => catchInputProblems(() => build(sizing));
   const sized = unwrapOrThrowInputError<SizedDesigns>(sizeForEqualWorkload(names, workload, resolve));
   return extent === "all" ? addCostOrder(sized, resolve) : sized;
 }
 
 /**
- * Evaluates clusters or stacks, and recommends one. The targets are met only if every design meets
- * its own.
+ * Evaluates clusters or stacks, and recommends one. The targets are met if each design that the user has named meets its
+ * own, and at least one design does.
  */
 export function compareJob(
   { contenders, work }: CompareRequest,
@@ -88,6 +88,6 @@ export function compareJob(
   });
   const results = reportDroppedValues(contenders, compared.results);
   const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results }) };
-  const areTargetsMet = result.results.every(({ assessment }) => meetsTargets(assessment));
+  const areTargetsMet = listFailingDesigns(listComparedDesigns(result)).length === 0;
   return { kind: "comparison", result, areTargetsMet };
 }

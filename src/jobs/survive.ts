@@ -84,11 +84,9 @@ export function surviveJob(subject: ScenarioWithDesign): JobOutcome<"drill", Sur
   return { kind: "drill", result, areTargetsMet: result.passed };
 }
 
-/** Returns what a design survives, without verdicts. Undefined if it is not a cluster of nodes. */
-export const listSurvival = (design: ComparedScenario): SurvivalRow[] | undefined =>
-  isCluster(design) && isClusterModel(design.design.model)
-    ? tabulateSurvival(design, measureServerFailure(design)?.recoveryTime).map(({ row }) => row)
-    : undefined;
+/** Returns the table of what a design survives. Undefined if it is not a cluster of nodes. */
+export const listSurvival = (design: ComparedScenario): readonly SurvivalRow[] | undefined =>
+  isCluster(design) && isClusterModel(design.design.model) ? surviveJob(design).result.failureTable : undefined;
 
 /** Adds to a comparison what each of its clusters survives. That takes a dozen drills of each. */
 export const addSurvival = (

@@ -10,7 +10,7 @@ import { comparedStackResultSchema } from "./comparableResult.js";
 import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
 import { runResultSchema } from "./runResult.js";
 import { serverFailureSchema } from "./serverFailureSchema.js";
-import { survivalRowSchema } from "./survivalResult.js";
+import { FAULT_OUTCOMES, survivalRowSchema } from "./survivalResult.js";
 
 const stateSchema = z.enum(["stateful", "stateless"]);
 
@@ -26,6 +26,10 @@ const recoverySchema = z.object({
     .exactOptional()
     .describe("The same for the loss of the first site. Present if the nodes are in several sites."),
   serverFailure: serverFailureSchema.exactOptional(),
+  serverOutcome: z
+    .enum(FAULT_OUTCOMES)
+    .exactOptional()
+    .describe("What a failed server does, as in the first row of drill --fault all. Absent before 0.8.0."),
   serverDataLoss: numberSchema
     .nullable()
     .exactOptional()
@@ -34,6 +38,17 @@ const recoverySchema = z.object({
   dataLoss: numberSchema
     .nullable()
     .describe("The most data that a modeled incident loses, in seconds. Null if all data can be lost."),
+});
+
+const splitBrainSchema = z.object({
+  lacks: z
+    .array(z.enum(["quorum", "fencing", "majority-writes"]))
+    .describe("What --safeguards would add to prevent it. Empty if that flag cannot, or is already given."),
+  isCounted: z.boolean().describe("True if its figures include network partitions."),
+});
+
+const suggestedSchema = z.object({
+  without: z.array(stringSchema).describe("The stated keys that the design cannot have, such as zones for one server."),
 });
 
 const limitsSchema = z.object({
@@ -55,6 +70,12 @@ export const comparisonResultSchema = z.object({
   passedOver: stringSchema
     .exactOptional()
     .describe("The design that would be recommended if it measurably reduced downtime for its higher price."),
+  leftOut: z
+    .array(stringSchema)
+    .exactOptional()
+    .describe(
+      "The usual architectures that hasim would have added, but that cannot do the work, or cannot be judged with the stated failures.",
+    ),
   defaultCounts: defaultCountsField,
   differences: z
     .array(
@@ -90,6 +111,14 @@ export const comparisonResultSchema = z.object({
         alternative: z
           .boolean()
           .describe("True if this entry is sized by the requested number of nodes instead of the common workload."),
+        suggested: suggestedSchema
+          .exactOptional()
+          .describe(
+            "Present if hasim chose the design. It has its usual safeguards, and a target that it misses sets the exit code only if no design meets all.",
+          ),
+        splitBrain: splitBrainSchema
+          .exactOptional()
+          .describe("Present if a network partition can give the design two writers. Absent before 0.8.0."),
         nodes: numberSchema,
         services: numberSchema.describe("Number of services that all its clusters (copies) host together."),
         allUp: z
@@ -153,6 +182,8 @@ export type DesignWithClusterCount = ComparisonResult["purchases"][number];
 
 /** How long a design takes to recover from the loss of a server or site, and how much data it can lose. */
 export interface DesignRecovery extends InferReadonlySchemaType<typeof recoverySchema> {}
+/** How a design is open to split brain. */
+export interface DesignSplitBrain extends InferReadonlySchemaType<typeof splitBrainSchema> {}
 /** The most downtime, failover time and data loss that a design's targets allow. */
 export interface DesignLimits extends InferReadonlySchemaType<typeof limitsSchema> {}
 /** The costs of the classic architectures for several workloads. */

@@ -1,20 +1,37 @@
 // The designs of a comparison as rows, with their names and the costs by which they are ranked.
 
 import { findArchitecture } from "../architectures/registry.js";
+import { meetsTargets } from "./assessmentSchema.js";
 import type { DesignRecovery, DesignWithClusterCount, StackComparisonResult } from "./comparisonResultSchema.js";
 import type { GpuJob } from "./gpuJobSchema.js";
 import type { NamedRunResult } from "./namedRunResults.js";
 import { formatDesignName, toNamedRunResults } from "./namedRunResults.js";
+import { isSurvived } from "./survivalResult.js";
 
 /** The result for one cluster of a design, with the clusters that the compared workload needs. */
 export type ComparedDesign = NamedRunResult & { readonly purchase: DesignWithClusterCount };
 
+/** A longer title describes a scenario, and is no name for its design. */
+const MAX_NAME_LENGTH = 20;
+
+/** Names the user's design beside those that hasim has added, which go by their architectures. */
+function nameOwnDesign(own: NamedRunResult, all: readonly NamedRunResult[]): string {
+  if (own.scenario.length > MAX_NAME_LENGTH) return "yours";
+  return all.some((other) => other !== own && other.architecture === own.scenario)
+    ? `your ${own.scenario}`
+    : own.scenario;
+}
+
 /** Lists the results under distinct names, such as "6-node n+1" where the architecture alone is ambiguous. */
-export function listNamedResults(comparison: StackComparisonResult): NamedRunResult[] {
+export function listNamedResults(
+  comparison: Pick<StackComparisonResult, "results"> & Partial<Pick<StackComparisonResult, "purchases">>,
+): NamedRunResult[] {
   const rows = toNamedRunResults(comparison);
-  const names = rows.map((row) =>
-    row.name === `${row.architecture} of ${row.nodes}` ? formatDesignName(row) : row.name,
-  );
+  const suggested = (comparison.purchases ?? []).flatMap((one) => (one.suggested ? one.design : []));
+  const names = rows.map((row, i) => {
+    if (suggested.length > 0) return suggested.includes(i) ? row.architecture : nameOwnDesign(row, rows);
+    return row.name === `${row.architecture} of ${row.nodes}` ? formatDesignName(row) : row.name;
+  });
   const isShared = (name: string): boolean => names.indexOf(name) < names.lastIndexOf(name);
   return names.map((name, i) => ({ ...rows[i]!, name: isShared(name) ? `${name} #${i + 1}` : name }));
 }
@@ -46,8 +63,34 @@ export function createCostGetter(designs: readonly ComparedDesign[]): ((design: 
 export const areDowntimesPriced = (designs: readonly ComparedDesign[]): boolean =>
   designs.every(({ purchase }) => purchase.cost.total);
 
-export const hasFailover = ({ architecture }: ComparedDesign): boolean =>
-  findArchitecture(architecture)?.strategy.startsWith("ha") ?? false;
+/** Whether the row for a failed server says that the service carries on in full. A result from before 0.8.0 has no such row. */
+export const survivesServer = (design: ComparedDesign): boolean => {
+  const outcome = design.purchase.recovery?.serverOutcome;
+  return outcome === undefined ? hasFailover(design) : isSurvived(outcome) && outcome !== "degrades";
+};
+
+/** Whether a design survives a failed server without an operator. */
+export function hasFailover(design: ComparedDesign): boolean {
+  const { serverOutcome, disasterRecovery } = design.purchase.recovery ?? {};
+  const isCluster = findArchitecture(design.architecture)?.strategy.startsWith("ha") ?? false;
+  if (serverOutcome === undefined) return isCluster;
+  return survivesServer(design) && (isCluster || disasterRecovery?.isAutomatic === true);
+}
+
+/** Whether a design has another place in which to carry on after the loss of its site. */
+export function survivesSiteLoss({ purchase }: ComparedDesign): boolean {
+  const loss = purchase.recovery?.disasterRecovery;
+  return loss !== undefined && loss.recoveryTime !== null && loss.place !== "new-hardware";
+}
+
+/**
+ * Lists the designs that keep a comparison from passing: those that the user has named and that do not meet their targets.
+ * If no design meets them, hasim's own are listed too.
+ */
+export function listFailingDesigns(designs: readonly ComparedDesign[]): ComparedDesign[] {
+  const failing = designs.filter(({ assessment }) => !meetsTargets(assessment));
+  return failing.length === designs.length ? failing : failing.filter(({ purchase }) => !purchase.suggested);
+}
 
 /** Returns the time of "A server fails". A training job, or a result of an earlier release, has only that of a drill. */
 export const getServerRecoveryTime = ({ serverFailure, failoverTime }: DesignRecovery): number | null =>

@@ -78,6 +78,10 @@ const RESULT_1_6 = {
 };
 const WITH_ALLOWED_DOWNTIME = { since: "0.8.0", adds: "allowedDowntimePerYear" };
 const RESULT_1_7 = { ...WITH_ALLOWED_DOWNTIME, version: "1.7" };
+const WITH_SUGGESTED = {
+  ...WITH_ALLOWED_DOWNTIME,
+  adds: `${WITH_ALLOWED_DOWNTIME.adds}, leftOut, and in purchases suggested, splitBrain and recovery.serverOutcome`,
+};
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },
   { ...WITH_ASSESSMENT, version: "1.1" },
@@ -146,7 +150,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...RESULT_1_4, adds: `${RESULT_1_4.adds}, and in purchases.recovery serverDataLoss and disasterRecovery` },
     { ...WITH_RECOMMENDED, version: "1.5" },
     RESULT_1_6,
-    RESULT_1_7,
+    { ...WITH_SUGGESTED, version: "1.7" },
   ],
   drill: [
     INITIAL_VERSION,
@@ -242,7 +246,7 @@ export const FILE_FORMAT_VERSION_HISTORY = {
     { ...WITH_WARNING_FIELD, version: "1.2" },
     { ...WITH_RECOMMENDED, version: "1.3" },
     { ...WITH_DECIDING_ROW, version: "1.4" },
-    { ...WITH_ALLOWED_DOWNTIME, version: "1.5" },
+    { ...WITH_SUGGESTED, version: "1.5" },
   ],
   "stack-sweep": [
     ...SINCE_0_3_0,

@@ -2,6 +2,7 @@ import { YEAR } from "../input/units/timeConstants.js";
 import { minBy } from "../kernel/collections.js";
 import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
 import { complementEstimate, meanOrUpperBound, scaleEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { toComparableResult } from "./comparableResult.js";
 import type { StackComparisonResult } from "./comparisonResultSchema.js";
 import type { ComparedDesign } from "./comparisonRows.js";
 import { getServiceDowntime, type NamedRunResult } from "./namedRunResults.js";
@@ -17,29 +18,32 @@ const EQUIVALENCE_MARGIN = 0.1;
 /** How one design's downtime relates to another's. "unclear": neither a difference nor a match is established. */
 export type DowntimeRelation = "less" | "more" | "matches" | "unclear";
 
-/** Lost traffic counts if it exceeds the downtime by this factor. */
-const NOTABLE_TRAFFIC_RATIO = 2;
+/** A smaller share of the lost traffic is a rounding error. */
+const ROUNDING = 1e-6;
 
-/** Returns the seconds of traffic that a design loses a year, if its downtime hides most of them. Requests also fail while it is up. */
-export function findLostTraffic({ source }: NamedRunResult): Estimate | undefined {
-  if (!("served" in source) || source.served.mean === null) return undefined;
-  const lost = scaleEstimate(complementEstimate(source.served), YEAR);
-  return lost.mean! > NOTABLE_TRAFFIC_RATIO * source.downtimePerYear.high ? lost : undefined;
+/** Returns the seconds of traffic that a design loses a year, in its outages and while it counts as up. */
+const findLostTraffic = ({ source }: NamedRunResult): Estimate | undefined =>
+  "served" in source && source.served.mean !== null
+    ? scaleEstimate(complementEstimate(source.served), YEAR)
+    : undefined;
+
+/**
+ * Returns the seconds of traffic that a design loses a year while it counts as up, such as requests that still go to a failed
+ * server. It is 0 unless that is more than the downtime from its own failures.
+ */
+export function findHiddenDowntime(design: NamedRunResult): number {
+  const { perService, assessment } = toComparableResult(design.source);
+  const lost = findLostTraffic(design)?.mean ?? 0;
+  const hidden = lost - (perService.downtimePerYear.mean ?? 0);
+  return hidden > Math.max(assessment.intervals.cluster.high, ROUNDING * lost) ? hidden : 0;
 }
 
-/** Returns the downtime that a comparison concludes from, which is the lost traffic if that is much more. */
+/** Returns the downtime that a comparison shows and concludes from, which is the lost traffic if some of that is hidden. */
 export const getComparedDowntime = (design: NamedRunResult): Estimate =>
-  findLostTraffic(design) ?? getServiceDowntime(design);
+  findHiddenDowntime(design) > 0 ? findLostTraffic(design)! : getServiceDowntime(design);
 
 export const findLeastDown = <Design extends NamedRunResult>(designs: readonly Design[]): Design =>
   minBy(designs, (design) => meanOrUpperBound(getComparedDowntime(design)));
-
-/** Whether downtime does not tell two designs apart. */
-export const tieOnDowntime = (
-  comparison: StackComparisonResult,
-  design: ComparedDesign,
-  other: ComparedDesign,
-): boolean => design !== other && ["matches", "unclear"].includes(relateDowntime(comparison, design, other));
 
 /** Says whether a design has significantly less or more downtime than another. */
 export function relateDowntime(
@@ -62,13 +66,13 @@ const isSolvedCluster = ({ method, services }: ComparedDesign): boolean => metho
  * Returns one design's downtime minus another's. The result has paired differences only from the first design. Other
  * pairs of clusters are treated as independent, which is conservative, and so is a design without an observed outage.
  */
-function subtractDowntime(
+export function subtractDowntime(
   { differences }: StackComparisonResult,
   design: ComparedDesign,
   other: ComparedDesign,
 ): Estimate {
   const [a, b] = [getComparedDowntime(design), getComparedDowntime(other)];
-  if ([design, other].some(findLostTraffic))
+  if ([design, other].some((one) => findHiddenDowntime(one) > 0))
     return { ...a, mean: meanOrUpperBound(a) - meanOrUpperBound(b), low: a.low - b.high, high: a.high - b.low };
   const [i, j] = [design.purchase.design, other.purchase.design];
   const paired = i * j === 0 && a.mean !== null && b.mean !== null && differences[i + j - 1]?.downtimePerYear;

@@ -5,6 +5,7 @@ import {
   runStepsCollectingProblems,
   runStepsCollectingProblemsAsync,
 } from "../../input/diagnostics/inputError.js";
+import { createRequestForUsualDesigns } from "../../jobs/compare/usualDesigns.js";
 import type { CompareRequest } from "../../jobs/compare.js";
 import {
   compareJob,
@@ -49,6 +50,7 @@ import {
   peekDocument,
   peekScenarioDesign,
   readDesignScenario,
+  readScenarioSource,
 } from "../scenarioLoading.js";
 import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
@@ -59,7 +61,7 @@ export const isLong = true;
 export const listFlags = ["arch", "platform", "nodes", "spares"];
 
 const SERVICES_HELP =
-  "Number of services that every design must run. Default: 1, or one fewer than --nodes if n+1 or n+m is listed.";
+  "Number of services that every design must run. Default: 5 if you name no design; otherwise 1, or one fewer than --nodes if n+1 or n+m is listed.";
 
 export const builder = (yargs: Argv): Argv =>
   withOutputFlags(withEvaluationMethodFlags(withSloFlags(withHostFlag(withScenarioFlags(yargs)))), [
@@ -139,9 +141,13 @@ function readCompareRequest(flags: Flags): CompareRequest {
       ? createRequestForDesigns(contenders, files, services)
       : createRequestForOneService(contenders);
   }
-  if (names === undefined || names.length === 1 || files.length > 1)
-    return createRequestForDesigns(readUnsized(files, names, overrides), files, services);
+  if (files.length > 1) return createRequestForDesigns(readFiles(files, names, overrides), files, services);
   const [file] = files;
+  if (names === undefined || names.length === 1)
+    return createRequestForUsualDesigns(
+      { ...readScenarioSource(file, "the scenario", overrides), hasFile: file !== undefined, services },
+      chooseExtent(flags),
+    );
   const { nodes, architecture: _, ...others } = overrides;
   const stated = file === undefined ? {} : peekScenarioDesign(file);
   const workload = { services, nodes: nodes ?? stated.nodes?.toString(), architecture: stated.architecture };
@@ -206,27 +212,14 @@ function parseServiceCount(text: unknown): number | undefined {
   return services;
 }
 
-function readUnsized(
+/** Reads each file, once for each of the architectures if there are any. */
+const readFiles = (
   files: readonly string[],
   names: readonly string[] | undefined,
   overrides: ScenarioOverrides,
-): readonly ComparedScenario[] {
-  const contenders = names
+): readonly ComparedScenario[] =>
+  names
     ? names.flatMap((architecture) =>
-        (files.length === 0 ? [undefined] : files).map((file) =>
-          loadScenarioAndClusterDesign(file, { ...overrides, architecture }),
-        ),
+        files.map((file) => loadScenarioAndClusterDesign(file, { ...overrides, architecture })),
       )
     : files.map((file) => loadComparedScenario(file, overrides));
-  if (contenders.length > 1) return contenders;
-  if (contenders[0]?.scenario.stack)
-    throw createInputError(
-      "compare",
-      "needs a second scenario file; to compare values of one key of a stack, use hasim sweep with --vary SERVICE.KEY=VALUES",
-    );
-  throw createInputError(
-    "compare",
-    "needs at least two designs",
-    overrides.gpus ? "--spares 4,8,12" : "--arch active-passive,n+1, or two scenario files",
-  );
-}

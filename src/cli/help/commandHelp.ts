@@ -88,7 +88,7 @@ export const COMMAND_HELP: Readonly<Record<CommandName, CommandHelp>> = {
   compare: {
     summary: "Compare the downtime and cost of several designs",
     examples: [
-      ["See what a standby gains you", "hasim compare --arch single,active-passive"],
+      ["Compare the usual designs for five services", "hasim compare --chart compare.svg"],
       ["Run five services on pairs or on one cluster", "hasim compare --arch active-passive,n+1 --services 5"],
       ["Compare two clusters or stacks, with a chart", "hasim compare current.yaml proposed.yaml --chart compare.svg"],
     ],

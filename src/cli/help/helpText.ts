@@ -21,7 +21,7 @@ import { getFlagPlaceholder } from "./flagPlaceholders.js";
 /** Each job with a command line that needs no file, the main job first. */
 const FOUR_JOBS: NonNullable<CommandHelp["recipe"]> = [
   ["Simulate a cluster", "hasim run --arch n+1 --nodes 6"],
-  ["Compare architectures in a chart", "hasim compare --arch single,active-passive,n+1 --services 5 --chart c.svg"],
+  ["Compare architectures in a chart", "hasim compare --chart c.svg"],
   ["Decide between HA and DR", "hasim plan --rto node=1m,site=4h --rpo 5m --survive site"],
   ["Plan capacity before you buy", "hasim capacity --demand 3600/s --capacity-per-node 1000/s --growth 20%"],
 ];

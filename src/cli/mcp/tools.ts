@@ -103,7 +103,7 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
   },
   compare: {
     description:
-      'Compare the downtime and cost of several clusters or stacks under the same failures. Pass several files, or a list in arch, such as "active-passive,n+1".',
+      'Compare the downtime and cost of several clusters or stacks under the same failures. Pass several files, or a list in arch, such as "active-passive,n+1". With one design or none, the usual ones are added.',
     input: clusterInput,
     output: stackComparisonResultSchema
       .pick({ recommended: true, differences: true })

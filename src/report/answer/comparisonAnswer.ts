@@ -1,21 +1,22 @@
-import { advice, flag, forTerminal, say } from "../../input/format/messages/message.js";
-import { listSome } from "../../input/format/wordingHelpers.js";
-import { groupBy, maxBy, minBy, unique } from "../../kernel/collections.js";
+import { advice, flag, forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { flattenAndDropFalsy, joinWithAnd, listSome } from "../../input/format/wordingHelpers.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
 import { areDowntimesPriced, hasTargets } from "../../results/comparisonRows.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import { collectDistinctTexts, getOverallVerdict, groupRunResultsByWarning } from "../../results/namedRunResults.js";
-import { tieOnDowntime } from "../../results/relateDowntime.js";
-import { USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
+import { relateDowntime } from "../../results/relateDowntime.js";
+import { isSplitBrainCode, USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
 import { formatScopeDowntime } from "../assessment/assessmentText.js";
-import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
-import { formatDowntimeAndTraffic, listLeadingColumns, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
+import { listLeadingColumns, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
+import { describeHiddenDowntime, explainDowntimeScopes, listDowntimeScopes } from "../comparison/downtimeColumns.js";
 import { explainHiddenMisses } from "../comparison/hiddenMisses.js";
+import { formatSiteDataLoss, formatSiteTime } from "../comparison/recoveryLabels.js";
 import { MAX_LISTED_SERVICES } from "../comparison/serviceDifferences.js";
-import { findRecommendedRow, listShownDesigns, listShownResults } from "../comparison/shownDesigns.js";
+import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns.js";
 import {
   describeWorseDataLosses,
   explainLongRecovery,
@@ -23,13 +24,13 @@ import {
 } from "../comparison/suitability.js";
 import {
   buildServiceDifferenceSections,
-  describeLostTraffic,
-  describeUnequalCapacity,
+  describeSuggestedDesigns,
+  explainServerCounts,
 } from "../comparison/summaryText.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
-import { type Block, type Inline, muted, paragraph } from "../format/document.js";
-import { capitalize, formatTargetName } from "../format/labels.js";
+import { type Block, type Inline, muted, paragraph, type Section } from "../format/document.js";
+import { formatTargetName } from "../format/labels.js";
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict, nameByLostPlace } from "../format/verdictBlocks.js";
@@ -37,14 +38,8 @@ import { describeGuessedSiteLoss } from "../run/assumedRates.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
 import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
-import { describeChoice } from "./designChoice.js";
-import {
-  describeDowntimeBasis,
-  describeWiderScope,
-  isJudgedOnSimulatedDowntime,
-  listWiderScopes,
-  nameAddedOutages,
-} from "./downtimeByScope.js";
+import { describeChoice, describeUnguardedDesigns } from "./designChoice.js";
+import { describeWiderScope, isJudgedOnSimulatedDowntime } from "./downtimeByScope.js";
 import { describeMissedFailures, describeUncoveredFailures, isServerOrSite } from "./failureCaveats.js";
 import { buildSparesComparison } from "./gpuJobAnswer.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
@@ -54,45 +49,47 @@ import { listWarningCaveats } from "./warningCaveats.js";
 export function buildComparisonAnswer(comparison: StackComparisonResult): Answer {
   const designs = listShownDesigns(comparison);
   const choice = designs[findRecommendedRow(comparison)];
+  // The faults of a design that hasim has chosen and then rejected are nothing that the user has to mend.
+  const relevant = designs.filter((design) => !choice || design === choice || !design.purchase.suggested);
   const warnings = groupRunResultsByWarning(
-    listShownResults(comparison).map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
+    relevant.map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
   ).map(({ of, ...warning }) => ({ ...warning, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));
-  const hasSafeguards = warnings.some(({ code }) => code === USUAL_SAFEGUARDS_CODE);
   const spares = buildSparesComparison(designs, choice);
   if (spares)
     return { ...spares, caveats: [...spares.caveats, ...listWarningCaveats(warnings), ...optional(TYPICAL_VALUES)] };
   const hasRecovery = designs.every(({ purchase }) => purchase.recovery);
-  const failures = comparison.results.flatMap(({ failureTable = [] }) => failureTable);
+  const failures = relevant.flatMap(({ source }) => source.failureTable ?? []);
+  // The table says which designs have no backup, or lose writes. Other sentences name the safeguards, or their lack.
+  const isSaid = (code: string): boolean =>
+    (hasRecovery && ["no-copy", "async-loses"].includes(code)) ||
+    (code === USUAL_SAFEGUARDS_CODE && !includesStack(designs)) ||
+    (isSplitBrainCode(code) && choice !== undefined && describeUnguardedDesigns(designs) !== undefined);
   return {
     conclusion: describeChoice(comparison, choice).concat(describeGuessedSiteLoss(designs) ?? []),
     tables: [
-      [buildTable(designs, choice), ...buildLegend(designs)],
+      ...buildTables(designs, choice, buildLegend(comparison, designs)),
       ...buildServiceDifferenceSections(comparison, MAX_LISTED_SERVICES),
       ...buildSloSections(comparison),
     ],
     caveats: [
+      ...essential(explainServerCounts(comparison, designs), describeSuggestedDesigns(comparison, designs).join(" ")),
       ...describeMissedFailures(failures.filter((row) => !isServerOrSite(row) && row.cause !== "application")),
       ...describeUncoveredFailures(failures),
-      ...describeScopes(comparison, designs, choice),
+      ...describeScopes(designs, choice),
       ...essential(
-        describeUnpreparedSiteLoss(designs),
+        describeUnpreparedSiteLoss(designs) ?? (!hasSiteTarget(designs) && describeSiteDataLosses(designs)),
         describeSharedThreats(designs) ?? describeWorseDataLosses(designs),
-        describeLostTraffic(designs),
-        hasRecovery &&
-          designs.some((one) => designs.some((other) => tieOnDowntime(comparison, one, other))) &&
-          say`Some tie on downtime. See what each survives${forTerminal(": --draw failures --chart f.svg", ".")}`,
-      ),
-      ...essential(
+        describeHiddenDowntime(designs),
         comparison.unit.services > 1 &&
           areDowntimesPriced(designs) &&
           "Your downtime cost is taken as that of all services together.",
+        comparison.unit.state && contrastWithPlan(designs),
       ),
-      ...essential(comparison.unit.state ? contrastWithPlan(designs, hasSafeguards) : describeUnequalCapacity(designs)),
-      // The table says which designs have no backup, or lose writes.
       ...listWarningCaveats(
-        warnings.filter(({ code }) => !(hasRecovery && ["no-copy", "async-loses"].includes(code))),
+        warnings.filter(({ code }) => !isSaid(code)),
         includesStack(designs),
       ),
+      ...essential(hasRecovery && suggestCharts(comparison, designs)),
       ...optional(
         describePortfolioDowntime(designs),
         describeEstimatedDefaults(designs.flatMap(({ assumptions }) => assumptions)) && TYPICAL_VALUES,
@@ -105,33 +102,63 @@ export const formatComparisonAnswer = createAnswerFormatter(buildComparisonAnswe
 
 type Column = readonly [header: string, cell: (design: ComparedDesign) => Inline];
 
-function buildTable(designs: readonly ComparedDesign[], choice: ComparedDesign | undefined): Block {
-  const targets: Column[] = designs.some(({ objectives }) => objectives.length > 0) ? [["Targets", formatVerdict]] : [];
-  const recovery = listRecoveryColumnsOfDesigns(designs, designs.some(preparesForSiteLoss));
-  const columns: Column[] = [
-    ...listLeadingColumns(designs),
-    ...recovery,
-    ["Downtime/yr", formatDowntimeAndTraffic],
-    ...targets,
-  ];
-  const highlight = designs.findIndex(({ purchase }) => purchase === choice?.purchase);
-  return buildColumnTable(designs, columns, {
-    highlight,
-    stackable: [...recovery.map((column) => columns.indexOf(column)), columns.length - targets.length - 1],
-  });
+/** Points a user who has named no designs, or whose designs tie on downtime, to the charts. */
+function suggestCharts(comparison: StackComparisonResult, designs: readonly ComparedDesign[]): Message | undefined {
+  const survival = say`See what each survives${forTerminal(": --draw failures --chart f.svg", ".")}`;
+  if (designs.some(({ purchase }) => purchase.suggested))
+    return say`${forTerminal("Draw it: --chart c.svg. ")}${survival}`;
+  const areTied = (one: ComparedDesign, other: ComparedDesign): boolean =>
+    one !== other && ["matches", "unclear"].includes(relateDowntime(comparison, one, other));
+  return designs.some((one) => designs.some((other) => areTied(one, other)))
+    ? say`Some tie on downtime. ${survival}`
+    : undefined;
 }
 
-function buildLegend(designs: readonly ComparedDesign[]): Block[] {
+const hasSiteTarget = (designs: readonly ComparedDesign[]): boolean =>
+  designs.some(({ objectives }) => objectives.some(({ lostPlace, name }) => lostPlace && name.startsWith("rpo")));
+
+/** Builds the table of the designs. With both targets and a lost site, the downtime has no room in it, and gets its own. */
+function buildTables(
+  designs: readonly ComparedDesign[],
+  choice: ComparedDesign | undefined,
+  legend: Section,
+): Section[] {
+  const targets: Column[] = hasTargets(designs) ? [["Targets", formatVerdict]] : [];
+  const [server, site] = listRecoveryColumnsOfDesigns(designs, designs.some(preparesForSiteLoss));
+  // Unless a target is about the writes that a lost site takes, a sentence gives those.
+  const recovery = flattenAndDropFalsy<Column>(
+    server && [server],
+    site && [hasSiteTarget(designs) ? site : [site[0], formatSiteTime]],
+  );
+  const downtimes = listDowntimeScopes(designs).map(
+    ({ scope, title }): Column => [title, ({ assessment }) => formatScopeDowntime(assessment, scope)],
+  );
+  const highlight = designs.findIndex(({ purchase }) => purchase === choice?.purchase);
+  const build = (...columns: Column[]): Block =>
+    buildColumnTable(designs, columns, {
+      highlight,
+      stackable: [...recovery, ...downtimes].map((column) => columns.indexOf(column)).filter((index) => index >= 0),
+    });
+  const leading = listLeadingColumns(designs);
+  return site && targets.length > 0
+    ? [[build(...leading, ...recovery, ...targets)], [build(leading[0]!, ...downtimes), ...legend]]
+    : [[build(...leading, ...recovery, ...downtimes, ...targets), ...legend]];
+}
+
+function buildLegend({ unit }: StackComparisonResult, designs: readonly ComparedDesign[]): Block[] {
   const server = designs.every(({ purchase }) => purchase.recovery);
   const shares = server ? unique(designs.map(({ purchase }) => purchase.recovery!.share)) : [];
+  const figures = flattenAndDropFalsy(
+    server && (describeYearlyRecovery(designs[0]!.purchase.recovery!.serverFailure) ?? describePercentile(...shares)),
+    server && explainLongRecovery(designs),
+    explainDowntimeScopes(designs, unit.services > 1),
+    describeSimulatedDesigns(designs),
+  );
+  const misses = explainHiddenMisses(designs, { server, site: designs.some(preparesForSiteLoss) });
   return [
-    ...(server
-      ? [describeYearlyRecovery(designs[0]!.purchase.recovery!.serverFailure) ?? describePercentile(...shares)]
-      : []),
-    ...(server ? explainLongRecovery(designs) : []),
-    ...describeSimulatedDesigns(designs),
-    ...explainHiddenMisses(designs, { server, site: designs.some(preparesForSiteLoss) }),
-  ].map((text) => paragraph(muted(text), { indent: 2, hang: 2 }));
+    paragraph(muted(figures.join(" ")), { indent: 2 }),
+    ...misses.map((text) => paragraph(muted(text), { indent: 2, hang: 2 })),
+  ];
 }
 
 /** Names the designs whose availability target is judged on a simulation. */
@@ -155,10 +182,11 @@ function formatVerdict(design: ComparedDesign): Inline {
 }
 
 /** Says why `plan` may choose or price otherwise, if it could be asked the same question. */
-function contrastWithPlan(designs: readonly ComparedDesign[], hasSafeguards: boolean): string | undefined {
+function contrastWithPlan(designs: readonly ComparedDesign[]): string | undefined {
   const isPriced = areDowntimesPriced(designs);
   if (!hasTargets(designs) && !isPriced) return undefined;
   const { assessment, purchase } = designs[0]!;
+  const hasSafeguards = designs.some(({ warnings }) => warnings.some(({ code }) => code === USUAL_SAFEGUARDS_CODE));
   if (hasSafeguards) return "plan differs: it searches other designs too, and tunes each.";
   const weighsDowntime = isPriced || purchase.limits?.downtimePerYear !== undefined;
   return weighsDowntime && assessment.scope === "cluster" && assessment.environment !== "none"
@@ -187,32 +215,24 @@ function describeUnpreparedSiteLoss(designs: readonly ComparedDesign[]): string 
   return `None survives a lost ${getLoss(designs[0]!).lostPlace}: ${groups[0]![0]}${exceptions.join("")}.`;
 }
 
-/** Says what the downtime counts, what more causes would add, and whether the choice would still meet its targets. */
-function describeScopes(
-  { unit }: StackComparisonResult,
-  designs: readonly ComparedDesign[],
-  choice: ComparedDesign | undefined,
-): Caveat[] {
-  const { assessment } = choice ?? designs[0]!;
-  const scopes = unique(designs.map((design) => design.assessment.scope));
-  if (scopes.length > 1)
+/** Says how many writes each design loses with its site. */
+function describeSiteDataLosses(designs: readonly ComparedDesign[]): string | undefined {
+  if (!designs.every(({ purchase }) => purchase.recovery?.disasterRecovery)) return undefined;
+  const groups = [...groupBy(designs, formatSiteDataLoss)].sort(([, a], [, b]) => a.length - b.length);
+  if (groups.every(([loss]) => loss === "none" || loss === "–")) return undefined;
+  const parts = groups.flatMap(([loss, same], i) => {
+    const isRest = i === groups.length - 1 && same.length > 1;
+    const names = isRest ? (i === 0 ? "each design" : "the others") : joinWithAnd(same.map(({ name }) => name));
+    return loss === "–" ? [] : `${loss} in ${names}`;
+  });
+  return `Writes lost with the ${designs[0]!.purchase.recovery!.disasterRecovery!.lostPlace}: ${parts.join("; ")}.`;
+}
+
+/** Says whether the designs count different causes, or more causes would make the choice miss its targets. */
+function describeScopes(designs: readonly ComparedDesign[], choice: ComparedDesign | undefined): Caveat[] {
+  if (unique(designs.map((design) => design.assessment.scope)).length > 1)
     return essential(
       say`The designs count different causes of downtime.${advice` To compare like with like, use ${flag("--scope")}.`}`,
     );
-  const own = nameOwnFailures(designs.map(({ source }) => source));
-  const counted = describeDowntimeBasis(assessment, own, unit.services > 1 ? "Downtime per service" : "Downtime");
-  const atRisk = choice ? describeWiderScope(assessment, choice.name).filter(({ isEssential }) => isEssential) : [];
-  // The conclusion then says what the downtime counts.
-  if (atRisk.length > 0) return atRisk;
-  const [wider] = listWiderScopes(assessment);
-  if (!wider) return optional(counted);
-  const getSeconds = (design: ComparedDesign): number => design.assessment.downtimePerYear[wider];
-  const range = unique(
-    [minBy(designs, getSeconds), maxBy(designs, getSeconds)].map((design) =>
-      formatScopeDowntime(design.assessment, wider),
-    ),
-  );
-  return optional(
-    `${counted} ${capitalize(nameAddedOutages(assessment, wider))}, ${range.length > 1 ? "they are down" : "each is down about"} ${range.join(" to ")} a year.`,
-  );
+  return choice ? describeWiderScope(choice.assessment, choice.name).filter(({ isEssential }) => isEssential) : [];
 }

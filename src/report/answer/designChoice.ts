@@ -1,3 +1,4 @@
+import { type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
@@ -9,20 +10,34 @@ import {
   hasFailover,
   hasTargets,
   sortByName,
+  survivesServer,
 } from "../../results/comparisonRows.js";
 import { getOverallVerdict } from "../../results/namedRunResults.js";
-import { findLeastDown, getComparedDowntime, relateDowntime } from "../../results/relateDowntime.js";
+import { findLeastDown, relateDowntime } from "../../results/relateDowntime.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describeCostRatio, describeDowntimeAndCost, describeTargets } from "../comparison/conclusion.js";
+import { formatDecidingDowntime } from "../comparison/downtimeColumns.js";
+import { describeFailingDesigns } from "../comparison/failingDesigns.js";
 import { listShownDesigns } from "../comparison/shownDesigns.js";
+import { describeCommonSplitBrain, qualifyBySplitBrain } from "../comparison/splitBrainText.js";
+import { describeWhatMoneyBuys } from "../comparison/whatMoneyBuys.js";
 import { formatCauseLabel, formatWholePercent } from "../format/labels.js";
-import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { qualifyPass } from "./downtimeByScope.js";
 
-/** Says which design to take and why, and then what its closest rival offers. */
-export function describeChoice(comparison: StackComparisonResult, choice: ComparedDesign | undefined): string[] {
-  const designs = sortByName(listShownDesigns(comparison));
-  if (!choice) return flattenAndDropFalsy(describeTargets(designs), describeDowntimeAndCost(comparison, designs));
+/** Says which design to take and why, what more money buys, and which designs keep the comparison from passing. */
+export function describeChoice(comparison: StackComparisonResult, choice: ComparedDesign | undefined): Message[] {
+  const listed = listShownDesigns(comparison);
+  const designs = sortByName(listed);
+  const failing = describeFailingDesigns(listed);
+  const split = describeUnguardedDesigns(designs);
+  if (!choice)
+    return flattenAndDropFalsy<Message>(
+      describeTargets(designs),
+      failing,
+      lacksFailover(designs) && "No design fails over when a server fails.",
+      describeDowntimeAndCost(comparison, designs),
+      split,
+    );
   const getCost = createCostGetter(designs);
   const others = designs.filter(({ purchase }) => purchase !== choice.purchase);
   const open = others.filter(
@@ -31,19 +46,45 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
   const { services } = comparison.unit;
   const passedOver = others.find(({ purchase }) => purchase.name === (comparison.passedOver ?? null));
   const reason = passedOver ? explainPassingOver(comparison, choice, passedOver) : explainChoice(designs, others);
-  return flattenAndDropFalsy(
-    `Take ${choice.name}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${reason}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}.`,
+  const rivals = others.filter(
+    (design) => design !== passedOver && getOverallVerdict(design) !== "missed" && !isFalseCluster(design),
+  );
+  const gains = areRankedByUsefulTime(designs) ? [] : describeWhatMoneyBuys(choice, rivals, designs);
+  return flattenAndDropFalsy<Message>(
+    say`Take ${choice.name}${qualifyBySplitBrain(choice.purchase.splitBrain)}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${reason}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}.`,
     choice.purchase.recovery?.serverDataLoss === null &&
       `${passedOver ? choice.name : "It"} has no backup, so a failed disk loses all its data.`,
+    split,
     passedOver ? describeSharedCause(passedOver) : showsOwnSharedCause(choice) && describeSharedCause(choice),
-    open.length > 0
-      ? `${joinWithAnd(open.map(({ name }) => name))} may be enough, but the result is inconclusive.`
-      : describeRival(
-          comparison,
-          choice,
-          others.filter((design) => design !== passedOver),
-        ),
+    !hasTargets(designs) && describeDesignsThatStop(others),
+    open.length > 0 && `${joinWithAnd(open.map(({ name }) => name))} may be enough, but the result is inconclusive.`,
+    gains,
+    gains.length === 0 && open.length === 0 && describeRival(comparison, choice, rivals),
+    failing,
   );
+}
+
+const lacksFailover = (designs: readonly ComparedDesign[]): boolean =>
+  designs.every((design) => design.purchase.recovery?.serverOutcome && !survivesServer(design));
+
+/** Whether a design has several nodes, and still stops with one of them. */
+const isFalseCluster = ({ nodes, purchase }: ComparedDesign): boolean =>
+  nodes > 1 && purchase.recovery?.serverOutcome === "stops";
+
+function describeDesignsThatStop(designs: readonly ComparedDesign[]): string | undefined {
+  const names = designs.filter(isFalseCluster).map(({ name }) => name);
+  return names.length > 0
+    ? `${joinWithAnd(names)} ${names.length > 1 ? "stop" : "stops"} when a server fails.`
+    : undefined;
+}
+
+/** Says that no design has a quorum or fencing, if that is so. */
+export function describeUnguardedDesigns(designs: readonly ComparedDesign[]): string | undefined {
+  const common = describeCommonSplitBrain(
+    designs.map(({ nodes, purchase }) => ({ nodes, splitBrain: purchase.splitBrain })),
+  );
+  const isLeftOut = designs.some(({ purchase }) => purchase.splitBrain?.isCounted === false);
+  return common && `${common}${isLeftOut ? ", which the figures leave out" : ""}.`;
 }
 
 function explainPassingOver(comparison: StackComparisonResult, choice: ComparedDesign, other: ComparedDesign): string {
@@ -57,9 +98,11 @@ function explainPassingOver(comparison: StackComparisonResult, choice: ComparedD
 const showsOwnSharedCause = (choice: ComparedDesign): boolean =>
   hasFailover(choice) && choice.assessment.scope === "cluster" && choice.purchase.sharedCause !== undefined;
 
+/** Writes that wait for a replica follow the failure of one server, so they are no shared cause. */
 const describeSharedCause = ({ name, purchase: { sharedCause } }: ComparedDesign): string | undefined =>
-  sharedCause &&
-  `In ${name}, ${formatWholePercent(sharedCause.share)} of the downtime has a cause that its servers share: ${formatCauseLabel(sharedCause.cause)}.`;
+  sharedCause && sharedCause.cause !== "replication"
+    ? `In ${name}, ${formatWholePercent(sharedCause.share)} of the downtime has a cause that its servers share: ${formatCauseLabel(sharedCause.cause)}.`
+    : undefined;
 
 function explainChoice(designs: readonly ComparedDesign[], others: readonly ComparedDesign[]): string {
   if (areRankedByUsefulTime(designs))
@@ -70,7 +113,8 @@ function explainChoice(designs: readonly ComparedDesign[], others: readonly Comp
       ? `it is the only design that meets ${targets}`
       : `it is the cheapest design that meets ${targets}`;
   if (areDowntimesPriced(designs)) return "it has the lowest total cost, with downtime";
-  return `it is the ${others.some(hasFailover) ? "cheapest" : "only"} design that fails over`;
+  const needsOperator = others.some((design) => survivesServer(design) && !hasFailover(design));
+  return `it is the ${others.some(hasFailover) ? "cheapest" : "only"} design that fails over${needsOperator ? " by itself" : ""}`;
 }
 
 /** Names the design with the least downtime if that is clearly less than the choice's, or else the next best. */
@@ -83,7 +127,7 @@ function describeRival(
   if (!getCost || others.length === 0) return undefined;
   const rival = findLeastDown(others);
   const relation = relateDowntime(comparison, rival, choice);
-  const [theirs, own] = [rival, choice].map((design) => POINT_FORMATTERS.seconds(getComparedDowntime(design)));
+  const [theirs, own] = [rival, choice].map(formatDecidingDowntime);
   const cost = `costs ${describeCostRatio(getCost(rival), getCost(choice))}`;
   const isDearer = getCost(rival) > getCost(choice);
   if (relation === "less")

@@ -1,7 +1,7 @@
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import { listNamedResults } from "../../results/comparisonRows.js";
 import type { ChaosExperimentResult, PlatformDrillResult } from "../../results/drillResult.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
-import { toNamedRunResults } from "../../results/namedRunResults.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
 import type { PoolCapacityResult } from "../../results/poolCapacityResultSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
@@ -11,7 +11,7 @@ import type { StackResult } from "../../results/serviceStackResult.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import type { SweepResult } from "../../results/sweepResultSchema.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
-import { withShownName } from "../comparison/shownDesigns.js";
+import { toShownDesign } from "../comparison/shownDesigns.js";
 import { rankDesignsByForecast } from "../forecast/designComparison.js";
 import { createJobOptionCharts, createLostTimeChart } from "../gpuJob/gpuJobCharts.js";
 import { listComparedJobs, selectPlannedJobs } from "../gpuJob/jobOptions.js";
@@ -85,7 +85,7 @@ const createOutageCharts = (result: RunResult | StackResult) => ({
 
 /** Creates the charts of `compare`. The forecast chart shows the design that does best in production. */
 export function createComparisonCharts(comparison: ComparisonChartInput): ChartsByName {
-  const [best] = rankDesignsByForecast(toNamedRunResults(comparison).map(withShownName));
+  const [best] = rankDesignsByForecast(listNamedResults(comparison).map(toShownDesign));
   return collectCharts({
     ...(isWholeComparison(comparison) && createJobOptionCharts(listComparedJobs(comparison))),
     overview: isWholeComparison(comparison) && createComparisonOverviewChart(comparison),

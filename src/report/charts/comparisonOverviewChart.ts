@@ -1,246 +1,229 @@
 import { wordMessage } from "../../input/format/messages/wordMessage.js";
 import { formatInteger } from "../../input/format/numbers.js";
-import { formatRoughDuration } from "../../input/units/duration.js";
-import { YEAR } from "../../input/units/timeConstants.js";
-import { unique } from "../../kernel/collections.js";
+import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
+import { groupBy, sum, sumBy, unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import { getServerRecoveryTime } from "../../results/comparisonRows.js";
-import { getOverallVerdict, getServiceDowntime } from "../../results/namedRunResults.js";
-import { findLostTraffic } from "../../results/relateDowntime.js";
+import { getOverallVerdict } from "../../results/namedRunResults.js";
 import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
-import { describeResultCauses } from "../assessment/countedCauses.js";
-import {
-  formatDowntimeAndTraffic,
-  formatEstimatedAnnualCost,
-  preparesForSiteLoss,
-  titleCosts,
-} from "../comparison/comparedDesigns.js";
-import { formatFailoverTime, formatWorstDataLoss } from "../comparison/recoveryLabels.js";
+import { describeHiddenDowntime } from "../comparison/downtimeColumns.js";
+import { explainHiddenMisses } from "../comparison/hiddenMisses.js";
+import { buildOverviewGrid, type OverviewColumn, type OverviewGroup } from "../comparison/overviewGrid.js";
 import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns.js";
-import { explainLongRecovery } from "../comparison/suitability.js";
-import { findLimits, SERVER_FAILURE_TITLE } from "../format/recoveryPhrases.js";
+import { describePercentile } from "../format/recoveryPhrases.js";
 import { markVerdict } from "../format/verdictBlocks.js";
-import { getMeanTotalCost } from "../run/costText.js";
-import { labelComparedDesigns, wrapDesignLabel } from "./designComparisonCharts.js";
-import { PRIMARY_CHART_COLOR } from "./style/theme.js";
+import { estimateTextWidth, wrapToPixels } from "./style/textWidth.js";
+import { PRIMARY_CHART_COLOR, toToneMark } from "./style/theme.js";
 import {
   type Chart,
-  createCategoryAxisEncoding,
+  createBoxAndLineDiagram,
   createChartTitle,
-  createVegaLiteLayer,
-  fitRowHeight,
+  type DiagramShapes,
+  LABEL_LINE_HEIGHT,
   MAX_CHART_WIDTH,
   measureWidestLabel,
   SMALL_FONT_SIZE,
 } from "./vegaLitePrimitives.js";
 
-const PANEL_SPACING = 16;
-/** The share of a panel that its longest bar fills. Only an unlimited value fills all of it. */
-const LONGEST_BAR = 0.85;
-/** Beside an unlimited value, a scale of time spans at least this range, so that a second looks small. */
-const RANGE_BESIDE_UNLIMITED = [1, YEAR];
+/** Sizes in pixels. */
+const GAP = 3;
+const GROUP_GAP = 8;
+const PADDING = 4;
+const BAR_HEIGHT = 9;
+const MAX_NAME_WIDTH = 118;
 
-/** One figure of one design. `value` is infinite for "stays down" and "all data". */
-interface Figure {
-  readonly value: number;
-  /** The value for the loss of a site, or the lost traffic, which is drawn as a paler bar. */
-  readonly wider?: number | undefined;
-  readonly text: string;
-  readonly limit?: number | undefined;
+/** A column with its place. */
+interface PlacedColumn extends OverviewColumn {
+  readonly left: number;
+  readonly right: number;
 }
 
-interface Panel {
-  readonly title: string;
-  /** The target that it shows. A panel without one is linear, and the others are logarithmic. */
-  readonly objective?: "availability" | "rto" | "rpo";
-  /** @param withSite whether any of the designs is meant to outlast its site, so that all must say what its loss does. */
-  getFigure(design: ComparedDesign, withSite: boolean): Figure | undefined;
+const wrap = (text: string, width: number, isBold = false): string[] =>
+  wrapToPixels(text, width, SMALL_FONT_SIZE, isBold);
+
+/** Lays lines out from `top` down. */
+const stack = (lines: readonly string[], x: number, top: number) =>
+  lines.map((text, i) => ({ text, x, y: top + (i + 0.5) * LABEL_LINE_HEIGHT }));
+
+/** Gives each column the width of its figures, and an equal share of the rest. If they do not fit, they are wrapped. */
+function placeColumns(groups: readonly OverviewGroup[], start: number): PlacedColumn[][] {
+  const all = groups.flatMap(({ columns }) => columns);
+  const room = MAX_CHART_WIDTH - start - GROUP_GAP * groups.length - GAP * (all.length - groups.length);
+  const measure = (split: (text: string) => string[]): number[] =>
+    all.map(
+      ({ title, cells }) =>
+        measureWidestLabel([...title.split(" "), ...cells.flatMap(({ text }) => split(text))]) + 2 * PADDING,
+    );
+  const whole = measure((text) => [text]);
+  const needs = sum(whole) <= room ? whole : measure((text) => text.split(/ (?=[a-z])/));
+  const widths = needs.map((need) => need + (room - sum(needs)) / all.length);
+  let right = start;
+  return groups.map(({ columns }) =>
+    columns.map((column, i) => {
+      const left = right + (i === 0 ? GROUP_GAP : GAP);
+      right = left + widths[all.indexOf(column)]!;
+      return { ...column, left, right };
+    }),
+  );
 }
 
-const orUnlimited = (value: number | null): number => value ?? Number.POSITIVE_INFINITY;
-
-function buildFigure(
-  value: number | null,
-  wider: number | null | undefined,
-  format: (value: number | null, limit?: number | null) => string,
-  limit: number | undefined,
-  widerLimit: number | null,
-): Figure {
-  const own = { value: orUnlimited(value), text: format(value, limit), limit };
-  if (wider === undefined) return own;
-  return { ...own, wider: orUnlimited(wider), text: `${own.text}; site: ${format(wider, widerLimit)}` };
+/** Returns a function from a value to its share of a column. Downtime has a logarithmic scale, which starts below the smallest. */
+function createScale(columns: readonly OverviewColumn[], scale: OverviewColumn["scale"]): (value: number) => number {
+  const values = columns.flatMap((column) =>
+    column.scale === scale ? column.cells.flatMap(({ value }) => value || []) : [],
+  );
+  const start = Math.min(...values) / 4;
+  const end = Math.max(...values);
+  return (value) => (scale === "cost" ? value / end : log(value / start) / log(end / start));
 }
 
-/** Returns the loss by which a design meets its RPO, which a rare worst case may exceed. Undefined unless it meets one. */
-function findMetDataLoss({ failureTable = [] }: ComparedDesign["source"]): number | undefined {
-  const judged = failureTable.filter(({ rpo, perYear }) => rpo && perYear !== null);
-  const isMet = judged.length > 0 && judged.every(({ rpo }) => rpo!.verdict === "met");
-  return isMet ? Math.max(...judged.map(({ dataLoss }) => dataLoss ?? 0)) : undefined;
+/** Draws the titles of the groups and of their columns, and returns their height. */
+function drawHeader(
+  groups: readonly OverviewGroup[],
+  placed: readonly PlacedColumn[][],
+): { shapes: DiagramShapes[]; height: number } {
+  const spans = placed.map((columns) => ({ left: columns[0]!.left, right: columns.at(-1)!.right }));
+  const titles = groups.map(({ title }, i) => wrap(title, spans[i]!.right - spans[i]!.left, true));
+  const ruleAt = LABEL_LINE_HEIGHT * Math.max(...titles.map(({ length }) => length)) + GAP;
+  const columns = placed.flat();
+  const subtitles = columns.map(({ title, target, left, right }) =>
+    flattenAndDropFalsy(title, target && `target ${target}`).flatMap((text) => wrap(text, right - left)),
+  );
+  const height = ruleAt + LABEL_LINE_HEIGHT * Math.max(...subtitles.map(({ length }) => length)) + 2 * GAP;
+  const center = ({ left, right }: { readonly left: number; readonly right: number }): number => (left + right) / 2;
+  return {
+    height,
+    shapes: [
+      {
+        labels: titles.flatMap((lines, i) =>
+          stack(lines, center(spans[i]!), ruleAt - GAP - lines.length * LABEL_LINE_HEIGHT),
+        ),
+        mark: { fontWeight: "bold" },
+      },
+      {
+        lines: spans.map(({ left, right }) => ({ from: [left, ruleAt], to: [right, ruleAt] })),
+        mark: { style: "soft" },
+      },
+      {
+        labels: subtitles.flatMap((lines, i) => stack(lines, center(columns[i]!), ruleAt + GAP)),
+        mark: { style: "soft" },
+      },
+    ],
+  };
 }
 
-const listPanels = (designs: readonly ComparedDesign[]): Panel[] => [
-  {
-    title: titleCosts(designs),
-    getFigure: ({ purchase: { cost } }) => ({ value: getMeanTotalCost(cost), text: formatEstimatedAnnualCost(cost) }),
-  },
-  {
-    title: "Downtime/yr",
-    objective: "availability",
-    getFigure(design) {
-      const downtime = getServiceDowntime(design);
-      const limit = design.purchase.limits?.downtimePerYear;
-      return {
-        value: downtime.mean ?? downtime.high,
-        wider: findLostTraffic(design)?.mean ?? undefined,
-        text: formatDowntimeAndTraffic(design),
-        limit,
-      };
-    },
-  },
-  {
-    title: SERVER_FAILURE_TITLE,
-    objective: "rto",
-    getFigure({ purchase: { recovery, limits }, source }, withSite) {
-      if (!recovery) return undefined;
-      const { siteFailoverTime, disasterRecovery } = recovery;
-      const wider = siteFailoverTime === undefined && withSite ? disasterRecovery?.recoveryTime : siteFailoverTime;
-      const { rto } = findLimits(source, disasterRecovery?.lostPlace);
-      return buildFigure(getServerRecoveryTime(recovery), wider, formatFailoverTime, limits?.failoverTime, rto);
-    },
-  },
-  {
-    title: "Data loss",
-    objective: "rpo",
-    getFigure({ purchase: { recovery, limits }, source }, withSite) {
-      if (!recovery) return undefined;
-      const { disasterRecovery } = recovery;
-      const dataLoss = findMetDataLoss(source) ?? recovery.dataLoss;
-      const isWorse = withSite && disasterRecovery && orUnlimited(disasterRecovery.dataLoss) > orUnlimited(dataLoss);
-      const wider = isWorse ? disasterRecovery.dataLoss : undefined;
-      const { rpo } = findLimits(source, disasterRecovery?.lostPlace);
-      return buildFigure(dataLoss, wider, formatWorstDataLoss, limits?.dataLoss, rpo);
-    },
-  },
-];
+/** Draws the cells of one design between `top` and `bottom`. */
+function drawCells(columns: readonly PlacedColumn[], row: number, top: number, bottom: number) {
+  return columns.map(({ cells, scale, left, right }) => {
+    const { text, tone, value } = cells[row]!;
+    const lines = wrap(text, right - left);
+    const middle = (top + bottom - (scale ? BAR_HEIGHT + GAP : 0)) / 2;
+    const share = value ? createScale(columns, scale)(value) : 0;
+    const barTop = middle + (lines.length * LABEL_LINE_HEIGHT) / 2 + GAP / 2;
+    const barLeft = left + PADDING;
+    return {
+      tone,
+      box: { left, right, top, bottom },
+      bar: share > 0 && {
+        left: barLeft,
+        right: barLeft + share * (right - PADDING - barLeft),
+        top: barTop,
+        bottom: barTop + BAR_HEIGHT,
+      },
+      labels: stack(lines, scale ? barLeft : (left + right) / 2, middle - (lines.length * LABEL_LINE_HEIGHT) / 2),
+      isLeftAligned: scale !== undefined,
+    };
+  });
+}
+
+/** Names a design, after its verdict on all targets if it has any, or else after an arrow if it is recommended. */
+function labelRow(design: ComparedDesign, isRecommended: boolean): string {
+  const verdict = getOverallVerdict(design);
+  const mark = verdict === "none" ? isRecommended && "→" : markVerdict(verdict).text;
+  return mark ? `${mark} ${design.name}` : design.name;
+}
+
+/** Says what the colors and the figures mean, as far as the titles do not. */
+function listNotes({ unit }: StackComparisonResult, designs: readonly ComparedDesign[]): string[] {
+  const shares = unique(designs.flatMap(({ purchase }) => purchase.recovery?.share ?? []));
+  const hasRecovery = designs.every(({ purchase }) => purchase.recovery);
+  const hasMarks = designs.some(({ objectives }) => objectives.length > 0);
+  return flattenAndDropFalsy(
+    hasRecovery &&
+      `Green: protected${hasMarks ? ", or within the target" : ""}. Yellow: in part. Red: not protected${hasMarks ? ", or over the target" : ""}.`,
+    hasRecovery && describePercentile(...shares),
+    `Downtime is ${unit.services > 1 ? "per service, " : ""}on a log scale.`,
+    `Costs are estimates${unit.services > 1 ? ` for all ${formatInteger(unit.services)} services` : ""}${designs.some(({ cost }) => cost.total) ? ", with downtime" : ""}.`,
+    describeHiddenDowntime(designs),
+    explainHiddenMisses(designs, { server: hasRecovery, site: hasRecovery }),
+  );
+}
 
 /**
- * Creates the main chart of a comparison: each design's annual cost, downtime, failover time and data loss side by side,
- * with the targets and their verdicts. A panel for which no design has a figure is left out.
+ * Creates the main chart of a comparison: a row for each design, with its cost, what a failed server and a lost site do to
+ * it, and its downtime. The cells carry the verdicts on the targets.
  */
 export function createComparisonOverviewChart(comparison: StackComparisonResult): Chart {
   const designs = listShownDesigns(comparison);
   const chosen = findRecommendedRow(comparison);
-  const rows = labelComparedDesigns(designs).map((name, i) => {
-    const { copies } = designs[i]!.purchase;
-    return `${i === chosen ? "→ " : ""}${copies > 1 ? `${copies} × ` : ""}${wrapDesignLabel(name)}`;
-  });
-  const panels = listPanels(designs).filter((panel) => designs.some((design) => panel.getFigure(design, false)));
-  const width = Math.floor((MAX_CHART_WIDTH - measureWidestLabel(rows) - 10) / panels.length) - PANEL_SPACING;
-  const { services } = comparison.unit;
-  return {
-    title: createChartTitle(
-      buildComparisonAnswer(comparison)
-        .conclusion.map((one) => wordMessage(one))[0]
-        ?.replace(/\.$/, "") ?? "Cost and availability of each design",
-      describeResultCauses(comparison.results),
-      "Times are on log scales",
-      ...explainLongRecovery(designs),
-      `Estimated costs${services > 1 ? ` for ${formatInteger(services)} services` : ""}${designs.some(({ cost }) => cost.total) ? ", with downtime" : ""}`,
-    ),
-    spacing: PANEL_SPACING,
-    hconcat: panels.map((panel, i) => createPanel(panel, designs, rows, width, i === 0, chosen)),
-  };
-}
-
-function createPanel(
-  { title, objective, getFigure }: Panel,
-  designs: readonly ComparedDesign[],
-  rows: readonly string[],
-  width: number,
-  hasNames: boolean,
-  chosen: number,
-) {
-  const withSite = designs.some((one) => preparesForSiteLoss(one) || one.objectives.some(({ lostPlace }) => lostPlace));
-  const figures = designs.map((design) => getFigure(design, withSite));
-  const limits = unique(figures.flatMap((figure) => figure?.limit ?? []));
-  const place = createScale(
-    [...figures.flatMap((figure) => (figure ? [figure.value, figure.wider ?? 0] : [])), ...limits],
-    objective !== undefined,
+  const names = designs.map((design, i) => wrap(labelRow(design, i === chosen), MAX_NAME_WIDTH, i === chosen));
+  const counts = designs.map(({ purchase }) => formatCountWithNoun(purchase.nodes, "server"));
+  const nameWidth = Math.max(
+    measureWidestLabel(counts),
+    ...names.flatMap((lines, i) => lines.map((line) => estimateTextWidth(line, SMALL_FONT_SIZE, i === chosen))),
   );
-  const values = figures.map((figure, i) => {
-    const objectives = designs[i]!.objectives.filter(({ name }) => name.split(" ")[0] === objective);
-    const verdict = getOverallVerdict({ objectives });
-    return {
-      row: rows[i]!,
-      text: !figure ? "–" : verdict === "none" ? figure.text : `${markVerdict(verdict).text} ${figure.text}`,
-      isMissed: verdict === "missed",
-      to: place(figure?.value ?? 0),
-      toWider: place(figure?.wider ?? 0),
-      limit: figure?.limit === undefined ? undefined : place(figure.limit),
-    };
-  });
-  const y = { ...createCategoryAxisEncoding(rows), ...(!hasNames && { axis: null }) };
-  const at = (field: string) => ({ field, type: "quantitative", scale: { domain: [0, 1] }, axis: null });
-  const bars = (field: "to" | "toWider", opacity: number) =>
-    [false, true].map((isMissed) =>
-      createVegaLiteLayer(
-        values.filter((value) => value.isMissed === isMissed && value[field] > 0),
-        {
-          type: "bar",
-          height: 11,
-          yOffset: 7,
-          opacity,
-          ...(isMissed ? { style: "alarm" } : { color: PRIMARY_CHART_COLOR }),
-        },
-        { y, x: at(field) },
-      ),
+  const groups = buildOverviewGrid(designs);
+  const placed = placeColumns(groups, nameWidth + PADDING);
+  const columns = placed.flat();
+  const header = drawHeader(groups, placed);
+  const heights = names.map((lines, row) => {
+    const cellLines = columns.map(
+      ({ cells, scale, left, right }) => wrap(cells[row]!.text, right - left).length + (scale ? 1 : 0),
     );
-  const target =
-    limits.length === 1 ? `target ${formatRoughDuration(limits[0]!)}` : limits.length > 1 ? "targets vary" : " ";
-  const hasTargets = designs.some(({ purchase }) => Object.keys(purchase.limits ?? {}).length > 0);
+    return LABEL_LINE_HEIGHT * Math.max(lines.length + 1, ...cellLines) + 2 * PADDING;
+  });
+  const rows = designs.map((_, row) => {
+    const top = header.height + sumBy(heights.slice(0, row), (height) => height + GAP);
+    const bottom = top + heights[row]!;
+    const lines = stack(
+      [...names[row]!, counts[row]!],
+      PADDING,
+      (top + bottom - (names[row]!.length + 1) * LABEL_LINE_HEIGHT) / 2,
+    );
+    return { top, bottom, name: lines.slice(0, -1), count: lines.at(-1)!, cells: drawCells(columns, row, top, bottom) };
+  });
+  const cells = rows.flatMap((row) => row.cells);
+  const recommended = rows.filter((_, i) => i === chosen);
+  const listTexts = (isLeft: boolean) =>
+    cells.flatMap(({ labels, isLeftAligned }) => (isLeftAligned === isLeft ? labels : []));
+  const finding = wordMessage(
+    buildComparisonAnswer(comparison).conclusion[0] ?? "Cost and availability of each design",
+  );
   return {
-    title: {
-      text: title,
-      ...(hasTargets && { subtitle: target }),
-      fontSize: SMALL_FONT_SIZE,
-      offset: 4,
-      subtitlePadding: 3,
-      frame: "group",
-    },
-    width,
-    height: fitRowHeight(rows, 38),
-    layer: [
-      createVegaLiteLayer(
-        chosen < 0 ? [] : [{ row: rows[chosen], whole: 1 }],
-        { type: "bar", style: "success", height: 36, opacity: 0.14 },
-        { y, x: at("whole") },
+    title: createChartTitle(finding.replace(/\.$/, ""), listNotes(comparison, designs).join(" ")),
+    ...createBoxAndLineDiagram(MAX_CHART_WIDTH, rows.at(-1)!.bottom + GAP, [
+      ...header.shapes,
+      ...[...groupBy(cells, ({ tone }) => tone)].flatMap(([tone, same]) =>
+        tone ? { boxes: same.map(({ box }) => box), mark: toToneMark(tone) } : [],
       ),
-      ...bars("toWider", 0.4),
-      ...bars("to", 1),
-      createVegaLiteLayer(
-        values.filter(({ limit }) => limit !== undefined),
-        { type: "tick", style: "ink", size: 16, thickness: 2, yOffset: 7, opacity: 1 },
-        { y, x: at("limit") },
-      ),
-      createVegaLiteLayer(
-        values,
-        { type: "text", align: "left", dy: -8 },
-        { y, x: { value: 0 }, text: { field: "text" } },
-      ),
-    ].filter(({ data }) => data.values.length > 0),
-  };
-}
-
-/** Returns a function from a value to its share of a panel's width. A logarithmic scale starts below the smallest one. */
-function createScale(values: readonly number[], isLogarithmic: boolean): (value: number) => number {
-  const anchors = isLogarithmic && values.includes(Number.POSITIVE_INFINITY) ? RANGE_BESIDE_UNLIMITED : [];
-  const finite = [...values, ...anchors].filter((value) => value > 0 && Number.isFinite(value));
-  const [start, end] = [Math.min(...finite) / 4, Math.max(...finite)];
-  return (value) => {
-    if (value <= 0) return 0;
-    if (!Number.isFinite(value)) return 1;
-    return LONGEST_BAR * (isLogarithmic ? log(value / start) / log(end / start) : value / end);
+      { boxes: cells.flatMap(({ bar }) => bar || []), mark: { color: PRIMARY_CHART_COLOR } },
+      {
+        boxes: recommended.map(({ top, bottom }) => ({
+          left: 0,
+          right: MAX_CHART_WIDTH,
+          top: top - 1,
+          bottom: bottom + 1,
+        })),
+        mark: { style: "chosen" },
+      },
+      { labels: listTexts(false) },
+      {
+        labels: [...rows.flatMap((row, i) => (i === chosen ? [] : row.name)), ...listTexts(true)],
+        mark: { align: "left" },
+      },
+      { labels: recommended.flatMap(({ name }) => name), mark: { align: "left", fontWeight: "bold" } },
+      { labels: rows.map(({ count }) => count), mark: { align: "left", style: "soft" } },
+    ]),
   };
 }

@@ -2,11 +2,15 @@ import { formatRoughMoney } from "../../input/format/numbers.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { sumBy, unique } from "../../kernel/collections.js";
+import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { type ComparableResult, includesStack, toComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import { listNamedResults } from "../../results/comparisonRows.js";
+import { type NamedRunResult, toNamedRunResults } from "../../results/namedRunResults.js";
+import { findHiddenDowntime } from "../../results/relateDowntime.js";
 import type { Estimate } from "../../results/runResult.js";
 import { describeResultCauses } from "../assessment/countedCauses.js";
-import { nameArchitecture } from "../comparison/shownDesigns.js";
+import { nameArchitecture, toShownDesign } from "../comparison/shownDesigns.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { listDowntimePhaseShares } from "../run/downtimeCauses.js";
 import { CHART_COLORS, createDowntimePhaseColorScale, LABEL_LINES } from "./style/theme.js";
@@ -35,10 +39,10 @@ const PHASE_PANEL_WIDTH = 180;
  * Creates a chart of each design's annual downtime per service, with confidence intervals, next to its breakdown by
  * phase. If any design is a stack, the breakdown is by service.
  */
-export function createDowntimeComparisonChart(comparison: Pick<StackComparisonResult, "results">): Chart {
-  const results = comparison.results.map(toComparableResult);
+export function createDowntimeComparisonChart(comparison: ComparisonChartInput): Chart {
+  const results = toNamedRunResults(comparison).map(toShownDesign);
   const hasStack = includesStack(results);
-  const designs = labelComparedDesigns(results);
+  const designs = labelRows(comparison);
   const names = designs.map(wrapDesignLabel);
   const labels = results.map((result, i) => ({
     row: names[i]!,
@@ -116,25 +120,31 @@ function downtimePanel(
 /** Shares narrower than half a pixel are not drawn. */
 const MIN_VISIBLE_SHARE = 0.5 / PHASE_PANEL_WIDTH;
 
+/** The requests that fail while a design counts as up are in none of its phases. */
+const HIDDEN_PHASE = { name: "failed requests", color: "#9fb8cf" };
+
+function createPhaseColorScale(names: readonly string[]): { domain: string[]; range: string[] } {
+  const { domain, range } = createDowntimePhaseColorScale(names);
+  return names.includes(HIDDEN_PHASE.name)
+    ? { domain: [...domain, HIDDEN_PHASE.name], range: [...range, HIDDEN_PHASE.color] }
+    : { domain, range };
+}
+
 /** Lists the phases of a design's downtime as consecutive bar segments. */
-function listPhaseSegments({ downtimeByPhase }: ComparableResult, row: string): StackedBarSegment[] {
-  const visible = listDowntimePhaseShares(downtimeByPhase!).filter(({ share }) => share > MIN_VISIBLE_SHARE);
+function listPhaseSegments(design: NamedRunResult, row: string): StackedBarSegment[] {
+  const phases = { ...design.downtimeByPhase!, [HIDDEN_PHASE.name]: exactEstimate(findHiddenDowntime(design)) };
+  const visible = listDowntimePhaseShares(phases).filter(({ share }) => share > MIN_VISIBLE_SHARE);
   let to = 0;
-  return createDowntimePhaseColorScale(visible.map(({ name }) => name)).domain.map((name) => {
+  return createPhaseColorScale(visible.map(({ name }) => name)).domain.map((name) => {
     const from = to;
     to += visible.find((share) => share.name === name)!.share;
     return { row, name, from, to };
   });
 }
 
-function phasePanel(results: readonly ComparableResult[], names: string[]) {
+function phasePanel(results: readonly NamedRunResult[], names: string[]) {
   const segments = results.flatMap((result, i) => listPhaseSegments(result, names[i]!));
-  return sharePanel(
-    "Downtime by phase",
-    segments,
-    names,
-    createDowntimePhaseColorScale(segments.map(({ name }) => name)),
-  );
+  return sharePanel("Downtime by phase", segments, names, createPhaseColorScale(segments.map(({ name }) => name)));
 }
 
 /** The number of services that get a color of their own. */
@@ -200,12 +210,11 @@ interface CostRow {
  * Lists the cost of each design, multiplied by the copies needed for the same workload. Omits alternatives that carry a
  * smaller workload.
  */
-function listCostRows({ results: given, purchases }: ComparisonChartInput): CostRow[] {
-  const results = given.map(toComparableResult);
+function listCostRows(comparison: ComparisonChartInput): CostRow[] {
   const bought =
-    purchases?.filter(({ alternative }) => !alternative) ??
-    results.map(({ cost }, design) => ({ design, copies: 1, cost }));
-  const names = labelComparedDesigns(bought.map(({ design }) => results[design]!));
+    comparison.purchases?.filter(({ alternative }) => !alternative) ??
+    comparison.results.map(toComparableResult).map(({ cost }) => ({ copies: 1, cost }));
+  const names = labelRows(comparison);
   return bought.map(({ copies, cost }, i) => {
     const count = copies > 1 ? `${copies} × ` : "";
     return { name: count + names[i], row: count + wrapDesignLabel(names[i]!), cost };
@@ -284,7 +293,13 @@ function listCostSegments({ row, cost }: CostRow): StackedBarSegment[] {
 /** The maximum width of a design's label, in pixels. */
 const MAX_LABEL_WIDTH = 190;
 
-export const wrapDesignLabel = (name: string): string => wrapLabel(name, MAX_LABEL_WIDTH);
+const wrapDesignLabel = (name: string): string => wrapLabel(name, MAX_LABEL_WIDTH);
+
+/** Labels the designs of a chart. If hasim has added some, they have the names that tell them from the user's. */
+const labelRows = (comparison: ComparisonChartInput): string[] =>
+  comparison.purchases?.some(({ suggested }) => suggested)
+    ? listNamedResults(comparison).map(({ name }) => name)
+    : labelComparedDesigns(comparison.results.map(toComparableResult));
 
 /**
  * Returns a distinct label for each compared design: its architecture or, if architectures repeat, its scenario title

@@ -1,10 +1,9 @@
 import { groupBy } from "../../kernel/collections.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
-import { tieOnDowntime } from "../../results/relateDowntime.js";
 import { listShownDesigns } from "../comparison/shownDesigns.js";
 import { buildSurvivalGrid, type SurvivalCell } from "../comparison/survivalGrid.js";
 import { wrapToPixels } from "./style/textWidth.js";
-import { CHART_COLORS } from "./style/theme.js";
+import { toToneMark } from "./style/theme.js";
 import {
   type Chart,
   createBoxAndLineDiagram,
@@ -15,33 +14,36 @@ import {
   SMALL_FONT_SIZE,
 } from "./vegaLitePrimitives.js";
 
-const COLORS: Readonly<Record<SurvivalCell["tone"], string>> = {
-  good: CHART_COLORS[9],
-  busy: CHART_COLORS[0],
-  doubt: CHART_COLORS[4],
-  bad: CHART_COLORS[2],
-  idle: CHART_COLORS[8],
-};
-
 const LINE_HEIGHT = 15;
 const GAP = 3;
 /** Further designs continue below. */
-const MAX_COLUMNS = 4;
+const MAX_COLUMNS = 7;
+/** With more columns than this, the names of the faults are wrapped to leave them room. */
+const MAX_WIDE_COLUMNS = 5;
+const NARROW_MARGIN = 92;
 
 /** Creates the picture of what each design survives. Undefined unless the comparison has that for two. */
 export function createSurvivalChart(comparison: StackComparisonResult): Chart | undefined {
   const designs = listShownDesigns(comparison).filter(({ purchase }) => purchase.survival);
   if (designs.length < 2) return undefined;
   const { finding, note, names, rows } = buildSurvivalGrid(
-    designs.map(({ name, purchase }) => ({ name, survival: purchase.survival! })),
-    (i, j) => tieOnDowntime(comparison, designs[i]!, designs[j]!),
+    designs.map(({ name, nodes, purchase }) => ({
+      name,
+      nodes,
+      splitBrain: purchase.splitBrain,
+      survival: purchase.survival!,
+    })),
   );
-  const margin = measureWidestLabel(rows.map(({ label }) => label)) + 2 * GAP;
   const columns = Math.ceil(names.length / Math.ceil(names.length / MAX_COLUMNS));
+  const wrapLabel = (label: string): string[] =>
+    columns > MAX_WIDE_COLUMNS ? wrapToPixels(label, NARROW_MARGIN, SMALL_FONT_SIZE) : [label];
+  const margin = measureWidestLabel(rows.flatMap(({ label }) => wrapLabel(label))) + 2 * GAP;
   const width = (MAX_CHART_WIDTH - margin) / columns;
   type Label = { x: number; y: number; text: string };
   const [labels, texts]: [Label[], Label[]] = [[], []];
   const boxes: (DiagramBox & Pick<SurvivalCell, "tone">)[] = [];
+  const splitFigures = (figures: string): string[] =>
+    measureWidestLabel([figures]) > width - 2 * GAP ? figures.split(", ") : [figures];
   let top = 0;
   /** Centers the lines of each column in a new row, and returns its height. */
   const writeRow = (cells: readonly (readonly string[])[]): number => {
@@ -63,8 +65,11 @@ export function createSurvivalChart(comparison: StackComparisonResult): Chart | 
     for (const row of rows) {
       const cells = row.cells.slice(first, first + columns);
       if (!cells.some(Boolean)) continue;
-      const height = writeRow(cells.map((cell) => (cell ? [cell.outcome, cell.figures] : ["–"])));
-      labels.push({ x: 0, y: top + height / 2, text: row.label });
+      const height = writeRow(cells.map((cell) => (cell ? [cell.outcome, ...splitFigures(cell.figures)] : ["–"])));
+      const lines = wrapLabel(row.label);
+      labels.push(
+        ...lines.map((text, i) => ({ x: 0, y: top + height / 2 + (i - (lines.length - 1) / 2) * LINE_HEIGHT, text })),
+      );
       for (const [column, cell] of cells.entries()) {
         const left = margin + column * width + GAP / 2;
         if (cell) boxes.push({ left, right: left + width - GAP, top, bottom: top + height, tone: cell.tone });
@@ -77,7 +82,7 @@ export function createSurvivalChart(comparison: StackComparisonResult): Chart | 
     ...createBoxAndLineDiagram(MAX_CHART_WIDTH, top, [
       ...[...groupBy(boxes, ({ tone }) => tone)].map(([tone, same]) => ({
         boxes: same,
-        mark: { color: COLORS[tone], opacity: tone === "bad" ? 0.45 : 0.28, cornerRadius: GAP },
+        mark: toToneMark(tone),
       })),
 
       { labels, mark: { align: "left" } },

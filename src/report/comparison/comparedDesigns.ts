@@ -3,20 +3,12 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
 import { advice, flag, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
-import { formatDurationWithin } from "../../input/units/duration.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
 import type { DesignWithClusterCount, StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
-import {
-  collectDistinctTexts,
-  getServiceDowntime,
-  groupRunResultsByWarning,
-  type NamedRunResult,
-} from "../../results/namedRunResults.js";
-import { findLostTraffic } from "../../results/relateDowntime.js";
+import { collectDistinctTexts, groupRunResultsByWarning, type NamedRunResult } from "../../results/namedRunResults.js";
 import type { RunResult } from "../../results/runResult.js";
 import { muted, paragraph, type Section, warning } from "../format/document.js";
-import { POINT_FORMATTERS } from "../format/metricRows.js";
 import { createNameColumn, type TableColumn } from "../format/tableColumns.js";
 import { listShownResults, withShownName } from "./shownDesigns.js";
 
@@ -101,17 +93,7 @@ export const buildDesignWarningsSection = (
     },
   );
 
-/** Whether a design is meant to outlast its site. If none is, a sentence says what is lost, and tables and charts leave it out. */
+/** Whether a design is meant to outlast its site. If none is, a sentence says what is lost, and the table leaves it out. */
 export const preparesForSiteLoss = ({ purchase: { recovery } }: ComparedDesign): boolean =>
   !recovery?.disasterRecovery ||
   (recovery.disasterRecovery.strategy !== "none" && recovery.disasterRecovery.place !== "new-hardware");
-
-/** Formats the downtime of a design, with the traffic that it loses if that is much more. */
-export function formatDowntimeAndTraffic(design: ComparedDesign): string {
-  const lost = findLostTraffic(design);
-  const format = (seconds: number) => formatDurationWithin(seconds, design.purchase.limits?.downtimePerYear);
-  return (
-    formatPointEstimate(getServiceDowntime(design), format) +
-    (lost ? `, traffic ${POINT_FORMATTERS.seconds(lost)}` : "")
-  );
-}

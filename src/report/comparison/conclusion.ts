@@ -8,13 +8,13 @@ import type { ComparedDesign } from "../../results/comparisonRows.js";
 import { areDowntimesPriced, createCostGetter } from "../../results/comparisonRows.js";
 import { getOverallVerdict } from "../../results/namedRunResults.js";
 import type { DowntimeRelation } from "../../results/relateDowntime.js";
-import { findLeastDown, getComparedDowntime, NEGLIGIBLE_SHARE, relateDowntime } from "../../results/relateDowntime.js";
+import { findLeastDown, NEGLIGIBLE_SHARE, relateDowntime } from "../../results/relateDowntime.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { qualifyPass } from "../answer/downtimeByScope.js";
 import { findWiderScopeAtRisk } from "../assessment/assessmentText.js";
 import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { formatWholePercent } from "../format/labels.js";
-import { POINT_FORMATTERS } from "../format/metricRows.js";
+import { formatDecidingDowntime } from "./downtimeColumns.js";
 import { describeServiceDifferences } from "./serviceDifferences.js";
 
 /** Opens a sentence with the scope of all designs, if that adds the environment. */
@@ -89,7 +89,7 @@ export function describeDowntimeAndCost(
 function describeRelation(relation: DowntimeRelation, subject: ComparedDesign, rival: ComparedDesign): string {
   if (relation === "matches") return `matches ${rival.name} on downtime`;
   if (relation === "unclear") return `shows no significant difference in downtime from ${rival.name}`;
-  const [own, other] = [subject, rival].map((design) => POINT_FORMATTERS.seconds(getComparedDowntime(design)));
+  const [own, other] = [subject, rival].map(formatDecidingDowntime);
   return `has ${relation} downtime than ${rival.name} (${own} vs ${other} a year)`;
 }
 

@@ -11,7 +11,9 @@ import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
+import type { ComparedDesign } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, getServiceDowntime, type NamedRunResult } from "../../results/namedRunResults.js";
+import { findHiddenDowntime, subtractDowntime } from "../../results/relateDowntime.js";
 import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
 import { layOutConclusion } from "../answer/conclusion.js";
 import { captionScope } from "../assessment/assessmentText.js";
@@ -154,9 +156,14 @@ const buildObjectivesTable = (comparison: StackComparisonResult): Block =>
 
 /** Builds a header and one row per design with its paired difference from the first design. */
 function buildDifferenceRows(comparison: StackComparisonResult): string[][] {
-  const results = listShownResults(comparison);
+  const [first, ...others] = listShownDesigns(comparison);
+  const hides = (design: ComparedDesign): boolean => [design, first!].some((one) => findHiddenDowntime(one) > 0);
   return tabulate(
-    comparison.differences.map((difference, i) => ({ ...difference, name: results[i + 1]!.name })),
+    comparison.differences.map((difference, i) => ({
+      ...difference,
+      ...(hides(others[i]!) && { downtimePerYear: subtractDowntime(comparison, others[i]!, first!) }),
+      name: others[i]!.name,
+    })),
     createNameColumn("Design"),
     ["Downtime/yr", ({ downtimePerYear }) => formatDifferenceEstimate(downtimePerYear, formatDurationEstimate)],
     ["Outages", ({ outagesPerYear }) => formatDifferenceEstimate(outagesPerYear, formatYearlyRateEstimate)],

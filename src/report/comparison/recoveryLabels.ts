@@ -1,6 +1,8 @@
 // Failover time and data loss, as the table and the chart of a comparison show them.
 
 import { formatJudgedDuration } from "../../input/units/duration.js";
+import { type ComparedDesign, getServerRecoveryTime } from "../../results/comparisonRows.js";
+import { findLimits } from "../format/recoveryPhrases.js";
 
 /** Formats a failover time. Null means that the service does not return, and undefined that it does not apply. */
 export const formatFailoverTime = (seconds: number | null | undefined, rto?: number | null): string =>
@@ -9,3 +11,26 @@ export const formatFailoverTime = (seconds: number | null | undefined, rto?: num
 /** Formats the most data that a design can lose. Null means all of it. */
 export const formatWorstDataLoss = (seconds: number | null, rpo?: number | null): string =>
   seconds === null ? "all data" : seconds === 0 ? "none" : formatJudgedDuration(seconds, rpo);
+
+/** Formats the time of "A server fails". */
+export const formatServerTime = ({ purchase, source }: ComparedDesign): string =>
+  formatFailoverTime(getServerRecoveryTime(purchase.recovery!), findLimits(source, "node").rto);
+
+/** Formats the writes that a failed server loses. */
+export function formatServerDataLoss({ purchase, source }: ComparedDesign): string {
+  const { serverDataLoss = 0 } = purchase.recovery!;
+  return formatWorstDataLoss(serverDataLoss, findLimits(source, "node").rpo);
+}
+
+/** Formats the time after a lost site. A result from before 0.5.0 has only the time of a failover between sites. */
+export function formatSiteTime({ purchase, source }: ComparedDesign): string {
+  const { disasterRecovery: site, siteFailoverTime } = purchase.recovery!;
+  return formatFailoverTime(site ? site.recoveryTime : siteFailoverTime, findLimits(source, site?.lostPlace).rto);
+}
+
+/** Formats the writes that a lost site loses. It is not known whether survivors that cannot start have them. */
+export function formatSiteDataLoss({ purchase, source }: ComparedDesign): string {
+  const site = purchase.recovery!.disasterRecovery;
+  if (!site || (site.survivorsStop && site.dataLoss === null)) return "–";
+  return formatWorstDataLoss(site.dataLoss, findLimits(source, site.lostPlace).rpo);
+}

@@ -3,13 +3,13 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { type Message, say, seeFlag } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
-import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { unique } from "../../kernel/collections.js";
+import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { groupBy, minBy, unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, getOverallVerdict, type NamedRunResult } from "../../results/namedRunResults.js";
-import { findLostTraffic } from "../../results/relateDowntime.js";
+import { USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
 import {
   describeAtRiskDesigns,
   describeDowntimeGapAmongDesigns,
@@ -18,7 +18,6 @@ import {
 } from "../forecast/designComparison.js";
 import { type Block, list, paragraph, type Section, warning } from "../format/document.js";
 import { capitalize, formatTargetName } from "../format/labels.js";
-import { POINT_FORMATTERS } from "../format/metricRows.js";
 import {
   buildColumnTable,
   createNameColumn,
@@ -28,13 +27,8 @@ import {
 } from "../format/tableColumns.js";
 import { markVerdict, VERDICT_LABELS } from "../format/verdictBlocks.js";
 import { buildApplicationsSection, describePortfolioDowntime } from "./applicationsTable.js";
-import {
-  describeCostScope,
-  describeWorkload,
-  formatDowntimeAndTraffic,
-  formatPurchaseName,
-  listLeadingColumns,
-} from "./comparedDesigns.js";
+import { describeCostScope, describeWorkload, formatPurchaseName, listLeadingColumns } from "./comparedDesigns.js";
+import { DOWNTIME_TITLE, describeHiddenDowntime, formatDecidingDowntime } from "./downtimeColumns.js";
 import { buildServiceDifferencesSection } from "./serviceDifferences.js";
 import { findRecommendedRow, listShownDesigns } from "./shownDesigns.js";
 import { explainLongRecovery, explainRecovery } from "./suitability.js";
@@ -60,7 +54,7 @@ export function buildDesignTable(comparison: StackComparisonResult): Block {
       ...(others.length > 0
         ? []
         : [designs.some(({ rto }) => rto) ? POINT_P95_OUTAGE_COLUMN : createPointMetricColumn("availability")]),
-      ["Downtime/yr", formatDowntimeAndTraffic],
+      [DOWNTIME_TITLE, formatDecidingDowntime],
       ...others,
     ],
     { highlight },
@@ -111,23 +105,65 @@ const describeLoadSharing = (comparison: StackComparisonResult): Message[] =>
       return say`${name} writes on every node, so each service has ${nodes} nodes and pays to keep them in step${seeFlag("--state", "stateless")}.`;
     });
 
-/** Gives the traffic that designs lose while they count as up, such as requests sent to a node that has just failed. */
-export function describeLostTraffic(designs: readonly ComparedDesign[]): string[] {
-  const losses = designs
-    .filter(findLostTraffic)
-    .map((design) => `${POINT_FORMATTERS.seconds(findLostTraffic(design)!)} for ${design.name}`);
-  if (losses.length === 0) return [];
-  return [
-    `Requests also fail while a design is up. The conclusion counts the traffic lost a year: ${joinWithAnd(losses)}.`,
-  ];
-}
-
 /** Points out that designs which were taken as they are do not carry the same load. */
-export function describeUnequalCapacity(designs: readonly ComparedDesign[]): string[] {
+function describeUnequalCapacity(designs: readonly ComparedDesign[]): string[] {
   const sized = designs.filter(({ purchase }) => purchase.neededNodes !== undefined);
   if (unique(sized.map(({ purchase }) => purchase.neededNodes)).length < 2) return [];
   const needs = sized.map(({ name, purchase }) => `${name} ${formatInteger(purchase.neededNodes!)}`);
   return [`The designs differ in the nodes that they need for their load: ${formatAbridgedList(needs)}.`];
+}
+
+/** Says why the designs have different numbers of servers; empty if they do not, or if one is a stack. */
+export function explainServerCounts({ unit }: StackComparisonResult, designs: readonly ComparedDesign[]): string[] {
+  const unequal = unit.state ? [] : describeUnequalCapacity(designs);
+  const areEqual = unique(designs.map(({ purchase }) => purchase.nodes)).length === 1;
+  if (unequal.length > 0 || areEqual || includesStack(designs)) return unequal;
+  const services = formatCountWithNoun(unit.services, "service");
+  const whole = designs.filter(({ purchase }) => purchase.copies === 1);
+  if (whole.length === designs.length) return ["All do the same work, so more servers are more spares or replicas."];
+  if (whole.length === 0) return [`Each design is repeated until it carries ${services}.`];
+  const { name, purchase } = minBy(whole, (design) => design.purchase.nodes);
+  const repeated = designs.filter((design) => !whole.includes(design));
+  const how = repeated.every((one) => one.purchase.services === one.purchase.copies)
+    ? "with separate servers for each service"
+    : "with several clusters";
+  const others =
+    whole.length === 1 && repeated.length > 1 ? "The others" : joinWithAnd(repeated.map((one) => one.name));
+  return [
+    `In ${name}, ${formatCountWithNoun(purchase.nodes, "server")} carry ${services}. ${others} ${repeated.length > 1 ? "are" : "is"} sized for those, ${how}.`,
+  ];
+}
+
+/** Says which designs hasim chose and what they have, or else that all have their safeguards. */
+export function describeSuggestedDesigns(
+  { leftOut = [] }: StackComparisonResult,
+  designs: readonly ComparedDesign[],
+): string[] {
+  const own = designs.find(({ purchase }) => !purchase.suggested);
+  const suggested = designs.filter(({ purchase }) => purchase.suggested);
+  const isGuarded = ({ warnings }: ComparedDesign): boolean =>
+    warnings.some(({ code }) => code === USUAL_SAFEGUARDS_CODE);
+  const guarded = designs.filter(isGuarded);
+  const safeguards = "usual safeguards, such as a quorum and a backup";
+  const lacking = groupBy(
+    suggested.filter(({ purchase }) => purchase.suggested!.without.length > 0),
+    ({ purchase }) => joinWithAnd(purchase.suggested!.without, "or"),
+  );
+  const isMixed = own !== undefined && suggested.length > 0;
+  return flattenAndDropFalsy(
+    isMixed &&
+      (own.name.startsWith("your") ? "Your design is as you stated it." : `${own.name} is your design, as stated.`),
+    guarded.length === designs.length && `Each design has its ${safeguards}, and pays for them.`,
+    guarded.length > 0 &&
+      guarded.length < designs.length &&
+      `${isMixed ? "The others" : joinWithAnd(guarded.map(({ name }) => name))} ${isMixed || guarded.length > 1 ? "have their" : "has its"} ${safeguards}.`,
+    isMixed &&
+      own.assumptions.some(({ what }) => what.startsWith("platform.")) &&
+      `${guarded.length > 0 && guarded.length < designs.length ? "They" : "The others"} do not run your platform, and have typical failover times.`,
+    [...lacking].map(([keys, same]) => `${joinWithAnd(same.map(({ name }) => name))} cannot have your ${keys}.`),
+    leftOut.length > 0 &&
+      `${joinWithAnd(leftOut)} cannot be built for this scenario, and ${leftOut.length > 1 ? "are" : "is"} left out.`,
+  );
 }
 
 /** Builds the section on what the table's numbers cover: the workload, the costs and the environment. */
@@ -145,7 +181,7 @@ export function buildComparisonScopeSection(comparison: StackComparisonResult): 
         !includesStack(designs) && `${describeWorkload(comparison)}.${copies}`,
         state ? describeLoadSharing(comparison) : describeUnequalCapacity(designs),
         describeMetricScope(designs, services > 1),
-        describeLostTraffic(designs),
+        describeHiddenDowntime(designs),
         explainRecovery(designs),
         explainLongRecovery(designs),
         includesStack(designs) &&

@@ -1,7 +1,8 @@
 // What several designs survive, side by side.
 
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { maxBy, range, unique } from "../../kernel/collections.js";
+import { WEEK } from "../../input/units/timeConstants.js";
+import { maxBy, unique } from "../../kernel/collections.js";
 import {
   FAULT_OUTCOMES,
   type FaultOutcome,
@@ -12,6 +13,7 @@ import {
 } from "../../results/survivalResult.js";
 import { FAULT_NAMES, formatDataLost, formatOutcome, formatTimeBack } from "../drill/survivalLabels.js";
 import { describePercentile } from "../format/recoveryPhrases.js";
+import { describeCommonSplitBrain, type SplitBrainSubject } from "./splitBrainText.js";
 
 /** One design under one kind of fault. */
 export interface SurvivalCell {
@@ -23,7 +25,7 @@ export interface SurvivalCell {
 }
 
 export interface SurvivalGrid {
-  /** What one design survives and another does not. */
+  /** Which designs survive what others do not. */
   readonly finding: string;
   readonly note: string;
   readonly names: readonly string[];
@@ -31,7 +33,7 @@ export interface SurvivalGrid {
   readonly rows: readonly { readonly label: string; readonly cells: readonly (SurvivalCell | undefined)[] }[];
 }
 
-interface SurvivingDesign {
+interface SurvivingDesign extends SplitBrainSubject {
   readonly name: string;
   readonly survival: readonly SurvivalRow[];
 }
@@ -58,35 +60,72 @@ function findWorstRow({ survival }: SurvivingDesign, fault: TableFault): Surviva
 
 function toCell(row: SurvivalRow): SurvivalCell {
   const [time, loss] = [formatTimeBack(row), formatDataLost(row)];
-  const figures = time === "?" ? "time not modeled" : flattenAndDropFalsy(time, loss && `loses ${loss}`).join(", ");
-  return { row, outcome: formatOutcome(row), figures, tone: TONES[row.outcome] };
+  const figures = time === "?" ? "not timed" : flattenAndDropFalsy(time, loss && `loses ${loss}`).join(", ");
+  // A rebuild that waits for new hardware is no better than a stop.
+  const tone = row.outcome === "rebuilt" && row.recoveryTime! > WEEK ? "bad" : TONES[row.outcome];
+  return { row, outcome: formatOutcome(row), figures, tone };
 }
 
 const quote = ({ name }: SurvivingDesign): string => (/^\D.* /.test(name) ? `"${name}"` : name);
 
-/** Says what one design survives and another does not, if the model knows of anything. */
-function contrast(one: SurvivingDesign, other: SurvivingDesign): string | undefined {
-  const faults = TABLE_FAULTS.filter((fault) => {
-    const [own, theirs] = [one, other].map((design) => findWorstRow(design, fault)?.outcome);
-    return own && theirs && theirs !== "not-modeled" && isSurvived(own) && !isSurvived(theirs);
-  });
-  if (faults[0])
-    return `${quote(one)} survives ${joinWithAnd(faults.slice(0, 2).map((fault) => FAULT_NAMES[fault][1]))}, and ${quote(other)} does not`;
-  const needsNoStorage = !findWorstRow(one, "storage") && isSurvived(one.survival[0]!.outcome);
-  return needsNoStorage && findWorstRow(other, "storage")
-    ? `${quote(other)} stops with its shared storage, and ${quote(one)} has none`
+/** The faults that every design can meet, the one that tells most about it first. */
+const TELLING_FAULTS: readonly TableFault[] = ["site", "storage", "network", "heartbeat", "two-at-once"];
+
+/** Whether a design survives a fault; undefined if that is not modeled. Without a row for it, the fault is one of a server. */
+function survives(design: SurvivingDesign, fault: TableFault): boolean | undefined {
+  const { outcome } = findWorstRow(design, fault) ?? design.survival[0]!;
+  return outcome === "not-modeled" ? undefined : isSurvived(outcome);
+}
+
+/** Says which designs survive a fault, if that is known for all, and some do and some do not. */
+function nameSurvivors(designs: readonly SurvivingDesign[], fault: TableFault): string | undefined {
+  const survivors = designs.filter((design) => survives(design, fault) === true);
+  const others = designs.filter((design) => survives(design, fault) === false);
+  if (survivors.length === 0 || others.length === 0 || survivors.length + others.length < designs.length)
+    return undefined;
+  const [, phrase] = FAULT_NAMES[fault];
+  return others.length < survivors.length
+    ? `All but ${joinWithAnd(others.map(quote))} survive ${phrase}`
+    : `Only ${joinWithAnd(survivors.map(quote))} ${survivors.length > 1 ? "survive" : "survives"} ${phrase}`;
+}
+
+/** Says who survives a failed server, and who survives the fault that tells the designs apart best besides. */
+function describeFinding(designs: readonly SurvivingDesign[]): string {
+  const unguarded = describeCommonSplitBrain(designs);
+  if (unguarded && designs.some(({ survival }) => survival.some(({ outcome }) => outcome === "split-brain")))
+    return unguarded;
+  const isNews = (fault: TableFault): boolean =>
+    designs.some((one) => survives(one, fault) !== survives(one, "server"));
+  const further = TELLING_FAULTS.filter(isNews).map((fault) => nameSurvivors(designs, fault));
+  const findings = flattenAndDropFalsy(nameSurvivors(designs, "server"), further.find(Boolean));
+  if (findings.length > 0) return findings.join(". ");
+  const areAlike = TABLE_FAULTS.every(
+    (fault) =>
+      unique(
+        designs
+          .flatMap((one) => findWorstRow(one, fault)?.outcome ?? [])
+          .filter((outcome) => outcome !== "not-modeled")
+          .map(isSurvived),
+      ).length < 2,
+  );
+  const server = `${survives(designs[0]!, "server") ? "All survive" : "None survives"} ${FAULT_NAMES.server[1]}`;
+  return areAlike ? `${server}, and they survive the same faults, as far as those are modeled` : server;
+}
+
+/** Names the designs in which a failed standby takes longer than a failed active server, and so sets the time of "A server fails". */
+function explainSlowStandbys(designs: readonly SurvivingDesign[]): string | undefined {
+  const getTime = (design: SurvivingDesign, fault: TableFault): number =>
+    findWorstRow(design, fault)?.recoveryTime ?? 0;
+  const slow = designs.filter(
+    (one) => findWorstRow(one, "standby")?.outcome === "pauses" && getTime(one, "standby") > getTime(one, "server"),
+  );
+  return slow.length > 0
+    ? `In ${joinWithAnd(slow.map(quote))}, a failed standby takes longest, because writes wait for it.`
     : undefined;
 }
 
-/** @param areTied whether two designs, by their indices, have the same downtime. The finding prefers such a pair. */
-export function buildSurvivalGrid(
-  designs: readonly SurvivingDesign[],
-  areTied: (one: number, other: number) => boolean,
-): SurvivalGrid {
-  const pairs = range(designs.length).flatMap((i) =>
-    range(designs.length).flatMap((j) => (i === j ? [] : [[i, j] as const])),
-  );
-  const find = (among: typeof pairs) => among.map(([i, j]) => contrast(designs[i]!, designs[j]!)).find(Boolean);
+/** Puts the tables of faults of several designs side by side. */
+export function buildSurvivalGrid(designs: readonly SurvivingDesign[]): SurvivalGrid {
   const rows = TABLE_FAULTS.filter((fault) =>
     designs.some(({ survival }) => survival.some((row) => row.fault === fault)),
   ).map((fault) => ({
@@ -94,11 +133,12 @@ export function buildSurvivalGrid(
     cells: designs.map((design) => findWorstRow(design, fault)).map((row) => row && toCell(row)),
   }));
   return {
-    finding:
-      find(pairs.filter(([i, j]) => areTied(i, j))) ??
-      find(pairs) ??
-      "The designs survive the same faults, as far as those are modeled",
-    note: `${describePercentile(...unique(designs.map(({ survival }) => survival[0]!.share)))} Faults hit one cluster. A stop lasts until the repair. A dash: does not apply.`,
+    finding: describeFinding(designs),
+    note: flattenAndDropFalsy(
+      describePercentile(...unique(designs.map(({ survival }) => survival[0]!.share))),
+      "Faults hit one cluster. A stop lasts until the repair. A dash: does not apply.",
+      explainSlowStandbys(designs),
+    ).join(" "),
     names: designs.map(({ name }) => name),
     rows,
   };

@@ -44,7 +44,7 @@ export const FAULT_NAMES: Readonly<Record<TableFault, readonly [label: string, p
   coordinators: ["All coordinators", "the loss of its coordinators"],
   heartbeat: ["The heartbeat link", "a cut heartbeat link"],
   network: ["A server's network", "an isolated server"],
-  storage: ["The shared storage", "a storage failure"],
+  storage: ["The storage", "a storage failure"],
   domain: ["One of its racks or sites", "the outage of a failure domain"],
   "two-at-once": ["Two servers at once", "two failed servers"],
   "in-turn": ["A server, then another", "one failed server after another"],

@@ -25,7 +25,8 @@ export const getServiceMetrics = (
 ): Pick<RunResult, "unavailability" | "downtimePerYear" | "outagesPerYear"> =>
   "perService" in result ? result.perService : result;
 
-const NODE_FAILURE_CAUSES = ["hardware", "os", "application", "gpu", "gpuRestart"];
+/** The last is the wait of writes for a replica whose server has failed. */
+const NODE_FAILURE_CAUSES = ["hardware", "os", "application", "gpu", "gpuRestart", "replication"];
 
 /** Whether all of a cluster's downtime, apart from its environment, comes from the standard failures of its nodes. */
 export function hasOnlyNodeFailures(result: ForecastableResult): boolean {

@@ -1,35 +1,43 @@
-import { say, toText } from "../../input/format/messages/message.js";
+import { type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { includesStack } from "../../results/comparableResult.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
 import type { ComparedDesign } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, type NamedRunResult } from "../../results/namedRunResults.js";
+import { USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
 import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
 import { groupForReport } from "../answer/conclusion.js";
 import { summarizeAssessment } from "../assessment/assessmentText.js";
-import { describeCostScope, listLeadingColumns, mergeWarnings } from "../comparison/comparedDesigns.js";
+import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
+import {
+  describeCostScope,
+  describeWorkload,
+  listLeadingColumns,
+  mergeWarnings,
+} from "../comparison/comparedDesigns.js";
 import { buildComparisonDetailSections, buildIntervalLegend } from "../comparison/detailsText.js";
+import { explainDowntimeScopes } from "../comparison/downtimeColumns.js";
 import {
   findRecommendedRow,
   listShownDesigns,
   listShownResults,
   nameArchitecture,
 } from "../comparison/shownDesigns.js";
-import { buildSuitabilitySection } from "../comparison/suitability.js";
+import { buildSuitabilitySection, describeWorseDataLosses, explainLongRecovery } from "../comparison/suitability.js";
 import {
   buildComparisonScopeSection,
   buildDesignVerdictsSection,
-  weighInfrastructure,
+  describeSuggestedDesigns,
+  explainServerCounts,
 } from "../comparison/summaryText.js";
-import { describeMetricScope } from "../forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
-import { type Block, heading, list, type Section, type Tone, titledSection, toPlainText } from "../format/document.js";
+import { type Block, heading, list, type Section, type Tone, table, titledSection } from "../format/document.js";
 import { buildColumnTable, createNameColumn } from "../format/tableColumns.js";
 import { buildWarningsSection } from "../format/verdictBlocks.js";
 import { formatWorstDataLossCell } from "../run/dataLossPhrases.js";
 import { buildSloSections } from "../sloSections.js";
-import { explainDowntimeColumns, listDowntimeColumns } from "./downtimeTables.js";
+import { listDowntimeColumns } from "./downtimeTables.js";
 import { appendix, chart, printedAppendix, type ReportDocument } from "./reportDocument.js";
 import {
   buildLimitsSection,
@@ -42,31 +50,29 @@ import {
 
 /** With more designs, the title counts them instead of naming them. */
 const MAX_NAMED_DESIGNS = 4;
-/** With more designs, the table leaves the first page no room for the chart. */
-const MAX_DESIGNS_WITH_CHART = 4;
 
-/** Builds the report of `compare`. */
+/** Builds the report of `compare`: the overview on its first page, and what each design survives on its second. */
 export function buildComparisonReport(comparison: StackComparisonResult): ReportDocument {
   const results = listShownResults(comparison);
   const clusters = results.flatMap(({ name, source }) => ("services" in source ? [] : [{ ...source, name }]));
-  const hasRoomForChart = results.length <= MAX_DESIGNS_WITH_CHART;
   return {
     kind: "Design comparison",
     title: createTitle(results),
     conclusion: {
       tone: getBestVerdictTone(results),
-      sentences: groupForReport(buildComparisonAnswer(comparison).conclusion, weighInfrastructure(comparison)),
+      sentences: groupForReport(buildComparisonAnswer(comparison).conclusion),
     },
+    keepsTypeSize: true,
+    chartTitles: { overview: "What each design costs and protects against" },
     firstPage: [
-      heading("Designs compared"),
-      buildDesignTable(comparison),
+      chart("overview"),
       ...buildDesignVerdictsSection(comparison),
-      ...buildSuitabilitySection(comparison),
       ...buildNotes(comparison),
-      ...(hasRoomForChart ? [chart("overview")] : []),
       ...buildLimitsSection(
         listWarningSentences(
-          mergeWarnings(comparison, dropWarningsCoveredByForecast),
+          mergeWarnings(comparison, (row) =>
+            dropWarningsCoveredByForecast(row).filter(({ code }) => code !== USUAL_SAFEGUARDS_CODE),
+          ),
           results.map(({ name }) => name),
         ),
         describeRelianceOnDefaults(results.flatMap(({ assumptions }) => assumptions)),
@@ -74,12 +80,11 @@ export function buildComparisonReport(comparison: StackComparisonResult): Report
     ],
     appendices: [
       appendix("Service level objective", ...buildSloSections(comparison)),
-      printedAppendix(
-        "Charts",
-        [...(hasRoomForChart ? [] : ["overview"]), "failures", "downtime", "cost", "forecast"].map(chart),
-      ),
+      printedAppendix("What each design survives", chart("failures")),
       appendix(
         "Results",
+        buildDesignTable(comparison),
+        buildSuitabilitySection(comparison),
         buildWarningsSection(mergeWarnings(comparison)),
         buildIntervalLegend(),
         buildComparisonScopeSection(comparison),
@@ -89,6 +94,7 @@ export function buildComparisonReport(comparison: StackComparisonResult): Report
           buildColumnTable(clusters, [createNameColumn("Design"), ["Worst case", formatWorstDataLossCell]]),
         ),
       ),
+      appendix("More charts", ["downtime", "cost", "forecast"].map(chart)),
       appendix("Assumptions", buildMergedAssumptionSections(results)),
     ],
   };
@@ -102,19 +108,20 @@ function buildDesignTable(comparison: StackComparisonResult): Block {
   });
 }
 
-/** Builds the notes on the table: those of the terminal, but with the report's own on its columns and costs. */
+/** Builds what a reader needs beside the overview, without any of its figures: the designs, their work, and what the downtime counts. */
 function buildNotes(comparison: StackComparisonResult): Section {
   const designs = listShownDesigns(comparison);
-  const isPerService = comparison.unit.services > 1;
-  const replaced = [describeMetricScope(designs, isPerService), toText(describeCostScope(designs))];
-  const shared = buildComparisonScopeSection(comparison).flatMap((block) => (block.kind === "list" ? block.items : []));
-  return [
-    list([
-      ...shared.filter((note) => !replaced.includes(toPlainText(note))),
-      ...explainDowntimeColumns(designs, isPerService),
-      say`${COSTS_NOTE} ${describeCostScope(designs)}`,
-    ]),
-  ];
+  const notes = flattenAndDropFalsy<Message>(
+    !includesStack(designs) && `${describeWorkload(comparison)}.`,
+    explainServerCounts(comparison, designs),
+    describeSuggestedDesigns(comparison, designs).join(" "),
+    explainDowntimeScopes(designs, comparison.unit.services > 1),
+    explainLongRecovery(designs),
+    describeWorseDataLosses(designs),
+    describePortfolioDowntime(designs),
+    say`${COSTS_NOTE} ${describeCostScope(designs)}`,
+  );
+  return [heading("The designs"), table(designs.map(({ name, understood }) => [name, understood])), list(notes)];
 }
 
 /** Returns the title that all designs share, or else names their architectures. */

@@ -17,6 +17,8 @@ export interface ReportDocument {
   readonly isOnePage?: boolean;
   /** True if nothing is printed in less than 9 pt, and the text takes as many pages as that needs. */
   readonly keepsTypeSize?: boolean;
+  /** By the name of a chart, a title for it in place of one that would repeat the conclusion. */
+  readonly chartTitles?: Readonly<Record<string, string>>;
 }
 
 /** What the author adds to the top of a report. */

@@ -11,7 +11,11 @@ export async function renderReportHtml(
   provenance?: ReportProvenance,
 ): Promise<string> {
   const figures = new Map<string, string>();
-  for (const [name, chart] of charts) figures.set(name, await renderChartFigures(new Map([[name, chart]])));
+  for (const [name, chart] of charts) {
+    const text = report.chartTitles?.[name];
+    const titled = text === undefined ? chart : { ...chart, title: { ...chart.title, text: [text] } };
+    figures.set(name, await renderChartFigures(new Map([[name, titled]])));
+  }
   const appendices = [...report.appendices, ...(provenance ? [buildProvenanceAppendix(provenance)] : [])];
   return layOutReport({ ...report, appendices }, figures);
 }

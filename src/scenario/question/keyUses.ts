@@ -206,7 +206,9 @@ function useInPlanning({ path, yaml }: StatedKey, { job, has, keepsTargets }: Co
 
 function useInSimulation({ path, yaml }: StatedKey, { job, flags, has }: Context): KeyUse {
   if (!isNeed(path)) return "read";
-  const isGiven = ["arch", "gpus"].some((flag) => flag in flags) || (job === "compare" && has("compare"));
+  // Without a list of designs or a current setup, a comparison takes the usual ones.
+  const isCompared = job === "compare" && (has("compare") || !has("needs.today") || has("needs.today.settings"));
+  const isGiven = ["arch", "gpus"].some((flag) => flag in flags) || isCompared;
   // Only a plan can build what `settings` describes.
   const usesToday = !isGiven && has("needs.today") && !has("needs.today.settings") && !flags.platform?.includes(",");
   const isImplied = has("gpus") || ((has("platform") || "platform" in flags) && !has("needs.today.settings"));

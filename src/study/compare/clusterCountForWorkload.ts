@@ -14,7 +14,7 @@ import type { HostingEnvironmentOutage } from "../environment/environmentOutages
 import { type ComparedScenario, isCluster } from "./comparedScenario.js";
 
 /** The number of copies of one design: enough to carry the common workload, or as many as the requested nodes allow. */
-export interface ClusterCountForWorkload {
+export interface ClusterCountForWorkload extends Pick<DesignWithClusterCount, "suggested"> {
   /** The index of the design. */
   readonly design: number;
   readonly copies: number;
@@ -24,7 +24,7 @@ export interface ClusterCountForWorkload {
 }
 
 /** The workload that all designs are compared on, and the copies bought to carry it. */
-export interface EqualWorkloadSizing extends Pick<ComparisonResult, "unit" | "costOrder"> {
+export interface EqualWorkloadSizing extends Pick<ComparisonResult, "unit" | "costOrder" | "leftOut"> {
   readonly bought: readonly ClusterCountForWorkload[];
 }
 

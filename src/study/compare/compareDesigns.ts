@@ -39,6 +39,7 @@ import {
 } from "./comparedScenario.js";
 import type { ComparisonExtent } from "./comparisonExtent.js";
 import { findDesignLimits, measureDesignRecovery } from "./designRecovery.js";
+import { describeSplitBrain } from "./designSplitBrain.js";
 import type { ComparedEvaluation } from "./evaluateClusters.js";
 import { evaluateClusters } from "./evaluateClusters.js";
 import { findSharedCause } from "./sharedCause.js";
@@ -71,7 +72,7 @@ export function compareDesigns(
 export function compareDesigns(
   given: readonly ComparedScenario[],
   options: SolverRunOptions,
-  { unit, bought, costOrder }: EqualWorkloadSizing = countCopiesForEqualWorkload(given),
+  { unit, bought, costOrder, leftOut }: EqualWorkloadSizing = countCopiesForEqualWorkload(given),
   { extent = "all", measureServerFailure }: ComparisonOptions = {},
 ): StackComparisonResult {
   const contenders = withCommonFailures(given);
@@ -105,8 +106,14 @@ export function compareDesigns(
       const [query, result] = [contenders[count.design]!, results[count.design]!];
       const outages = listModeledEnvironmentOutages(query.scenario);
       const limits = findDesignLimits(query.scenario);
+      const splitBrain = describeSplitBrain(query);
+      const common = {
+        ...(count.suggested && { suggested: count.suggested }),
+        ...(splitBrain && { splitBrain }),
+        limits,
+      };
       if (!isCluster(query) || "services" in result)
-        return { ...evaluateIdenticalClusters(count, rows, outages), limits };
+        return { ...evaluateIdenticalClusters(count, rows, outages), ...common };
       const asGiven = given[count.design] as ScenarioWithDesign;
       const recovery =
         !count.alternative && measureDesignRecovery(query, result, measureServerFailure?.(asGiven, result), extent);
@@ -116,10 +123,11 @@ export function compareDesigns(
         neededNodes: count.copies * countNeededNodes(query.design.model),
         ...(recovery && { recovery }),
         ...(sharedCause && { sharedCause }),
-        limits,
+        ...common,
       };
     }),
     ...(costOrder && { costOrder }),
+    ...(leftOut && { leftOut }),
   };
 }
 

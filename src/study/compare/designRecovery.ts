@@ -17,6 +17,7 @@ import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { prepareSingleFault, type SingleFault } from "../drill/prepareSingleFault.js";
 import { getRecoveryShare } from "../siteLoss/assessSiteLoss.js";
 import { summarizeDisasterRecovery } from "../siteLoss/summarizeRecovery.js";
+import { observeServerFailure } from "../survival/tabulateSurvival.js";
 import type { ComparisonExtent } from "./comparisonExtent.js";
 
 /** With this many trials, the share of incidents behind a 90th percentile has a standard error of 0.7%. */
@@ -44,6 +45,7 @@ export function measureDesignRecovery(
     share,
     failoverTime: serverFailure && extent !== "all" ? serverFailure.recoveryTime : measureFailoverTime(query, TRIALS),
     ...(hasSiteTime && { siteFailoverTime: siteTime === undefined ? disasterRecovery.recoveryTime : siteTime }),
+    ...(serverFailure && { serverOutcome: observeServerFailure(query) }),
     serverDataLoss: findServerDataLoss(query),
     disasterRecovery,
     dataLoss: findWorstDataLoss(query, result),

@@ -25,6 +25,8 @@ export interface WorkloadRequest {
   readonly nodes?: string | undefined;
   /** The architecture of the scenario file, if it names one. */
   readonly architecture?: string | undefined;
+  /** The number of services if nothing describes the work. Default: 1. */
+  readonly usualServices?: number | undefined;
 }
 
 /** The designs to compare, and the number of copies of each. */
@@ -86,7 +88,7 @@ export function sizeForEqualWorkload(
 
 /** @param given the designs with the requested nodes. All have the user's load and `need` in common. */
 function defineWorkload(
-  { services, nodes, architecture }: WorkloadRequest,
+  { services, nodes, architecture, usualServices }: WorkloadRequest,
   given: readonly ScenarioWithDesign[],
   resolve: DesignFromOverridesFn,
 ): Workload {
@@ -104,6 +106,7 @@ function defineWorkload(
   // Only a design with several active nodes turns a node count into a number of services.
   if (count > 2 && given.some(({ design }) => design.model.services.count > 1))
     return { services: count - 1, because: `the capacity of ${count} nodes with one spare` };
+  if (usualServices && nodes === undefined && !load) return { services: usualServices, because: "the default" };
   return { services: 1, because: "each design runs one service", nodes };
 }
 
@@ -111,7 +114,7 @@ const countNodesForAllDemand = (load: DemandAndCapacitySpec, services = 1): numb
   countNodesForLoad({ ...load, demand: services * load.demand, minimum: 1 });
 
 /** Resolves an architecture with the requested nodes, or with its default number if it cannot have that many. */
-function withNodes(
+export function withNodes(
   architecture: string,
   nodes: string | undefined,
   resolve: DesignFromOverridesFn,
@@ -191,7 +194,8 @@ function sizeSharing(
   const smallest = needsMajority ? Math.max(3, survivors + 1) : countNodesWithSpare(traits, survivors);
   for (const nodes of [work.nodes ?? smallest, smallest, spec.nodes]) {
     const majority = needsMajority && Number(nodes) > 2 ? Math.floor(Number(nodes) / 2) + 1 : 0;
-    const need = Math.max(spec.load ? (spec.need ?? 0) : needed, majority);
+    // A load that takes a majority of the nodes anyway needs no rule for it.
+    const need = spec.load ? Math.max(spec.need ?? 0, majority > loaded ? majority : 0) : Math.max(needed, majority);
     const query = resize({
       nodes: `${nodes}`,
       ...(need > 0 && { "service.need": `${need}` }),

@@ -5,7 +5,7 @@ import { log1p } from "../../kernel/math/deterministicMath.js";
 import { guessShare } from "../../objectives/failures/failureRow.js";
 import { identifyLostPlace } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
-import type { SurvivalRow } from "../../results/survivalResult.js";
+import type { FaultOutcome, SurvivalRow } from "../../results/survivalResult.js";
 import { findServerDataLoss } from "../dataLoss/serverDataLoss.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { findPartRepair } from "../drill/clusterParts.js";
@@ -17,21 +17,35 @@ import { findWorstLoss } from "../siteLoss/drillSiteLoss.js";
 import { findWidestLostPlace } from "../siteLoss/planRecovery.js";
 import { type DrilledFault, drillFault } from "./drillFault.js";
 import { type FaultCase, listFaultCases, nameDomains } from "./listFaults.js";
+import { observeOutcome } from "./observeOutcome.js";
 import { listServingNodes } from "./servingNodes.js";
+
+/** Lists the faults of a cluster, a failed server first, with the cluster as they find it: without its environment. */
+function prepareFaults(given: ScenarioWithDesign): { subject: ScenarioWithDesign; cases: FaultCase[] } {
+  const scenario = withoutHostingEnvironment(given.scenario);
+  const subject = { scenario, design: buildClusterDesign(scenario.architecture, scenario.spec) };
+  const { simulation } = prepareSingleFault(scenario, subject.design, { kind: "shutdown", whom: [] }).solver;
+  simulation.reset(0);
+  return { subject, cases: listFaultCases(subject, listServingNodes(simulation.world)) };
+}
+
+/** Returns the outcome in the table's row for a failed server, without timing it. */
+export function observeServerFailure(given: ScenarioWithDesign): FaultOutcome {
+  const { subject, cases } = prepareFaults(given);
+  return observeOutcome(subject, cases[0]!).outcome;
+}
 
 /**
  * Puts a cluster through every fault that its design suggests, and judges none.
  * @param serverTime a finer estimate of the time for a failed server, which other answers print.
  */
 export function tabulateSurvival(given: ScenarioWithDesign, serverTime?: number | null): DrilledFault[] {
-  const scenario = withoutHostingEnvironment(given.scenario);
-  const subject = { scenario, design: buildClusterDesign(scenario.architecture, scenario.spec) };
-  const { simulation } = prepareSingleFault(scenario, subject.design, { kind: "shutdown", whom: [] }).solver;
-  simulation.reset(0);
-  const [first, ...others] = listFaultCases(subject, listServingNodes(simulation.world));
+  const { subject, cases: all } = prepareFaults(given);
+  const { scenario } = subject;
+  const [first, ...others] = all;
   const drill = (one: FaultCase): DrilledFault => {
     const finer =
-      one.fault === "server"
+      one.fault === "server" || one.fault === "standby"
         ? serverTime
         : one.fault === "storage"
           ? findPartRepair(scenario, "storage")?.inverseHazard(-log1p(-getRecoveryShare(scenario)))

@@ -1,4 +1,5 @@
 // The fields of Compare, Decide and Buy, and the worked example that each opens with.
+import { USUAL_ARCHITECTURES, USUAL_SERVICE_COUNT } from "../../architectures/commonChoices.js";
 import { parseDataRate, parseDataSize } from "../../input/units/dataSize.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { parseMoneyRate } from "../../input/units/money.js";
@@ -89,7 +90,7 @@ const [SERVER_RPO, SITE_RPO] = splitTarget(RPO, "Data lost with the site");
 
 export const ARCHITECTURES_FIELD: Field = { name: "arch", label: "Architectures" };
 
-/** The work that every architecture must do. Scenarios state their own. */
+/** The work that every architecture must do, and its safeguards. Scenarios state their own. */
 export const WORK_FIELDS: readonly Field[] = [
   { name: "services", label: "Services to run", hint: "1", ...slider("1 2 3 4 5 6 8 10 15 20", Number) },
   {
@@ -99,6 +100,8 @@ export const WORK_FIELDS: readonly Field[] = [
       ["stateless", "Stateless, such as a web tier"],
     ],
   },
+  { name: "safeguards", label: "Usual safeguards", path: "safeguards", whenOn: "true" },
+  ...fold({ name: "waive", label: "Safeguards to waive", path: "needs.safeguards.waive", hint: "such as backup" }),
 ];
 export const COMPARE_FIELDS: readonly Field[] = fold(
   PLAIN_DOWNTIME_COST,
@@ -107,8 +110,6 @@ export const COMPARE_FIELDS: readonly Field[] = fold(
   { ...SERVER_RPO, stops: [] },
   SITE_RTO,
   SITE_RPO,
-  { name: "safeguards", label: "Usual safeguards", path: "safeguards", whenOn: "true" },
-  { name: "waive", label: "Safeguards to waive", path: "needs.safeguards.waive", hint: "such as backup" },
   MTBF,
   FAILOVER_TIME,
   PRICES,
@@ -118,7 +119,11 @@ export const COMPARE_FIELDS: readonly Field[] = fold(
 /** The designs that are shown beside a scenario's own, if it lists none to compare. */
 export const BASELINE_ARCHITECTURES = "single,active-passive";
 
-export const COMPARE_EXAMPLE: Form = { arch: "n+1,active-passive,active-active", services: "5" };
+export const COMPARE_EXAMPLE: Form = {
+  arch: USUAL_ARCHITECTURES.join(),
+  services: `${USUAL_SERVICE_COUNT}`,
+  safeguards: "true",
+};
 
 export const TODAY: Field = {
   name: "today",

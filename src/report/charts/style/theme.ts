@@ -104,6 +104,7 @@ export function applyChartTheme(chart: Chart, theme: ChartTheme): TopLevelSpec {
         quiet: { color: line },
         onColour: { color: "#111111" },
         frame: { stroke: alarm, strokeWidth: 3, fillOpacity: 0 },
+        chosen: { stroke: ink, strokeWidth: 1.5, fillOpacity: 0, cornerRadius: 3 },
         place: { color: page, stroke: soft, strokeWidth: 1.5 },
         // Separates the segments of a bar, so that they do not rely on color alone.
         piece: { stroke: page, strokeWidth: 1 },
@@ -128,6 +129,21 @@ export const CHART_COLORS = [
 
 /** The color of single-series charts. */
 export const PRIMARY_CHART_COLOR = CHART_COLORS[0];
+
+const TONE_COLORS = {
+  good: CHART_COLORS[9],
+  busy: CHART_COLORS[0],
+  doubt: CHART_COLORS[4],
+  bad: CHART_COLORS[2],
+  idle: CHART_COLORS[8],
+};
+
+/** Returns the mark of a cell that is tinted by how well a design does. The worst is darkest, so that it shows in black and white too. */
+export const toToneMark = (tone: keyof typeof TONE_COLORS): object => ({
+  color: TONE_COLORS[tone],
+  opacity: tone === "bad" ? 0.45 : 0.28,
+  cornerRadius: 3,
+});
 
 /** There is one more phase than there are `CHART_COLORS`. */
 const SPLIT_BRAIN_PHASE_COLOR = "#d765c1";

@@ -1,6 +1,8 @@
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
+import { USUAL_ARCHITECTURES } from "../../../architectures/commonChoices.js";
 import { createInputError, unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../../input/diagnostics/inputProblem.js";
+import { createRequestForUsualDesigns } from "../../../jobs/compare/usualDesigns.js";
 import {
   compareJob,
   createRequestForArchitectures,
@@ -15,8 +17,8 @@ import {
 import { addSurvival } from "../../../jobs/survive.js";
 import { formatPurchaseName } from "../../../report/comparison/comparedDesigns.js";
 import { formatResultsCsv } from "../../../report/csv.js";
+import type { DesignSplitBrain } from "../../../results/comparisonResultSchema.js";
 import { listComparedDesigns } from "../../../results/comparisonRows.js";
-import { tieOnDowntime } from "../../../results/relateDowntime.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../../scenario/parseScenario.js";
@@ -37,8 +39,7 @@ export interface ComparedCluster {
   readonly scenario: string;
   /** How many of it the design has. Default: 1. */
   readonly copies?: number;
-  /** The names of those with the same downtime. */
-  readonly tiesWith?: readonly string[];
+  readonly splitBrain?: DesignSplitBrain | undefined;
 }
 
 export interface ComparisonAnswer extends JobAnswer {
@@ -58,7 +59,7 @@ function parseServices(text = ""): number | undefined {
 }
 
 /**
- * Compares the ticked architectures or, if there are any, these scenarios.
+ * Compares the ticked architectures or, if there are any, these scenarios. One scenario is compared with the usual designs.
  * @throws InputError
  */
 export function answerComparison(
@@ -68,8 +69,17 @@ export function answerComparison(
   isForReport = false,
 ): ComparisonAnswer {
   const catalog = loadPresetCatalog();
-  const usual = scenarios ? COMPARE_FIELDS : [ARCHITECTURES_FIELD, ...WORK_FIELDS, ...COMPARE_FIELDS];
-  const fields = withStatedDefaults(usual, form);
+  const names = form.arch?.split(",").filter(Boolean) ?? [];
+  // The usual architectures with their safeguards are what the command compares by itself.
+  const isUsual =
+    !scenarios &&
+    names.join() === USUAL_ARCHITECTURES.join() &&
+    form.safeguards === "true" &&
+    Boolean(form.services?.trim());
+  const ofArchitectures = isUsual
+    ? WORK_FIELDS.filter(({ name }) => name !== "safeguards")
+    : [ARCHITECTURES_FIELD, ...WORK_FIELDS];
+  const fields = withStatedDefaults([...(scenarios ? [] : ofArchitectures), ...COMPARE_FIELDS], form);
   const files = (scenarios ?? []).map((text, i) => ({ name: `design-${i + 1}.yaml`, text }));
   const stated = readOverrides(fields, form);
   const parse = (name: string, text: string, overrides: ScenarioOverrides) =>
@@ -77,9 +87,20 @@ export function answerComparison(
   const write = (text: string, overrides: ScenarioOverrides) =>
     serializeScenario(parseAndNormalizeScenario(text, "", catalog, overrides).data, text);
 
+  function addUsualDesigns(file?: (typeof files)[number], services?: number) {
+    const { name: fileName = "the scenario", text = "{}" } = file ?? {};
+    const source = { text, fileName, catalog, overrides: stated };
+    const request = createRequestForUsualDesigns({ ...source, hasFile: file !== undefined, services }, extent);
+    return {
+      request,
+      texts: [...(file ? [stated] : []), ...request.overrides].map((overrides) => write(text, overrides)),
+    };
+  }
+
   function readScenarios() {
-    if (files.length < 2) throw createInputError("--scenarios", "add a second design in Simulate");
     const parsed = files.map(({ name, text }) => resolveClusterOrStackOrThrow(parse(name, text, stated)));
+    if (files.length === 1 && !parsed[0].scenario.stack) return addUsualDesigns(files[0]);
+    if (files.length < 2) throw createInputError("--scenarios", "add a second design in Simulate");
     return {
       request: createRequestForDesigns(
         parsed,
@@ -90,8 +111,9 @@ export function answerComparison(
   }
 
   function sizeArchitectures() {
-    const names = form.arch?.split(",").filter(Boolean) ?? [];
     if (names.length < 2) throw createInputError("--arch", "tick at least two");
+    const services = parseServices(form.services);
+    if (isUsual) return addUsualDesigns(undefined, services);
     const sizings = new Map<ComparedScenario, ScenarioOverrides>();
     const build = (sizing: ScenarioOverrides): ScenarioWithDesign => {
       const query = resolveDesignOrThrow(
@@ -100,8 +122,7 @@ export function answerComparison(
       sizings.set(query, sizing);
       return query;
     };
-    const workload = { services: parseServices(form.services) };
-    const request = createRequestForArchitectures(names, workload, build, extent);
+    const request = createRequestForArchitectures(names, { services }, build, extent);
     return { request, texts: request.contenders.map((query) => write("{}", { ...sizings.get(query), ...stated })) };
   }
 
@@ -113,14 +134,14 @@ export function answerComparison(
     ...(extent === "all" && { csv: formatResultsCsv(result.results) }),
     command: ["compare", ...files.map(({ name }) => name), ...toArguments(fields, form)],
     files,
-    clusters: listComparedDesigns(result).flatMap((design, _, all) =>
+    clusters: listComparedDesigns(result).flatMap((design) =>
       design.services
         ? []
         : {
             name: formatPurchaseName(design),
             scenario: texts[design.purchase.design],
             copies: design.purchase.copies,
-            tiesWith: all.filter((other) => tieOnDowntime(result, design, other)).map(formatPurchaseName),
+            splitBrain: design.purchase.splitBrain,
           },
     ),
   };

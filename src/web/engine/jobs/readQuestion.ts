@@ -15,7 +15,13 @@ import type { StatedKey } from "../../../scenario/question/statedKeys.js";
 import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import { SET_NAME_PREFIX } from "../../forms/defaultFields.js";
 import type { Form } from "../../forms/field.js";
-import { BASELINE_ARCHITECTURES, FIELDS_OF_FORMS, FLAGGED_DEFAULTS, SERVICE_FIELDS } from "../../forms/jobFields.js";
+import {
+  BASELINE_ARCHITECTURES,
+  COMPARE_EXAMPLE,
+  FIELDS_OF_FORMS,
+  FLAGGED_DEFAULTS,
+  SERVICE_FIELDS,
+} from "../../forms/jobFields.js";
 import { type FormName, selectShared } from "../../forms/sharedFields.js";
 import { separateSiteTargets } from "../../forms/siteTargets.js";
 import type { TableFile } from "./readTables.js";
@@ -129,14 +135,22 @@ export async function readQuestion(text: string, files: readonly TableFile[]): P
   const compared = hasService && !has("gpus") ? split("compare", { arch: "" }) : undefined;
   const today = [...getValues("architecture"), ...getValues("needs.today.architecture")].slice(0, 1);
   const architectures = getValues("compare.architectures");
+  // A scenario that names no design gets the usual ones, as in the command.
+  const isOpen = architectures.length === 0 && today.length === 0 && !has("platform");
   const forms = {
     ...(compared && {
       compare: {
+        ...(isOpen && { ...COMPARE_EXAMPLE, ...(hasDemand && { services: "1" }) }),
         ...fill(
           "compare",
           [...compared.read, ...compared.flagged].filter(({ path }) => path !== "compare.architectures"),
         ),
-        arch: (architectures[0] ? architectures : unique([...BASELINE_ARCHITECTURES.split(","), ...today])).join(),
+        ...(!isOpen && {
+          arch: (architectures.length > 0
+            ? architectures
+            : unique([...BASELINE_ARCHITECTURES.split(","), ...today])
+          ).join(),
+        }),
       },
     }),
     ...(service && { service: service.form }),

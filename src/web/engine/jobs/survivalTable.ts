@@ -6,9 +6,9 @@ import type { ComparedCluster } from "./compare.js";
 
 /** Puts each cluster of a comparison through its faults. */
 export function tabulateClusters(clusters: readonly ComparedCluster[]): SurvivalGrid {
-  const designs = clusters.map(({ name, scenario }) => ({
-    name,
-    survival: listSurvival(resolveDesignOrThrow(parseScenarioOrThrow(scenario)))!,
-  }));
-  return buildSurvivalGrid(designs, (one, other) => clusters[one].tiesWith?.includes(clusters[other].name) === true);
+  const designs = clusters.map(({ name, scenario, splitBrain }) => {
+    const cluster = resolveDesignOrThrow(parseScenarioOrThrow(scenario));
+    return { name, nodes: cluster.scenario.spec.nodes, splitBrain, survival: listSurvival(cluster)! };
+  });
+  return buildSurvivalGrid(designs);
 }

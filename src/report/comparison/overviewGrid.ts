@@ -1,0 +1,209 @@
+// What each design costs and protects against, as a grid with one figure in each cell.
+
+import { findArchitecture } from "../../architectures/registry.js";
+import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { formatRoughDuration } from "../../input/units/duration.js";
+import { unique } from "../../kernel/collections.js";
+import type { ObjectiveRow, ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
+import {
+  type ComparedDesign,
+  getServerRecoveryTime,
+  survivesServer,
+  survivesSiteLoss,
+} from "../../results/comparisonRows.js";
+import { getOverallVerdict } from "../../results/namedRunResults.js";
+import { formatScopeDowntime } from "../assessment/assessmentText.js";
+import { nameOwnFailures, SERVER_FAILURES } from "../assessment/countedCauses.js";
+import { findLimits, SERVER_FAILURE_TITLE, showsMiss, titleSiteLoss } from "../format/recoveryPhrases.js";
+import { markVerdict } from "../format/verdictBlocks.js";
+import { getMeanTotalCost } from "../run/costText.js";
+import { formatEstimatedAnnualCost, titleCosts } from "./comparedDesigns.js";
+import { DOWNTIME_TITLE, listDowntimeScopes } from "./downtimeColumns.js";
+import { formatServerDataLoss, formatServerTime, formatSiteDataLoss, formatSiteTime } from "./recoveryLabels.js";
+
+/** One figure of one design. */
+interface OverviewCell {
+  readonly text: string;
+  /** Whether the design protects against what its column is about. */
+  readonly tone?: "good" | "doubt" | "bad" | undefined;
+  /** The amount that a bar shows. */
+  readonly value?: number;
+}
+
+export interface OverviewColumn {
+  readonly title: string;
+  /** The target by which its cells are marked, if all designs have the same. */
+  readonly target?: string | undefined;
+  /** The scale of its bars. Columns with the same one can be compared. */
+  readonly scale?: "cost" | "downtime";
+  readonly cells: readonly OverviewCell[];
+}
+
+/** The columns about one subject, such as a failed server. */
+export interface OverviewGroup {
+  readonly title: string;
+  readonly columns: readonly OverviewColumn[];
+}
+
+const VERDICT_TONES: Readonly<Record<ObjectiveVerdict, OverviewCell["tone"]>> = {
+  met: "good",
+  undecided: "doubt",
+  missed: "bad",
+};
+
+/** A figure, with the number that it shows and the limit for that, in seconds. Null stands for never, or for all data. */
+interface JudgedFigure extends OverviewCell {
+  readonly seconds: number | null | undefined;
+  readonly limit: number | null | undefined;
+}
+
+/**
+ * Builds a column whose cells carry the verdicts on some targets. A verdict decides the tone of its cell. A miss that has
+ * another cause than the figure is not marked there, and neither is a pass that does not count all of the figure.
+ */
+function buildColumn(
+  title: string,
+  designs: readonly ComparedDesign[],
+  toFigure: (design: ComparedDesign) => JudgedFigure,
+  isJudged: (target: ObjectiveRow, design: ComparedDesign) => boolean,
+): OverviewColumn {
+  const limits = new Set<number>();
+  const cells = designs.map((design): OverviewCell => {
+    const { seconds = 0, limit = null, ...cell } = toFigure(design);
+    const verdict = getOverallVerdict({ objectives: design.objectives.filter((target) => isJudged(target, design)) });
+    if (verdict === "none" || limit === null) return cell;
+    limits.add(limit);
+    if (verdict !== "undecided" && showsMiss(seconds, limit) !== (verdict === "missed")) return cell;
+    return { ...cell, text: `${markVerdict(verdict).text} ${cell.text}`, tone: VERDICT_TONES[verdict] };
+  });
+  const [target, other] = limits;
+  return {
+    title,
+    target: target === undefined || other !== undefined ? undefined : formatRoughDuration(target),
+    cells,
+  };
+}
+
+const isAbout =
+  (objective: "rto" | "rpo", isSite: boolean) =>
+  ({ name, lostPlace }: ObjectiveRow): boolean =>
+    name.split(" ")[0] === objective && (lostPlace !== undefined) === isSite;
+
+/** Losing some writes is neither safe nor the loss of all data. */
+const toneOfLoss = (seconds: number | null | undefined): OverviewCell["tone"] =>
+  seconds === null ? "bad" : seconds ? "doubt" : "good";
+
+/** A service that is rebuilt, or that goes on with too little capacity, is protected in part. */
+function toneOfServer(design: ComparedDesign): OverviewCell["tone"] {
+  if (survivesServer(design)) return "good";
+  const outcome = design.purchase.recovery!.serverOutcome;
+  return outcome === "rebuilt" || outcome === "degrades" ? "doubt" : "bad";
+}
+
+function toneOfSite(design: ComparedDesign): OverviewCell["tone"] {
+  if (!survivesSiteLoss(design)) return "bad";
+  return design.purchase.recovery!.disasterRecovery!.strategy === "restore" ? "doubt" : "good";
+}
+
+/** Designs with a standby site or a scheduler have no model of the sides of a partition. */
+function toSplitBrainCell({ architecture, purchase }: ComparedDesign): OverviewCell {
+  if (purchase.splitBrain) return { text: "possible", tone: "bad" };
+  const { secondSite, placesPods } = findArchitecture(architecture) ?? {};
+  return secondSite || placesPods ? { text: "not modeled" } : { text: "no", tone: "good" };
+}
+
+function describeServerTime(design: ComparedDesign): JudgedFigure {
+  const seconds = getServerRecoveryTime(design.purchase.recovery!);
+  return {
+    text: formatServerTime(design),
+    tone: toneOfServer(design),
+    seconds,
+    limit: design.purchase.limits?.failoverTime,
+  };
+}
+
+function describeServerLoss(design: ComparedDesign): JudgedFigure {
+  const seconds = design.purchase.recovery!.serverDataLoss;
+  return {
+    text: formatServerDataLoss(design),
+    tone: toneOfLoss(seconds),
+    seconds,
+    limit: findLimits(design.source, "node").rpo,
+  };
+}
+
+function describeSiteTime(design: ComparedDesign): JudgedFigure {
+  const { recoveryTime, lostPlace } = design.purchase.recovery!.disasterRecovery!;
+  return {
+    text: formatSiteTime(design),
+    tone: toneOfSite(design),
+    seconds: recoveryTime,
+    limit: findLimits(design.source, lostPlace).rto,
+  };
+}
+
+function describeSiteLoss(design: ComparedDesign): JudgedFigure {
+  const { dataLoss, survivorsStop, lostPlace } = design.purchase.recovery!.disasterRecovery!;
+  const tone = survivorsStop && dataLoss === null ? undefined : toneOfLoss(dataLoss);
+  return { text: formatSiteDataLoss(design), tone, seconds: dataLoss, limit: findLimits(design.source, lostPlace).rpo };
+}
+
+/** Lists the columns for a failed server and a lost site. There are none unless all designs are clusters. */
+function listRecoveryGroups(designs: readonly ComparedDesign[]): OverviewGroup[] {
+  const recoveries = designs.flatMap(({ purchase }) => purchase.recovery ?? []);
+  if (recoveries.length < designs.length) return [];
+  const losses = recoveries.flatMap(({ disasterRecovery }) => disasterRecovery ?? []);
+  const hasData =
+    recoveries.some(({ serverDataLoss }) => serverDataLoss !== 0) || losses.some(({ dataLoss }) => dataLoss !== 0);
+  const buildGroup = (title: string, isSite: boolean): OverviewGroup => ({
+    title,
+    columns: flattenAndDropFalsy<OverviewColumn>(
+      buildColumn("Back in", designs, isSite ? describeSiteTime : describeServerTime, isAbout("rto", isSite)),
+      hasData && buildColumn("Loses", designs, isSite ? describeSiteLoss : describeServerLoss, isAbout("rpo", isSite)),
+    ),
+  });
+  const [place, otherPlace] = unique(losses.map(({ lostPlace }) => lostPlace));
+  return flattenAndDropFalsy<OverviewGroup>(
+    buildGroup(SERVER_FAILURE_TITLE, false),
+    losses.length === designs.length && buildGroup(titleSiteLoss(otherPlace ? "site" : place!), true),
+  );
+}
+
+function buildDowntimeGroup(designs: readonly ComparedDesign[]): OverviewGroup {
+  const scopes = listDowntimeScopes(designs);
+  const own =
+    nameOwnFailures(designs.map(({ source }) => source)) === SERVER_FAILURES ? "Server failures" : "Own failures";
+  const columns = scopes.map(({ scope, title }): OverviewColumn => {
+    const describe = ({ assessment, purchase }: ComparedDesign): JudgedFigure => {
+      const seconds = assessment.downtimePerYear[scope];
+      return {
+        text: formatScopeDowntime(assessment, scope),
+        value: seconds,
+        seconds,
+        limit: purchase.limits?.downtimePerYear,
+      };
+    };
+    const isJudged = ({ name }: ObjectiveRow, { assessment }: ComparedDesign): boolean =>
+      name === "availability" && (assessment.scope === scope || scopes.length === 1);
+    const subtitle = scope === "cluster" ? own : title;
+    return { ...buildColumn(scopes.length > 1 ? subtitle : "", designs, describe, isJudged), scale: "downtime" };
+  });
+  return { title: DOWNTIME_TITLE, columns };
+}
+
+/** Lists the columns of the overview: the cost, a failed server, a lost site, split brain if any design is open to it, and the downtime. */
+export function buildOverviewGrid(designs: readonly ComparedDesign[]): OverviewGroup[] {
+  const costs = designs.map(({ purchase: { cost } }) => ({
+    text: formatEstimatedAnnualCost(cost),
+    value: getMeanTotalCost(cost),
+  }));
+  return flattenAndDropFalsy<OverviewGroup>(
+    { title: titleCosts(designs), columns: [{ title: "", scale: "cost", cells: costs }] },
+    listRecoveryGroups(designs),
+    designs.some(({ purchase }) => purchase.splitBrain) && {
+      title: "Split brain",
+      columns: [{ title: "", cells: designs.map(toSplitBrainCell) }],
+    },
+    buildDowntimeGroup(designs),
+  );
+}

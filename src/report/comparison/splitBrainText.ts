@@ -1,0 +1,36 @@
+// What a comparison says about designs that are open to split brain.
+
+import { flagAside, type Message, say } from "../../input/format/messages/message.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import type { DesignSplitBrain } from "../../results/comparisonResultSchema.js";
+
+const SAFEGUARD_NAMES: Readonly<Record<DesignSplitBrain["lacks"][number], string>> = {
+  quorum: "a quorum",
+  fencing: "fencing",
+  "majority-writes": "majority writes",
+};
+
+/** A design's number of nodes in one cluster, and how it is open to split brain. */
+export interface SplitBrainSubject {
+  readonly nodes?: number | undefined;
+  readonly splitBrain?: DesignSplitBrain | undefined;
+}
+
+/** Returns the condition on which a design can be recommended, to follow its name; empty if it cannot split. */
+export function qualifyBySplitBrain(risk: DesignSplitBrain | undefined): Message {
+  if (!risk) return "";
+  if (risk.lacks.length === 0) return " only if you accept split brain";
+  const names = joinWithAnd(risk.lacks.map((name) => SAFEGUARD_NAMES[name]));
+  return say`, but add ${names}${flagAside("--safeguards")} against split brain`;
+}
+
+/** Says that all designs with several nodes, if there are two or more, can split for want of the same safeguards. It has no period. */
+export function describeCommonSplitBrain(designs: readonly SplitBrainSubject[]): string | undefined {
+  const clusters = designs.filter(({ nodes }) => nodes !== 1);
+  const lacks = (name: DesignSplitBrain["lacks"][number]): boolean =>
+    clusters.length > 1 && clusters.every(({ splitBrain }) => splitBrain?.lacks.includes(name));
+  const missing = lacks("quorum") ? "a quorum or fencing" : lacks("fencing") ? "fencing" : undefined;
+  return (
+    missing && `None has ${missing}, so each ${clusters.length < designs.length ? "cluster " : ""}can have split brain`
+  );
+}
