@@ -36,7 +36,7 @@ const killProcess = (platform: string): Series => ({
 });
 
 const compare = (designs: string, price = perHour(50_000)): Series => ({
-  subject: `compare ${designs}`,
+  subject: `compare ${designs}`.trim(),
   targets: [{}, { rto: 2 * MINUTE, rpo: MINUTE }],
   prices: [price],
 });
@@ -110,6 +110,7 @@ export const SYSTEMS: readonly System[] = [
     series: [
       ...simulate("--arch n+1 --nodes 6", { rto: 2, unavailability: 1 }),
       compare("--arch active-active,active-passive,n+1 --nodes 6"),
+      compare("", ""),
       {
         subject: "compare scenarios/five-services-one-spare.yaml scenarios/one-server.yaml --services 7",
         targets: [{}],
@@ -198,6 +199,7 @@ export const SYSTEMS: readonly System[] = [
       planLocally("--platforms patroni"),
       ...simulate("--platform patroni --set replication.lag=2s", { rto: 1, rpo: 1 }),
       compare("--platform patroni,repmgr,pg-auto-failover"),
+      { subject: "compare --platform patroni,repmgr --safeguards true", targets: [{}] },
     ],
   },
   {

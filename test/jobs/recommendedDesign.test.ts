@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { charts, compare } from "../../src/index.js";
+import { toText } from "../../src/input/format/messages/message.js";
 import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
 import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { buildDesignTable } from "../../src/report/comparison/summaryText.js";
@@ -20,7 +21,9 @@ const tie = solveAll([
 const listMarkedRows = (comparison) => [
   buildComparisonAnswer(comparison).tables[0][0].highlight,
   buildDesignTable(comparison).highlight,
-  buildComparisonReport(comparison).firstPage.find(({ kind }) => kind === "table").highlight,
+  buildComparisonReport(comparison)
+    .appendices.find(({ title }) => title === "Results")
+    .blocks.find(({ kind }) => kind === "table").highlight,
 ];
 
 describe("the recommended design", () => {
@@ -33,7 +36,7 @@ describe("the recommended design", () => {
     const comparison = { ...tie, recommended };
     const row = tie.purchases.findIndex(({ name }) => name === recommended);
     expect(listMarkedRows(comparison)).toEqual([row, row, row]);
-    expect(buildComparisonAnswer(comparison).conclusion[0]).toContain(`Take ${recommended}:`);
+    expect(toText(buildComparisonAnswer(comparison).conclusion[0])).toContain(`Take ${recommended}:`);
     expect(charts(comparison).overview.title.text.join(" ")).toContain(`Take ${recommended}:`);
   });
 

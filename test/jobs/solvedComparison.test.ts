@@ -17,7 +17,7 @@ const runCompare = (flags: string, files?: Record<string, string>) => runHasim([
 const readJson = async (flags: string, files?: Record<string, string>) =>
   JSON.parse((await runCompare(`${flags} --json`, files)).stdout);
 
-it("solves each design of the README's comparison once, and simulates only the causes of the wider scope", async () => {
+it("solves each design of a comparison once, and simulates only the causes of the wider scope", async () => {
   const solving = vi.spyOn(EpisodeGraph.prototype, "isMarkovian", "get");
   const simulating = vi.spyOn(SequentialMonteCarloRun.prototype, "advance");
   const sampling = vi.spyOn(ImportanceSamplingRun.prototype, "runUntil");
@@ -29,7 +29,8 @@ it("solves each design of the README's comparison once, and simulates only the c
   const events = [...new Set(simulating.mock.contexts)].reduce((total, run) => total + run.events, 0);
   expect(events).toBeLessThan(50_000);
   expect(sampling).not.toHaveBeenCalled();
-  expect(drilling).not.toHaveBeenCalled();
+  // Whether a design fails over takes 61 trials. To time that by a drill would take 2,000.
+  expect(drilling.mock.calls.length).toBeLessThanOrEqual(4 * 61);
 });
 
 /** Frequent failures keep the simulation beside a solution short. */

@@ -4,6 +4,7 @@ import type { ObjectiveVerdict } from "../../src/objectives/objectiveResultSchem
 import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { describeSweepConclusion } from "../../src/report/comparison/sweepText.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";
+import { mapScopes } from "../../src/scenario/environment/scope.js";
 import { evaluateIdenticalClusters } from "../../src/study/compare/clusterCountForWorkload.js";
 import { withRecommendation } from "../../src/study/compare/recommendDesign.js";
 import { estimateAround, missedObjectivesResult, simulatedResult } from "./sampleResults.js";
@@ -23,6 +24,11 @@ function design(name: string, downtime: number | Estimate, infrastructure: numbe
     ...simulatedResult,
     architecture: name,
     perService: { ...simulatedResult.perService, downtimePerYear },
+    assessment: {
+      ...simulatedResult.assessment,
+      downtimePerYear: mapScopes(() => downtimePerYear.mean ?? 0),
+      intervals: mapScopes(() => downtimePerYear),
+    },
     cost: { ...simulatedResult.cost, infrastructure, total, currency },
     objectives: verdict ? [{ ...missedObjectivesResult.objectives[0]!, verdict }] : [],
   };
@@ -117,7 +123,7 @@ describe("the conclusion of a comparison on downtime and cost", () => {
 describe("the conclusion of a comparison on targets", () => {
   it.each<[ObjectiveVerdict[], string]>([
     [["missed", "met", "met"], "Take b: it is the cheapest design that meets the target. c cuts"],
-    [["missed", "missed", "met"], "Take c: it is the only design that meets the target. b costs"],
+    [["missed", "missed", "met"], "Take c: it is the only design that meets the target."],
     [["missed", "missed", "missed"], "No design meets the target. c has"],
     [["missed", "undecided", "missed"], "No design clearly meets the target: the result is inconclusive for b. c has"],
     [

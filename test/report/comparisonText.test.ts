@@ -46,7 +46,9 @@ describe("the default output of compare", () => {
 
   it("opens with the conclusion, then has one row per design for the whole workload", () => {
     const [conclusion, table] = summary.split("\n\n");
-    expect(conclusion).toMatch(/^active-passive misses its targets\.\nactive-active has less downtime than n\+1 /);
+    expect(conclusion).toMatch(
+      /^active-passive misses the RTO, so the exit code is 1\.\nactive-active has less downtime than n\+1 /,
+    );
     expect(table!.split("\n").map((line) => line.trim().replace(/ {2,}/g, "|"))).toEqual([
       "Design|Servers|Total/yr|p95 outage|Downtime/yr",
       "n+1|6|$24,400|1m 15s|53m",

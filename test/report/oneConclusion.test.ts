@@ -14,6 +14,8 @@ import { formatPoolDetails } from "../../src/report/capacity/poolCapacityText.js
 import { getChartAndReportBuilders } from "../../src/report/chartAndReportBuilders.js";
 import { createComparisonOverviewChart } from "../../src/report/charts/comparisonOverviewChart.js";
 import { formatComparisonDetails } from "../../src/report/comparison/detailsText.js";
+import { buildOverviewGrid } from "../../src/report/comparison/overviewGrid.js";
+import { listShownDesigns } from "../../src/report/comparison/shownDesigns.js";
 import { layOutReport } from "../../src/report/html/layOutReport.js";
 import { formatRecoveryPlanDetails } from "../../src/report/recoveryPlan/recoveryPlanText.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
@@ -110,12 +112,13 @@ describe("a comparison", () => {
     expect((await compute(COMPARE)).recommended).toBe("n+m"),
   );
 
-  it("draws a second of lost data as a sliver of all data", async () => {
+  it("draws a second of lost data in another tone than all data", async () => {
     const comparison = structuredClone(await compute(COMPARE));
-    comparison.purchases[1].recovery.dataLoss = 1;
-    const { hconcat } = JSON.parse(JSON.stringify(createComparisonOverviewChart(comparison)));
-    const [all, second] = hconcat.at(-1).layer.at(-1).data.values;
-    expect([all.text, second.text]).toEqual(["all data", "1s"]);
-    expect(second.to / all.to).toBeLessThan(0.1);
+    comparison.purchases[1].recovery.serverDataLoss = 1;
+    const [all, second] = buildOverviewGrid(listShownDesigns(comparison))[1].columns[1].cells;
+    expect([all, second]).toEqual([
+      { text: "all data", tone: "bad" },
+      { text: "1s", tone: "doubt" },
+    ]);
   });
 });

@@ -63,7 +63,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/guides/spares.md": { codes: [0, 0, 0] },
   "docs/guides/order.md": { codes: [0], writes: { "bill.csv": "2027-01-15", "purchase.html": "Buy " } },
   "docs/guides/request-load.md": { codes: [0] },
-  "docs/guides/compare.md": { codes: [0] },
+  "docs/guides/compare.md": { codes: [0, 0], pictures: ["compare", "failures"] },
   "docs/guides/sweep.md": { codes: [0] },
   "docs/guides/drill.md": { codes: [0], constants: ["1,000 trials", "40 seconds in 99% of trials"] },
   "docs/guides/all-faults.md": { codes: [0] },

@@ -51,7 +51,7 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
   );
   const gains = areRankedByUsefulTime(designs) ? [] : describeWhatMoneyBuys(choice, rivals, designs);
   return flattenAndDropFalsy<Message>(
-    say`Take ${choice.name}${qualifyBySplitBrain(choice.purchase.splitBrain)}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${reason}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}.`,
+    say`Take ${choice.name}: ${services > 1 ? `for ${formatInteger(services)} services, ` : ""}${reason}${qualifyPass(choice.assessment, nameOwnFailures([choice.source]))}${qualifyBySplitBrain(choice.purchase.splitBrain, passedOver?.name && choice.name)}.`,
     choice.purchase.recovery?.serverDataLoss === null &&
       `${passedOver ? choice.name : "It"} has no backup, so a failed disk loses all its data.`,
     split,

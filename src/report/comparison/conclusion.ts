@@ -34,9 +34,8 @@ export function describeTargets(designs: readonly ComparedDesign[]): string[] {
   const plural = designs.some(({ objectives }) => objectives.length > 1) ? "s" : "";
   const targets = `the target${plural}${atRisk ? qualifyPass(atRisk.assessment, nameOwnFailures([atRisk.source])) : ""}`;
   const open = designs.filter((design) => getOverallVerdict(design) === "undecided");
-  const judged = designs.filter(({ objectives }) => objectives.length > 0);
-  if (met.length === 0 && judged.length < designs.length && open.length === 0)
-    return [`${listNames(judged)} ${judged.length > 1 ? "miss their" : "misses its"} targets.`];
+  // If only some designs have targets, the sentence on the failing ones says all.
+  if (met.length === 0 && open.length === 0 && designs.some(({ objectives }) => objectives.length === 0)) return [];
   if (met.length === 0 && open.length === 0) return [`No design meets ${targets}.`];
   if (met.length === 0)
     return [`No design clearly meets ${targets}: the result is inconclusive for ${listNames(open)}.`];

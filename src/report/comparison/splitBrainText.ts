@@ -16,12 +16,12 @@ export interface SplitBrainSubject {
   readonly splitBrain?: DesignSplitBrain | undefined;
 }
 
-/** Returns the condition on which a design can be recommended, to follow its name; empty if it cannot split. */
-export function qualifyBySplitBrain(risk: DesignSplitBrain | undefined): Message {
+/** Returns the end of the sentence that recommends a design, which says that it can split; empty if it cannot. */
+export function qualifyBySplitBrain(risk: DesignSplitBrain | undefined, subject = "it"): Message {
   if (!risk) return "";
-  if (risk.lacks.length === 0) return " only if you accept split brain";
+  if (risk.lacks.length === 0) return `, but ${subject} can have split brain`;
   const names = joinWithAnd(risk.lacks.map((name) => SAFEGUARD_NAMES[name]));
-  return say`, but add ${names}${flagAside("--safeguards")} against split brain`;
+  return say`, but ${subject} needs ${names} against split brain${flagAside("--safeguards")}`;
 }
 
 /** Says that all designs with several nodes, if there are two or more, can split for want of the same safeguards. It has no period. */

@@ -6,6 +6,7 @@ import { skipVariedDefaults } from "../../cli/runCli.js";
 import { createPlanner } from "../answerPlan.js";
 import { type Answer, answerQuestion, answerSystem } from "../answerSystem.js";
 import { checkBillTotal } from "./billTotal.js";
+import { checkComparedDesigns } from "./comparedDesign.js";
 import { checkExportedPlan } from "./exportedPlan.js";
 import { formatViolation } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
@@ -44,6 +45,13 @@ it("a laxer target that costs more or is not met prints both commands", async ()
 it("a bill that lacks a line does not add up", async () => {
   expect(await check(checkBillTotal, lax)).toEqual([]);
   expect(await check(checkBillTotal, alter(lax, { purchases: lax.result.purchases.slice(1) }))).toHaveLength(1);
+});
+
+it("a comparison whose designs are dearer than their runs is found", async () => {
+  const answer = await answerQuestion({ subject: "compare --arch single,active-passive", prices: "", targets: {} });
+  expect(await check(checkComparedDesigns, answer)).toEqual([]);
+  const results = answer.result.results.map((one) => ({ ...one, cost: { ...one.cost, infrastructure: 1e6 } }));
+  expect((await check(checkComparedDesigns, alter(answer, { results })))[0]).toContain("the cost differs");
 });
 
 it("an export that is slower or dearer than its plan is not confirmed", async () => {

@@ -1,4 +1,5 @@
 import { checkBillTotal } from "./billTotal.js";
+import { checkComparedDesigns } from "./comparedDesign.js";
 import { checkDowntimePrice } from "./downtimePrice.js";
 import { checkExportedPlan } from "./exportedPlan.js";
 import { checkForcedChoice } from "./forcedChoice.js";
@@ -17,6 +18,7 @@ export const LAWS: Readonly<Record<string, Law>> = {
   "stating a value that a plan chose changes nothing": checkStatedChoice,
   "a higher price of downtime never buys more downtime, the lost site included": checkDowntimePrice,
   "no forced choice beats the free search": checkForcedChoice,
+  "compare and run give one design the same figures": checkComparedDesigns,
   "the shared search chooses what the command does": checkSharedSearch,
   "what a plan says to relax works": checkRelaxations,
   "another seed gets the same plan": checkSeed,

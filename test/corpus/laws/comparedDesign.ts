@@ -1,0 +1,60 @@
+// `compare` and `run` give one design the same figures.
+import { findArchitecture } from "../../../src/architectures/registry.js";
+import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
+import { sampleCases } from "../../releaseRun.js";
+import { type Answer, runCommand } from "../answerSystem.js";
+import { checkEach, type Law, type Violation } from "./law.js";
+
+/** CI runs one design in this many. */
+const STEP = 4;
+
+/** Writes the `run` of one design of a comparison, with the size and the safeguards that it has there. */
+function writeRun({ command, result }: Answer, { design, copies, neededNodes, suggested }): string {
+  const { architecture, nodes, scenario } = result.results[design];
+  const { sharesLoad, secondSite } = findArchitecture(architecture)!;
+  const files = command.match(/\S+\.yaml/g) ?? [];
+  const shared = command.replace(/^compare| \S+\.yaml| --(arch|platform|nodes|services) \S+/g, "");
+  if (!suggested && files.length > 0) return `run ${files[design]}${shared}`;
+  if (command.includes("--platform")) return `run --platform ${scenario}${shared}`;
+  return flattenAndDropFalsy(
+    `run --arch ${architecture} --nodes ${nodes}${shared}`,
+    (sharesLoad || secondSite) && `--need ${neededNodes / copies} --state ${result.unit.state}`,
+    secondSite && `--set service.spares=${nodes - 1}`,
+    suggested && "--safeguards true",
+  ).join(" ");
+}
+
+/** Each interval is a 95% one. Twice their widths keeps chance from failing one of some hundred comparisons. */
+const agree = (a, b): boolean =>
+  a.mean === null || b.mean === null
+    ? a.low <= b.high && b.low <= a.high
+    : Math.abs(a.mean - b.mean) <= a.high - a.low + (b.high - b.low) + 1e-6 * a.mean;
+
+async function checkDesign(answer: Answer, purchase): Promise<Violation[]> {
+  const command = writeRun(answer, purchase);
+  const { result: run } = await runCommand(command);
+  const compared = answer.result.results[purchase.design];
+  const { serverFailure, disasterRecovery } = purchase.recovery;
+  // Beside designs in one site, the assumed loss of a site is in no design's downtime.
+  const hasSites = ({ architecture }) => findArchitecture(architecture)!.secondSite;
+  const countsTheSame = !hasSites(compared) || answer.result.results.every(hasSites);
+  const listVerdicts = ({ assessment }) => assessment.targets.map(({ verdict }) => verdict);
+  const contradicts = (verdict, i) => [verdict, listVerdicts(run)[i]].toSorted().join() === "met,missed";
+  return flattenAndDropFalsy(
+    compared.cost.infrastructure !== run.cost.infrastructure && "the cost",
+    serverFailure.recoveryTime !== run.serverFailure.recoveryTime && "the time for a failed server",
+    disasterRecovery.recoveryTime !== run.disasterRecovery.recoveryTime && "the time for a lost site",
+    disasterRecovery.dataLoss !== run.disasterRecovery.dataLoss && "the data that a lost site takes",
+    countsTheSame && !agree(compared.perService.downtimePerYear, run.perService.downtimePerYear) && "the downtime",
+    listVerdicts(compared).some(contradicts) && "a verdict",
+  ).map((figure) => ({ problem: `For ${purchase.name}, ${figure} differs.`, commands: [answer.command, command] }));
+}
+
+export const checkComparedDesigns: Law = ({ answers }) => {
+  const cases = answers
+    .filter(({ command }) => command.startsWith("compare"))
+    .flatMap((answer) =>
+      answer.result.purchases.filter(({ alternative }) => !alternative).map((purchase) => ({ answer, purchase })),
+    );
+  return checkEach(sampleCases(STEP, cases), ({ answer, purchase }) => checkDesign(answer, purchase));
+};
