@@ -13,7 +13,7 @@ const COUNTS = ["searches", "scenarios", "passes", "trials", "events"];
  */
 const SCREENS: [command: string, counts: number[]][] = [
   ["run --arch n+1 --nodes 6", [0, 1, 32, 0, 272_000]],
-  ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", [0, 8, 8, 0, 2400]],
+  ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", [0, 8, 8, 484, 2400]],
   ["plan --rto node=1m,site=4h --rpo 5m --survive site --data-size 4TB", [8, 231, 95, 0, 0]],
   ["plan --survive site,ransomware --rto 1h --rpo 15m --data-size 4TB", [87, 549, 43, 7650, 0]],
   ["plan --gpus 1024 --mtbf 1y", [56, 65, 60, 0, 802_000]],

@@ -29,7 +29,7 @@ describe("the RTO of a single server, which a repair would meet", () => {
 
   it("is missed in a plan that adds no safeguards", async () => {
     const { text } = await ask("plan --arch single --rto 3d --set needs.safeguards.waive=[storage,backup]");
-    expect(text).toMatch(/Single server \S+ ✗/);
+    expect(text).toMatch(/Neither \S+ ✗/);
   });
 });
 
@@ -62,7 +62,9 @@ it("offers a way out that works if every target must be relaxed, and settings tu
 });
 
 it("shows the fleet that would do without the availability target, beside the nearest that misses it", async () => {
-  const { text } = await ask("plan --state stateless --demand 4500/s --capacity-per-node 500/s --availability 99.99%");
+  const { text } = await ask(
+    "plan --state stateless --demand 4500/s --capacity-per-node 500/s --availability 99.99% --survive none --details",
+  );
   // At 70% utilization, the demand takes 13 nodes.
   expect(text).toMatch(/13-node[^✓]*✗.*15-node[^✓]*✗.*→ 18-node/);
 });

@@ -126,19 +126,29 @@ describe("ordinary questions", { tags: "deep" }, () => {
   const ask = async (command: string) => (await runHasim(command.split(" "))).stdout;
 
   it.each([
-    "run --arch n+1 --nodes 6",
-    "run --arch single",
-    "run --arch active-passive --rto 30s --availability 99.99%",
-    "compare --arch single,backup-and-restore,active-passive,n+1 --services 5",
-    "plan --rto 1m --rpo 5m",
-    "capacity --demand 3600/s --capacity-per-node 1000/s --growth 20% --horizon 3y --availability 99.99% --zones 3",
-    "drill --platform patroni",
-  ])("hasim %s takes about 120 words, without a warning or a scope's name", { tags: "rotating" }, async (command) => {
-    const text = await ask(command);
-    expect(countWords(text)).toBeLessThan(135);
-    expect(text).not.toMatch(/Warning|scope/);
-    expect(text).toMatch(/\nMore: --details\n$/);
-  });
+    ["run --arch n+1 --nodes 6", 135],
+    ["run --arch single", 135],
+    ["run --arch active-passive --rto 30s --availability 99.99%", 135],
+    // A comparison must also say what its designs lack, why their servers differ, and what its two downtimes count.
+    ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", 180],
+    ["compare", 180],
+    // A plan names the design of each of its four choices.
+    ["plan --rto 1m --rpo 5m", 140],
+    [
+      "capacity --demand 3600/s --capacity-per-node 1000/s --growth 20% --horizon 3y --availability 99.99% --zones 3",
+      135,
+    ],
+    ["drill --platform patroni", 135],
+  ])(
+    "hasim %s takes under %d words, without a warning or a scope's name",
+    { tags: "rotating" },
+    async (command, limit) => {
+      const text = await ask(command);
+      expect(countWords(text)).toBeLessThan(limit);
+      expect(text).not.toMatch(/Warning|scope/);
+      expect(text).toMatch(/\nMore: --details\n$/);
+    },
+  );
 
   it("has about 200 words for a plan with a price, which adds four totals and the figures that turn the choice", async () => {
     const text = await ask("plan --availability 99.99% --downtime-cost $5000/h");

@@ -174,9 +174,7 @@ describe("the forecasts of several designs", () => {
       expect(text).toMatch(new RegExp(`Infrastructure +Production.*\\n +single .* \\d+m .* ${hours}`));
       expect(text).toMatch(/With the infrastructure, the choice.*typical\s+data\s+center/s);
     }
-    expect(buildComparisonReport(comparison).conclusion.sentences.join(" ")).toContain(
-      "With the infrastructure, the choice",
-    );
+    expect(JSON.stringify(buildComparisonReport(comparison).firstPage)).toContain("With site outages");
   });
 
   it("count a modeled environment once for all copies of a design", { tags: "rotating" }, () => {

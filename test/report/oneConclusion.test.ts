@@ -12,7 +12,6 @@ import { formatCapacityDetails } from "../../src/report/capacity/capacityText.js
 import { formatInventoryDetails } from "../../src/report/capacity/inventoryCapacityText.js";
 import { formatPoolDetails } from "../../src/report/capacity/poolCapacityText.js";
 import { getChartAndReportBuilders } from "../../src/report/chartAndReportBuilders.js";
-import { createComparisonOverviewChart } from "../../src/report/charts/comparisonOverviewChart.js";
 import { formatComparisonDetails } from "../../src/report/comparison/detailsText.js";
 import { buildOverviewGrid } from "../../src/report/comparison/overviewGrid.js";
 import { listShownDesigns } from "../../src/report/comparison/shownDesigns.js";

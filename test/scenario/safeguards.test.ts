@@ -138,7 +138,7 @@ it.each([
 
 describe("the command", { tags: "deep" }, () => {
   const run = async (command, files = {}) => (await runHasim(command.split(" "), files)).stdout.replace(/\s+/g, " ");
-  const LINE = /split brain is possible[^.]*\. To prevent it, use --safeguards/gi;
+  const LINE = /split brain( is possible[^.]*\. To prevent it, use | \()--safeguards/gi;
 
   it.each([
     "run --arch n+1 --nodes 6",

@@ -120,12 +120,19 @@ describe("a default screen", { tags: "deep" }, () => {
     ),
   );
 
-  it("has the nines and the data loss of the main job, in under 110 words", { tags: "rotating" }, async () => {
+  it("has the nines and the data loss of the main job, in under 110 words besides the line on split brain", {
+    tags: "rotating",
+  }, async () => {
     const screen = await print("run --arch n+1 --nodes 6");
     const [, minutes, seconds, nines] = /Server failures +(\d+)m (\d+)s +\S+ +(\S+)/.exec(screen)!.map(Number);
     expect(nines).toBeCloseTo(-Math.log10((60 * minutes! + seconds!) / 31_557_600), 1);
     expect(screen).toContain("lose no data");
-    expect(screen.trim().split(/\s+/).length).toBeLessThan(110);
+    expect(
+      screen
+        .replace(/^Split brain.*/m, "")
+        .trim()
+        .split(/\s+/).length,
+    ).toBeLessThan(110);
   });
 
   it.each(["--arch single", "--arch backup-and-restore", "--platform patroni", `${PAIR} --set replication.mode=async`])(

@@ -179,7 +179,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
 
     await useDarkPhone(page);
     await field(page, "Services to run").fill("1");
-    for (const name of ["n+1", "active-active", "single"]) await page.getByRole("checkbox", { name }).click();
+    for (const name of ["n+1", "active-active", "warm-standby"]) await page.getByRole("checkbox", { name }).click();
     expect(await expectSameAsCommand(page)).toContain("single");
     const readOutcomes = async (button: string) => {
       await findButton(page, button).click();
@@ -197,6 +197,8 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     const row = page.locator(".survival tr", { hasText: "The heartbeat link" });
     await row.waitFor();
     await expectReadable(page);
+    expect(await row.innerText()).not.toContain("split brain");
+    await page.getByRole("checkbox", { name: "Usual safeguards" }).click();
     await row.getByRole("button", { name: "split brain" }).first().click();
     await page.getByText("Split brain: two nodes accept writes").first().waitFor({ state: "attached" });
   });

@@ -25,11 +25,9 @@ it("each cell plays its own faults", () => {
     }
 });
 
-it("names what one of two tied designs survives", () => {
-  const clusters = ["single", "active-passive", "quorum"].map((name) => ({
-    name,
-    scenario: `architecture: ${name}`,
-    tiesWith: name === "quorum" ? ["active-passive"] : [],
-  }));
-  expect(tabulateClusters(clusters).finding).toMatch(/^quorum survives a cut heartbeat link.*active-passive does not/);
+it("names the designs that survive what others do not", () => {
+  const clusters = ["single", "active-passive", "quorum"].map((name) => ({ name, scenario: `architecture: ${name}` }));
+  expect(tabulateClusters(clusters).finding).toBe(
+    "All but single survive a failed server. Only quorum survives a cut heartbeat link",
+  );
 });

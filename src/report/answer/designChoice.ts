@@ -60,6 +60,7 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
     open.length > 0 && `${joinWithAnd(open.map(({ name }) => name))} may be enough, but the result is inconclusive.`,
     gains,
     gains.length === 0 && open.length === 0 && describeRival(comparison, choice, rivals),
+    open.length === 0 && explainUselessServers(comparison, choice, rivals),
     failing,
   );
 }
@@ -84,7 +85,7 @@ export function describeUnguardedDesigns(designs: readonly ComparedDesign[]): st
     designs.map(({ nodes, purchase }) => ({ nodes, splitBrain: purchase.splitBrain })),
   );
   const isLeftOut = designs.some(({ purchase }) => purchase.splitBrain?.isCounted === false);
-  return common && `${common}${isLeftOut ? ", which the figures leave out" : ""}.`;
+  return common && `${common}${isLeftOut ? ", which the figures omit" : ""}.`;
 }
 
 function explainPassingOver(comparison: StackComparisonResult, choice: ComparedDesign, other: ComparedDesign): string {
@@ -138,9 +139,18 @@ function describeRival(
       : relation === "matches"
         ? "for about the same downtime"
         : "with no significant difference in downtime";
-  const addsServers =
-    rival.purchase.nodes > choice.purchase.nodes && comparison.passedOver === undefined && !showsOwnSharedCause(choice);
-  return flattenAndDropFalsy(`${rival.name} ${cost}, ${contrast}.`, addsServers && describeSharedCause(rival)).join(
-    " ",
-  );
+  return `${rival.name} ${cost}, ${contrast}.`;
+}
+
+/** Names the cause that keeps the best of the other designs from cutting downtime, although it has more servers. */
+function explainUselessServers(
+  comparison: StackComparisonResult,
+  choice: ComparedDesign,
+  others: readonly ComparedDesign[],
+): string | undefined {
+  if (others.length === 0 || comparison.passedOver !== undefined || showsOwnSharedCause(choice)) return undefined;
+  const rival = findLeastDown(others);
+  const isUseless =
+    rival.purchase.nodes > choice.purchase.nodes && relateDowntime(comparison, rival, choice) !== "less";
+  return isUseless ? describeSharedCause(rival) : undefined;
 }

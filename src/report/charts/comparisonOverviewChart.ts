@@ -51,10 +51,13 @@ function placeColumns(groups: readonly OverviewGroup[], start: number): PlacedCo
   const all = groups.flatMap(({ columns }) => columns);
   const room = MAX_CHART_WIDTH - start - GROUP_GAP * groups.length - GAP * (all.length - groups.length);
   const measure = (split: (text: string) => string[]): number[] =>
-    all.map(
-      ({ title, cells }) =>
-        measureWidestLabel([...title.split(" "), ...cells.flatMap(({ text }) => split(text))]) + 2 * PADDING,
-    );
+    groups.flatMap(({ title, columns }) => {
+      const ofTitle = Math.max(...title.split(" ").map((word) => estimateTextWidth(word, SMALL_FONT_SIZE, true)));
+      return columns.map((column) => {
+        const texts = [...column.title.split(" "), ...column.cells.flatMap(({ text }) => split(text))];
+        return Math.max(ofTitle / columns.length, measureWidestLabel(texts) + 2 * PADDING);
+      });
+    });
   const whole = measure((text) => [text]);
   const needs = sum(whole) <= room ? whole : measure((text) => text.split(/ (?=[a-z])/));
   const widths = needs.map((need) => need + (room - sum(needs)) / all.length);

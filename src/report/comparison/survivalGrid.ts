@@ -69,7 +69,7 @@ function toCell(row: SurvivalRow): SurvivalCell {
 const quote = ({ name }: SurvivingDesign): string => (/^\D.* /.test(name) ? `"${name}"` : name);
 
 /** The faults that every design can meet, the one that tells most about it first. */
-const TELLING_FAULTS: readonly TableFault[] = ["site", "storage", "network", "heartbeat", "two-at-once"];
+const TELLING_FAULTS: readonly TableFault[] = ["site", "heartbeat", "network", "storage", "two-at-once"];
 
 /** Whether a design survives a fault; undefined if that is not modeled. Without a row for it, the fault is one of a server. */
 function survives(design: SurvivingDesign, fault: TableFault): boolean | undefined {

@@ -25,8 +25,8 @@ export const getServiceMetrics = (
 ): Pick<RunResult, "unavailability" | "downtimePerYear" | "outagesPerYear"> =>
   "perService" in result ? result.perService : result;
 
-/** The last is the wait of writes for a replica whose server has failed. */
-const NODE_FAILURE_CAUSES = ["hardware", "os", "application", "gpu", "gpuRestart", "replication"];
+/** A witness is a server too, and "replication" is the wait of writes for a replica whose server has failed. */
+const NODE_FAILURE_CAUSES = ["hardware", "os", "application", "gpu", "gpuRestart", "witness", "replication"];
 
 /** Whether all of a cluster's downtime, apart from its environment, comes from the standard failures of its nodes. */
 export function hasOnlyNodeFailures(result: ForecastableResult): boolean {

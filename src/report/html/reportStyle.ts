@@ -101,5 +101,5 @@ export const FULL_SIZE_PRINT_CSS = `
   section, details, .table, table, th, td, ul, dt, dd, pre, code, .muted, .kind, .folded, .diagram, .markers, .conclusion + p { font-size: 9pt !important; }
   #summary + section { break-before: auto; } #summary + section h2 { margin-top: 1.2em; }
   .columns, table { break-inside: avoid; }
-  figure svg { max-width: none; }
+  figure svg { max-width: 100%; }
 }`;

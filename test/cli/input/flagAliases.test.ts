@@ -146,7 +146,7 @@ describe("--zones and --regions", () => {
 
   test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "rotating" }, async (kind) => {
     const needs = {
-      objectives: { rto: { [kind]: "2h" } },
+      objectives: { rto: { [kind]: "10m" } },
       constraints: { architectures: ["single", "active-passive"] },
     };
     const sites = domains(kind, [0, 0]).map(({ name }) => ({ name, kind }));

@@ -117,7 +117,7 @@ describe("one file", () => {
     const { hasim, read } = createFolder({ "q.yaml": COMPANY });
     const { stdout } = await hasim("compare q.yaml --arch single,active-passive --chart c.svg");
     expect(stdout).toMatch(/active-passive .*✗ RTO \(site\)/);
-    expect(read("c.svg")).toMatch(/>✗ \d+s; site: /);
+    expect(read("c.svg")).toMatch(/>✓ \d+s<.*>✗ (\d+d|stays)/s);
   });
 
   it("gives way to flags", async () => {

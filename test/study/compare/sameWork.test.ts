@@ -1,10 +1,13 @@
 // @module-tag deep
 // @module-tag rotating
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildComparisonAnswer } from "../../../src/report/answer/comparisonAnswer.js";
 import { createComparisonCharts } from "../../../src/report/charts/chartsByCommand.js";
 import { renderChartSvg } from "../../../src/report/charts/style/svg.js";
+import { buildOverviewGrid } from "../../../src/report/comparison/overviewGrid.js";
+import { listShownDesigns } from "../../../src/report/comparison/shownDesigns.js";
 import type { ComparisonResult } from "../../../src/results/comparisonResultSchema.js";
 import { withRecommendation } from "../../../src/study/compare/recommendDesign.js";
 import { runHasim } from "../../cli/runCli.js";
@@ -108,11 +111,12 @@ describe("the failover times of a comparison", () => {
       expect(svg).toContain(text);
   });
 
-  it("are drawn with the loss of the site for every design, if one is meant to outlast it", async () => {
-    const draw = async (...names: string[]) =>
-      renderChartSvg(createComparisonCharts(await compare(names)).get("overview"));
-    expect(await draw("active-passive", "pilot-light")).toMatch(/site: stays down.*none; site: all data/s);
-    expect(await draw("active-passive", "n+1")).not.toContain("site:");
+  it("are drawn with the loss of the site for every design", async () => {
+    const [, , site] = buildOverviewGrid(listShownDesigns(await compare(["active-passive", "pilot-light"])));
+    expect(site.columns.map(({ cells }) => cells.map(({ text, tone }) => `${text}: ${tone}`))).toEqual([
+      ["stays down: bad", expect.stringMatching(/^\dh.*: good$/)],
+      ["all data: bad", "1s: doubt"],
+    ]);
   });
 
   it("do not call a single server's repair a restart", async () => {

@@ -117,8 +117,8 @@ it.each([
 
 it("a comparison concludes from lost traffic, and points to the picture of a tie", async () => {
   const { stdout } = await runHasim("compare --arch active-passive,n+1,multi-site".split(" "));
-  expect(stdout.split("\n\n")[0]).not.toMatch(/\dms/);
-  expect(stdout).toMatch(/\dms,.*traffic 1m/s);
+  expect(stdout).not.toMatch(/\dms/);
+  expect(stdout).toMatch(/ 1m 8s +1m 8s\n.*The downtime of multi-site includes the requests that fail/s);
   expect(stdout).toContain("--draw failures");
 });
 
