@@ -77,6 +77,12 @@ export function hasFailover(design: ComparedDesign): boolean {
   return survivesServer(design) && (isCluster || disasterRecovery?.isAutomatic === true);
 }
 
+/** Designs with a standby site or a scheduler have no model of the sides of a partition, so they are not known to be safe from one. */
+export function modelsPartitions({ architecture }: ComparedDesign): boolean {
+  const { secondSite, placesPods } = findArchitecture(architecture) ?? {};
+  return !secondSite && !placesPods;
+}
+
 /** Whether a design has another place in which to carry on after the loss of its site. */
 export function survivesSiteLoss({ purchase }: ComparedDesign): boolean {
   const loss = purchase.recovery?.disasterRecovery;

@@ -80,7 +80,7 @@ const WITH_ALLOWED_DOWNTIME = { since: "0.8.0", adds: "allowedDowntimePerYear" }
 const RESULT_1_7 = { ...WITH_ALLOWED_DOWNTIME, version: "1.7" };
 const WITH_SUGGESTED = {
   ...WITH_ALLOWED_DOWNTIME,
-  adds: `${WITH_ALLOWED_DOWNTIME.adds}, leftOut, and in purchases suggested, splitBrain and recovery.serverOutcome`,
+  adds: `${WITH_ALLOWED_DOWNTIME.adds}, leftOut, and in purchases suggested, splitBrain, omitsSiteLoss and recovery.serverOutcome`,
 };
 const SINCE_0_3_0 = [
   { ...INITIAL_VERSION, since: "0.3.0" },

@@ -111,6 +111,7 @@ export const SYSTEMS: readonly System[] = [
       ...simulate("--arch n+1 --nodes 6", { rto: 2, unavailability: 1 }),
       compare("--arch active-active,active-passive,n+1 --nodes 6"),
       compare("", ""),
+      { subject: "compare --survive site", targets: [{ rto: 4 * HOUR }] },
       {
         subject: "compare scenarios/five-services-one-spare.yaml scenarios/one-server.yaml --services 7",
         targets: [{}],

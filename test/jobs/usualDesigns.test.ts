@@ -37,6 +37,13 @@ describe("without a design", () => {
     expect([loaded.unit.services, loaded.leftOut]).toEqual([1, ["single", "n+1", "active-passive"]]);
   });
 
+  it("none shares its storage between sites", () => {
+    const { designs } = size(undefined, { siteCount: "2" }, 1);
+    expect(
+      designs.filter(({ suggested }) => suggested.without.includes("siteCount")).map((one) => one.architecture),
+    ).toEqual(["n+1"]);
+  });
+
   it("the safeguards can be declined", () =>
     expect(size(undefined, { safeguards: "false" }).designs.some((one) => one.hasUsualSafeguards)).toBe(false));
 

@@ -1,6 +1,8 @@
 // Builds one of the usual designs from a user's scenario: with its failures, prices and targets, and the usual safeguards.
 
-import { catchInputProblems, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
+import { findArchitecture } from "../../architectures/registry.js";
+import { sharesStorageAcrossSites } from "../../cluster/quorum/section/placementWarnings.js";
+import { catchInputProblems, createInputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { unique } from "../../kernel/collections.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
@@ -114,6 +116,9 @@ export function createAlternativeBuilder(
       const isGuarded = addsSafeguards && unguarded.scenario.state === "stateful";
       const overrides = isGuarded ? { ...bare, safeguards: "true" } : bare;
       const design = isGuarded ? buildVariant(source, overrides) : unguarded;
+      const { spec, state, architecture } = design.scenario;
+      if (state === "stateful" && sharesStorageAcrossSites(spec, findArchitecture(architecture)!))
+        throw createInputError("--sites", `${architecture} cannot share its storage between sites`);
       recipes.set(design, { overrides, without });
       return design;
     });

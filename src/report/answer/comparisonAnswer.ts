@@ -1,4 +1,4 @@
-import { advice, flag, forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { advice, flag, flagAside, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, joinWithAnd, listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
@@ -38,7 +38,7 @@ import { describeGuessedSiteLoss } from "../run/assumedRates.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
 import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
-import { describeChoice, describeUnguardedDesigns } from "./designChoice.js";
+import { describeChoice, describeUnguardedDesigns, missesWithSiteOutages } from "./designChoice.js";
 import { describeWiderScope, isJudgedOnSimulatedDowntime } from "./downtimeByScope.js";
 import { describeMissedFailures, describeUncoveredFailures, isServerOrSite } from "./failureCaveats.js";
 import { buildSparesComparison } from "./gpuJobAnswer.js";
@@ -80,6 +80,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
         describeUnpreparedSiteLoss(designs) ?? (!hasSiteTarget(designs) && describeSiteDataLosses(designs)),
         describeSharedThreats(designs) ?? describeWorseDataLosses(designs),
         describeHiddenDowntime(designs),
+        describeOmittedSiteLoss(designs),
         comparison.unit.services > 1 &&
           areDowntimesPriced(designs) &&
           "Your downtime cost is taken as that of all services together.",
@@ -215,6 +216,15 @@ function describeUnpreparedSiteLoss(designs: readonly ComparedDesign[]): string 
   return `None survives a lost ${getLoss(designs[0]!).lostPlace}: ${groups[0]![0]}${exceptions.join("")}.`;
 }
 
+/** Names the designs that pass only without the loss of a site, for which `run` may fail them. */
+function describeOmittedSiteLoss(designs: readonly ComparedDesign[]): Message | undefined {
+  const passing = designs.filter((design) => design.purchase.omitsSiteLoss && getOverallVerdict(design) === "met");
+  if (passing.length === 0 || designs.some(({ objectives }) => objectives.some(({ lostPlace }) => lostPlace)))
+    return undefined;
+  const names = joinWithAnd(passing.map(({ name }) => name));
+  return say`No ✓ here covers a lost site${flagAside("--survive", "site")}.${forTerminal(` For ${names} alone, hasim run counts that loss.`)}`;
+}
+
 /** Says how many writes each design loses with its site. */
 function describeSiteDataLosses(designs: readonly ComparedDesign[]): string | undefined {
   if (!designs.every(({ purchase }) => purchase.recovery?.disasterRecovery)) return undefined;
@@ -234,5 +244,7 @@ function describeScopes(designs: readonly ComparedDesign[], choice: ComparedDesi
     return essential(
       say`The designs count different causes of downtime.${advice` To compare like with like, use ${flag("--scope")}.`}`,
     );
-  return choice ? describeWiderScope(choice.assessment, choice.name).filter(({ isEssential }) => isEssential) : [];
+  // The conclusion has a miss that the table's second downtime shows.
+  if (!choice || missesWithSiteOutages(choice)) return [];
+  return describeWiderScope(choice.assessment, choice.name).filter(({ isEssential }) => isEssential);
 }

@@ -1,4 +1,4 @@
-import { type Message, say } from "../../input/format/messages/message.js";
+import { advice, flag, flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
@@ -11,6 +11,7 @@ import {
   hasTargets,
   sortByName,
   survivesServer,
+  survivesSiteLoss,
 } from "../../results/comparisonRows.js";
 import { getOverallVerdict } from "../../results/namedRunResults.js";
 import { findLeastDown, relateDowntime } from "../../results/relateDowntime.js";
@@ -18,11 +19,12 @@ import { nameOwnFailures } from "../assessment/countedCauses.js";
 import { describeCostRatio, describeDowntimeAndCost, describeTargets } from "../comparison/conclusion.js";
 import { formatDecidingDowntime } from "../comparison/downtimeColumns.js";
 import { describeFailingDesigns } from "../comparison/failingDesigns.js";
+import { formatSiteTime } from "../comparison/recoveryLabels.js";
 import { listShownDesigns } from "../comparison/shownDesigns.js";
 import { describeCommonSplitBrain, qualifyBySplitBrain } from "../comparison/splitBrainText.js";
 import { describeWhatMoneyBuys } from "../comparison/whatMoneyBuys.js";
 import { formatCauseLabel, formatWholePercent } from "../format/labels.js";
-import { qualifyPass } from "./downtimeByScope.js";
+import { describeWiderScope, findAvailabilityTarget, qualifyPass } from "./downtimeByScope.js";
 
 /** Says which design to take and why, what more money buys, and which designs keep the comparison from passing. */
 export function describeChoice(comparison: StackComparisonResult, choice: ComparedDesign | undefined): Message[] {
@@ -36,7 +38,7 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
       failing,
       lacksFailover(designs) && "No design fails over when a server fails.",
       describeDowntimeAndCost(comparison, designs),
-      split,
+      split ?? nameDesignsThatSplit(designs),
     );
   const getCost = createCostGetter(designs);
   const others = designs.filter(({ purchase }) => purchase !== choice.purchase);
@@ -55,6 +57,11 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
     choice.purchase.recovery?.serverDataLoss === null &&
       `${passedOver ? choice.name : "It"} has no backup, so a failed disk loses all its data.`,
     split,
+    hasTargets(designs) &&
+      Boolean(choice.purchase.splitBrain?.lacks.length) &&
+      "Safeguards can slow a failover, so check the targets again with them.",
+    missesWithSiteOutages(choice) && describeMissWithSiteOutages(choice, others),
+    describeSlowSurvival(choice),
     passedOver ? describeSharedCause(passedOver) : showsOwnSharedCause(choice) && describeSharedCause(choice),
     !hasTargets(designs) && describeDesignsThatStop(others),
     open.length > 0 && `${joinWithAnd(open.map(({ name }) => name))} may be enough, but the result is inconclusive.`,
@@ -63,6 +70,31 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
     open.length === 0 && explainUselessServers(comparison, choice, rivals),
     failing,
   );
+}
+
+const judgeAvailabilityWithSiteOutages = ({ assessment }: ComparedDesign) =>
+  findAvailabilityTarget(assessment)?.verdicts.infrastructure;
+
+/** Whether a design meets its availability target only without the outages of the network, the racks and the site. */
+export const missesWithSiteOutages = (design: ComparedDesign): boolean =>
+  design.assessment.scope === "cluster" && judgeAvailabilityWithSiteOutages(design) === "missed";
+
+/** Says that the choice misses its availability target with those outages, and which designs meet it then. */
+function describeMissWithSiteOutages(choice: ComparedDesign, others: readonly ComparedDesign[]): Message {
+  const meeting = others.filter((design) => judgeAvailabilityWithSiteOutages(design) === "met").map(({ name }) => name);
+  const rest = meeting.length > 0 ? `${joinWithAnd(meeting)} would meet it` : "No design clearly meets it then";
+  return say`${describeWiderScope(choice.assessment, choice.name)[0]!} ${rest}${flagAside("--scope", "infrastructure")}.`;
+}
+
+/** Says that the choice counts as surviving its site only because no RTO limits the wait for new hardware. */
+function describeSlowSurvival(choice: ComparedDesign): Message | undefined {
+  if (survivesSiteLoss(choice) || !choice.objectives.some(({ name }) => name === "survive")) return undefined;
+  return say`Without an RTO, its rebuild in ${formatSiteTime(choice)} counts as surviving${advice`. To limit that time, use ${flag("--rto", "site=8h")}`}.`;
+}
+
+function nameDesignsThatSplit(designs: readonly ComparedDesign[]): string | undefined {
+  const names = designs.filter(({ purchase }) => purchase.splitBrain).map(({ name }) => name);
+  return names.length > 0 ? `${joinWithAnd(names)} can have split brain.` : undefined;
 }
 
 const lacksFailover = (designs: readonly ComparedDesign[]): boolean =>

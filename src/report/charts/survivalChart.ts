@@ -31,6 +31,7 @@ export function createSurvivalChart(comparison: StackComparisonResult): Chart | 
       name,
       nodes,
       splitBrain: purchase.splitBrain,
+      serverTime: purchase.recovery?.serverFailure?.recoveryTime,
       survival: purchase.survival!,
     })),
   );

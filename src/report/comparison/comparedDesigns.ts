@@ -44,8 +44,7 @@ export const listLeadingColumns = (designs: readonly ComparedDesign[]): TableCol
 /** Says in a sentence whether the annual costs of these results include downtime. */
 export function describeCostScope(results: readonly Pick<ComparableResult, "cost">[]): Message {
   const priced = results.filter(({ cost }) => cost.total).length;
-  if (priced === 0)
-    return say`Costs cover infrastructure only${advice`; add downtime with ${flag("--downtime-cost")}`}.`;
+  if (priced === 0) return say`Costs leave out downtime${advice`; add it with ${flag("--downtime-cost")}`}.`;
   return `Costs include infrastructure and expected downtime${priced < results.length ? ", where its cost is set" : ""}.`;
 }
 

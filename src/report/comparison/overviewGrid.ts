@@ -1,6 +1,5 @@
 // What each design costs and protects against, as a grid with one figure in each cell.
 
-import { findArchitecture } from "../../architectures/registry.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { unique } from "../../kernel/collections.js";
@@ -8,6 +7,7 @@ import type { ObjectiveRow, ObjectiveVerdict } from "../../objectives/objectiveR
 import {
   type ComparedDesign,
   getServerRecoveryTime,
+  modelsPartitions,
   survivesServer,
   survivesSiteLoss,
 } from "../../results/comparisonRows.js";
@@ -59,7 +59,7 @@ interface JudgedFigure extends OverviewCell {
 
 /**
  * Builds a column whose cells carry the verdicts on some targets. A verdict decides the tone of its cell. A miss that has
- * another cause than the figure is not marked there, and neither is a pass that does not count all of the figure.
+ * another cause than the figure leaves the cell plain, and so does a pass that does not count all of the figure.
  */
 function buildColumn(
   title: string,
@@ -67,21 +67,18 @@ function buildColumn(
   toFigure: (design: ComparedDesign) => JudgedFigure,
   isJudged: (target: ObjectiveRow, design: ComparedDesign) => boolean,
 ): OverviewColumn {
-  const limits = new Set<number>();
+  const limits = new Set<number | null>();
   const cells = designs.map((design): OverviewCell => {
     const { seconds = 0, limit = null, ...cell } = toFigure(design);
     const verdict = getOverallVerdict({ objectives: design.objectives.filter((target) => isJudged(target, design)) });
+    limits.add(verdict === "none" ? null : limit);
     if (verdict === "none" || limit === null) return cell;
-    limits.add(limit);
-    if (verdict !== "undecided" && showsMiss(seconds, limit) !== (verdict === "missed")) return cell;
+    if (verdict !== "undecided" && showsMiss(seconds, limit) !== (verdict === "missed"))
+      return { ...cell, tone: undefined };
     return { ...cell, text: `${markVerdict(verdict).text} ${cell.text}`, tone: VERDICT_TONES[verdict] };
   });
-  const [target, other] = limits;
-  return {
-    title,
-    target: target === undefined || other !== undefined ? undefined : formatRoughDuration(target),
-    cells,
-  };
+  const [target = null] = limits;
+  return { title, target: target === null || limits.size > 1 ? undefined : formatRoughDuration(target), cells };
 }
 
 const isAbout =
@@ -105,11 +102,9 @@ function toneOfSite(design: ComparedDesign): OverviewCell["tone"] {
   return design.purchase.recovery!.disasterRecovery!.strategy === "restore" ? "doubt" : "good";
 }
 
-/** Designs with a standby site or a scheduler have no model of the sides of a partition. */
-function toSplitBrainCell({ architecture, purchase }: ComparedDesign): OverviewCell {
-  if (purchase.splitBrain) return { text: "possible", tone: "bad" };
-  const { secondSite, placesPods } = findArchitecture(architecture) ?? {};
-  return secondSite || placesPods ? { text: "not modeled" } : { text: "no", tone: "good" };
+function toSplitBrainCell(design: ComparedDesign): OverviewCell {
+  if (design.purchase.splitBrain) return { text: "possible", tone: "bad" };
+  return modelsPartitions(design) ? { text: "no", tone: "good" } : { text: "not modeled" };
 }
 
 function describeServerTime(design: ComparedDesign): JudgedFigure {

@@ -1,6 +1,7 @@
 // What several designs survive, side by side.
 
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { formatJudgedDuration } from "../../input/units/duration.js";
 import { WEEK } from "../../input/units/timeConstants.js";
 import { maxBy, unique } from "../../kernel/collections.js";
 import {
@@ -36,6 +37,8 @@ export interface SurvivalGrid {
 interface SurvivingDesign extends SplitBrainSubject {
   readonly name: string;
   readonly survival: readonly SurvivalRow[];
+  /** The time of "A server fails", in seconds. */
+  readonly serverTime?: number | null | undefined;
 }
 
 const TONES: Readonly<Record<FaultOutcome, SurvivalCell["tone"]>> = {
@@ -112,16 +115,16 @@ function describeFinding(designs: readonly SurvivingDesign[]): string {
   return areAlike ? `${server}, and they survive the same faults, as far as those are modeled` : server;
 }
 
-/** Names the designs in which a failed standby takes longer than a failed active server, and so sets the time of "A server fails". */
-function explainSlowStandbys(designs: readonly SurvivingDesign[]): string | undefined {
-  const getTime = (design: SurvivingDesign, fault: TableFault): number =>
-    findWorstRow(design, fault)?.recoveryTime ?? 0;
-  const slow = designs.filter(
-    (one) => findWorstRow(one, "standby")?.outcome === "pauses" && getTime(one, "standby") > getTime(one, "server"),
+/** Says why the first row differs from "A server fails" in the table of a comparison, if it does in some design. */
+function explainServerTimes(designs: readonly SurvivingDesign[]): string | undefined {
+  const differing = designs.filter(
+    ({ serverTime, survival: [first] }) =>
+      serverTime &&
+      first!.recoveryTime &&
+      formatJudgedDuration(serverTime) !== formatJudgedDuration(first!.recoveryTime),
   );
-  return slow.length > 0
-    ? `In ${joinWithAnd(slow.map(quote))}, a failed standby takes longest, because writes wait for it.`
-    : undefined;
+  if (differing.length === 0) return undefined;
+  return `For ${joinWithAnd(differing.map(quote))}, the overview's "A server fails" differs from the first row, because it also counts standbys and crashes.`;
 }
 
 /** Puts the tables of faults of several designs side by side. */
@@ -137,7 +140,7 @@ export function buildSurvivalGrid(designs: readonly SurvivingDesign[]): Survival
     note: flattenAndDropFalsy(
       describePercentile(...unique(designs.map(({ survival }) => survival[0]!.share))),
       "Faults hit one cluster. A stop lasts until the repair. A dash: does not apply.",
-      explainSlowStandbys(designs),
+      explainServerTimes(designs),
     ).join(" "),
     names: designs.map(({ name }) => name),
     rows,

@@ -6,6 +6,8 @@ import {
   type ComparedDesign,
   createCostGetter,
   getServerRecoveryTime,
+  hasFailover,
+  modelsPartitions,
   survivesSiteLoss,
 } from "../../results/comparisonRows.js";
 import { describeCostRatio } from "./conclusion.js";
@@ -42,11 +44,20 @@ const LOST_WRITES: Term = {
       : `loses ${formatServerDataLoss(design)} of writes instead of ${formatServerDataLoss(choice)} when a server fails`,
 };
 
+/** A design that waits for new hardware survives its site too, if it meets a target for that. */
+const countsAsSurviving = (design: ComparedDesign): boolean =>
+  survivesSiteLoss(design) || design.objectives.some(({ lostPlace, verdict }) => lostPlace && verdict === "met");
+
+const SPLIT_BRAIN: Term = {
+  measure: (design) => (design.purchase.splitBrain || !hasFailover(design) || !modelsPartitions(design) ? null : 0),
+  describe: () => "cannot have split brain",
+};
+
 const SITE_TIME: Term = {
-  measure: (design) => (survivesSiteLoss(design) ? getRecovery(design).disasterRecovery!.recoveryTime : null),
+  measure: (design) => (countsAsSurviving(design) ? getRecovery(design).disasterRecovery!.recoveryTime : null),
   describe: (design, choice) => {
     const { lostPlace, strategy } = getRecovery(design).disasterRecovery!;
-    if (survivesSiteLoss(choice))
+    if (countsAsSurviving(choice))
       return `is back in ${formatSiteTime(design)} instead of ${formatSiteTime(choice)} after a lost ${lostPlace}`;
     return strategy === "restore"
       ? `is rebuilt elsewhere in ${formatSiteTime(design)} after a lost ${lostPlace}`
@@ -66,13 +77,14 @@ export function describeWhatMoneyBuys(
   const getCost = createCostGetter([choice, ...others]);
   if (!getCost || ![choice, ...others].every(({ purchase }) => purchase.recovery)) return [];
   const dearer = others.filter((one) => getCost(one) >= getCost(choice));
-  const gains = [SERVER_TIME, LOST_WRITES, SITE_TIME].flatMap((term) => {
+  const terms = [...(choice.purchase.splitBrain ? [SPLIT_BRAIN] : []), SERVER_TIME, LOST_WRITES, SITE_TIME];
+  const gains = terms.flatMap((term) => {
     const measure = (design: ComparedDesign): number => term.measure(design) ?? Number.POSITIVE_INFINITY;
     const better = dearer.filter((one) => NOTABLE_FACTOR * measure(one) < measure(choice));
     if (better.length === 0) return [];
     const best = Math.min(...better.map(measure));
     // That a design outlives its site at all matters more than how soon.
-    const isLeap = term === SITE_TIME && !survivesSiteLoss(choice);
+    const isLeap = term === SITE_TIME && !countsAsSurviving(choice);
     const design = minBy(
       better.filter((one) => isLeap || measure(one) <= NOTABLE_FACTOR * best),
       getCost,

@@ -123,6 +123,7 @@ export function compareDesigns(
         neededNodes: count.copies * countNeededNodes(query.design.model),
         ...(recovery && { recovery }),
         ...(sharedCause && { sharedCause }),
+        ...(query !== asGiven && { omitsSiteLoss: true as const }),
         ...common,
       };
     }),

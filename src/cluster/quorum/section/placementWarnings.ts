@@ -50,6 +50,14 @@ function warnOfMajorityInOneDomain(
   return [{ code: "majority-in-one-domain", text }];
 }
 
+/** Whether the nodes of a design with data are in separate sites, although nothing copies that data between them. */
+export const sharesStorageAcrossSites = (
+  { sites, quorum, replication }: Pick<PlacedCluster, "sites" | "quorum" | "replication">,
+  design: ScenarioWarningContext["design"],
+): boolean =>
+  listStretchedSites(design, sites).length > 0 &&
+  !(replication || quorum?.commits || design.majorityDecides || isMultiSiteArchitecture(design));
+
 function warnOfSeparateSites(
   { sites: domains, quorum, replication }: PlacedCluster,
   { design, state, onPlatform, architecture }: ScenarioWarningContext,
@@ -58,7 +66,7 @@ function warnOfSeparateSites(
   if (sites.length === 0 || state === "stateless") return [];
   const { kind, fails } = sites[0]!;
   const warnings: ScenarioWarning[] = [];
-  if (!replication && !design.majorityDecides && !isMultiSiteArchitecture(design) && !onPlatform) {
+  if (!onPlatform && sharesStorageAcrossSites({ sites: domains, quorum, replication }, design)) {
     const text = `these results assume that every ${kind} has all the data at all times, as on shared storage, which does not normally span ${kind}s. This ${architecture} cluster has no replication, so its data loss and cost are understated. Use hot-standby or multi-site, or active-passive with replication`;
     warnings.push({ code: "shared-storage-across-sites", text });
   }

@@ -40,6 +40,8 @@ export interface ComparedCluster {
   /** How many of it the design has. Default: 1. */
   readonly copies?: number;
   readonly splitBrain?: DesignSplitBrain | undefined;
+  /** The time of "A server fails", in seconds. */
+  readonly serverTime?: number | null | undefined;
 }
 
 export interface ComparisonAnswer extends JobAnswer {
@@ -142,6 +144,7 @@ export function answerComparison(
             scenario: texts[design.purchase.design],
             copies: design.purchase.copies,
             splitBrain: design.purchase.splitBrain,
+            serverTime: design.purchase.recovery?.serverFailure?.recoveryTime,
           },
     ),
   };
