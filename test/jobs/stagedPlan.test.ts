@@ -87,7 +87,7 @@ it("prints its table before a later step fails, and then says that the answer is
     throw new Error("a fault");
   });
   const { code, stdout, stderr } = await runHasim("plan --arch active-passive --nodes 2 --rto 2m".split(" "));
-  expect(stdout).toMatch(/→ 2-node active-passive/);
+  expect(stdout).toMatch(/→ HA .*✓ 51s/);
   expect(stdout).not.toContain("--details");
   expect(stderr).toMatch(/the answer above is incomplete.*internal error: a fault/s);
   expect(code).toBe(3);

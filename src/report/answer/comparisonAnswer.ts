@@ -239,7 +239,7 @@ function describeSiteDataLosses(designs: readonly ComparedDesign[]): string | un
 }
 
 /** Says whether the designs count different causes, or more causes would make the choice miss its targets. */
-function describeScopes(designs: readonly ComparedDesign[], choice: ComparedDesign | undefined): Caveat[] {
+export function describeScopes(designs: readonly ComparedDesign[], choice: ComparedDesign | undefined): Caveat[] {
   if (unique(designs.map((design) => design.assessment.scope)).length > 1)
     return essential(
       say`The designs count different causes of downtime.${advice` To compare like with like, use ${flag("--scope")}.`}`,

@@ -4,7 +4,7 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wor
 import { groupBy, sum, sumBy, unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
 import type { StackComparisonResult } from "../../results/comparisonResultSchema.js";
-import type { ComparedDesign } from "../../results/comparisonRows.js";
+import { type ComparedDesign, hasTargets } from "../../results/comparisonRows.js";
 import { getOverallVerdict } from "../../results/namedRunResults.js";
 import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
 import { describeHiddenDowntime } from "../comparison/downtimeColumns.js";
@@ -20,6 +20,7 @@ import {
   createBoxAndLineDiagram,
   createChartTitle,
   type DiagramShapes,
+  drawFootnote,
   LABEL_LINE_HEIGHT,
   MAX_CHART_WIDTH,
   measureWidestLabel,
@@ -31,7 +32,7 @@ const GAP = 3;
 const GROUP_GAP = 8;
 const PADDING = 4;
 const BAR_HEIGHT = 9;
-const MAX_NAME_WIDTH = 118;
+const MAX_NAME_WIDTH = 136;
 
 /** A column with its place. */
 interface PlacedColumn extends OverviewColumn {
@@ -148,19 +149,24 @@ function labelRow(design: ComparedDesign, isRecommended: boolean): string {
 }
 
 /** Says what the colors and the figures mean, as far as the titles do not. */
-function listNotes({ unit }: StackComparisonResult, designs: readonly ComparedDesign[]): string[] {
+function listNotes(designs: readonly ComparedDesign[]): string[] {
   const shares = unique(designs.flatMap(({ purchase }) => purchase.recovery?.share ?? []));
   const hasRecovery = designs.every(({ purchase }) => purchase.recovery);
-  const hasMarks = designs.some(({ objectives }) => objectives.length > 0);
+  const [within, over] = hasTargets(designs) ? [", or within the target", ", or over the target"] : ["", ""];
   return flattenAndDropFalsy(
-    hasRecovery &&
-      `Green: protected${hasMarks ? ", or within the target" : ""}. Yellow: in part. Red: not protected${hasMarks ? ", or over the target" : ""}.`,
-    hasRecovery && describePercentile(...shares),
-    `Downtime is ${unit.services > 1 ? "per service, " : ""}on a log scale.`,
-    `Costs are estimates${unit.services > 1 ? ` for all ${formatInteger(unit.services)} services` : ""}${designs.some(({ cost }) => cost.total) ? ", with downtime" : ""}.`,
+    hasRecovery && [
+      `Green: protected${within}. Yellow: in part. Red: not protected${over}.`,
+      describePercentile(...shares),
+    ],
     describeHiddenDowntime(designs),
     explainHiddenMisses(designs, { server: hasRecovery, site: hasRecovery }),
   );
+}
+
+function describeScales({ unit }: StackComparisonResult, designs: readonly ComparedDesign[]): string {
+  const work = unit.services > 1 ? ` for all ${formatInteger(unit.services)} services` : "";
+  const losses = designs.some(({ cost }) => cost.total) ? ", with downtime" : "";
+  return `Estimated costs${work}${losses}. Downtime is ${work ? "per service, " : ""}on a log scale.`;
 }
 
 /**
@@ -200,12 +206,14 @@ export function createComparisonOverviewChart(comparison: StackComparisonResult)
   const recommended = rows.filter((_, i) => i === chosen);
   const listTexts = (isLeft: boolean) =>
     cells.flatMap(({ labels, isLeftAligned }) => (isLeftAligned === isLeft ? labels : []));
+  const footnote = drawFootnote(listNotes(designs).join(" "), rows.at(-1)!.bottom + GAP);
   const finding = wordMessage(
     buildComparisonAnswer(comparison).conclusion[0] ?? "Cost and availability of each design",
   );
   return {
-    title: createChartTitle(finding.replace(/\.$/, ""), listNotes(comparison, designs).join(" ")),
-    ...createBoxAndLineDiagram(MAX_CHART_WIDTH, rows.at(-1)!.bottom + GAP, [
+    title: createChartTitle(finding.replace(/\.$/, ""), describeScales(comparison, designs)),
+    ...createBoxAndLineDiagram(MAX_CHART_WIDTH, footnote.height, [
+      footnote.shapes,
       ...header.shapes,
       ...[...groupBy(cells, ({ tone }) => tone)].flatMap(([tone, same]) =>
         tone ? { boxes: same.map(({ box }) => box), mark: toToneMark(tone) } : [],

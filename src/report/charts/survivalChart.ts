@@ -9,6 +9,7 @@ import {
   createBoxAndLineDiagram,
   createChartTitle,
   type DiagramBox,
+  drawFootnote,
   MAX_CHART_WIDTH,
   measureWidestLabel,
   SMALL_FONT_SIZE,
@@ -26,7 +27,7 @@ const NARROW_MARGIN = 92;
 export function createSurvivalChart(comparison: StackComparisonResult): Chart | undefined {
   const designs = listShownDesigns(comparison).filter(({ purchase }) => purchase.survival);
   if (designs.length < 2) return undefined;
-  const { finding, note, names, rows } = buildSurvivalGrid(
+  const { finding, note, footnote, names, rows } = buildSurvivalGrid(
     designs.map(({ name, nodes, purchase }) => ({
       name,
       nodes,
@@ -78,9 +79,11 @@ export function createSurvivalChart(comparison: StackComparisonResult): Chart | 
       top += height + GAP;
     }
   }
+  const below = drawFootnote(footnote ?? "", top);
   return {
     title: createChartTitle(finding, note),
-    ...createBoxAndLineDiagram(MAX_CHART_WIDTH, top, [
+    ...createBoxAndLineDiagram(MAX_CHART_WIDTH, below.height, [
+      below.shapes,
       ...[...groupBy(boxes, ({ tone }) => tone)].map(([tone, same]) => ({
         boxes: same,
         mark: toToneMark(tone),

@@ -207,6 +207,14 @@ export function createBoxAndLineDiagram(width: number, height: number, groups: r
   return { width, height, layer: groups.map(toLayer).filter(({ data }) => data.values.length > 0) };
 }
 
+/** Lays out a note below a diagram, from `top` down, and returns the height of the whole. */
+export function drawFootnote(note: string, top: number): { shapes: DiagramShapes; height: number } {
+  const lines = wrapToPixels(note, MAX_CHART_WIDTH, SMALL_FONT_SIZE);
+  const labels = lines.map((text, i) => ({ text, x: 0, y: top + (i + 1) * LABEL_LINE_HEIGHT }));
+  const height = top + (lines.length > 0 ? lines.length + 0.5 : 0) * LABEL_LINE_HEIGHT;
+  return { shapes: { labels, mark: { style: "soft", align: "left" } }, height };
+}
+
 /** The vertical axis of a chart with one row for each value, and the plot width that the row names and labels leave. */
 export function computeChartRowLayout(values: readonly { readonly row: string; readonly text: string }[]) {
   const names = values.map(({ row }) => row);

@@ -29,6 +29,7 @@ export interface SurvivalGrid {
   /** Which designs survive what others do not. */
   readonly finding: string;
   readonly note: string;
+  readonly footnote: string | undefined;
   readonly names: readonly string[];
   /** A cell is absent if the fault does not apply to the design. */
   readonly rows: readonly { readonly label: string; readonly cells: readonly (SurvivalCell | undefined)[] }[];
@@ -124,7 +125,7 @@ function explainServerTimes(designs: readonly SurvivingDesign[]): string | undef
       formatJudgedDuration(serverTime) !== formatJudgedDuration(first!.recoveryTime),
   );
   if (differing.length === 0) return undefined;
-  return `For ${joinWithAnd(differing.map(quote))}, the overview's "A server fails" differs from the first row, because it also counts standbys and crashes.`;
+  return `For ${joinWithAnd(differing.map(quote))}, "A server fails" in the comparison is not the first row: it also counts standbys and crashes.`;
 }
 
 /** Puts the tables of faults of several designs side by side. */
@@ -137,11 +138,8 @@ export function buildSurvivalGrid(designs: readonly SurvivingDesign[]): Survival
   }));
   return {
     finding: describeFinding(designs),
-    note: flattenAndDropFalsy(
-      describePercentile(...unique(designs.map(({ survival }) => survival[0]!.share))),
-      "Faults hit one cluster. A stop lasts until the repair. A dash: does not apply.",
-      explainServerTimes(designs),
-    ).join(" "),
+    note: `${describePercentile(...unique(designs.map(({ survival }) => survival[0]!.share)))} Faults hit one cluster. A stop lasts until the repair. A dash: does not apply.`,
+    footnote: explainServerTimes(designs),
     names: designs.map(({ name }) => name),
     rows,
   };

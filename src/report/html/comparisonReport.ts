@@ -6,7 +6,7 @@ import type { StackComparisonResult } from "../../results/comparisonResultSchema
 import type { ComparedDesign } from "../../results/comparisonRows.js";
 import { collectDistinctTexts, type NamedRunResult } from "../../results/namedRunResults.js";
 import { USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
-import { buildComparisonAnswer } from "../answer/comparisonAnswer.js";
+import { buildComparisonAnswer, describeScopes } from "../answer/comparisonAnswer.js";
 import { groupForReport } from "../answer/conclusion.js";
 import { summarizeAssessment } from "../assessment/assessmentText.js";
 import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
@@ -50,6 +50,8 @@ import {
 
 /** With more designs, the title counts them instead of naming them. */
 const MAX_NAMED_DESIGNS = 4;
+/** With more designs, the first page has no room to describe them, and only an appendix does. */
+const MAX_DESCRIBED_DESIGNS = 5;
 
 /** Builds the report of `compare`: the overview on its first page, and what each design survives on its second. */
 export function buildComparisonReport(comparison: StackComparisonResult): ReportDocument {
@@ -66,7 +68,6 @@ export function buildComparisonReport(comparison: StackComparisonResult): Report
     chartTitles: { overview: "What each design costs and protects against" },
     firstPage: [
       chart("overview"),
-      ...buildDesignVerdictsSection(comparison),
       ...buildNotes(comparison),
       ...buildLimitsSection(
         listWarningSentences(
@@ -84,6 +85,7 @@ export function buildComparisonReport(comparison: StackComparisonResult): Report
       appendix(
         "Results",
         buildDesignTable(comparison),
+        buildDesignVerdictsSection(comparison),
         buildSuitabilitySection(comparison),
         buildWarningsSection(mergeWarnings(comparison)),
         buildIntervalLegend(),
@@ -112,6 +114,7 @@ function buildDesignTable(comparison: StackComparisonResult): Block {
 function buildNotes(comparison: StackComparisonResult): Section {
   const designs = listShownDesigns(comparison);
   const notes = flattenAndDropFalsy<Message>(
+    describeScopes(designs, designs[findRecommendedRow(comparison)]),
     !includesStack(designs) && `${describeWorkload(comparison)}.`,
     explainServerCounts(comparison, designs),
     describeSuggestedDesigns(comparison, designs).join(" "),
@@ -121,7 +124,9 @@ function buildNotes(comparison: StackComparisonResult): Section {
     describePortfolioDowntime(designs),
     say`${COSTS_NOTE} ${describeCostScope(designs)}`,
   );
-  return [heading("The designs"), table(designs.map(({ name, understood }) => [name, understood])), list(notes)];
+  const descriptions =
+    designs.length > MAX_DESCRIBED_DESIGNS ? [] : [table(designs.map(({ name, understood }) => [name, understood]))];
+  return [heading("The designs"), ...descriptions, list(notes)];
 }
 
 /** Returns the title that all designs share, or else names their architectures. */

@@ -15,7 +15,7 @@ const MIN_FONT_SIZE = 11;
 
 /** The axis titles, including units, that each chart must show. */
 const AXES: Readonly<Record<string, readonly string[]>> = {
-  overview: ["Cost/yr", "Downtime/yr", "A server fails", "Data loss"],
+  overview: ["Cost/yr", "Downtime/yr", "A server fails", "The site is lost"],
   forecast: [expect.stringMatching(/^Downtime \(hours\/year\)/)],
   causes: [expect.stringMatching(/^Downtime \((seconds|minutes)\/year\)$/), "By phase", "By cause"],
   levers: ["Change in downtime (%)"],

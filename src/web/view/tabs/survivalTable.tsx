@@ -54,7 +54,9 @@ export function SurvivalTable() {
           </tbody>
         </table>
       </div>
-      <p class="muted">{grid.note} Select a cell to play its failure.</p>
+      <p class="muted">
+        {grid.note} {grid.footnote} Select a cell to play its failure.
+      </p>
     </LiveCard>
   );
 }
