@@ -5,6 +5,7 @@ import { sharesStorageAcrossSites } from "../../cluster/quorum/section/placement
 import { catchInputProblems, createInputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { unique } from "../../kernel/collections.js";
+import { getOrCompute } from "../../kernel/memoize.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
@@ -125,7 +126,7 @@ export function createAlternativeBuilder(
   }
 
   /** Builds a design without the optional keys, and then adds all of them or, failing that, each that it can have. */
-  const resolve: DesignFromOverridesFn = (given) => {
+  const build: DesignFromOverridesFn = (given) => {
     let without = optional;
     let best = attempt(given, without);
     if (optional.length === 0) return best;
@@ -142,5 +143,7 @@ export function createAlternativeBuilder(
     }
     return best;
   };
+  const built = new Map<string, ReturnType<DesignFromOverridesFn>>();
+  const resolve: DesignFromOverridesFn = (sizing) => getOrCompute(built, JSON.stringify(sizing), () => build(sizing));
   return { resolve, optional, getRecipe: (design) => recipes.get(design)! };
 }

@@ -18,7 +18,12 @@ import { countCopiesForEqualWorkload, countNeededNodes } from "../../study/compa
 import { isCluster } from "../../study/compare/comparedScenario.js";
 import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
 import { addCostOrder } from "../../study/compare/costOrder.js";
-import { type SizedDesigns, sizeForEqualWorkload, withNodes } from "../../study/compare/sizeForEqualWorkload.js";
+import {
+  type SizedDesigns,
+  sizeForEqualWorkload,
+  type WorkloadRequest,
+  withNodes,
+} from "../../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { createRequestForArchitectures } from "../compare.js";
 import { resolveClusterOrStackOrThrow, withTitleOfDesign } from "../requests/resolveScenarioDesigns.js";
@@ -62,18 +67,14 @@ export function createRequestForUsualDesigns(
     ? { services: own.work.unit.services }
     : { services: request.services, nodes: document.nodes?.toString(), usualServices: USUAL_SERVICE_COUNT };
   const wanted = USUAL_ARCHITECTURES.filter((name) => !isUsualDesign(own?.contenders[0], name));
-  const size = (names: readonly string[]) => sizeForEqualWorkload(names, workload, builder.resolve);
-  const buildable = wanted.filter((name) => !("problems" in withNodes(name, workload.nodes, builder.resolve)));
-  if (!own && buildable.length === 0) unwrapOrThrowInputError(size(wanted));
-  const all = buildable.length > 0 ? unwrapOrThrowInputError<SizedDesigns>(size(buildable)) : undefined;
-  const able = buildable.filter((_, i) => !escapesFailures(all!.contenders[i]!, builder));
-  if (able.length + (own ? 1 : 0) < 2)
-    throw createInputError(
-      "compare",
-      "needs designs to compare, because the usual ones do not fit this scenario",
-      "two scenario files",
-    );
-  const sized = able.length < buildable.length ? unwrapOrThrowInputError<SizedDesigns>(size(able)) : all!;
+  const able = wanted.filter((name) => canCompete(name, workload, builder));
+  if (able.length + (own ? 1 : 0) < 2) {
+    // Without a design of the user's, a problem of all architectures is one of the input.
+    if (!own) unwrapOrThrowInputError(sizeForEqualWorkload(wanted, workload, builder.resolve));
+    const message = "needs designs to compare, because the usual ones do not fit this scenario";
+    throw createInputError("compare", message, "two scenario files");
+  }
+  const sized = unwrapOrThrowInputError<SizedDesigns>(sizeForEqualWorkload(able, workload, builder.resolve));
   const { work } = extent === "all" ? addCostOrder(sized, builder.resolve) : sized;
   const recipes = sized.contenders.map(builder.getRecipe);
   const leftOut = wanted.filter((name) => !able.includes(name));
@@ -154,10 +155,16 @@ function isUsualDesign(own: ScenarioWithDesign | undefined, name: string): boole
   return architecture === name && (hasUsualSafeguards === true || state === "stateless");
 }
 
-/** Whether a design would be judged or priced without a stated cause of failure. One server has no peers to be cut off from. */
-function escapesFailures(design: ScenarioWithDesign, builder: AlternativeBuilder): boolean {
+/**
+ * Whether an architecture can do the work, and would not be judged or priced without a stated cause of failure. One server
+ * has no peers to be cut off from.
+ */
+function canCompete(name: string, workload: WorkloadRequest, builder: AlternativeBuilder): boolean {
+  const sized = sizeForEqualWorkload([name], workload, builder.resolve);
+  if ("problems" in sized) return false;
+  const design = sized.contenders[0]!;
   const { objectives, downtimeCost, spec } = design.scenario;
   const isJudged = (objectives.availability ?? objectives.rto ?? objectives.rpo ?? downtimeCost) !== undefined;
   const { without } = builder.getRecipe(design);
-  return isJudged && without.some((key) => FAILURE_KEYS.includes(key) && (key !== "network" || spec.nodes > 1));
+  return !isJudged || !without.some((key) => FAILURE_KEYS.includes(key) && (key !== "network" || spec.nodes > 1));
 }
