@@ -2,7 +2,7 @@
 #
 # A second server can increase downtime if a failed failover waits for an operator even though the first server is up again. One
 # failover in ten waits 90 minutes, or nine minutes a year on average, which is longer than the restart. At $20,000 a minute, the
-# pair pays off once fewer than one failover in 25 fails.
+# pair pays off once fewer than one failover in 25 fails. `settings: false` rules out the drills that would make fewer of them fail.
 # Run: hasim plan scenarios/decisions/failover-vs-restart-coverage-90.yaml
 # Try: set `takeoverFailed: goes back`, so that the first server resumes the service, as in Pacemaker, Patroni and Kubernetes. The
 # pair then pays off.
@@ -15,7 +15,7 @@ manualRecovery: {exponential: 90min}
 takeoverFailed: waits for a person
 needs:
   downtimeCost: $20k/min
-  constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}
+  constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2, settings: false}
 expect:
   - {figure: recommendation.strategy, equals: none}
   - {figure: recommendation.candidate.architecture, equals: single}

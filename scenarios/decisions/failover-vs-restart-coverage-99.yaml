@@ -11,7 +11,7 @@ manualRecovery: {exponential: 90min}
 takeoverFailed: waits for a person
 needs:
   downtimeCost: $20k/min
-  constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}
+  constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2, settings: false}
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}

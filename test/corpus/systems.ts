@@ -263,6 +263,7 @@ export const SYSTEMS: readonly System[] = [
       ),
       ...simulate("--arch warm-standby --nodes 4 --regions 2 --prices cloud"),
       compare("--arch pilot-light,hot-standby --prices cloud"),
+      ...vary("plan", ["--regions 2"], cross({ rto: [4 * HOUR], rpo: [15 * MINUTE, 0] })),
     ],
   },
   {

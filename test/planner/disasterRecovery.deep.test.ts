@@ -174,3 +174,9 @@ test.each(["--max-sites 1", "--survive site"])(
     expect(text).toContain("log shipping can lose 1m 10s");
   },
 );
+
+test("a plan does not meet an RPO of zero for its stated regions by moving to a replica that lags", async () => {
+  const question = "plan --regions 2 --rto region=4h --rpo region=0s --architectures single";
+  expect((await runJson(question)).recommendation).toBeNull();
+  expect((await runJson(question.replace("0s", "1m"))).recommendation.strategy).toBe("dr");
+});

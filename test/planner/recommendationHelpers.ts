@@ -59,6 +59,15 @@ function expectOverlap(actual: Estimate | null, other: Estimate | null, what: st
 }
 
 const SHORT_RUN = { level: 0.99, maxEvents: 80_000, mttfEvents: 1000, exact: { insight: false } };
+
+/** A short run may have seen none of the rare, long outages, and then has too narrow an interval. A longer one settles a doubt. */
+function simulateRecommended({ out, downtimePerYear }: Recommended): RunResult {
+  const short = simulate(out, { seed: "another" }, SHORT_RUN);
+  return short.perService.downtimePerYear.high >= downtimePerYear.low
+    ? short
+    : simulate(out, { seed: "another" }, { ...SHORT_RUN, maxEvents: 10 * SHORT_RUN.maxEvents, precision: 0.02 });
+}
+
 const runs = new Map<string, RunResult>();
 
 /**
@@ -67,7 +76,7 @@ const runs = new Map<string, RunResult>();
 export function expectRunToMatchPlan(recommended: Recommended): RunResult {
   // Many plans recommend the same cluster, and objectives do not change its downtime.
   const cluster = JSON.stringify({ ...parse(recommended.out), title: null, objectives: null });
-  const result = runs.get(cluster) ?? simulate(recommended.out, { seed: "another" }, SHORT_RUN);
+  const result = runs.get(cluster) ?? simulateRecommended(recommended);
   runs.set(cluster, result);
   const { perService, cost } = result;
   expect(perService.downtimePerYear.mean).toBeGreaterThan(0);

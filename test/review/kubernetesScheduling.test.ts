@@ -167,7 +167,10 @@ describe("the output of kubectl get", () => {
     const inZone = await review(web(2), ...pods("a1 a2"));
     expect(inZone.singlePointSites).toContain("a");
     const zone = inZone.sharedCauses.find(({ name }: { name: string }) => name === "a");
-    expect(zone.downtimePerYear / inZone.downtimePerYear).toBeGreaterThan(0.9);
+    // The pods also share that zone's rack and network, so the zone's own outages are only a part of the difference.
+    const spread = await review(web(2), ...pods("a1 b1"));
+    expect(zone.downtimePerYear).toBeGreaterThan(1000);
+    expect(inZone.downtimePerYear - spread.downtimePerYear).toBeGreaterThan(zone.downtimePerYear);
   });
 
   it.each<[string, string[], ...object[]]>([

@@ -18,22 +18,33 @@ import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 
+/**
+ * Returns the targets with the places whose loss they cover in a candidate. As in `run`, that includes a place whose stated
+ * outages the candidate ends by moving away, although the request does not ask to survive its loss.
+ */
+function coverMoves({ scenario }: PlanCandidate, { objectives }: PlanRequirements): PlanRequirements["objectives"] {
+  const isAsked = Boolean(objectives.lostPlaces?.length) || (scenario.needs?.survive ?? "none") !== "none";
+  const { lostPlaces } = scenario.objectives;
+  return isAsked || !lostPlaces?.length ? objectives : { ...objectives, lostPlaces };
+}
+
 /** Judges one objective for each loss of a place that it covers. Only an RTO and an RPO cover any. */
-export const listSiteLossVerdicts = (
+export function listSiteLossVerdicts(
   candidate: PlanCandidate,
   name: ObjectiveName,
-  { objectives }: PlanRequirements,
-): SiteLossVerdict[] =>
-  name === "rto" || name === "rpo"
-    ? judgeSiteLoss(name, objectives[name], objectives, (place) => assessSiteLoss(candidate, place))
-    : [];
+  requirements: PlanRequirements,
+): SiteLossVerdict[] {
+  if (name !== "rto" && name !== "rpo") return [];
+  const objectives = coverMoves(candidate, requirements);
+  return judgeSiteLoss(name, objectives[name], objectives, (place) => assessSiteLoss(candidate, place));
+}
 
 /** Lists the targets that a candidate misses after the loss of a place. Losing all the data misses any RPO. */
 export function listSiteLossMisses(
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): { readonly objective: ObjectiveName; readonly text: string }[] {
-  if (!requirements.objectives.lostPlaces?.length) return [];
+  if (!coverMoves(candidate, requirements).lostPlaces?.length) return [];
   const misses = (["rto", "rpo"] as const)
     .flatMap((name) => listSiteLossVerdicts(candidate, name, requirements))
     .filter(({ isMet }) => !isMet)

@@ -105,7 +105,7 @@ type Column = readonly [header: string, cell: (design: ComparedDesign) => Inline
 
 /** Points a user who has named no designs, or whose designs tie on downtime, to the charts. */
 function suggestCharts(comparison: StackComparisonResult, designs: readonly ComparedDesign[]): Message | undefined {
-  const survival = say`See what each survives${forTerminal(": --draw failures --chart f.svg", ".")}`;
+  const survival = say`See what each survives${forTerminal(": --draw failures --chart f.svg", " below.")}`;
   if (designs.some(({ purchase }) => purchase.suggested))
     return say`${forTerminal("Draw it: --chart c.svg. ")}${survival}`;
   const areTied = (one: ComparedDesign, other: ComparedDesign): boolean =>

@@ -62,15 +62,15 @@ const OPENINGS = {
 export const DEPENDS_ON_PRICE = "The choice depends on what an hour of downtime costs you.";
 
 function describeRecommendedDesign(plan: PlanSummary): string {
-  const { strategy, candidate } = plan.recommendation!;
+  const { candidate } = plan.recommendation!;
   const own = { ...candidate, practices: [] };
   const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
   const design = locateRecommendedDesign(plan, name);
   if (plan.comparison?.dependsOnPrice) return `${DEPENDS_ON_PRICE} If that is next to nothing, use ${design}.`;
-  // A job with spares has no strategy, but it is not without redundancy.
-  if (strategy === "none" && candidate.nodes > 1) return `Use ${design}.`;
   const row = plan.comparison?.rows.find(({ id }) => id === candidate.id);
-  return `${OPENINGS[getChoice(row ?? plan.recommendation!)]} ${design}.`;
+  const choice = getChoice(row ?? plan.recommendation!);
+  // Neither a job with spares nor a standby in another zone of the site is HA or DR, but both are redundancy.
+  return choice === "neither" && candidate.nodes > 1 ? `Use ${design}.` : `${OPENINGS[choice]} ${design}.`;
 }
 
 /** Adds to the name of the recommended design where it runs, and a witness that it needs elsewhere. */

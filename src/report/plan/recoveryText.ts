@@ -6,7 +6,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatInterval, formatJudgedDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { groupBy } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { SEARCHED_SIZE_FACTORS } from "../../planner/advice/recovery/dataSizeBreakEvens.js";
 import { getFeatures } from "../../planner/designs/settingLabels.js";
 import type { DataSizeBreakEven, OptionRecoveries, RecoveryTargets } from "../../results/planRecoverySchemas.js";
@@ -81,7 +81,9 @@ export function explainOtherMisses(
   );
   const groups = [...groupBy(misses, ({ reason }) => reason)];
   return groups.map(([reason, same]) =>
-    groups.length === 1 ? `* ${capitalize(reason)}.` : `* ${same.map(({ name }) => name).join("; ")}: ${reason}.`,
+    groups.length === 1
+      ? `* ${capitalize(reason)}.`
+      : `* ${unique(same.map(({ name }) => name)).join("; ")}: ${reason}.`,
   );
 }
 

@@ -1,5 +1,5 @@
 import { FACILITY_DOMAIN_KINDS, listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
-import { isPlacePrepared } from "../../../cluster/siteRecovery/recoveryStrategy.js";
+import { isPlacePrepared, isStandby } from "../../../cluster/siteRecovery/recoveryStrategy.js";
 import type { PlanConstraintPath, RequirementRelaxation } from "../../../results/planResultSchema.js";
 import { describeCandidate } from "../../designs/candidateNames.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -23,7 +23,11 @@ const DESCRIBERS: Readonly<
     return [sites === 2 ? "a second site" : `${sites} sites`, sites];
   },
   "sites.third": () => ["a witness at a third site", 1],
-  "constraints.maxNodes": ({ copies, nodes }) => [`${copies * nodes} nodes`, copies * nodes],
+  "constraints.maxNodes": ({ copies, nodes, features }) => {
+    const hasStandby = features.some((one) => one.kind === "recovery" && isStandby(one.strategy));
+    const count = copies * (nodes + Number(hasStandby));
+    return [`${count} nodes`, count];
+  },
   "constraints.repairContracts": () => ["another repair contract", 1],
   "constraints.architectures": () => ["another architecture", 1],
   "constraints.platforms": () => ["another platform", 1],

@@ -16,6 +16,7 @@ import {
 } from "../../../jobs/requests/resolveScenarioDesigns.js";
 import { addSurvival } from "../../../jobs/survive.js";
 import { formatPurchaseName } from "../../../report/comparison/comparedDesigns.js";
+import { withShownName } from "../../../report/comparison/shownDesigns.js";
 import { formatResultsCsv } from "../../../report/csv.js";
 import type { DesignSplitBrain } from "../../../results/comparisonResultSchema.js";
 import { listComparedDesigns } from "../../../results/comparisonRows.js";
@@ -36,6 +37,8 @@ import { readOverrides } from "./readOverrides.js";
 /** A cluster of a comparison, which can be played. */
 export interface ComparedCluster {
   readonly name: string;
+  /** Its name without the number of copies. Default: `name`. */
+  readonly design?: string;
   readonly scenario: string;
   /** How many of it the design has. Default: 1. */
   readonly copies?: number;
@@ -141,6 +144,7 @@ export function answerComparison(
         ? []
         : {
             name: formatPurchaseName(design),
+            design: withShownName(design).name,
             scenario: texts[design.purchase.design],
             copies: design.purchase.copies,
             splitBrain: design.purchase.splitBrain,

@@ -6,9 +6,15 @@ import type { ComparedCluster } from "./compare.js";
 
 /** Puts each cluster of a comparison through its faults. */
 export function tabulateClusters(clusters: readonly ComparedCluster[]): SurvivalGrid {
-  const designs = clusters.map(({ name, scenario, splitBrain, serverTime }) => {
+  const designs = clusters.map(({ name, design = name, scenario, splitBrain, serverTime }) => {
     const cluster = resolveDesignOrThrow(parseScenarioOrThrow(scenario));
-    return { name, nodes: cluster.scenario.spec.nodes, splitBrain, serverTime, survival: listSurvival(cluster)! };
+    return {
+      name: design,
+      nodes: cluster.scenario.spec.nodes,
+      splitBrain,
+      serverTime,
+      survival: listSurvival(cluster)!,
+    };
   });
   return buildSurvivalGrid(designs);
 }
