@@ -1,4 +1,4 @@
-# Variant of failover-vs-restart-coverage-90.yaml with one input changed: 99% of failovers succeed automatically.
+# Variant of failover-vs-restart-coverage-90.yaml in which 99% of failovers succeed automatically, and the plan may change settings.
 #
 # A failover is then faster than a restart on average, and at $20,000 a minute that pays for the second server. Drills pay off
 # too: they cost $6,400 and save 0.58% × 90 min a year, or $10,440.
@@ -11,7 +11,7 @@ manualRecovery: {exponential: 90min}
 takeoverFailed: waits for a person
 needs:
   downtimeCost: $20k/min
-  constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2, settings: false}
+  constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
   - {figure: recommendation.strategy, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
