@@ -1,4 +1,4 @@
-# Variant of failover-vs-restart-coverage-90.yaml in which 99% of failovers succeed automatically, and the plan may change settings.
+# Variant of failover-vs-restart-coverage-90.yaml with one input changed: 99% of failovers succeed automatically.
 #
 # A failover is then faster than a restart on average, and at $20,000 a minute that pays for the second server. Drills pay off
 # too: they cost $6,400 and save 0.58% × 90 min a year, or $10,440.

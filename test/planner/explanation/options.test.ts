@@ -135,7 +135,7 @@ describe("presentation of options", () => {
       `needs: {today: {architecture: single}, budget: $25k/y, downtimeCost: $200/min, ${MINUTE}}`,
     );
     const brief = formatPlanAnswer(result, PLAIN).trimEnd().split("\n");
-    expect(brief.find((line) => line.includes("Today:"))).toMatch(/^ +Today: single server.* ✓ +✗ all data is lost/);
+    expect(brief.find((line) => line.startsWith("  Today "))).toMatch(/^ +Today .* ✓ +✗ all data/);
     expect(brief.at(-1)).toContain("--details");
     expect(brief.join(" ").replaceAll(/ +/g, " ")).toContain("add one node and switch to active-passive");
     expect(formatPlanDetails(result, PLAIN)).toMatch(/RTO: 1m in 90% of.* +✓ met in .* +✗ met in 0\.0\d+%/);

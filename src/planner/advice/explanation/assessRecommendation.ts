@@ -4,7 +4,9 @@ import type { Assessment } from "../../../results/assessmentSchema.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { assessSystem } from "../../../study/assessment/assessSystem.js";
 import { simulateAddedCauses } from "../../../study/forecast/clusterForecast.js";
+import { moveInLongOutages } from "../../../study/siteLoss/addStandby.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
+import { findStandby } from "../../../study/siteLoss/standby.js";
 import { PARTITION_CAUSE } from "../../designs/environment/splitBrainOutages.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
@@ -21,7 +23,9 @@ export function assessRecommendation(
   requirements: PlanRequirements,
   exported: Scenario,
 ): Assessment {
-  const { environment, objectives } = exported;
+  const { objectives } = exported;
+  const standby = findStandby(candidate);
+  const { environment } = standby ? moveInLongOutages(exported, [standby]) : exported;
 
   return assessSystem({
     environment,
