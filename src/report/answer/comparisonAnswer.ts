@@ -49,7 +49,7 @@ import { listWarningCaveats } from "./warningCaveats.js";
 export function buildComparisonAnswer(comparison: StackComparisonResult): Answer {
   const designs = listShownDesigns(comparison);
   const choice = designs[findRecommendedRow(comparison)];
-  // The faults of a design that hasim has chosen and then rejected are nothing that the user has to mend.
+  // The faults of a design that hasim has chosen and then rejected are nothing that the user has to fix.
   const relevant = designs.filter((design) => !choice || design === choice || !design.purchase.suggested);
   const warnings = groupRunResultsByWarning(
     relevant.map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),

@@ -130,7 +130,7 @@ export function explainServerCounts({ unit }: StackComparisonResult, designs: re
   const others =
     whole.length === 1 && repeated.length > 1 ? "The others" : joinWithAnd(repeated.map((one) => one.name));
   return [
-    `In ${name}, ${formatCountWithNoun(purchase.nodes, "server")} carry ${services}. ${others} ${repeated.length > 1 ? "are" : "is"} sized for those, ${how}.`,
+    `In ${name}, ${formatCountWithNoun(purchase.nodes, "server")} ${purchase.nodes > 1 ? "carry" : "carries"} ${services}. ${others} ${repeated.length > 1 ? "are" : "is"} sized for those, ${how}.`,
   ];
 }
 

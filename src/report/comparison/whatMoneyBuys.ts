@@ -76,11 +76,11 @@ export function describeWhatMoneyBuys(
 ): string[] {
   const getCost = createCostGetter([choice, ...others]);
   if (!getCost || ![choice, ...others].every(({ purchase }) => purchase.recovery)) return [];
-  const dearer = others.filter((one) => getCost(one) >= getCost(choice));
+  const costlier = others.filter((one) => getCost(one) >= getCost(choice));
   const terms = [...(choice.purchase.splitBrain ? [SPLIT_BRAIN] : []), SERVER_TIME, LOST_WRITES, SITE_TIME];
   const gains = terms.flatMap((term) => {
     const measure = (design: ComparedDesign): number => term.measure(design) ?? Number.POSITIVE_INFINITY;
-    const better = dearer.filter((one) => NOTABLE_FACTOR * measure(one) < measure(choice));
+    const better = costlier.filter((one) => NOTABLE_FACTOR * measure(one) < measure(choice));
     if (better.length === 0) return [];
     const best = Math.min(...better.map(measure));
     // That a design outlives its site at all matters more than how soon.
