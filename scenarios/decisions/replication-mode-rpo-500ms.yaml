@@ -1,14 +1,13 @@
 # Variant of replication-mode-rpo-zero.yaml with one input changed: half a second of orders may be lost, in one year of ten.
 #
 # An asynchronous replica that lags by a second loses more than that in most failovers. When writes wait for the replica, data is
-# lost only if both servers fail one after the other, which is rare enough. Of the modes that wait, the plan picks the
-# synchronous one, because it offers a mode that can promote a stale standby only if you state it.
+# lost only if both servers fail one after the other, which is rare enough. So the plan keeps the
+# semi-synchronous replica, which has less downtime than a synchronous one.
 # Since downtime has a price, the plan also adds a recovery from a lost site.
 # Run: hasim plan scenarios/decisions/replication-mode-rpo-500ms.yaml
-# Try: state `mode: semi-sync`. The plan then keeps it, since it has less downtime.
 title: Replication mode for an order database with an RPO of 500 ms
 architecture: active-passive
-replication: {mode: async}
+replication: {mode: semi-sync}
 needs:
   services: [{name: orders, kind: stateful}]
   objectives: {rto: 5min, rpo: 500ms}
@@ -17,5 +16,5 @@ needs:
 expect:
   - {figure: recommendation.strategy, equals: ha+dr}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
-  - {figure: recommendation.scenario.replication.mode, equals: sync}
-  - {figure: recommendation.because.0.decides, equals: rpo}
+  - {figure: recommendation.scenario.replication.mode, equals: semi-sync}
+  - {figure: recommendation.because.0.decides, equals: downtimeCost}

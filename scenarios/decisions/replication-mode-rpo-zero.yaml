@@ -1,4 +1,4 @@
-# A shop's database has a standby with its own copy of the data. Which replication mode guarantees that no order is lost?
+# A shop's database has a standby with a semi-synchronous copy of the data. Which replication mode guarantees that no order is lost?
 #
 # An asynchronous replica loses its last second in a failover. The two other modes do not, but when the replica is down, writes
 # continue without it. They differ if the primary then fails too: a semi-synchronous pair (MySQL) promotes the stale standby,
@@ -8,7 +8,7 @@
 # Variant: replication-mode-rpo-500ms.yaml.
 title: Replication mode for an order database with an RPO of zero
 architecture: active-passive
-replication: {mode: async}
+replication: {mode: semi-sync}
 needs:
   services: [{name: orders, kind: stateful}]
   objectives: {rto: 5min, rpo: 0s}

@@ -1,5 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { subtractIndependentEstimates } from "../../src/kernel/statistics/estimateArithmetic.js";
+import { YEAR } from "../../src/input/units/timeConstants.js";
+import {
+  complementEstimate,
+  scaleEstimate,
+  subtractIndependentEstimates,
+} from "../../src/kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveVerdict } from "../../src/objectives/objectiveResultSchemas.js";
 import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { describeSweepConclusion } from "../../src/report/comparison/sweepText.js";
@@ -24,6 +29,7 @@ function design(name: string, downtime: number | Estimate, infrastructure: numbe
     ...simulatedResult,
     architecture: name,
     perService: { ...simulatedResult.perService, downtimePerYear },
+    served: complementEstimate(scaleEstimate(downtimePerYear, 1 / YEAR)),
     assessment: {
       ...simulatedResult.assessment,
       downtimePerYear: mapScopes(() => downtimePerYear.mean ?? 0),
