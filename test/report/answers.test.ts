@@ -131,7 +131,8 @@ describe("ordinary questions", { tags: "deep" }, () => {
     ["run --arch active-passive --rto 30s --availability 99.99%", 135],
     // A comparison must also say what its designs lack, why their servers differ, and what its two downtimes count.
     ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", 180],
-    ["compare", 180],
+    // With five designs, it also says what more money buys.
+    ["compare", 205],
     // A plan names the design of each of its four choices.
     ["plan --rto 1m --rpo 5m", 140],
     [

@@ -198,7 +198,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await row.waitFor();
     await expectReadable(page);
     expect(await row.innerText()).not.toContain("split brain");
-    await page.getByRole("checkbox", { name: "Usual safeguards" }).click();
+    await page.getByRole("switch", { name: "Usual safeguards" }).click();
     await row.getByRole("button", { name: "split brain" }).first().click();
     await page.getByText("Split brain: two nodes accept writes").first().waitFor({ state: "attached" });
   });

@@ -118,8 +118,10 @@ describe("--report, opened in a browser", { tags: "chromium" }, () => {
     const cut = `[...document.querySelectorAll("table, svg, pre")].filter((part) => part.getBoundingClientRect().right > 681).length
       + [...document.querySelectorAll("tr")].filter((row) => getComputedStyle(row).breakInside !== "avoid").length`;
     expect(await page.evaluate(cut)).toBe(0);
-    const { height } = (await page.locator("#summary").boundingBox())!;
-    expect(height, "the first page").toBeLessThanOrEqual(LETTER_HEIGHT);
+    const summary = (await page.locator("#summary").boundingBox())!;
+    // A decision paper keeps its type size, so the reasons that follow its choices can continue on the second page.
+    const end = name === "plan" ? (await page.locator("#summary .table").last().boundingBox())! : summary;
+    expect(end.y + end.height - summary.y, "the first page").toBeLessThanOrEqual(LETTER_HEIGHT);
     expect((await page.pdf({ preferCSSPageSize: true })).length).toBeGreaterThan(10_000);
     expect(troubles).toEqual([]);
   });
