@@ -47,9 +47,9 @@ async function recordFailover() {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await seekPlayback(0.2);
   await page.screenshot({ path: join(PICTURES, "page.png") });
-  for (let percent = 0; percent <= 64; percent += 2) {
+  for (let percent = 0; percent <= 63; percent += 3) {
     await seekPlayback(percent / 100);
-    await captureFrame(percent === 0 || percent === 64 ? 900 : 160);
+    await captureFrame(percent === 0 || percent === 63 ? 900 : 240);
   }
   await page.emulateMedia({ reducedMotion: "reduce" });
 }
@@ -78,7 +78,7 @@ async function recordComparison() {
   await showTab("Compare");
   await captureFrame(2800);
   await press("Fail a server");
-  for (const share of [0, 0.4, 1]) {
+  for (const share of [0.4, 1]) {
     await slide("Time since the fault", share);
     await captureFrame(share === 1 ? 2000 : 900);
   }
@@ -87,17 +87,13 @@ async function recordComparison() {
 async function recordDecision() {
   await showTab("Decide");
   await captureFrame(2400);
-  for (const stop of [10]) {
-    await slide("RTO", stop);
-    await captureFrame(1800);
-  }
+  await slide("RTO", 10);
+  await captureFrame(1800);
 }
 
 async function recordPurchase() {
   await showTab("Buy");
-  await captureFrame(2000);
-  await slide("Growth", 6);
-  await captureFrame(2400);
+  await captureFrame(2800);
 }
 
 try {
