@@ -14,7 +14,7 @@ import { describePortfolioDowntime } from "../comparison/applicationsTable.js";
 import { listLeadingColumns, preparesForSiteLoss } from "../comparison/comparedDesigns.js";
 import { describeHiddenDowntime, explainDowntimeScopes, listDowntimeScopes } from "../comparison/downtimeColumns.js";
 import { explainHiddenMisses } from "../comparison/hiddenMisses.js";
-import { formatSiteDataLoss, formatSiteTime } from "../comparison/recoveryLabels.js";
+import { formatSiteDataLoss, formatSiteTime, isSiteDataLossKnown } from "../comparison/recoveryLabels.js";
 import { MAX_LISTED_SERVICES } from "../comparison/serviceDifferences.js";
 import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns.js";
 import {
@@ -229,11 +229,12 @@ function describeOmittedSiteLoss(designs: readonly ComparedDesign[]): Message | 
 function describeSiteDataLosses(designs: readonly ComparedDesign[]): string | undefined {
   if (!designs.every(({ purchase }) => purchase.recovery?.disasterRecovery)) return undefined;
   const groups = [...groupBy(designs, formatSiteDataLoss)].sort(([, a], [, b]) => a.length - b.length);
-  if (groups.every(([loss]) => loss === "none" || loss === "–")) return undefined;
+  const known = designs.filter(isSiteDataLossKnown);
+  if (known.every(({ purchase }) => purchase.recovery!.disasterRecovery!.dataLoss === 0)) return undefined;
   const parts = groups.flatMap(([loss, same], i) => {
     const isRest = i === groups.length - 1 && same.length > 1;
     const names = isRest ? (i === 0 ? "each design" : "the others") : joinWithAnd(same.map(({ name }) => name));
-    return loss === "–" ? [] : `${loss} in ${names}`;
+    return isSiteDataLossKnown(same[0]) ? `${loss} in ${names}` : [];
   });
   return `Writes lost with the ${designs[0]!.purchase.recovery!.disasterRecovery!.lostPlace}: ${parts.join("; ")}.`;
 }

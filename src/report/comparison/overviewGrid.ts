@@ -19,7 +19,13 @@ import { markVerdict } from "../format/verdictBlocks.js";
 import { getMeanTotalCost } from "../run/costText.js";
 import { formatEstimatedAnnualCost, titleCosts } from "./comparedDesigns.js";
 import { DOWNTIME_TITLE, listDowntimeScopes } from "./downtimeColumns.js";
-import { formatServerDataLoss, formatServerTime, formatSiteDataLoss, formatSiteTime } from "./recoveryLabels.js";
+import {
+  formatServerDataLoss,
+  formatServerTime,
+  formatSiteDataLoss,
+  formatSiteTime,
+  isSiteDataLossKnown,
+} from "./recoveryLabels.js";
 
 /** One figure of one design. */
 interface OverviewCell {
@@ -138,8 +144,8 @@ function describeSiteTime(design: ComparedDesign): JudgedFigure {
 }
 
 function describeSiteLoss(design: ComparedDesign): JudgedFigure {
-  const { dataLoss, survivorsStop, lostPlace } = design.purchase.recovery!.disasterRecovery!;
-  const tone = survivorsStop && dataLoss === null ? undefined : toneOfLoss(dataLoss);
+  const { dataLoss, lostPlace } = design.purchase.recovery!.disasterRecovery!;
+  const tone = isSiteDataLossKnown(design) ? toneOfLoss(dataLoss) : undefined;
   return { text: formatSiteDataLoss(design), tone, seconds: dataLoss, limit: findLimits(design.source, lostPlace).rpo };
 }
 

@@ -28,9 +28,15 @@ export function formatSiteTime({ purchase, source }: ComparedDesign): string {
   return formatFailoverTime(site ? site.recoveryTime : siteFailoverTime, findLimits(source, site?.lostPlace).rto);
 }
 
-/** Formats the writes that a lost site loses. It is not known whether survivors that cannot start have them. */
-export function formatSiteDataLoss({ purchase, source }: ComparedDesign): string {
+/** Whether it is known which writes a lost site loses. It is not if survivors that cannot start may have them. */
+export function isSiteDataLossKnown({ purchase }: ComparedDesign): boolean {
   const site = purchase.recovery!.disasterRecovery;
-  if (!site || (site.survivorsStop && site.dataLoss === null)) return "–";
-  return formatWorstDataLoss(site.dataLoss, findLimits(source, site.lostPlace).rpo);
+  return site !== undefined && !(site.survivorsStop && site.dataLoss === null);
+}
+
+/** Formats the writes that a lost site loses. */
+export function formatSiteDataLoss(design: ComparedDesign): string {
+  if (!isSiteDataLossKnown(design)) return "–";
+  const { dataLoss, lostPlace } = design.purchase.recovery!.disasterRecovery!;
+  return formatWorstDataLoss(dataLoss, findLimits(design.source, lostPlace).rpo);
 }

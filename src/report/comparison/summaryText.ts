@@ -151,8 +151,7 @@ export function describeSuggestedDesigns(
   );
   const isMixed = own !== undefined && suggested.length > 0;
   return flattenAndDropFalsy(
-    isMixed &&
-      (own.name.startsWith("your") ? "Your design is as you stated it." : `${own.name} is your design, as stated.`),
+    isMixed && "The first design is yours, as you stated it.",
     guarded.length === designs.length && `Each design has its ${safeguards}, and pays for them.`,
     guarded.length > 0 &&
       guarded.length < designs.length &&

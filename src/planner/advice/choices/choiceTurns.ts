@@ -139,5 +139,8 @@ export function findSiteLossTurn({ problem, chosen, feasible }: ChoiceQuery): Si
         yearsBetweenLosses: null,
         text: `DR pays even if the ${place} is never lost (assumed: ${formatOnceIn(assumed)}).`,
       }
-    : { yearsBetweenLosses: years, text: `DR pays unless the ${place} is lost less than ${describeRate(years)}.` };
+    : {
+        yearsBetweenLosses: years,
+        text: `DR pays unless the ${place} is lost less often than ${describeRate(years)}.`,
+      };
 }

@@ -28,6 +28,6 @@ export function findChoiceIfLossIsRarer({ space, requirements, chosen }: SizedPl
   return {
     id: other.id,
     yearsBetweenLosses,
-    text: `If the ${place} is lost less than ${formatOnceIn(yearsBetweenLosses)} (assumed: ${formatOnceIn(assumed)}), it costs less to use ${describeAlternative(other, chosen)}.`,
+    text: `If the ${place} is lost less often than ${formatOnceIn(yearsBetweenLosses)} (assumed: ${formatOnceIn(assumed)}), it costs less to use ${describeAlternative(other, chosen)}.`,
   };
 }
