@@ -2,6 +2,7 @@ import { catchInputProblems, createInputError, InputError } from "../../input/di
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { range, sumBy } from "../../kernel/collections.js";
+import { getGoldenRatioPoint } from "../../kernel/math/goldenRatio.js";
 import { memoize } from "../../kernel/memoize.js";
 import { meetsTargets } from "../../results/assessmentSchema.js";
 import { toNamedRunResults } from "../../results/namedRunResults.js";
@@ -18,19 +19,15 @@ export const MAX_SWEEP_POINTS = 10_000;
 
 /** A sweep holds the models of all its points. At about 1 kB for each node, more than this exceed Node's heap of 4 GB. */
 const MAX_SWEEP_NODES = 5_000_000;
-/** Their sum is estimated from this many points, so that the refusal comes at once. */
+/** Their sum is estimated from this many points, spread over every axis, so that the refusal comes at once. */
 const SAMPLE_SIZE = 16;
-/** Steps of this share of the grid spread the sample over every axis. */
-const GOLDEN_RATIO_STEP = 0.618034;
 
 function rejectOversizedSweep(
   points: readonly SweepCoordinates[],
   source: string,
   load: (point: SweepCoordinates) => SweepPointDesignOrProblems<ComparedScenario>,
 ): void {
-  const sample = range(SAMPLE_SIZE).map((i) =>
-    load(points[Math.floor(((i * GOLDEN_RATIO_STEP) % 1) * points.length)]!),
-  );
+  const sample = range(SAMPLE_SIZE).map((i) => load(points[Math.floor(getGoldenRatioPoint(i) * points.length)]!));
   const sampled = sumBy(sample, (one) => ("problems" in one || !isCluster(one) ? 0 : one.scenario.spec.nodes));
   const nodes = (sampled * points.length) / SAMPLE_SIZE;
   if (nodes > MAX_SWEEP_NODES)

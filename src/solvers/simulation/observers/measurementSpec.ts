@@ -1,6 +1,7 @@
 import { DATA_LOSS_KIND_COUNT, listDataLossKindIndices } from "../../../cluster/disruption/dataLossCauses.js";
 import { FAILURE_CAUSES, failureCauseIndex } from "../../../cluster/disruption/failureCause.js";
 import { INCIDENT_EFFECT_BUCKET_COUNT } from "../../../cluster/disruption/incidentEffectKind.js";
+import { getGoldenRatioPoint } from "../../../kernel/math/goldenRatio.js";
 import type { WorkloadTracker } from "./workProgressTracker.js";
 
 /** The duration in seconds assumed for an outage that was never observed, if nothing is known about repairs. */
@@ -37,9 +38,6 @@ export interface SimulationMeasurementSpec {
   readonly charges?: OutageCostModel | undefined;
 }
 
-/** 1 / golden ratio. The fractional parts of its multiples are evenly spread over (0, 1), however many are taken. */
-const GOLDEN_RATIO_STEP = 0.6180339887498949;
-
 /**
  * Returns when a replication's observation period begins. An event that recurs every eight years occurs once or twice
  * in ten, and equally often in all replications if they start at the same phase. So each starts at a different phase of
@@ -48,7 +46,7 @@ const GOLDEN_RATIO_STEP = 0.6180339887498949;
 export const getMeasurementStartTime = (
   { warmup, cycle = 0 }: SimulationMeasurementSpec,
   replication: number,
-): number => warmup + cycle * ((replication * GOLDEN_RATIO_STEP) % 1);
+): number => warmup + cycle * getGoldenRatioPoint(replication);
 
 /** The monetary cost of outages. One of five services being down costs a fifth of it. */
 export interface OutageCostModel {
