@@ -54,7 +54,7 @@ export function chooseScenarioPlan(request: PlanInputs, flags: Flags): ReturnTyp
 }
 
 /** The flags of a purchase, which a stack does not take. */
-export const PURCHASE_FLAGS = ["host", "array-price", "platform", "witness", "growth", "zones"];
+export const HOST_PURCHASE_FLAGS = ["host", "array-price", "platform", "witness", "growth", "zones"];
 
 const givesAny = (flags: Flags, names: readonly string[]): boolean => names.some((name) => flags[name] !== undefined);
 
@@ -67,8 +67,9 @@ export const planInventoryInputs = (inputs: PlanInputs, { from }: Flags): SitePl
 };
 
 /** Whether an inventory that cannot be planned as hosts may be planned as a stack, as one with upgrades is. */
-export const canPlanAsStack = (flags: Flags): boolean => !givesAny(flags, [...PURCHASE_FLAGS, "quotes", "storage"]);
+export const canPlanAsStack = (flags: Flags): boolean =>
+  !givesAny(flags, [...HOST_PURCHASE_FLAGS, "quotes", "storage"]);
 
 /** Whether the JSON of the plan for an inventory is that of a stack, with the hosts added. */
 export const hasStackFormat = (flags: Flags, kind: SitePlanOutcome["kind"]): boolean =>
-  !givesAny(flags, [...PURCHASE_FLAGS, ...(kind === "recoveryPlan" ? [] : SITE_RECOVERY_FLAGS)]);
+  !givesAny(flags, [...HOST_PURCHASE_FLAGS, ...(kind === "recoveryPlan" ? [] : SITE_RECOVERY_FLAGS)]);

@@ -8,8 +8,8 @@ import type { Flags } from "../../../jobs/question/flagValues.js";
 import {
   asksForSiteRecovery,
   canPlanAsStack,
+  HOST_PURCHASE_FLAGS,
   hasStackFormat,
-  PURCHASE_FLAGS,
   planInventoryInputs,
   readPlanInputs,
 } from "../../../jobs/question/planInputs.js";
@@ -61,7 +61,7 @@ function searchStack(flags: Flags, tables: QuestionTables): StackPlanResult {
     printDiagnostic(
       `This output also searches changes to a stack of ${formatInteger(vms)} VMs, which can take minutes.`,
     );
-  const rest = Object.fromEntries(Object.entries(flags).filter(([name]) => !PURCHASE_FLAGS.includes(name)));
+  const rest = Object.fromEntries(Object.entries(flags).filter(([name]) => !HOST_PURCHASE_FLAGS.includes(name)));
   const request = readPlanInputs(rest, tables, readPlanRequest(rest, false));
   const { result } = planJob({ ...request, kind: "stackPlan" }, { progress: createProgressLine("candidates") });
   clearProgressLine();
