@@ -44,7 +44,7 @@ function describePlan({ result }: Pick<Answer, "result">): string {
   return `${architecture}/${nodes} for ${infrastructure?.toFixed()}, down ${downtime?.toPrecision(3)}s (${causes.join("; ")})`;
 }
 
-/** Stated sync replication accepts slow writes between regions, so a plan may then take a cheaper design that it had withheld. */
+/** Stated sync replication accepts slow writes between regions, as a generous `--write-within` does. */
 function takesAcceptedRisk(plan: Answer, setting: string, restated: Pick<Answer, "result">): boolean {
   const delaysWrites = (answer: Pick<Answer, "result">): boolean =>
     !!getChosen(answer) && listDesignRisks(getChosen(answer), plan.result.outcome.requirements).includes("sync-writes");
@@ -52,13 +52,21 @@ function takesAcceptedRisk(plan: Answer, setting: string, restated: Pick<Answer,
 }
 
 async function restate(plan: Answer, setting: string, { planner }: AnsweredSystem): Promise<Violation[]> {
-  const question = { ...plan.question, subject: `${plan.question.subject} --set '${setting}'`, hasScreen: false };
+  const withFlags = (flags: string) => ({
+    ...plan.question,
+    subject: `${plan.question.subject} ${flags}`,
+    hasScreen: false,
+  });
+  const question = withFlags(`--set '${setting}'`);
   const result = await planner.answer(question).catch((error) => {
     if (!(error instanceof InputError)) throw error;
   });
   // A value that is valid only with others, such as a watchdog with a quorum, gets a message and no answer.
-  if (!result || takesAcceptedRisk(plan, setting, { result })) return [];
-  const [before, after] = [plan, { result }].map(describePlan);
+  if (!result) return [];
+  const expected = takesAcceptedRisk(plan, setting, { result })
+    ? { result: await planner.answer(withFlags("--write-within 1s")) }
+    : plan;
+  const [before, after] = [expected, { result }].map(describePlan);
   return before === after
     ? []
     : [{ problem: `The plan is ${before}, and then ${after}.`, commands: [plan.command, formatCommand(question)] }];
