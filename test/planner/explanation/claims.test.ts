@@ -58,6 +58,16 @@ describe("statements about the candidates that lost", () => {
     expect(formatDetails(at("56.2s"))).toMatch(/^No option is known to meet the requirements\./);
     expect(formatDetails(at("56.2s"))).toContain(`inconclusive for ${rto?.unclear} `);
   });
+
+  test("a target that the way out meets with a protected backup does not rule out every option", () => {
+    const { obstacle, candidates } = cachedPlan(
+      "needs: {survive: [site, ransomware], objectives: {rto: {site: 4h, ransomware: 14d}, rpo: 15min}, constraints: {maxNodes: 2}}",
+    );
+    const excluded = Object.fromEntries(obstacle!.excludes.map(({ objective, candidates }) => [objective, candidates]));
+    expect(obstacle!.relaxations.map(({ objective, after }) => [objective, after])).toEqual([["rpo", undefined]]);
+    expect(excluded.rpo).toBe(candidates.length);
+    expect(excluded.rto).toBeLessThan(candidates.length);
+  });
 });
 
 describe("compliance percentages", () => {

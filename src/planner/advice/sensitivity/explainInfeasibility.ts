@@ -131,7 +131,7 @@ export function explainInfeasibility(
     ...constraintRelaxations,
   ];
   const excludes = listStatedObjectives(requirements).map((objective) =>
-    countExcluded(candidateSet, requirements, objective),
+    countExcluded(candidateSet, requirements, objective, relaxed),
   );
   const closestInBudget = relaxed
     .filter(({ objective, after }) => objective !== "budget" && after?.objective !== "budget")
@@ -211,21 +211,25 @@ export function describeExclusionCount(
   return toSentence(`${label} rules out ${count}${unclear > 0 ? `, and is inconclusive for ${unclear} more` : ""}`);
 }
 
-/** Counts the candidates that one objective excludes alone. */
+/** Counts the candidates that one objective excludes alone. One that meets it with the settings of a way out is not among them. */
 function countExcluded(
   { candidates, evaluator }: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   objective: ObjectiveName,
+  waysOut: readonly ObjectiveRelaxation[],
 ): InfeasibilityReport["excludes"][number] {
   const alone = withOnlyObjective(requirements, objective);
-
-  const open = candidates.filter((candidate) => !surelyMisses(candidate, alone));
+  const met = waysOut
+    .filter((wayOut) => listSteps(wayOut).every((step) => step.objective !== objective))
+    .map(({ candidate }) => getCandidateBeforePractices(candidate.untuned ?? candidate).id);
+  const others = candidates.filter(({ id }) => !met.includes(id));
+  const open = others.filter((candidate) => !surelyMisses(candidate, alone));
   const excluded = open
     .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
     .map((candidate) => assessCandidate(evaluator, candidate, alone))
     .filter(({ feasible }) => !feasible);
   const unclear = excluded.filter(({ verdict }) => verdict === "undecided").length;
-  return { objective, candidates: candidates.length - open.length + excluded.length - unclear, unclear };
+  return { objective, candidates: others.length - open.length + excluded.length - unclear, unclear };
 }
 
 /** Finds the smallest relaxation of one objective that makes a candidate feasible; null if none does. */
