@@ -32,7 +32,7 @@ export interface Command {
   /** The flags that take a list in this command, separated by commas or by repeating the flag. */
   readonly listFlags?: readonly string[];
   /** Returns the command that answers these flags instead, if any. */
-  readonly delegateTo?: (flags: Flags) => "run" | "plan" | undefined;
+  readonly delegateTo?: (flags: Flags) => Promise<"run" | "plan" | undefined>;
   readonly builder: (yargs: Argv) => Argv;
   /**
    * Parses the command's flags and files without doing any work.

@@ -33,7 +33,7 @@ export async function runCommand(
   const command = await loadCommand(name);
   const sorted = await sortTableArguments(command, argv);
   const typed = await readFlags(name, command, sorted.argv);
-  const other = command.delegateTo?.(typed.flags);
+  const other = await command.delegateTo?.(typed.flags);
   if (other) return runCommand(other, [other, ...argv.slice(1)], queue, name);
   if (typed.problems.length === 0) rejectFileAfterJsonFlag(typed.flags, argv);
   const question = { ...(await openQuestion(name, command, typed, sorted)), isPurchase: askedAs === "capacity" };

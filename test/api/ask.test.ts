@@ -87,9 +87,12 @@ describe("ask gives the command's answer", { timeout: 120_000 }, () => {
     [`capacity odd.csv --columns cores=Size ${HOST} --downtime-cost $900/h`, "inventoryCapacity"],
   ])("for %s", { tags: ["deep", "rotating"] }, expectSameAnswerWhenSaved);
 
-  it("for a training job, which capacity passes on", { tags: ["deep", "rotating"] }, async () => {
-    const question = "title: Training\ngpus: 64\n";
-    const command = await runHasim(["capacity", "q.yaml", "--json"], { "q.yaml": question });
+  it.each([
+    ["q.yaml", "title: Training\ngpus: 64\n"],
+    ["q.json", '{"title": "Training", "gpus": 64}'],
+    ["scenario", "gpus: 64\n"],
+  ])("for a training job in %s, which capacity passes on", { tags: ["deep", "rotating"] }, async (file, question) => {
+    const command = await runHasim(["capacity", file, "--json"], { [file]: question });
     const { result } = await ask("capacity", question);
     expect(result).toHaveProperty("purchase");
     expect(JSON.parse(JSON.stringify(result))).toEqual(JSON.parse(command.stdout));

@@ -32,7 +32,7 @@ import { withPurchaseFlags } from "../../flags/purchaseFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { parseStartDateFlag, withStartDateFlag } from "../../flags/startDateFlag.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
-import { readInputText, STDIN_PATH } from "../../inputFiles.js";
+import { readInputText } from "../../inputFiles.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
@@ -40,6 +40,7 @@ import { peekDocument, printScenarioInputWarnings } from "../../scenarioLoading.
 import { TABLE_FILES } from "../../tableFiles.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
+import { isScenarioFile } from "../../thirdPartyConfigDetection.js";
 import { formatCapacityOutput } from "./capacityOutput.js";
 import { writeSizedScenario } from "./sizedScenario.js";
 
@@ -92,11 +93,10 @@ export const builder = (yargs: Argv): Argv =>
     .option("explain", EXPLAIN_FLAG)
     .option("json", JSON_FLAG);
 
-export function delegateTo(flags: Flags): "run" | "plan" | undefined {
-  const file = String(flags.scenario);
-  return findJobForTraining(flags, () =>
-    /\.ya?ml$/i.test(file) || file === STDIN_PATH ? catchInputProblems(() => peekDocument(file)) : {},
-  );
+export async function delegateTo(flags: Flags): Promise<"run" | "plan" | undefined> {
+  const file = flags.scenario as string | undefined;
+  const isScenario = file !== undefined && (await isScenarioFile(file));
+  return findJobForTraining(flags, () => (isScenario ? catchInputProblems(() => peekDocument(file)) : {}));
 }
 
 export const parseCommandInputs = (flags: Flags, tables: QuestionTables) =>
