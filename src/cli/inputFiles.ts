@@ -37,6 +37,9 @@ const MAX_FILE_BYTES = 64 * 1024 * 1024;
 /** The contents of pipes, by name. A pipe can be read only once, but a scenario is read several times. */
 const pipeContents = new Map<string, Uint8Array>();
 
+/** The pipes that have exceeded the size limit. What is left in them must not be taken for the whole. */
+const overlongPipes = new Set<string>();
+
 /** Scenarios imported from config files, by the name of the file. */
 const importedScenarios = new Map<string, { readonly text: string; readonly system: ImportedSystem | undefined }>();
 
@@ -168,11 +171,15 @@ export function describeReadError(file: string, error: unknown): unknown {
 function readAll(file: string, stats: Stats | undefined, maxBytes: number): Uint8Array {
   if (stats && stats.size > maxBytes) throw tooLongError(file, stats.size);
   if (stats?.isFile()) return readFileSync(file);
+  if (overlongPipes.has(file)) throw tooLongError(file, `more than ${maxBytes}`);
   const chunks: Uint8Array[] = [];
   const fd = file === STDIN_PATH ? 0 : openSync(file, "r");
   let length = 0;
   for (let read = -1; read !== 0; length += read) {
-    if (length > maxBytes) throw tooLongError(file, `more than ${maxBytes}`);
+    if (length > maxBytes) {
+      overlongPipes.add(file);
+      throw tooLongError(file, `more than ${maxBytes}`);
+    }
     const chunk = Buffer.alloc(1 << 16);
     read = readSync(fd, chunk);
     chunks.push(chunk.subarray(0, read));

@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -109,4 +110,11 @@ describe("a file that cannot be read", () => {
       "/dev/zero: is more than 67108864 bytes long; the limit is 1 MiB for a scenario and 64 MiB for other files",
     ],
   ])("rejects %j", (file, message) => expect(errorText(() => readInputText(file))).toBe(message));
+});
+
+it("does not read the rest of an overlong pipe as a history of load", { tags: "deep" }, () => {
+  const input = `time,load\n${"2025-01-01,5\n".repeat(5_200_000)}`;
+  const args = ["bin/hasim.js", "capacity", "-", "--capacity-per-node", "5/s"];
+  const { status, stderr } = spawnSync(process.execPath, args, { input, encoding: "utf8" });
+  expect([status, stderr]).toEqual([2, expect.stringContaining("is more than 67108864 bytes long")]);
 });
