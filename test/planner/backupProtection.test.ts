@@ -44,6 +44,13 @@ describe("a plan protects the backups", () => {
     expect(chooseSettings(request("dataValue: $9M", "silentCorruption: {dwell: 45d}"))).toBe(LONGER);
   });
 
+  it.each([
+    ["backup: {every: 800d}", "an immutable copy kept 2.19 y"],
+    ["immutableCopy: {every: 800d}", "backups kept 60 d, an immutable copy kept 2.19 y"],
+  ])("until the next copy with %s, which is longer than any common retention", { tags: "deep" }, (needs, settings) => {
+    expect(chooseSettings(request(`dataValue: $9M, ${needs}`))).toBe(settings);
+  });
+
   it("only if it may change settings", () => {
     expect(chooseSettings(request("dataValue: $9M"), { "needs.constraints.settings": "false" })).toBeNull();
   });

@@ -55,15 +55,22 @@ export function listBackupProtectionOptions(
   return listProtectedBackups(spec.backup, offer).map((backup) => buildBackupProtectionOption(cluster, backup));
 }
 
+/** Lists the common retentions that keep a copy until the next one is made, or else the fewest whole days that do. */
+function listRetentionsForInterval(every: number): number[] {
+  const common = COMMON_RETENTIONS.filter((kept) => kept >= every);
+  return common.length > 0 ? common : [Math.ceil(every / DAY) * DAY];
+}
+
 /** Lists the backups of those options. */
 export function listProtectedBackups(backup: BackupSpec, offer: Partial<ImmutableCopySpec>): BackupSpec[] {
-  const extend = (current: number): number[] => [current, ...COMMON_RETENTIONS.filter((longer) => longer > current)];
+  const extend = (current: number, every = backup.every): number[] => [
+    current,
+    ...listRetentionsForInterval(every).filter((longer) => longer > current),
+  ];
   const own = backup.immutable;
   // A stated price is for a stated retention.
-  const ownRetentions = own && (own.price === undefined ? extend(own.retention) : [own.retention]);
-  const offered = offer.retention
-    ? [offer.retention]
-    : COMMON_RETENTIONS.filter((kept) => kept >= (offer.every ?? backup.every));
+  const ownRetentions = own && (own.price === undefined ? extend(own.retention, own.every) : [own.retention]);
+  const offered = offer.retention ? [offer.retention] : listRetentionsForInterval(offer.every ?? backup.every);
   const copies = ownRetentions
     ? ownRetentions.map((retention) => ({ ...own, retention }))
     : [undefined, ...offered.map((retention) => ({ ...offer, retention }))];
