@@ -48,7 +48,7 @@ it.each([
   expect(result.code).toBe(0);
 });
 
-it("gives the verdict of run, and passes no row that exceeds its target", () =>
+it("gives the verdict of run except for network faults without a rate, and passes no row that exceeds its target", () =>
   fc.assert(
     fc.asyncProperty(
       fc.constantFrom(
@@ -62,7 +62,12 @@ it("gives the verdict of run, and passes no row that exceeds its target", () =>
       async (design, more, rto) => {
         const flags = [design, ...more, `--rto ${rto}`].join(" ");
         const result = await survive(flags);
-        expect(result.code).toBe((await ask(`run ${flags}`)).code);
+        const run = await ask(`run ${flags}`);
+        const unmet = result.failureTable
+          .filter(({ verdict }) => verdict && verdict !== "met")
+          .map(({ fault }) => fault);
+        const withoutRate = more.includes("--partitions 4/y,5m") ? [] : ["heartbeat", "network"];
+        expect(result.code).toBe(unmet.some((fault) => withoutRate.includes(fault)) ? 1 : run.code);
         for (const { rto, rpo, recoveryTime, dataLoss } of result.failureTable) {
           if (rto?.verdict === "met") expect(recoveryTime).toBeLessThanOrEqual(rto.target);
           if (rpo?.verdict === "met") expect(dataLoss).toBeLessThanOrEqual(rpo.target);
@@ -71,7 +76,7 @@ it("gives the verdict of run, and passes no row that exceeds its target", () =>
         expect(result.site.verdict !== null).toBe(more.includes("--survive site"));
       },
     ),
-    { numRuns: 6 },
+    { numRuns: 6, examples: [["--arch n+1 --nodes 3", [], "1m"]] },
   ));
 
 it.each([
