@@ -7,11 +7,11 @@ const ROUNDS = Number(process.env.ROUNDS ?? 3);
 
 const CASES = {
   short: "run --arch n+1 --nodes 6",
-  run: "run scenarios/bench/problem-b.yaml --method crude --replications 150000",
-  long: "run scenarios/bench/problem-b.yaml --method crude --replications 500000",
-  rare: "run --arch n+1 --nodes 6 --method accelerated --replications 15000",
+  run: "run scenarios/bench/problem-b.yaml --method monte-carlo --runs 150000",
+  long: "run scenarios/bench/problem-b.yaml --method monte-carlo --runs 500000",
+  rare: "run --arch n+1 --nodes 6 --method rare-event --runs 15000",
   stack: "run scenarios/bench/ten-services.yaml",
-  compare: "compare --arch single,active-passive,n+1 --method crude --replications 30000",
+  compare: "compare --arch single,active-passive,n+1 --method monte-carlo --runs 30000",
   sweep: "sweep --arch n+1 --vary nodes=3..22 --vary repair=4h,8h,12h,24h",
   drill: "drill --platform etcd --fault kill --trials 500000",
   verify: `verify ${["L1", "L2", "L3", "L4"].map((name) => `scenarios/reference/${name}.yaml`).join(" ")} --seeds 1,2,3`,

@@ -80,7 +80,7 @@ const CASES: Readonly<Record<string, Case>> = {
   sweep: { sizes: [1_000, 10_000], invocation: sweep },
   years: {
     sizes: [1_000, 10_000],
-    invocation: (n) => [`run scenarios/bench/problem-b.yaml --method crude --replications 2 --years ${n}`],
+    invocation: (n) => [`run scenarios/bench/problem-b.yaml --method monte-carlo --runs 2 --years ${n}`],
   },
   "too-many-nodes": refusal(20_001, "at most", (n) => ["run", quorumClusterScenario(n)]),
   "too-many-services": refusal(2_001, "at most", (n) => ["run", stackScenario(n, DEPENDENCY_SHAPES.chain)]),

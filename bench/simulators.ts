@@ -52,7 +52,7 @@ const PROBLEMS: readonly Problem[] = [
     name: `B, ${REPLICATIONS} × 10 y`,
     peerArgs: ["B", 10, REPLICATIONS],
     own() {
-      const how = ["--method", "crude", "--workers", 1, "--replications", REPLICATIONS, "--json"];
+      const how = ["--method", "monte-carlo", "--workers", 1, "--runs", REPLICATIONS, "--json"];
       const { cpu, stdout } = node(HASIM, "run", "scenarios/bench/problem-b.yaml", ...how);
       return { cpu, check: JSON.parse(stdout).unavailability.mean };
     },
@@ -119,8 +119,8 @@ function compareWithPeers(problems: readonly Problem[]): void {
 
 /** Returns a contender that measures the microseconds of one node-year, without start-up. */
 function nodeYearContender(architecture: string, nodes: number, replications: number): TimedContender {
-  const how = ["--arch", architecture, "--nodes", nodes, "--method", "crude", "--workers", 1, "--years", 10];
-  const seconds = (runs: number) => node(HASIM, "run", ...how, "--replications", runs).cpu;
+  const how = ["--arch", architecture, "--nodes", nodes, "--method", "monte-carlo", "--workers", 1, "--years", 10];
+  const seconds = (runs: number) => node(HASIM, "run", ...how, "--runs", runs).cpu;
   return () => (1e6 * (seconds(2 + replications) - seconds(2))) / (10 * nodes * replications);
 }
 

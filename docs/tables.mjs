@@ -5,7 +5,6 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { posix, sep } from "node:path";
 import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
-import { listFlagNames } from "../dist/cli/flags/flagAliases.js";
 import { FLAG_SYNONYMS } from "../dist/cli/flags/flagSynonyms.js";
 import { INJECTED_FAULT_KINDS } from "../dist/cluster/faultInjection/injectedFault.js";
 import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
@@ -354,7 +353,7 @@ const tables = {
     table(
       ["Flag", "Also accepted"],
       Object.entries(FLAG_SYNONYMS).map(([flag, words]) => [
-        formatCode(`--${listFlagNames(flag)[0]}`),
+        formatCode(`--${flag}`),
         words.map((word) => formatCode(`--${word}`)).join(", "),
       ]),
     ),

@@ -8,10 +8,13 @@ import { validateOutputPathFlag } from "./outputs/outputPathValidation.js";
 /** The file extensions that a chart can be written with. */
 export const CHART_FILE_EXTENSIONS = [".svg", ".png", ".html", ".vl.json"] as const;
 
+/** The values of `--draw` for the charts that the library names otherwise. */
+const DRAW_NAMES: Readonly<Record<string, string>> = { levers: "sensitivity", front: "pareto" };
+
 /** The chart file that the flags request. */
 export interface ChartFileRequest {
   readonly file: string;
-  /** The chart's name. Undefined means the first chart or, in an HTML page, all of them. */
+  /** The value of `--draw`. Undefined means the first chart or, in an HTML page, all of them. */
   readonly name: string | undefined;
   readonly theme: ChartTheme;
 }
@@ -38,8 +41,9 @@ export async function writeChartFile(request: ChartFileRequest, charts: ChartsBy
 
 async function renderChart(
   { file, name, theme }: ChartFileRequest,
-  charts: ChartsByName,
+  ofLibrary: ChartsByName,
 ): Promise<string | Uint8Array> {
+  const charts = new Map([...ofLibrary].map(([key, chart]) => [DRAW_NAMES[key] ?? key, chart]));
   if (charts.size === 0) throw createInputError("--chart", "this result has nothing to draw; remove the flag");
   const chart = charts.get(name ?? [...charts.keys()][0]!);
   if (!chart)

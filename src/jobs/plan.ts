@@ -210,4 +210,4 @@ function planRecovery(request: PlanJobRequest, { progress }: PlanJobOptions): Si
 }
 
 const createMapError = (reason: string): InputError =>
-  createInputError("--draw", `there is no map, because ${reason}`, "--draw front");
+  createInputError("--draw", `there is no map, because ${reason}`, "--draw pareto");

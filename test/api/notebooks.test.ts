@@ -36,7 +36,7 @@ describe("notebooks", () => {
 
   it("show the same values as the command line", { tags: "deep" }, async () => {
     const scenario = `${root}scenarios/training-on-16384-gpus.yaml`;
-    const { stdout } = await runHasim(["run", scenario, "--method", "crude", "--replications", "2", "--json"]);
+    const { stdout } = await runHasim(["run", scenario, "--method", "monte-carlo", "--runs", "2", "--json"]);
     const { every, kept } = JSON.parse(stdout).checkpoints.best;
     const output = readCells("checkpoints.ipynb").map(outputText).join("");
     expect(output).toContain(`<td>${formatters.duration(every)}</td><td>${formatters.share(kept)}</td>`);

@@ -63,7 +63,7 @@ describe("--chart", () => {
   });
 
   it.concurrent("lists the available charts if the requested one does not exist", async () => {
-    const argv = ["run", "--arch", "single", "--replications", "20", "--chart", "c.svg", "--draw", "layout"];
+    const argv = ["run", "--arch", "single", "--runs", "20", "--chart", "c.svg", "--draw", "layout"];
     const { code, stderr } = await runHasim(argv);
     expect(code).toBe(2);
     expect(stderr).toMatch(

@@ -21,7 +21,7 @@ describe("the command line's contract", () => {
   }, async () => {
     const argv = ["run", "--arch", "n+1", "--json", "--precision", "1%", "--max-events", "10000"];
     const auto = JSON.parse((await runHasim(argv)).stdout);
-    const replayed = JSON.parse((await runHasim([...argv, "--replications", String(auto.replications)])).stdout);
+    const replayed = JSON.parse((await runHasim([...argv, "--runs", String(auto.replications)])).stdout);
     expect(auto.cut).toBe(true);
     expect(replayed.unavailability).toEqual(auto.unavailability);
   });
@@ -31,7 +31,7 @@ describe("the command line's contract", () => {
     const timed = await runHasim([...argv, "--max-time", "1s"]);
     const { cut, replications } = JSON.parse(timed.stdout);
     expect(cut).toBe(true);
-    expect((await runHasim([...argv, "--replications", String(replications)])).stdout).toBe(timed.stdout);
+    expect((await runHasim([...argv, "--runs", String(replications)])).stdout).toBe(timed.stdout);
   });
 
   it.concurrent("exits with 1 if an objective is missed, and with 0 if it is met", async () => {
@@ -43,7 +43,7 @@ describe("the command line's contract", () => {
 
   it.concurrent("solve and run agree within the simulation's confidence interval", { tags: "deep" }, async () => {
     const [exact, simulated] = await Promise.all(
-      [["solve"], ["run", "--method", "crude"]].map(async (argv) =>
+      [["solve"], ["run", "--method", "monte-carlo"]].map(async (argv) =>
         JSON.parse((await runHasim([...argv, scenario("reference/L2.yaml"), "--json"])).stdout),
       ),
     );
@@ -54,7 +54,7 @@ describe("the command line's contract", () => {
 
   it.concurrent("never prints an availability of 100% or an estimate of 0 ± 0", async () => {
     const quiet = "architecture: active-passive\nnode: {failures: {hardware: {life: 900y, repair: 1h}}}\nhorizon: 1y\n";
-    const { stdout } = await runHasim(["run", "s.yaml", "--replications", "30", "--json"], { "s.yaml": quiet });
+    const { stdout } = await runHasim(["run", "s.yaml", "--runs", "30", "--json"], { "s.yaml": quiet });
     const result = JSON.parse(stdout);
     expect(result.availability.mean).toBeNull();
     expect(result.availability.low).toBeLessThan(1);
@@ -87,7 +87,7 @@ describe("the command line's contract", () => {
       "takeover: immediate",
       "coverage: 100%",
     ].join("\n");
-    const { stdout } = await runHasim(["run", "s.yaml", "--method", "accelerated", "--json"], { "s.yaml": text });
+    const { stdout } = await runHasim(["run", "s.yaml", "--method", "rare-event", "--json"], { "s.yaml": text });
     const { method, unavailability } = JSON.parse(stdout);
     // With independent repair, only q = MTTR/(MTTF + MTTR) matters. U = Σ_{j>2} C(5, j) q^j (1 − q)^{5 − j}.
     const q = 1 / 8761;

@@ -165,17 +165,7 @@ describe("hasim drill", () => {
   });
 
   it.concurrent("run also warns about changed settings", { tags: "rotating" }, async () => {
-    const args = [
-      "run",
-      "--arch",
-      "active-passive",
-      "--platform",
-      "patroni",
-      "--set",
-      "ttl=1s",
-      "--replications",
-      "20",
-    ];
+    const args = ["run", "--arch", "active-passive", "--platform", "patroni", "--set", "ttl=1s", "--runs", "20"];
     const [text, json] = await Promise.all([runHasim(args), runHasim([...args, "--json"])]);
     expect(text.stdout).toMatch(/Warning: Patroni: ttl is adjusted from 1s to 20s/);
     expect(

@@ -120,15 +120,15 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
   ],
   [
     "no such outage",
-    ["trace", "--arch", "n+1", "--replication", "1", "--outage", "9999"],
+    ["trace", "--arch", "n+1", "--run", "1", "--outage", "9999"],
     {},
     /^--outage: there is no outage 9999/m,
   ],
   [
     "an unknown origin",
-    ["trace", "--arch", "n+1", "--origin", "hardwear"],
+    ["trace", "--arch", "n+1", "--cause", "hardwear"],
     {},
-    /^--origin: "hardwear" is not one of .*try "hardware"/m,
+    /^--cause: "hardwear" is not one of .*try "hardware"/m,
   ],
 ];
 

@@ -28,7 +28,7 @@ const DRILL = "drill etcd --fault kill --trials 60";
 /** One ordinary use of each command, from the start of the process to its output. Other files test the details. */
 const USES: Record<CommandName, () => Promise<void>> = {
   async run() {
-    const { unavailability } = await printJson(`run ${SERVER} --method monte-carlo --replications 100`);
+    const { unavailability } = await printJson(`run ${SERVER} --method monte-carlo --runs 100`);
     expect(unavailability.low).toBeLessThan(0.004);
     expect(unavailability.high).toBeGreaterThan(0.004);
     expect(unavailability.high / unavailability.low).toBeLessThan(1.2);
@@ -38,7 +38,7 @@ const USES: Record<CommandName, () => Promise<void>> = {
   },
   async compare() {
     const folder = createTempFolder();
-    const command = "compare --arch active-passive,single --method monte-carlo --replications 30 --chart c.svg --json";
+    const command = "compare --arch active-passive,single --method monte-carlo --runs 30 --chart c.svg --json";
     expect(JSON.parse(await print(command, {}, { folder })).differences[0].downtimePerYear.low).toBeGreaterThan(0);
     expect(readFileSync(join(folder, "c.svg"), "utf8")).toMatch(/<svg.*downtime/is);
   },

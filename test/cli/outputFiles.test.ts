@@ -23,7 +23,7 @@ const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url))
 const PAIR = "architecture: active-passive # as it stands\n";
 const NEEDS = "needs: {objectives: {rto: 15min}} # mine\n";
 const DRILL = "drill: {platform: etcd, fault: kill, trials: 2}\n";
-const run = ["run", "s.yaml", "--replications", "2"];
+const run = ["run", "s.yaml", "--runs", "2"];
 const toJson = (out: string) => ["export", "s.yaml", "--to", "json", "--out", out];
 
 /** Creates a folder that contains `files`. */

@@ -8,8 +8,8 @@ const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url))
 
 // Each of these commands reads its scenario more than once, but a pipe can be read only once.
 it.concurrent.each([
-  ["run - --replications 2 --json", "active-passive"],
-  ["compare - /dev/stdin --replications 2 --json", "active-passive"],
+  ["run - --runs 2 --json", "active-passive"],
+  ["compare - /dev/stdin --runs 2 --json", "active-passive"],
   ["drill - --json", "etcd"],
 ])("hasim %s reads a scenario from standard input", { tags: "rotating" }, async (args, pattern) => {
   const scenario = args.startsWith("drill") ? "drill: {platform: etcd, fault: kill}" : "architecture: active-passive";

@@ -100,7 +100,7 @@ describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warn
     ["export pair.yaml --to json", "$5/month"],
     ["verify pair.yaml --seeds 1 --max-events 1000", "$5/month"],
     ["plan plan.yaml", "$5/month"],
-    ["plan plan.yaml --downtime-cost $5/min --coverage 1", "1% or 100%"],
+    ["plan plan.yaml --downtime-cost $5/min --failover-success 1", "1% or 100%"],
     ["nines 99.9% --downtime-cost $5/m", "$5/month"],
     ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1.500h", "1500h"],
     ["sweep --arch active-passive --vary coverage=0,50%,100% --method exact", "0.50%,100%"],

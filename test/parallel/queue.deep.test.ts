@@ -20,7 +20,7 @@ import {
   type TestQueueServer,
 } from "./queueServers.js";
 
-const runArgs = (count: number) => `run n+1 --nodes 6 --method crude --json --replications ${count}`.split(" ");
+const runArgs = (count: number) => `run n+1 --nodes 6 --method monte-carlo --json --runs ${count}`.split(" ");
 const RUN = runArgs(2000);
 /** Long enough for a worker to get its share, even if its thread is slow to start. */
 const SHARED = runArgs(15_000);

@@ -13,7 +13,7 @@ const zoo =
 const onZoo = healthy.replace(/etcd3:\n.*/, "zookeeper:\n  hosts: [a:2181, b:2181, c:2181]");
 const files = { p: patroni, sound: healthy, zoo, onZoo };
 const json = async (...argv) => JSON.parse((await runHasim([...argv, "--json"], files)).stdout);
-const QUICK = ["--replications", "20", "--method", "crude"];
+const QUICK = ["--runs", "20", "--method", "monte-carlo"];
 
 describe("commands accept a cluster's config files", () => {
   it("first prints what was recognized, whatever the file name", async () => {

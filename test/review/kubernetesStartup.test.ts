@@ -48,7 +48,7 @@ describe("a rollout", () => {
     expect(services[0].downtimePerYear.mean / expected).toBeCloseTo(1, 2);
     expect(findings[0].code).toBe("deploy-downtime");
     expect(findings[0].effect.mended.mean).toBeLessThan(1);
-    expect((await asJson("run --replications 50", text)).downtimePerYear.mean / expected).toBeCloseTo(1, 1);
+    expect((await asJson("run --runs 50", text)).downtimePerYear.mean / expected).toBeCloseTo(1, 1);
   });
 
   it.each(["architecture: single, mtbf: 100000y", "pool: p"])(

@@ -88,11 +88,11 @@ experiment:
 
 /** Commands other than `run` of one cluster, on clusters that are down half of the time or almost never. */
 const OTHER_COMMANDS = [
-  "compare often.yaml seldom.yaml --method crude --max-events 20000",
+  "compare often.yaml seldom.yaml --method monte-carlo --max-events 20000",
   "sweep often.yaml --vary nodes=2..3 --vary coverage=0%,100% --max-events 20000",
   "solve often.yaml",
   "run stack.yaml --max-events 20000",
-  "run stack.yaml --method crude --max-events 20000",
+  "run stack.yaml --method monte-carlo --max-events 20000",
   "solve stack.yaml",
   "run sites.yaml --max-events 20000",
   "plan --availability 99% --rto 1h",

@@ -80,7 +80,7 @@ it.each([
   "in %s, the infrastructure adds only the outages that take down every node",
   { tags: ["deep", "rotating"] },
   async (_, design, hours) => {
-    const { assessment } = await runJson(`run --prices cloud --replications 40 --arch ${design}`);
+    const { assessment } = await runJson(`run --prices cloud --runs 40 --arch ${design}`);
     const { cluster, infrastructure, production } = assessment.downtimePerYear;
     expect(Math.abs(infrastructure - cluster - hours * HOUR)).toBeLessThan(0.15 * hours * HOUR + MINUTE);
     expectRatio(production - infrastructure, OPERATIONS_HOURS * HOUR);

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { listFlagNames } from "../../src/cli/flags/flagAliases.js";
 import { readPlanRequirementFlags } from "../../src/cli/flags/planRequirementFlags.js";
-import { listScenarioFlagNames, readScenarioOverrides } from "../../src/cli/flags/scenarioFlags.js";
+import { readScenarioOverrides } from "../../src/cli/flags/scenarioFlags.js";
 import { catchInputProblems, extractInputProblems } from "../../src/input/diagnostics/inputError.js";
 import { listArgumentsForDefault } from "../../src/scenario/argumentsForDefault.js";
 import { resolveOverridePath } from "../../src/scenario/commandLineOverrides.js";
@@ -27,8 +26,7 @@ const readVms = () => readTables([{ name: "vms.csv", kind: "subject", bytes: Buf
 function expectReadAsFlag(form: Form): string[] {
   const fields = withStatedDefaults(SERVICE_FIELDS, form);
   const args = toArguments(fields, form);
-  const given = args[0].slice(2);
-  const flags = { [listScenarioFlagNames().find((name) => listFlagNames(name).includes(given)) ?? given]: args[1] };
+  const flags = { [args[0].slice(2)]: args[1] };
   const resolve = (overrides: Form) =>
     Object.entries(overrides).map(([path, text]) => [resolveOverridePath(path), text]);
   expect(resolve(readOverrides(fields, form))).toEqual(

@@ -70,7 +70,7 @@ export async function divideQuestion(
   const [scenario = QUESTION_NAME, ...files] = taken.find(isSubjectTable)?.values ?? [];
   const stated = taken.flatMap((key) => {
     const flag = findFlagForJob(key, job);
-    return flag === undefined ? [] : [[flag === "runs" ? "replications" : flag, toFlagValue(key)]];
+    return flag === undefined ? [] : [[flag, toFlagValue(key)]];
   });
   const flags: Flags = {
     ...Object.fromEntries(stated),

@@ -28,7 +28,6 @@ import { createJsonFormatter } from "../../results/json.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { appendToDrillHistory, createDrillProvenance, validateDrillHistoryFile } from "../drillHistoryFile.js";
-import { listFlagNames } from "../flags/flagAliases.js";
 import { setFlag, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
@@ -157,7 +156,7 @@ export async function handler(flags: Flags): Promise<number> {
   const { file } = request.scenario;
   if (!onCluster)
     warnOfUnusedFlags(
-      listFlagsUnusedOnPlatform(flags).map((flag) => `--${listFlagNames(flag)[0]}`),
+      listFlagsUnusedOnPlatform(flags).map((flag) => `--${flag}`),
       ONLY_TIMES,
     );
   const measured = await runAgainstLog(request, flags);

@@ -119,7 +119,7 @@ function exportStates({ scenario, design }: ScenarioWithDesign, out: string | un
       "--out pair",
     );
   const { phases, "max-states": maxStates } = flags;
-  const { exact } = parseEvaluationMethodFlags({ replications: "auto", phases, "max-states": maxStates });
+  const { exact } = parseEvaluationMethodFlags({ phases, "max-states": maxStates });
   const chain = generateMarkovChain(design.model, exact);
   const base = outputStem("prism-explicit", out);
   const files = exportPrismExplicit(chain).map(({ suffix, text: content }) => ({ file: base + suffix, content }));

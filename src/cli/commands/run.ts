@@ -50,7 +50,7 @@ export const RUN_CHART_NAMES = [
   "causes",
   "outages",
   "years",
-  "levers",
+  "sensitivity",
   "layout",
   "failover",
   "checkpoints",
@@ -67,7 +67,7 @@ export const withRunCommandFlags = (yargs: Argv): Argv =>
     RUN_CHART_NAMES,
   ).option("explain", EXPLAIN_FLAG);
 
-const SHARD_NEEDS_COUNT = "shards cannot see together when it is precise enough; say how many --replications";
+const SHARD_NEEDS_COUNT = "shards cannot see together when it is precise enough; say how many --runs";
 const SHARD_REJECTS_STACK = "what a stack simulates depends on what it has found so far; use --queue instead";
 
 const readRunRequest = (flags: Flags): RunRequest =>

@@ -16,12 +16,12 @@ export const command = "trace [scenario]";
 export const builder = (yargs: Argv): Argv =>
   withScenarioFlags(yargs, { judgesSiteLoss: false })
     .option(
-      "replication",
+      "run",
       stringFlag("Outage:", "Simulation run to take the outage from. Default: the first run with a matching outage."),
     )
     .option("outage", stringFlag("Outage:", "Outage to show: its number within the run, starting at 1, or longest."))
     .option(
-      "origin",
+      "cause",
       stringFlag("Outage:", "Consider only outages with this cause, such as hardware, patching or zone."),
     )
     .option("json", JSON_FLAG);
@@ -45,10 +45,10 @@ const readQuery = (flags: Flags) =>
 function createTrace(flags: Flags): ReturnType<typeof selectTrace> {
   const number = (flag: string) =>
     flags[flag] === undefined ? undefined : parseIntegerFlag(`--${flag}`, flags[flag], 1);
-  const replication = number("replication");
+  const replication = number("run");
   const outage = flags.outage === "longest" ? "longest" : number("outage");
   const query = readQuery(flags);
   // The default of --json stays the first outage, on which scripts may rely.
   const prefersFailover = !flags.json;
-  return selectTrace(query, { replication, outage, origin: flags.origin as string | undefined, prefersFailover });
+  return selectTrace(query, { replication, outage, origin: flags.cause as string | undefined, prefersFailover });
 }

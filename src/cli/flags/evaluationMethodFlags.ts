@@ -18,7 +18,7 @@ export function withEvaluationMethodFlags<T>(yargs: Argv<T>): Argv<T> {
         "How to compute the result: by Monte Carlo simulation, by rare-event sampling, exactly from a Markov chain, or from failure episodes, without random numbers.",
       group: "Simulation:",
     },
-    replications: {
+    runs: {
       ...methodFlag("Number of simulation runs, or auto to continue until --precision is reached."),
       default: "auto",
     },

@@ -7,32 +7,19 @@ import { FLAG_SYNONYMS } from "./flagSynonyms.js";
 
 type FlagValues = Readonly<Record<string, unknown>>;
 
-/**
- * The flags that have several names. The key is the name that handlers and shard files use. The first name in the list
- * is the one that help and messages show.
- */
-const FLAG_ALIASES: Readonly<Record<string, readonly string[]>> = {
-  arch: ["arch", "architecture", "design"],
-  repair: ["mttr", "repair"],
-  takeover: ["failover-time", "takeover"],
-  coverage: ["failover-success", "coverage"],
-  replications: ["runs", "replications"],
-  trials: ["trials", "runs"],
-  replication: ["run", "replication"],
-  origin: ["cause", "origin"],
-  seeds: ["seeds", "seed"],
-  format: ["format", "o"],
-};
+/** The flags that have several names. The first is the one that handlers use, and that help and messages show. */
+const FLAG_ALIASES: readonly (readonly string[])[] = [
+  ["arch", "architecture", "design"],
+  ["trials", "runs"],
+  ["seeds", "seed"],
+  ["format", "o"],
+];
 
 /** Lists all names of a flag, the preferred one first. */
-export const listFlagNames = (flag: string): readonly string[] =>
-  Object.hasOwn(FLAG_ALIASES, flag) ? FLAG_ALIASES[flag]! : [flag];
+export const listFlagNames = (flag: string): readonly string[] => FLAG_ALIASES.find(([own]) => own === flag) ?? [flag];
 
 /** Lists all names of the flag that `name` is one of. */
-const listSynonyms = (name: string): readonly string[] =>
-  Object.hasOwn(FLAG_ALIASES, name)
-    ? FLAG_ALIASES[name]!
-    : (Object.values(FLAG_ALIASES).find((names) => names.includes(name)) ?? [name]);
+const listSynonyms = (name: string): readonly string[] => FLAG_ALIASES.find((names) => names.includes(name)) ?? [name];
 
 /** Checks whether two names, without dashes, are those of one flag. */
 export const isSameFlag = (name: string, other: string): boolean => listSynonyms(name).includes(other);
@@ -49,25 +36,21 @@ export const isFlagGiven = (flag: string, argv: readonly string[]): boolean =>
   listSynonyms(flag.slice(2)).some((name) => isTyped(name, argv));
 
 /**
- * Renames the flag of a problem to the name that the user typed, or else to its preferred name. A scenario key that
- * only repeats one of the flag's names is dropped.
+ * Renames the flag of a problem to the name that the user typed. A scenario key that only repeats one of the flag's
+ * names is dropped.
  */
 export function withFlagAsTyped(problem: Problem, argv: readonly string[]): Problem {
   const name = problem.file.slice(2);
   const names = listSynonyms(name);
   if (!problem.file.startsWith("--")) return problem;
   const synonyms = names.flatMap((other) => (Object.hasOwn(FLAG_SYNONYMS, other) ? FLAG_SYNONYMS[other]! : []));
-  const typed = [name, ...names, ...synonyms].find((other) => isTyped(other, argv)) ?? names[0]!;
+  const typed = [name, ...names, ...synonyms].find((other) => isTyped(other, argv)) ?? name;
   const isRepetition =
     names.map(foldCaseAndSeparators).includes(foldCaseAndSeparators(problem.path)) ||
     getCliFlagForField(problem.path.replace(/\[\d+\]$/, "")) === problem.file;
   // --set takes many settings, so the message must say which one is wrong.
   const path = name === "set" ? problem.path.replace(/^\w+\.settings\.?/, "") : isRepetition ? "" : problem.path;
-  return {
-    ...problem,
-    file: names.length + synonyms.length > 1 ? formatFlag(typed) : problem.file,
-    path,
-  };
+  return { ...problem, file: typed === name ? problem.file : formatFlag(typed), path };
 }
 
 /**

@@ -2,7 +2,7 @@ import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { findChoice, parseQuantityOfFlag } from "../../jobs/question/flagValues.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
 
-/** Defines a flag that takes one of `choices`, under either of its names and in any spelling. */
+/** Defines a flag that takes one of `choices`, in any spelling. */
 export const choiceFlag = <W extends string>(choices: readonly W[]) => ({
   choices,
   coerce: (raw: unknown): unknown => findChoice(choices, raw) ?? raw,

@@ -1,5 +1,4 @@
 import type { Argv } from "yargs";
-import { getPreferredChoiceName } from "../../jobs/question/flagValues.js";
 import { CHART_FILE_EXTENSIONS } from "../chartFile.js";
 import { booleanFlag, choiceFlag, stringFlag } from "./flagHelpers.js";
 import { JSON_FLAG } from "./formatFlag.js";
@@ -22,7 +21,7 @@ export const withChartFlags = <T>(yargs: Argv<T>, charts: readonly string[]): Ar
     ...(charts.length > 1 && {
       draw: {
         ...choiceFlag(charts),
-        describe: `Chart that --chart writes. Default: ${getPreferredChoiceName(charts[0]!)}, or all in an .html file.`,
+        describe: `Chart that --chart writes. Default: ${charts[0]}, or all in an .html file.`,
         requiresArg: true,
         group: "Output:",
       },

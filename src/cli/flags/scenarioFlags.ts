@@ -192,7 +192,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
       describe:
         "Mean time between failures of a node, such as 1000h. Replaces all failure modes (by default hardware, OS and application) with a single one.",
     },
-    repair: {
+    mttr: {
       field: "repair",
       describe:
         "Time to repair a node, such as 4h. If that is a mean, write '{exponential: 4h}'. Without --mtbf, it applies only to failures that need a technician.",
@@ -208,7 +208,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
       describe: "Heartbeat interval, such as 1s. A node is declared down after 3 missed heartbeats; write 1s,5 for 5.",
       toYaml: heartbeatToYaml,
     },
-    takeover: {
+    "failover-time": {
       field: "takeover",
       describe:
         "Time from detecting a failure until another node serves, such as 30s. A repaired node takes as long to serve again.",
@@ -227,7 +227,10 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
       describe: "Time between the checkpoints of a training job, such as 30m. Default: the optimum.",
     },
     "checkpoint-takes": { field: "checkpoints.takes", describe: "Time to write a checkpoint, such as 1m." },
-    coverage: { field: "coverage", describe: "Share of failovers that succeed without an operator, such as 97.5%." },
+    "failover-success": {
+      field: "coverage",
+      describe: "Share of failovers that succeed without an operator, such as 97.5%.",
+    },
     "data-size": { field: "needs.data.size", describe: "Amount of data to restore from a backup, such as 2TB." },
     "restore-rate": { field: "needs.data.restoreRate", describe: "Speed of a restore, such as 100MB/s or 500Mbit/s." },
     "backup-every": { field: "backup.every", describe: "Interval between the starts of backups, such as 24h." },

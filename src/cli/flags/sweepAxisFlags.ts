@@ -7,6 +7,8 @@ import { formatAmbiguousValueWarning } from "../../input/units/quantityParser.js
 import { MAX_SWEEP_POINTS } from "../../jobs/compare/sweep.js";
 import { listRepeatedFlagValues, NAME_AND_VALUE } from "../../jobs/question/flagValues.js";
 import type { SweepAxis } from "../../results/sweepResultSchema.js";
+import { resolveOverridePath } from "../../scenario/commandLineOverrides.js";
+import { findFieldOfFlag } from "../../scenario/overrides/flaggedFields.js";
 import { scenarioSchema } from "../../scenario/schema.js";
 import { printInputWarnings } from "../terminal/inputWarnings.js";
 import { isSameFlag } from "./flagAliases.js";
@@ -21,7 +23,7 @@ const EXAMPLE = "--vary nodes=3..9";
 export function parseSweepAxisFlags(raw: unknown): SweepAxis[] {
   const vary = listRepeatedFlagValues(raw).map(parseAxis);
   if (vary.length === 0) throw createInputError("--vary", "is required; name a setting and its values", EXAMPLE);
-  const duplicate = vary.find(({ name }, i) => vary.findIndex((other) => isSameFlag(other.name, name)) < i);
+  const duplicate = vary.find(({ name }, i) => vary.findIndex((other) => isSameSetting(other.name, name)) < i);
   if (duplicate)
     throw createInputError(
       "--vary",
@@ -33,6 +35,12 @@ export function parseSweepAxisFlags(raw: unknown): SweepAxis[] {
     throw createInputError("--vary", `gives ${points} combinations; the limit is ${MAX_SWEEP_POINTS}`);
   return vary;
 }
+
+const findField = (name: string): string => resolveOverridePath(findFieldOfFlag(name) ?? name).field.join(".");
+
+/** Checks whether two names, each of a flag or of a key, set the same field. */
+const isSameSetting = (name: string, other: string): boolean =>
+  isSameFlag(name, other) || findField(name) === findField(other);
 
 function parseAxis(text: string): SweepAxis {
   const [, name, values] = NAME_AND_VALUE.exec(text) ?? [];

@@ -42,5 +42,5 @@ export function warnOfUnusedMethodFlags(
   if (isAllEpisodes) warnOfUnusedFlags(chainFlags, "failure episodes need no Markov chain (see --method exact)");
   if (!isChosen && results.every(({ method }) => method === "exact"))
     warnOfUnusedFlags(["--runs", "--length", "--precision", "--max-events", "--warmup"], "nothing is simulated");
-  else if (flags.replications !== "auto") warnOfUnusedFlags(["--precision"], "--runs sets the number of runs");
+  else if (flags.runs !== "auto") warnOfUnusedFlags(["--precision"], "--runs sets the number of runs");
 }

@@ -8,15 +8,15 @@ import { OUTPUT_FORMATS } from "../flags/formatFlag.js";
 
 /** A flag or positional argument, as a command defines it. */
 export interface FlagDescription {
-  /** The name that handlers use. */
+  /** The name that handlers use, and that help and messages show. */
   readonly key: string;
-  /** All its names, the preferred one first. */
+  /** All its names, `key` first. */
   readonly names: readonly string[];
   readonly description: string;
   readonly group: string;
   readonly isPositional: boolean;
   readonly takesValue: boolean;
-  /** The values that it accepts, under the names that handlers use. Empty if it accepts any. */
+  /** The values that it accepts. Empty if it accepts any. */
   readonly choices: readonly string[];
   readonly defaultValue: unknown;
 }

@@ -1,12 +1,13 @@
 /** The flags that take each kind of value. Help shows the kind after the flag: `--rto <duration>`. */
 const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
-  duration: `mtbf repair detection takeover heartbeat timeout horizon warmup rto rpo length max-time longer-than window for
+  duration: `mtbf mttr detection failover-time heartbeat timeout horizon warmup rto rpo length max-time longer-than window for
     forecast backup-every backup-takes write-within latency-p99 request-time delivery client-timeout restart-time checkpoint-every checkpoint-takes reboot-time start-time`,
-  n: `nodes gpus need spares zones sites regions crews years replications replication trials outage max-events max-states max-nodes
+  n: `nodes gpus need spares zones sites regions crews years runs run trials outage max-events max-states max-nodes
     max-sites workers services concurrency client-retries people missed-heartbeats`,
-  percent: "availability minimum max-utilization coverage compliance precision growth host-overhead daily-change",
+  percent:
+    "availability minimum max-utilization failover-success compliance precision growth host-overhead daily-change",
   file: "csv chart report out save diff sarif junit evidence history quotes measured tiers restores",
-  name: `arch platform service cluster history-service slo-name environment prices repair-contract origin fault method draw
+  name: `arch platform service cluster history-service slo-name environment prices repair-contract cause fault method draw
     format to timezone env sheet`,
   list: "survive price-lists distances repair-contracts architectures platforms waive seeds keep-services",
   "name=value": "set columns severities phases",

@@ -1,4 +1,3 @@
-import { getPreferredChoiceName } from "../../jobs/question/flagValues.js";
 import {
   type Block,
   code,
@@ -107,7 +106,7 @@ function buildFlagGroups(flags: readonly FlagDescription[]): Section[] {
 const isShortName = (name: string): boolean => name.length === 1;
 
 function buildFlagRow(flag: FlagDescription, showsAliases: boolean) {
-  const names = [...flag.names.filter(isShortName), flag.names[0]!].map(formatFlag).join(", ");
+  const names = [...flag.names.filter(isShortName), flag.key].map(formatFlag).join(", ");
   return [
     code(flag.takesValue ? `${names} <${getFlagPlaceholder(flag.key)}>` : names),
     describeFlag(flag, showsAliases),
@@ -115,16 +114,12 @@ function buildFlagRow(flag: FlagDescription, showsAliases: boolean) {
 }
 
 function describeFlag({ names, description, choices, defaultValue }: FlagDescription, showsAliases: boolean): string {
-  const values = choices.map((choice) => {
-    const preferred = getPreferredChoiceName(choice);
-    return showsAliases && preferred !== choice ? `${preferred} (or ${choice})` : preferred;
-  });
   const aliases = showsAliases ? names.slice(1).filter((name) => !isShortName(name)) : [];
   // A description ends with its default if the handler applies that, rather than yargs.
   const [meaning, statedDefault] = description.split(/ (?=Default: )/);
   return [
     meaning,
-    values.length > 0 && `Values: ${values.join(", ")}.`,
+    choices.length > 0 && `Values: ${choices.join(", ")}.`,
     defaultValue === undefined ? statedDefault : `Default: ${defaultValue}.`,
     aliases.length > 0 && `Same as ${aliases.map(formatFlag).join(" or ")}.`,
   ]

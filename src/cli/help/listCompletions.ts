@@ -1,6 +1,5 @@
 import yargs from "yargs";
 import { listArchitectureNames } from "../../architectures/registry.js";
-import { getPreferredChoiceName } from "../../jobs/question/flagValues.js";
 import { PLATFORM_REGISTRY } from "../../platforms/registry.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../../scenario/environment/environmentSchema.js";
 import { SCOPES } from "../../scenario/environment/scope.js";
@@ -37,7 +36,7 @@ export async function listCompletions([, ...args]: readonly string[]): Promise<s
   if (!isCommandName(name)) return [];
   const flags = describeCommandFlags(await loadCommand(name));
   for (const { key, names, description, choices, isPositional } of flags) {
-    const values = choices.length > 0 ? choices.map(getPreferredChoiceName) : SCENARIO_FLAG_VALUES[key];
+    const values = choices.length > 0 ? choices : SCENARIO_FLAG_VALUES[key];
     if (isPositional && values && args.length === 2 && !current.startsWith("-"))
       return values.filter((value) => value.startsWith(current));
     // Other names are not offered, but their values are.

@@ -51,7 +51,7 @@ export const RELATED_FLAGS: RelatedTerms = {
   "mttf, failure-rate, afr, lifetime, life, reliability": ["mtbf"],
   "repair-time, restore-time": ["mttr", "repair-contract", "restore-rate"],
   "recovery, recovery-time": ["rto", "mttr", "failover-time"],
-  "failover, switchover": ["failover-time", "failover-success"],
+  "failover, switchover, takeover": ["failover-time", "failover-success"],
   "mttd, detect, detection-time": ["detection", "heartbeat"],
   "data-loss, lag": ["rpo", "data-loss-cost"],
   "topology, type, mode, model, pattern": ["arch", "platform", "method"],
@@ -78,14 +78,17 @@ export const RELATED_FLAGS: RelatedTerms = {
   "end, to": ["until"],
   "incidents, outages": ["history"],
   tz: ["timezone"],
+  "origin, reason": ["cause"],
+  replication: ["run"],
 };
 
 /** What users may type for the value of a flag with fixed choices. */
 export const RELATED_CHOICES: RelatedTerms = {
-  "mc, simulate, simulation, des": ["monte-carlo", "rare-event"],
-  "importance-sampling, is, fast": ["rare-event"],
+  "mc, simulate, simulation, des, crude": ["monte-carlo", "rare-event"],
+  "importance-sampling, is, fast, accelerated": ["rare-event"],
   "markov, ctmc, analytic, analytical": ["exact"],
-  tornado: ["sensitivity"],
+  "tornado, levers": ["sensitivity"],
+  "front, frontier": ["pareto"],
   "run, solve": ["result", "stack"],
   "none, off": ["never"],
   info: ["note"],

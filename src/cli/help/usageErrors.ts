@@ -2,7 +2,6 @@ import { createInputError, InputError } from "../../input/diagnostics/inputError
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { suggestNames, withSuggestions } from "../../input/diagnostics/suggestNames.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
-import { getPreferredChoiceName } from "../../jobs/question/flagValues.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import { type CommandName, loadCommand } from "../commandRegistry.js";
 import { formatFlag } from "../flags/flagAliases.js";
@@ -38,13 +37,11 @@ export async function createUsageError(
   return createInputError(`hasim ${name}`, message, `hasim ${name} --help`);
 }
 
-const formatExpectedValue = ({ key, names, choices }: FlagDescription): string =>
-  choices.length > 0
-    ? `(one of ${choices.map(getPreferredChoiceName).join(", ")})`
-    : `(${formatFlag(names[0]!)} <${getFlagPlaceholder(key)}>)`;
+const formatExpectedValue = ({ key, choices }: FlagDescription): string =>
+  choices.length > 0 ? `(one of ${choices.join(", ")})` : `(${formatFlag(key)} <${getFlagPlaceholder(key)}>)`;
 
 function createInvalidChoiceError(name: CommandName, flag: FlagDescription, value: string): InputError {
-  const choices = flag.choices.map(getPreferredChoiceName);
+  const { choices } = flag;
   const { message, suggestion } = withSuggestions(
     `${quoteValueForMessage(value)} is not one of ${choices.join(", ")}`,
     suggestNames(value, choices, RELATED_CHOICES),

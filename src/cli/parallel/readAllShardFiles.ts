@@ -5,6 +5,7 @@ import { createInputError, extractInputProblems, InputError } from "../../input/
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { groupBy } from "../../kernel/collections.js";
 import { listFolder } from "../inputFiles.js";
+import { migrateShardFlags } from "./migrateShardFlags.js";
 import { readShardFile, type ShardResultFile, toCanonicalJson } from "./shardResultFile.js";
 
 type LoadedShard = ShardResultFile & { readonly file: string };
@@ -58,7 +59,7 @@ export function readAllShardFiles(args: readonly string[]): { parts: ShardResult
 
 function loadShard({ file, isInFolder }: ShardFilePath): LoadedShard[] {
   const part = readShardFile(file);
-  if (part) return [{ ...part, file }];
+  if (part) return [{ ...migrateShardFlags(part), file }];
   if (isInFolder) return [];
   throw createInputError(file, "is empty or is not a shard file written by --shard; leave it out");
 }

@@ -6,7 +6,7 @@ import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { findSubjectKind } from "../../api/readQuestionTables.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { createDrillRequest } from "../../jobs/question/drillRequest.js";
-import { type Flags, getPreferredChoiceName, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
+import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import type { QuestionTables } from "../../jobs/question/questionTables.js";
 import { drillsAllFaults } from "../../jobs/question/survivalSubject.js";
 import { omitUndefined } from "../../kernel/collections.js";
@@ -192,8 +192,7 @@ function toValue(path: string, value: unknown, toPath: (file: string) => string)
   const texts = listRepeatedFlagValues(value);
   if (namesTables({ path })) return unwrap(texts.map(toPath));
   const items = path.startsWith("compare.") ? texts.flatMap((text) => text.split(/,\s*(?!\d{3})/)) : texts;
-  const named = path === "simulation.method" ? items.map(getPreferredChoiceName) : items;
-  return unwrap(named.map((text) => (text !== "" && String(Number(text)) === text ? Number(text) : text)));
+  return unwrap(items.map((text) => (text !== "" && String(Number(text)) === text ? Number(text) : text)));
 }
 
 /** @throws InputError for a pipe, which no file can name. */

@@ -15,8 +15,8 @@ export const PLATFORM_DRILL_FIELDS: Readonly<Record<string, string>> = {
   compliance: "objectives.compliance",
   "rto-at": "objectives.rtoAt",
   seed: "seed",
-  takeover: "takeover",
-  coverage: "coverage",
+  "failover-time": "takeover",
+  "failover-success": "coverage",
   "start-time": "startTime",
   "restart-time": "restartTime",
 };

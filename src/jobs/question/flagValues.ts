@@ -10,22 +10,9 @@ import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 /** The inputs of a job, by the names of their flags. The keys of a question have the same notation. */
 export type Flags = Readonly<Record<string, unknown>>;
 
-/** The names that help and messages show for some values of flags. Results keep the names on the left. */
-const CHOICE_ALIASES: Readonly<Record<string, string>> = {
-  crude: "monte-carlo",
-  accelerated: "rare-event",
-  levers: "sensitivity",
-  front: "pareto",
-};
-
-/** Returns the name to show for a flag's value. */
-export const getPreferredChoiceName = (choice: string): string => CHOICE_ALIASES[choice] ?? choice;
-
-/** Finds the choice that a value stands for, under either of its names and in any spelling. */
+/** Finds the choice that a value stands for, in any spelling. */
 export const findChoice = <Choice extends string>(choices: readonly Choice[], raw: unknown): Choice | undefined =>
-  choices.find((word) =>
-    [word, getPreferredChoiceName(word)].map(foldCaseAndSeparators).includes(foldCaseAndSeparators(String(raw))),
-  );
+  choices.find((word) => foldCaseAndSeparators(word) === foldCaseAndSeparators(String(raw)));
 
 /** Converts any number of `--set name=value` flags to overrides of the settings under `blockPath`. */
 export function parseSetFlagOverrides(raw: unknown, blockPath = "platform.settings"): ScenarioOverrides {

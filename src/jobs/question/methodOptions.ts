@@ -8,15 +8,18 @@ import { parseFraction } from "../../input/units/fraction.js";
 import type { SolverRunOptions, WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { DEFAULT_RUN_OPTIONS, MAX_MONTE_CARLO_REPLICATIONS } from "../../study/method/solverRunOptions.js";
 import type { Flags } from "./flagValues.js";
-import {
-  findChoice,
-  getPreferredChoiceName,
-  listRepeatedFlagValues,
-  parseIntegerFlag,
-  parseQuantityOfFlag,
-} from "./flagValues.js";
+import { findChoice, listRepeatedFlagValues, parseIntegerFlag, parseQuantityOfFlag } from "./flagValues.js";
 
-export const METHOD_CHOICES = ["auto", "crude", "accelerated", "exact", "episodes"] as const;
+/** The values of `--method`, each with its name in the library and in results. */
+const METHODS: Readonly<Record<string, SolverRunOptions["method"]>> = {
+  auto: "auto",
+  "monte-carlo": "crude",
+  "rare-event": "accelerated",
+  exact: "exact",
+  episodes: "episodes",
+};
+
+export const METHOD_CHOICES = Object.keys(METHODS);
 
 interface MethodContext {
   /** Returns the milliseconds that count toward `--max-time`. */
@@ -30,7 +33,7 @@ interface MethodContext {
  */
 export function parseMethodOptions(flags: Flags, { readClockMs, warn }: MethodContext): SolverRunOptions {
   const [replications, length, precision, maxEvents, phases, maxStates, limit] = runStepsCollectingProblems(
-    () => parseReplications(flags.replications ?? "auto", flags["max-time"] !== undefined),
+    () => parseReplications(flags.runs ?? "auto", flags["max-time"] !== undefined),
     () => (flags.length === undefined ? {} : { length: parsePositiveDuration("--length", flags.length, warn) }),
     () => parsePrecision(String(flags.precision ?? "5%")),
     () => parseIntegerFlag("--max-events", flags["max-events"] ?? DEFAULT_RUN_OPTIONS.maxEvents, 1000),
@@ -66,10 +69,9 @@ function parseReplications(text: unknown, hasTimeLimit: boolean): SolverRunOptio
 }
 
 function parseMethod(text: unknown): SolverRunOptions["method"] {
-  const method = findChoice(METHOD_CHOICES, text);
-  if (method) return method;
-  const names = METHOD_CHOICES.map(getPreferredChoiceName).join(", ");
-  throw createInputError("--method", `${quoteValueForMessage(text)} is not one of ${names}`);
+  const choice = findChoice(METHOD_CHOICES, text);
+  if (choice) return METHODS[choice]!;
+  throw createInputError("--method", `${quoteValueForMessage(text)} is not one of ${METHOD_CHOICES.join(", ")}`);
 }
 
 function createTimeLimit(seconds: number, readClockMs: () => number): WallClockLimit {

@@ -14,6 +14,7 @@ import { TEMPLATE_KEY } from "../parseNormalizedDocument.js";
 import { scenarioSchema } from "../schema.js";
 import { ARCHITECTURE_VOCABULARY } from "../vocabulary.js";
 import { findFlagOfKey, hasFlaggedKeys } from "./flagsOfKeys.js";
+import { migrateMethodName } from "./olderMethodNames.js";
 import { QUESTION_FIELDS, questionSchema } from "./questionSchema.js";
 
 /** A value in a scenario that one flag could state, or else a whole block without flags. */
@@ -53,6 +54,7 @@ export function listStatedKeys(yaml: ParsedYaml): StatedKey[] {
     const path = joinOverridePath(keys);
     const items: unknown[] = [value].flat();
     const getText = (item: unknown, i: number): string => {
+      if (path === "simulation.method") return migrateMethodName(String(item));
       // As it was typed, 1.0 is 100% and 1 is ambiguous.
       const typed = typeof item === "number" && yaml.textAt(Array.isArray(value) ? [...source, i] : source);
       return typed && Number(typed) === item ? typed : String(item);

@@ -327,12 +327,6 @@ export const TABLE_FIELDS: readonly Field[] = [
   { name: "sheet", label: "Sheet" },
 ];
 
-/** Marks a field that answers name by an alias, while its problems have the flag's main name. */
-const asAliasOf = (flagName: string, field: Field): Field => ({
-  ...field,
-  part: { flagName, getValue: (form) => form[field.name], hasPath: () => true },
-});
-
 /** The defaults that have a flag of their own. Any tab gets these fields when its answer or a scenario names them. */
 export const FLAGGED_DEFAULTS: readonly Field[] = [
   DATA_SIZE,
@@ -343,10 +337,10 @@ export const FLAGGED_DEFAULTS: readonly Field[] = [
   FAILOVER_TIME,
   { name: "restart-time", label: "Restart time", path: "restartTime" },
   { name: "reboot-time", label: "Reboot time", path: "defaults.failures\\.os\\.repair" },
-  asAliasOf("repair", { name: "mttr", label: "Time to repair (MTTR)", path: "repair" }),
+  { name: "mttr", label: "Time to repair (MTTR)", path: "repair" },
   { name: "detection", label: "Time to detect a failure", path: "detection" },
   { name: "write-peak", label: "Peak of writes, times the average", path: "needs.data.writePeak" },
-  asAliasOf("coverage", { name: "failover-success", label: "Failover success rate", path: "coverage" }),
+  { name: "failover-success", label: "Failover success rate", path: "coverage" },
   { name: "zones", label: "Zones", path: "zones" },
   { name: "regions", label: "Regions", path: "regions" },
   { name: "sites", label: "Sites", path: "siteCount" },

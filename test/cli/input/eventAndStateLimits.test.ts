@@ -9,7 +9,7 @@ node: {failures: {loose contact: {life: 10s, repair: 1s}}}
 `;
 
 it("a scenario with too many events is rejected with a short message, as soon as that can be predicted", async () => {
-  const args = ["run", "server.yaml", "--method", "crude", "--years", "1000"];
+  const args = ["run", "server.yaml", "--method", "monte-carlo", "--years", "1000"];
   const { stderr, stdout, code } = await runHasim(args, { "server.yaml": server });
   expect(stdout).toBe("");
   expect(stderr).toMatch(/^hasim: a single run has more than 30 million events, .* shorten the period/);

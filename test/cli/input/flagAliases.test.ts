@@ -19,29 +19,33 @@ describe("other names of flags and values", () => {
   test.each([
     [
       "solve --design active-passive --mttr 3h --failover-time 7s --failover-success 90% --environment none",
-      "solve --arch active-passive --repair 3h --takeover 7s --coverage 90% --environment none",
+      "solve --arch active-passive --repair 3h --failover 7s --coverage 90% --environment none",
     ],
-    ["run single --runs 3 --method monte-carlo", "run single --replications 3 --method crude"],
-    ["run single --Runs 3 --replications 3 --method RareEvent", "run single --replications 3 --method accelerated"],
+    ["run single --Runs 3 --method RareEvent", "run single --replications 3 --method rare-event"],
     ["drill etcd --fault kill --runs 5", "drill etcd --fault kill --trials 5"],
-    ["trace single --run 2 --cause os", "trace single --replication 2 --origin os"],
-  ])("hasim %s", { tags: "rotating" }, async (line, released) =>
-    expect(await readJson(line)).toEqual(await readJson(released)),
+  ])("hasim %s", { tags: "rotating" }, async (line, other) =>
+    expect(await readJson(line)).toEqual(await readJson(other)),
   );
 
-  test("a sweep varies a flag under either name", async () => {
+  test("a sweep varies a setting under the name of its flag or of its key", async () => {
     const sweep = (names: string[]) =>
       hasim(`sweep active-passive --method exact --json --vary ${names[0]}=1h,9h --vary ${names[1]}=5s`);
-    const [preferred, released] = [await sweep(["mttr", "failover-time"]), await sweep(["repair", "takeover"])];
+    const byFlag = await sweep(["mttr", "failover-time"]);
+    const byKey = await sweep(["repair", "failover"]);
     const listAvailabilities = (json: string) => json.match(/"availability": \{\s*"mean": [\d.]+/g);
-    expect(new Set(listAvailabilities(preferred.stdout)).size).toBeGreaterThan(1);
-    expect(listAvailabilities(preferred.stdout)).toEqual(listAvailabilities(released.stdout));
+    expect(new Set(listAvailabilities(byFlag.stdout)).size).toBeGreaterThan(1);
+    expect(listAvailabilities(byFlag.stdout)).toEqual(listAvailabilities(byKey.stdout));
   });
 
   test.each([
-    ["run single --mttr 4h --repair 2h", /^--repair: is another name for --mttr, .*\("4h" and "2h"\); keep one/],
-    ["run single --runs 4 --replications auto", /^--replications: is another name for --runs/],
+    ["run --arch single --design n+1", /^--design: is another name for --arch, .*\("single" and "n\+1"\); keep one/],
+    ["run single --mttr 4h --repair 2h", /^--mttr: is given 2 times \("4h" and "2h"\); keep one/],
+    ["sweep single --vary arch=n+1 --vary design=quorum", /^--vary: varies "design" twice/],
     ["sweep single --vary mttr=1h --vary repair=2h", /^--vary: varies "repair" twice/],
+    ["run single --takeover 1s", /^--takeover: unknown flag .*--failover-time/],
+    ["trace single --origin os", /^--origin: unknown flag .*--cause/],
+    ["run single --method crude", /^--method: "crude" is not one of .*"monte-carlo"/],
+    ["plan --rto 1h --chart c.svg --draw front", /^--draw: "front" is not one of .*"pareto"/],
     ["run single --mttr soon", /^--mttr: "soon"/],
     ["run single --repair soon", /^--repair: "soon"/],
     ["run single --runs 1", /^--runs: "1"/],
@@ -49,6 +53,12 @@ describe("other names of flags and values", () => {
   ])("hasim %s is an error about the name that was typed", async (line, message) =>
     expect(await hasim(line)).toMatchObject({ code: 2, stderr: expect.stringMatching(message) }),
   );
+});
+
+test("a saved question may name its method as results do", async () => {
+  const ask = (method) =>
+    readJson("run q.yaml", { "q.yaml": `{architecture: single, simulation: {method: ${method}, runs: 3}}` });
+  expect(await ask("crude")).toEqual(await ask("monte-carlo"));
 });
 
 describe("--mtbf", () => {

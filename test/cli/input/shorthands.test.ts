@@ -42,7 +42,7 @@ test("1 among fractions is a fraction, and 1.0 is one everywhere", () => {
   expect(parseSweepAxisFlags("nodes=1,2")[0]!.values).toEqual(["1", "2"]);
   expect(parseValidScenario("architecture: active-passive", { coverage: "1.0" }).inputWarnings).toBeUndefined();
   expect(parseValidScenario("architecture: active-passive", { coverage: "1" }).inputWarnings).toMatchObject([
-    { file: "--coverage", message: expect.stringContaining("1% or 100%") },
+    { file: "--failover-success", message: expect.stringContaining("1% or 100%") },
   ]);
 });
 

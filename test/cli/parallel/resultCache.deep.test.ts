@@ -10,7 +10,7 @@ import { selectCount } from "../../releaseRun.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const B = resolve("scenarios/bench/problem-b.yaml");
-const run = (replications: number) => ["run", B, "--method", "crude", "--replications", `${replications}`, "--json"];
+const run = (replications: number) => ["run", B, "--method", "monte-carlo", "--runs", `${replications}`, "--json"];
 const sweep = (nodes: string) => `sweep --arch n+1 --vary nodes=${nodes} --max-events 20000 --json`.split(" ");
 const PLAN = "plan --rto 48h --environment none --architectures single,backup-and-restore --json".split(" ");
 

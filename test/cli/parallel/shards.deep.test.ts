@@ -10,30 +10,30 @@ const files = { "s.yaml": "architecture: n+1\nnodes: 3\n" };
 
 test("merges a sweep with an infeasible point and a missed objective", () =>
   expectMergeMatchesRun(
-    "sweep s.yaml --vary nodes=1,3,4 --method crude --replications 20 --rto 1s",
+    "sweep s.yaml --vary nodes=1,3,4 --method monte-carlo --runs 20 --rto 1s",
     [`--csv a.csv ${VISUAL_FLAGS}`, "--json"],
     { files, code: 1 },
   ));
 
 test("merges a Monte Carlo run and compares it with an outage history", () =>
   expectMergeMatchesRun(
-    "run s.yaml --method crude --replications 300",
+    "run s.yaml --method monte-carlo --runs 300",
     [`--csv a.csv ${VISUAL_FLAGS}`, "--json --history outages.csv --impact major"],
     { files, mergeFiles: readFiles("scenarios/files", ["outages.csv"]) },
   ));
 
 test.for([
-  ["scenarios/reference", "cold-deterministic.yaml", "accelerated"],
+  ["scenarios/reference", "cold-deterministic.yaml", "rare-event"],
   ["scenarios/reference", "cold-deterministic.yaml", "auto"],
   ["scenarios", "ml-inference-pool.yaml", "auto"],
 ] as const)("merges a run of %s/%s with the method %s", ([folder, name, method]) =>
-  expectMergeMatchesRun(`run ${name} --method ${method} --replications 300`, ["--json --csv a.csv"], {
+  expectMergeMatchesRun(`run ${name} --method ${method} --runs 300`, ["--json --csv a.csv"], {
     files: readFiles(folder, [name]),
   }),
 );
 
 test("merges a run that is too short for a block", async () => {
-  const call = "run s.yaml --method crude --replications 2 --json";
+  const call = "run s.yaml --method monte-carlo --runs 2 --json";
   const merged = await runHasim(["merge", "."], await runShards(call, 2, files));
   expect(merged).toMatchObject({ code: 0, stdout: (await runHasim(call.split(" "), files)).stdout });
 });

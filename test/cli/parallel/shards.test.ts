@@ -16,7 +16,7 @@ test("a merged drill has the same output and exit code as an unsharded one", () 
   expectMergeMatchesRun(`${DRILL} --threshold ttr<1s`, ["--junit a.xml", "--json"], { files, code: 1 }));
 
 test("a sweep may have more shards than points", () =>
-  expectMergeMatchesRun("sweep n+1 --vary nodes=3,4 --method crude --replications 2", ["--csv a.csv"], { shards: 3 }));
+  expectMergeMatchesRun("sweep n+1 --vary nodes=3,4 --method monte-carlo --runs 2", ["--csv a.csv"], { shards: 3 }));
 
 describe("shard files", () => {
   let [first, second, unsharded] = ["", "", ""];
@@ -144,7 +144,7 @@ describe("shard files", () => {
 });
 
 test.each([
-  ["run n+1 --shard 1/2", /say how many --replications/],
+  ["run n+1 --shard 1/2", /say how many --runs/],
   ["run n+1 --method exact --shard 1/2", /--method exact, which solves a single Markov chain/],
   ["run n+1 --shard 1/2 --csv a.csv --since 2024-01-01 --max-time 1s", /--csv.*merge\n--since.*merge\n--max-time/],
   ["run n+1 --out a.json", /applies only with --shard/],

@@ -63,7 +63,7 @@ const RELATED = [
   "detection heartbeat platform",
   "mtbf set reboot-time",
   "survive recovery-strategy recovery-place replica-kind recovery-space state fault environment zones sites regions for",
-  "method replications phases max-states fault for",
+  "method runs phases max-states fault for",
 ].map((line) => line.split(" ").map((flag) => `--${flag}`));
 
 describe("a valid flag", { timeout: 600_000 }, () => {

@@ -23,7 +23,7 @@ import { runHasim } from "../runCli.js";
 
 const file = (name: string) => fileURLToPath(new URL(`../../../scenarios/${name}.yaml`, import.meta.url));
 const two = ["--availability", "99.9%", "--zones", "2"];
-const few = ["--method", "crude", "--replications", "50"];
+const few = ["--method", "monte-carlo", "--runs", "50"];
 
 /** A command for each kind of result, and the values from `--json` that its report must contain. */
 // biome-ignore lint/suspicious/noExplicitAny: what JSON.parse gives.

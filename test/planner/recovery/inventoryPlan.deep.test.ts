@@ -142,7 +142,7 @@ it.each([
   for (const output of [
     "--details --report r.html",
     "--buy --out o.yaml --save s.json",
-    "--explain --chart c.svg --draw front",
+    "--explain --chart c.svg --draw pareto",
   ])
     expect((await ask(output)).code, output).toBe(code);
   const json = await ask("--json");

@@ -143,7 +143,7 @@ it.each([
   ["deleted", "inconclusive"],
 ] as const)("check and run agree on a needed service that is %s: %s", { tags: "rotating" }, async (api, verdict) => {
   const folder = writeRepository(writeShop(api));
-  for (const command of ["check . --fail-on missed-target", "run . --replications 20"]) {
+  for (const command of ["check . --fail-on missed-target", "run . --runs 20"]) {
     const { code, stdout } = await runIn(folder, `${command} --json`);
     expect([code, JSON.parse(stdout).assessment.targets[0].verdict], command).toEqual([1, verdict]);
   }

@@ -74,7 +74,7 @@ describe("a sweep over the timeout", { tags: "deep" }, () => {
   });
 
   it("finds no interior minimum if failover is quick and always works", async () => {
-    const text = await swept("--coverage", "100%");
+    const text = await swept("--failover-success", "100%");
     expect(text).toContain("Downtime is lowest with advert=1s");
     expect(text).not.toContain("optimum");
   });

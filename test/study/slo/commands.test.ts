@@ -88,7 +88,7 @@ describe("an SLO file", () => {
     [["run", "s.yaml", "sloth.yml"]],
     [["solve", "sloth.yml", "s.yaml"]],
     [["run", "sloth.yml", "--arch", "single", "--years", "1"]],
-    [["run", "sloth.yml", "patroni.yml", "--method", "crude", "--years", "1"]],
+    [["run", "sloth.yml", "patroni.yml", "--method", "monte-carlo", "--years", "1"]],
   ])("gives the target in %j", { tags: "rotating" }, async (argv) => {
     const { slo } = await json([...argv, "--environment", "none"], withConfig);
     expect(slo).toMatchObject({ target: 0.999, errorBudget: 2592 });

@@ -48,7 +48,7 @@ import { writeRecommendedScenario } from "./recommendedScenario.js";
 import { formatRecoveryPlan, prepareRunbook, printRecoveryPlan } from "./siteRecovery.js";
 import { writeSizedScenario } from "./sizedScenario.js";
 
-const STACK_CHARTS: readonly (string | undefined)[] = ["front", "levers", "services", "after"];
+const STACK_CHARTS: readonly (string | undefined)[] = ["pareto", "sensitivity", "services", "after"];
 /** The search for local changes to an inventory of more VMs than this can take minutes. */
 const MANY_VMS = 100;
 

@@ -76,7 +76,7 @@ export const builder = (yargs: Argv): Argv =>
         ),
       ),
     ),
-    ["front", "levers", "services", "after", "map", "recovery", "useful", "checkpoints"],
+    ["pareto", "sensitivity", "services", "after", "map", "recovery", "useful", "checkpoints"],
   )
     .option("zones", stringFlag("Requirements:", "Number of availability zones that a design may use."))
     .option("regions", stringFlag("Requirements:", "Number of regions that a design may use."))

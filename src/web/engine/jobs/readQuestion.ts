@@ -46,14 +46,6 @@ export interface FilledTabs {
 
 const FILE = "question.yaml";
 
-/** The fields that are not named after their flag. */
-const FIELD_NAMES: Readonly<Record<string, string>> = {
-  takeover: "failover-time",
-  repair: "mttr",
-  coverage: "failover-success",
-  "exchange-rate": "exchange",
-};
-
 /** Writes the block of an RTO or RPO as its flag takes it. */
 function formatTarget({ yaml }: StatedKey): string {
   const { data } = parseYaml(yaml, "");
@@ -83,7 +75,7 @@ function fillField(key: StatedKey, form: FormName): Form | undefined {
   if (flag === "rto" || flag === "rpo") return fillTarget(flag, formatTarget(key), form);
   if (flag === "host" && form !== "compare" && form !== "service" && (isOfQuestion || form !== "load"))
     return { models: values.join("; ") };
-  const name = FIELD_NAMES[flag] ?? flag;
+  const name = flag === "exchange-rate" ? "exchange" : flag;
   const field = [...FIELDS_OF_FORMS[form], ...FLAGGED_DEFAULTS].find((one) => one.name === name);
   const text = name === "prices" && values[0] === "own-hardware" ? "" : values.join();
   const isOption = field && !field.path && !FIELDS_OF_FORMS[form].includes(field);
