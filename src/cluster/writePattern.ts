@@ -28,7 +28,12 @@ const divideByMean = (values: readonly number[]): number[] =>
   values.map((value) => (value * values.length) / (sum(values) || 1));
 
 /** Returns the peak that a scenario states for its writes, or else for a load that has no hourly pattern. */
-export function readStatedWritePeak({ pattern, needs }: WritePatternFields): number | undefined {
+export function readStatedWritePeak({
+  pattern,
+  needs,
+}: Pick<WritePatternFields, "needs"> & { readonly pattern?: { readonly hours?: unknown } | undefined }):
+  | number
+  | undefined {
   const ofLoads = pattern?.hours ? [] : (needs?.services ?? []).flatMap(({ peak }) => peak ?? []);
   return needs?.data?.writePeak ?? (ofLoads.length > 0 ? Math.max(...ofLoads) : undefined);
 }

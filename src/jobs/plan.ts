@@ -16,7 +16,7 @@ import type { PlanSummary, SummarizedPlan } from "../results/planSummary.js";
 import type { RecoveryPlanResult } from "../results/recoveryPlanResultSchema.js";
 import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../results/unusedInputWarnings.js";
-import type { RawScenarioFields } from "../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../scenario/scenarioFields.js";
 import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import { cannotAdvance } from "../study/workload/gpuJob.js";
 import type { JobOutcome } from "./jobOutcome.js";
@@ -35,7 +35,7 @@ export type SitePlanOutcome = (
   | JobOutcome<"recoveryPlan", RecoveryPlanResult>
 ) & {
   /** The hosts as a scenario for `run`, if they are one cluster. */
-  readonly hostScenario?: RawScenarioFields | undefined;
+  readonly hostScenario?: ScenarioFields | undefined;
 };
 
 /** Those, the design of one cluster, or the changes to a stack. */

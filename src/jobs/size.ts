@@ -19,7 +19,7 @@ import type { InventoryCapacityResult } from "../results/inventoryCapacityResult
 import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
 import { listUncheckedRequirements, UNJUDGED_TARGET_CODE } from "../results/unusedInputWarnings.js";
 import type { UnjudgedTarget } from "../scenario/question/unjudgedTargets.js";
-import type { RawScenarioFields } from "../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../scenario/scenarioFields.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import { judgeOtherReading, selectChosenQuotes } from "./otherReading/judgeOtherReading.js";
 import { shareGpuHosts } from "./requests/gpuHosts.js";
@@ -73,7 +73,7 @@ type SizeOutcome = (
   | JobOutcome<"inventoryCapacity", InventoryCapacityResult>
 ) & {
   /** The recommended size as a scenario for `run`. Several clusters of an inventory may have none. */
-  readonly document: RawScenarioFields | undefined;
+  readonly document: ScenarioFields | undefined;
 };
 
 /**

@@ -50,9 +50,11 @@ export const isObject = (value: unknown): value is object => typeof value === "o
 /** The entries of an object or array; none for any other value. */
 export const listEntries = (value: unknown): [string, unknown][] => (isObject(value) ? Object.entries(value) : []);
 
+type DefinedFields<Fields> = { [Key in keyof Fields]?: Exclude<Fields[Key], undefined> };
+
 /** A copy of an object without the keys whose value is undefined. */
-export const omitUndefined = (fields: object): Record<string, unknown> =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+export const omitUndefined = <Fields extends object>(fields: Fields): DefinedFields<Fields> =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as DefinedFields<Fields>;
 
 /** All subsets, in the order of their bit masks: the empty one comes first. */
 export const listSubsets = <Item>(items: readonly Item[]): Item[][] =>

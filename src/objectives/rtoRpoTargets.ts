@@ -2,7 +2,7 @@ import { z } from "zod";
 import { DISRUPTION_CLASSES, type DisruptionClass } from "../cluster/disruption/disruptionClass.js";
 import { type FailureCause, getClassOfCause } from "../cluster/disruption/failureCause.js";
 import { durationSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
-import { omitUndefined } from "../kernel/collections.js";
+import { isObject, omitUndefined } from "../kernel/collections.js";
 
 /**
  * An RTO or RPO in seconds: one for all disruptions, or one per class. Classes that are not listed are out of scope.
@@ -73,6 +73,13 @@ export const rtoRpoObjectiveSchema = z.union([
     })
     .meta({ minProperties: 1 }),
 ]);
+
+/** An RTO or RPO that a document gives for each class of failure, before its times are parsed. */
+export type TargetFieldsByClass = z.input<typeof perClassSchema>;
+
+/** Returns the classes of an RTO or RPO in a document. There are none if it is a single time. */
+export const readTargetsByClass = (objective: unknown): TargetFieldsByClass =>
+  isObject(objective) && !Array.isArray(objective) ? objective : {};
 
 /** Returns the time that applies to every class, if an RTO or RPO has one. */
 export const getPlainTarget = (objective: RtoRpoObjective | undefined): number | undefined =>

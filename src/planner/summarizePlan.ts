@@ -3,8 +3,8 @@ import { storeMessages } from "../input/format/messages/storedMessages.js";
 import { unique } from "../kernel/collections.js";
 import { doubtFailureTable } from "../objectives/failures/failureTable.js";
 import type { PlanSummary, RecommendationSummary } from "../results/planSummary.js";
-import type { RawScenarioFields } from "../scenario/rawScenarioFields.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields } from "../scenario/scenarioFields.js";
 import { listServerSteps } from "../study/design/serverRecoverySteps.js";
 import { findCoordinatorLayout } from "../study/platform/coordinatorLayout.js";
 import {
@@ -167,7 +167,7 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
   const exported = recommendation && parseExportedScenario(context, recommendation.scenario);
   const assessment = chosen && assessRecommendation(evaluator, chosen, requirements, exported!);
   // The first design uses most values, and then the others need no ranking.
-  function* yieldDesigns(): Generator<() => RawScenarioFields> {
+  function* yieldDesigns(): Generator<() => ScenarioFields> {
     if (!subject) return;
     yield () => exportCandidateScenario(context, subject);
     const ranked = ranking.list().map(({ candidate }) => candidate);

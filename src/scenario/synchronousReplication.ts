@@ -5,7 +5,8 @@ import { isMultiSiteArchitecture } from "../cluster/architectureTraits.js";
 import { hasRemoteStandby } from "../cluster/replication/replicationSection.js";
 import { getSynchronousMode } from "../platforms/clusterRules/synchronousModes.js";
 import type { PlatformName } from "../platforms/registry.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "./rawScenarioFields.js";
+import { getValueAtPath } from "./commandLineOverrides.js";
+import { readBlock, type ScenarioFields } from "./scenarioFields.js";
 import type { RawScenario } from "./schema.js";
 import { countTotalNodes } from "./semanticChecks.js";
 
@@ -16,8 +17,8 @@ interface StatedPlatform {
 }
 
 /** Checks whether the stated settings of a `platform:` section turn on its synchronous mode. */
-export function statesSynchronousMode(platform: unknown): boolean {
-  const { name, settings = {} } = asMappingOrEmpty(platform) as Partial<StatedPlatform>;
+export function statesSynchronousMode(platform: Partial<StatedPlatform> | ScenarioFields["platform"]): boolean {
+  const { name, settings = {} } = readBlock(platform);
   return name !== undefined && getSynchronousMode(name)?.isOn(settings) === true;
 }
 
@@ -58,15 +59,17 @@ export function completeSynchronousReplication(raw: RawScenario, isStateful: boo
  * Restates the setting of a synchronous mode as `replication: sync`, in a document whose design is still open. A design
  * that replaces that section then loses the mode with it.
  */
-export function restateSynchronousMode(document: RawScenarioFields): RawScenarioFields {
+export function restateSynchronousMode(document: ScenarioFields): ScenarioFields {
   const { platform, replication = { mode: "sync" }, storage, volume, state } = document;
-  const isSync = asMappingOrEmpty(replication).mode === "sync" && (storage ?? volume) === undefined;
+  const isSync = replication?.mode === "sync" && (storage ?? volume) === undefined;
   if (!isSync || state === "stateless" || !statesSynchronousMode(platform)) return document;
-  const { design } = createArchitectureTraitsLookup(document.architecture as string | undefined);
+  const { design } = createArchitectureTraitsLookup(document.architecture);
   if (isMultiSiteArchitecture(design)) return document;
   const { settings: stated, ...section } = platform as StatedPlatform;
-  const implied = asMappingOrEmpty(getSynchronousMode(section.name)!.turnOn);
-  const settings = Object.fromEntries(Object.entries(stated!).filter(([key, value]) => implied[key] !== value));
+  const implied = getSynchronousMode(section.name)!.turnOn;
+  const settings = Object.fromEntries(
+    Object.entries(stated!).filter(([key, value]) => getValueAtPath(implied, [key]) !== value),
+  );
   const isKept = statesSynchronousMode({ ...section, settings });
   const rest = Object.keys(settings).length > 0 ? { ...section, settings } : section;
   return { ...document, replication, platform: isKept ? platform : rest };

@@ -6,13 +6,13 @@ import { type ExcludedDesign, generateCandidates } from "../../src/planner/desig
 import type { PlanCandidate } from "../../src/planner/designs/planCandidate.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
-import type { RawScenarioFields } from "../../src/scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../src/scenario/scenarioFields.js";
 import { listInfrastructureCosts } from "../../src/study/cost/annualCost.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 /** A candidate, with the scenario that `--out` would write for it. */
 export interface ExportedCandidate extends PlanCandidate {
-  readonly out: RawScenarioFields;
+  readonly out: ScenarioFields;
 }
 
 /** Lists the candidates of a request without evaluating any. */
@@ -49,7 +49,7 @@ const SHORT_RUN = { method: "crude", maxEvents: 4000, mttfEvents: 100 } as const
 /**
  * Simulates a scenario with frequent partitions and link failures. Returns the split brains per year and the warnings.
  */
-export function runWithPartitions(out: RawScenarioFields): { splitBrains: number; warnings: string[] } {
+export function runWithPartitions(out: ScenarioFields): { splitBrains: number; warnings: string[] } {
   const nodes = Number(out.nodes);
   const hasNetwork = nodes > 1 && !WITHOUT_NETWORK.includes(String(out.architecture));
   const network = {

@@ -28,14 +28,16 @@ interface DomainLayout {
   readonly kind?: FailureDomainKind | undefined;
   readonly nodes?: number | undefined;
   readonly inside?: readonly DomainLayout[] | undefined;
-  readonly crews?: number | undefined;
+  /** Counts only once it is parsed. */
+  readonly crews?: unknown;
 }
 
 /** Lays out the domains of a scenario, with enclosing domains first and without their failures. */
 export function layOutFailureDomains(raw: readonly DomainLayout[] = []): FailureDomainSpec[] {
   const specs: FailureDomainSpec[] = [];
   let node = 0;
-  const add = ({ name, kind = "site", nodes = 0, inside = [], crews }: DomainLayout, within: number): void => {
+  const add = ({ name, kind = "site", nodes = 0, inside = [], crews: stated }: DomainLayout, within: number): void => {
+    const crews = typeof stated === "number" ? stated : undefined;
     const index = specs.push({ name, kind, first: node, end: node, within, fails: undefined, crews }) - 1;
     node += nodes;
     for (const inner of inside) add(inner, index);

@@ -40,22 +40,25 @@ import {
 } from "./separateSites.js";
 
 /** A failure domain as written in a scenario. It contains either nodes or other domains. */
-export interface RawFailureDomain {
+export interface RawFailureDomain<Time = DistributionNotation, Crews = number> {
   readonly name: string;
   readonly kind?: FailureDomainKind | undefined;
   readonly nodes?: number | undefined;
-  readonly inside?: readonly RawFailureDomain[] | undefined;
+  readonly inside?: readonly RawFailureDomain<Time, Crews>[] | undefined;
   readonly fails?: boolean | undefined;
-  readonly life?: DistributionNotation | undefined;
-  readonly repair?: DistributionNotation | undefined;
-  readonly detection?: DistributionNotation | undefined;
-  readonly restart?: DistributionNotation | undefined;
-  readonly redirect?: DistributionNotation | undefined;
+  readonly life?: Time | undefined;
+  readonly repair?: Time | undefined;
+  readonly detection?: Time | undefined;
+  readonly restart?: Time | undefined;
+  readonly redirect?: Time | undefined;
   readonly destroys?: boolean | undefined;
-  readonly crews?: number | undefined;
+  readonly crews?: Crews | undefined;
 }
 
-const domain: z.ZodType<RawFailureDomain> = z
+/** A failure domain of a document that is not parsed yet, so that its times and its crews may still be text. */
+export type FailureDomainFields = RawFailureDomain<unknown, unknown>;
+
+const domain: z.ZodType<RawFailureDomain, FailureDomainFields> = z
   .lazy(() =>
     strictObjectSchema({
       name: nameSchema.describe("The name of the domain, such as zone-a. Other sections refer to it by this name."),
@@ -177,11 +180,11 @@ export const sitesSection = defineScenarioSection({
 });
 
 /** Returns the names of all domains, in index order. */
-export const listFailureDomainNames = (raw: readonly RawFailureDomain[] = []): string[] =>
+export const listFailureDomainNames = (raw: readonly FailureDomainFields[] = []): string[] =>
   raw.flatMap(({ name, inside }) => [name, ...listFailureDomainNames(inside)]);
 
 /** Returns the number of nodes in a domain, including those in nested domains. */
-export const countNodesInDomain = ({ nodes = 0, inside = [] }: RawFailureDomain): number =>
+export const countNodesInDomain = ({ nodes = 0, inside = [] }: FailureDomainFields): number =>
   inside.reduce((sum, inner) => sum + countNodesInDomain(inner), nodes);
 
 /** Returns the names of each domain's nodes ("node-1"…), including those in nested domains, keyed by domain name. */
@@ -344,18 +347,18 @@ function checkRedirects(
 }
 
 /** Returns every domain with its document path, with enclosing domains first. */
-export function flattenFailureDomains(
-  raw: readonly RawFailureDomain[],
+export function flattenFailureDomains<Time = DistributionNotation, Crews = number>(
+  raw: readonly RawFailureDomain<Time, Crews>[],
   path: readonly FieldPathSegment[] = ["sites"],
-): FailureDomainWithYamlPath[] {
+): FailureDomainWithYamlPath<Time, Crews>[] {
   return raw.flatMap((domain, i) => [
     { domain, path: [...path, i] },
     ...flattenFailureDomains(domain.inside ?? [], [...path, i, "inside"]),
   ]);
 }
 
-export interface FailureDomainWithYamlPath {
-  readonly domain: RawFailureDomain;
+export interface FailureDomainWithYamlPath<Time = DistributionNotation, Crews = number> {
+  readonly domain: RawFailureDomain<Time, Crews>;
   readonly path: readonly FieldPathSegment[];
 }
 

@@ -7,6 +7,7 @@ import { exponential } from "../../kernel/distributions/exponential.js";
 import { exp } from "../../kernel/math/deterministicMath.js";
 import { isMultiSiteArchitecture } from "../architectureTraits.js";
 import { layOutFailureDomains, listSeparateSites } from "../failureDomains/separateSites.js";
+import type { FailureDomainFields } from "../failureDomains/sitesSection.js";
 import type { RawQuorum } from "../quorum/section/quorumSchema.js";
 import { type DataFields, resolveData } from "../restoreTime.js";
 import { defineScenarioSection, type ScenarioSectionDefaultsContext } from "../scenarioSection.js";
@@ -211,7 +212,11 @@ function getDefaultReplication(
 
 /** Whether a standby is at another site and shares no storage, so that it has a replica even if none is stated. */
 export const hasRemoteStandby = (
-  { sites, storage, volume }: Pick<Document, "sites" | "storage" | "volume">,
+  {
+    sites,
+    storage,
+    volume,
+  }: { sites?: readonly FailureDomainFields[] | undefined; storage?: unknown; volume?: unknown },
   { design }: Pick<ScenarioSectionDefaultsContext, "design">,
 ): boolean =>
   design.standbysFollow === true &&

@@ -9,7 +9,7 @@ import { getOrCompute } from "../../kernel/memoize.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields } from "../../scenario/scenarioFields.js";
 import type { DesignFromOverridesFn, SizedDesigns } from "../../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { resolveDesignOrThrow, withTitleOfDesign } from "../requests/resolveScenarioDesigns.js";
@@ -75,8 +75,8 @@ function describeWork({ contenders, work }: SizedDesigns): ScenarioOverrides {
 }
 
 /** Without a platform, a recovery ends at the server, and the key that says so is an error. */
-function omitRecoveryAtServer(overrides: ScenarioOverrides, document: RawScenarioFields): ScenarioOverrides {
-  const { rtoAt, ...objectives } = asMappingOrEmpty(document.objectives);
+function omitRecoveryAtServer(overrides: ScenarioOverrides, document: ScenarioFields): ScenarioOverrides {
+  const { rtoAt, ...objectives } = readBlock(document.objectives);
   if (rtoAt !== "server") return overrides;
   return {
     ...filterOverrides(overrides, (path) => getKey(path) !== "objectives"),
@@ -92,7 +92,7 @@ function omitRecoveryAtServer(overrides: ScenarioOverrides, document: RawScenari
  */
 export function createAlternativeBuilder(
   source: ScenarioSource,
-  document: RawScenarioFields,
+  document: ScenarioFields,
   own?: SizedDesigns,
 ): AlternativeBuilder {
   const stated = unique([...Object.keys(document), ...Object.keys(source.overrides).map(getKey)]);

@@ -13,7 +13,7 @@ import { minBy } from "../../kernel/collections.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { toScenarioFields } from "../../scenario/scenarioFields.js";
 import { countCopiesForEqualWorkload, countNeededNodes } from "../../study/compare/clusterCountForWorkload.js";
 import { isCluster } from "../../study/compare/comparedScenario.js";
 import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
@@ -59,7 +59,7 @@ export function createRequestForUsualDesigns(
   extent: ComparisonExtent = "all",
 ): UsualDesigns {
   const normalized = parseAndNormalizeScenario(request.text, request.fileName, request.catalog, request.overrides);
-  const document = asMappingOrEmpty(normalized.stated?.after);
+  const document = toScenarioFields(normalized.stated?.after);
   const own = NAMING_KEYS.some((key) => key in document) ? sizeOwnDesign(request) : undefined;
   const builder = createAlternativeBuilder({ ...request, overrides: normalized.overrides }, document, own);
   if (!own) checkInput(request, builder);

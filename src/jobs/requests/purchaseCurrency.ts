@@ -6,7 +6,7 @@ import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocumen
 import { convertDollars } from "../../scenario/prices/exchangeRate.js";
 import { findExchangeRate } from "../../scenario/prices/priceLists.js";
 import { pricesSchema } from "../../scenario/prices/pricesSchema.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { toScenarioFields } from "../../scenario/scenarioFields.js";
 
 /** Returns the value of one dollar, if a request states it. The scenario's validation reports a malformed one. */
 export function readExchangeRate({
@@ -15,7 +15,7 @@ export function readExchangeRate({
   overrides,
 }: Partial<PlanRequest> & Pick<PlanRequest, "catalog">): Money | undefined {
   const { data } = parseAndNormalizeScenario(text, "", catalog, overrides);
-  return findExchangeRate(pricesSchema.safeParse(asMappingOrEmpty(data).prices).data ?? {});
+  return findExchangeRate(pricesSchema.safeParse(toScenarioFields(data).prices).data ?? {});
 }
 
 /** Converts the amounts of a purchase that are in dollars. */

@@ -10,7 +10,7 @@ import { filterOverrides, getValueAtPath, joinOverridePath } from "../../scenari
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../scenario/scenarioFields.js";
 import { listStatedInputs } from "../../scenario/statedInputs.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import { isWarnedOf, tryAlternatives } from "../../study/droppedValues/droppedValues.js";
@@ -130,7 +130,7 @@ interface AdviceOutcome {
   readonly result: Advice;
   readonly areTargetsMet: boolean;
   /** The recommendation as a scenario. A value that this uses needs no repetition. */
-  readonly document?: RawScenarioFields | undefined;
+  readonly document?: ScenarioFields | undefined;
 }
 
 /**

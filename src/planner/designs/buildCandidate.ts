@@ -5,8 +5,9 @@ import { FACILITY_DOMAIN_KINDS, listSitesWithNodes } from "../../cluster/failure
 import { countNodesForLoad, countWorkSlotsNeededAtPeak } from "../../cluster/workload/loadPeriods.js";
 import { parseMoneyPeriod } from "../../objectives/moneyRatePeriod.js";
 import type { DataSafeguardKind } from "../../scenario/prices/dataSafeguardsSchema.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { readFlatCost } from "../../scenario/prices/downtimeCostSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { readBlock, type ScenarioFields } from "../../scenario/scenarioFields.js";
 import { hasUsualZones } from "../../scenario/usualZones.js";
 import { sumCostOfClusters } from "../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
@@ -119,11 +120,11 @@ export function buildCandidate(
   };
 }
 
-function findInputPeriods(document: RawScenarioFields): PlanCandidate["inputPeriods"] {
-  const { budget, downtimeCost = document.downtimeCost } = asMappingOrEmpty(document.needs);
+function findInputPeriods(document: ScenarioFields): PlanCandidate["inputPeriods"] {
+  const { budget, downtimeCost = document.downtimeCost } = readBlock(document.needs);
   return {
     budget: parseMoneyPeriod(budget),
-    downtimeCost: parseMoneyPeriod(asMappingOrEmpty(downtimeCost).flat ?? downtimeCost),
+    downtimeCost: parseMoneyPeriod(readFlatCost(downtimeCost)),
   };
 }
 

@@ -4,9 +4,10 @@ import { readStatedWritePeak } from "../../cluster/writePattern.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { isLatencyUnknown, p99LatencyObjective } from "../../objectives/latencyP99.js";
+import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { FieldPath, ScenarioFields, SectionFields } from "../../scenario/scenarioFields.js";
 import { demandToScenarioFields, type ParsedPlanRequest } from "../request/planRequest.js";
 import { addEnvironmentToScenario } from "./environment/reportHostingEnvironment.js";
 import { getRequestQueueing } from "./peakLoadLatency.js";
@@ -19,34 +20,39 @@ import type { PlanCandidate } from "./planCandidate.js";
 export function exportCandidateScenario(
   context: ParsedPlanRequest,
   candidate: Pick<PlanCandidate, "changes" | "scenario" | "copies" | "outageProfile">,
-): RawScenarioFields {
+): ScenarioFields {
   const { changes, scenario } = candidate;
-  const { needs: stated = {}, expect: _, ...document } = context.document as RawScenarioFields & { needs?: RawNeeds };
-  const writePeak = readStatedWritePeak({ pattern: asSection(document.pattern), needs: context.needs });
+  const { needs: stated = {}, expect: _, ...document } = context.document;
+  const writePeak = readStatedWritePeak({ pattern: document.pattern, needs: context.needs });
   const data = omitIfEmpty({ ...stated.data, writePeak: scenario.state === "stateful" ? writePeak : undefined });
   const { downtimeCost, slaCredit, horizon, objectives } = stated;
   const { survive } = context.needs;
   // The key prices the loss, and keeps it out of the long-run model of a design in several sites.
   const hasEffect = scenario.downtimeCost !== undefined || listSeparateSites(scenario.spec.sites).length > 0;
   const countSiteLoss = hasEffect ? context.needs.countSiteLoss : undefined;
-  const cluster = omitUndefined({
+  const cluster = omitUndefined<ScenarioFields>({
     ...document,
     ...changes,
     state: scenario.state,
-    service: omitIfEmpty({
-      ...asSection(document.service),
-      ...asSection(changes.service),
+    service: omitIfEmpty<SectionFields<"service">>({
+      ...document.service,
+      ...changes.service,
       ...exportLoad(context),
       need: scenario.spec.need,
     }),
     backup: omitIfEmpty({
-      ...asSection(document.backup),
+      ...document.backup,
       ...stated.backup,
-      ...asSection(changes.backup),
+      ...changes.backup,
     }),
-    objectives: omitIfEmpty({ ...asSection(document.objectives), ...objectives }),
+    objectives: omitIfEmpty({ ...document.objectives, ...objectives }),
     requests: exportRequests(context),
-    needs: omitIfEmpty({ survive, countSiteLoss, data, safeguards: scenario.needs?.safeguards }),
+    needs: omitIfEmpty<SectionFields<"needs">>({
+      survive,
+      countSiteLoss,
+      data,
+      safeguards: scenario.needs?.safeguards,
+    }),
     downtimeCost: downtimeCost ?? document.downtimeCost,
     ...(listDataThreats(scenario.spec).length > 0 && {
       dataLossCost: stated.dataLossCost ?? document.dataLossCost,
@@ -59,7 +65,9 @@ export function exportCandidateScenario(
 }
 
 /** The model's defaults that an exported scenario states, so that its reader sees what the safeguards rest on. */
-const EXPORTED_DEFAULTS: Readonly<Record<string, readonly [section: string, key?: string]>> = {
+const EXPORTED_DEFAULTS: Readonly<
+  Record<string, readonly [keyof ScenarioFields] | FieldPath<"backup" | "fencing" | "storage">>
+> = {
   "safeguards.promotion": ["takeover"],
   "safeguards.backupSuccess": ["backup", "success"],
   "fencing.success": ["fencing", "success"],
@@ -67,41 +75,28 @@ const EXPORTED_DEFAULTS: Readonly<Record<string, readonly [section: string, key?
 };
 
 function writeOutDefaults(
-  document: RawScenarioFields,
+  document: ScenarioFields,
   { changes, scenario }: Pick<PlanCandidate, "changes" | "scenario">,
   { request: { catalog } }: ParsedPlanRequest,
-): RawScenarioFields {
-  const written = { ...document };
+): ScenarioFields {
+  let written = document;
   for (const [id, path] of Object.entries(EXPORTED_DEFAULTS)) {
-    const [section, key] = path;
     const { value } = getPreset(catalog, id);
     const isAssumed = scenario.assumptions.some(({ what, preset }) => preset === id && what === path.join("."));
-    if (key === undefined) {
-      if (isAssumed) written[section] = value;
+    if (path.length === 1) {
+      if (isAssumed) written = { ...written, [path[0]]: value };
       continue;
     }
+    const [section, key] = path;
     // Every restore has a rate of success, which is not listed as an assumption.
     if (changes[section] === undefined || !(isAssumed || section === "backup")) continue;
-    const own = asSection(written[section]);
-    written[section] = { ...own, [key]: own[key] ?? value };
+    written = { ...written, [section]: { ...written[section], [key]: getValueAtPath(written, path) ?? value } };
   }
   return written;
 }
 
-/** The raw `needs:` section. */
-interface RawNeeds {
-  readonly objectives?: RawScenarioFields;
-  readonly backup?: RawScenarioFields;
-  readonly data?: RawScenarioFields;
-  readonly downtimeCost?: unknown;
-  readonly dataLossCost?: unknown;
-  readonly dataValue?: unknown;
-  readonly slaCredit?: unknown;
-  readonly horizon?: unknown;
-}
-
 /** Returns the load that the plan is sized for, including growth. */
-function exportLoad({ needs, base }: ParsedPlanRequest): RawScenarioFields {
+function exportLoad({ needs, base }: ParsedPlanRequest): SectionFields<"service"> {
   const { load, utilizationLimit } = base.spec;
   if (!needs.services || !load) return {};
   const isStated = needs.services.some(({ maxUtilization }) => maxUtilization !== undefined);
@@ -109,19 +104,17 @@ function exportLoad({ needs, base }: ParsedPlanRequest): RawScenarioFields {
 }
 
 /** Returns the latency target, with the service time that it was computed from, unless that is too unlikely to be stated. */
-function exportRequests(context: ParsedPlanRequest): RawScenarioFields | undefined {
+function exportRequests(context: ParsedPlanRequest): ScenarioFields["requests"] {
   const { document, base } = context;
   const { load } = base.spec;
   const p99 = p99LatencyObjective.readTarget({ needs: context.needs, spec: context.base.spec });
-  if (!load || p99 === undefined) return document.requests as RawScenarioFields | undefined;
+  if (!load || p99 === undefined) return document.requests;
   const takes = isLatencyUnknown(base) ? {} : { takes: `${getRequestQueueing(base.spec, load).takes}s` };
-  return { ...asSection(document.requests), ...takes, p99: `${p99}s` };
+  return { ...document.requests, ...takes, p99: `${p99}s` };
 }
 
-const asSection = (value: unknown): RawScenarioFields => (value ?? {}) as RawScenarioFields;
-
 /** Drops undefined fields, and returns undefined if none remain. */
-function omitIfEmpty(fields: RawScenarioFields): RawScenarioFields | undefined {
+function omitIfEmpty<Section extends object>(fields: Section) {
   const present = omitUndefined(fields);
   return Object.keys(present).length === 0 ? undefined : present;
 }
@@ -132,7 +125,7 @@ function omitIfEmpty(fields: RawScenarioFields): RawScenarioFields | undefined {
  */
 export function parseExportedScenario(
   { request }: Pick<ParsedPlanRequest, "request">,
-  document: RawScenarioFields,
+  document: ScenarioFields,
 ): Scenario {
   const parsed = parseScenario(JSON.stringify(document), request.fileName, request.catalog);
   if ("problems" in parsed) throw new Error(`the recommended scenario is invalid: ${parsed.problems[0]?.message}`);

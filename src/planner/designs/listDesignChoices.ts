@@ -1,6 +1,6 @@
 import type { Architecture } from "../../architectures/architecture.js";
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import { listDataReplicationChoices } from "./choices/dataReplication.js";
 import {
@@ -80,12 +80,12 @@ function hostServices(
   nodes: number,
 ): DesignChoice {
   if (architecture.placesPods && base.spec.pods?.are === "services")
-    return { features: [], changes: { pods: { ...asMappingOrEmpty(document.pods), count: services } } };
+    return { features: [], changes: { pods: { ...readBlock(document.pods), count: services } } };
   const spares = nodes - services;
   if (!architecture.namesWithSpares || spares <= DEFAULT_SPARES || base.spec.spares !== undefined)
     return NO_CHANGE_DESIGN_CHOICE;
   return {
     features: [{ kind: "spares", count: spares }],
-    changes: { service: { ...asMappingOrEmpty(document.service), spares } },
+    changes: { service: { ...document.service, spares } },
   };
 }

@@ -2,8 +2,8 @@ import type { Architecture, ClusterDesign } from "../../architectures/architectu
 import type { PricedDesign } from "../../objectives/objectiveDefinition.js";
 import type { CandidateIdentity, PeakLoadMetrics } from "../../results/planResultSchema.js";
 import type { DataSafeguardSummary } from "../../results/planSafeguardsSchema.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields } from "../../scenario/scenarioFields.js";
 import type { ExternalOutageProfile } from "../request/environment/externalOutageProfile.js";
 import type { OperatingPracticeName } from "../request/environment/operatingPractices.js";
 import type { DesignChoice } from "./choices/designChoice.js";
@@ -21,7 +21,7 @@ export interface PlanCandidate extends CandidateIdentity {
   /** The scenario of one copy. */
   readonly scenario: Scenario;
   /** The fields in which `scenario` differs from the request. */
-  readonly changes: RawScenarioFields;
+  readonly changes: ScenarioFields;
   readonly design: ClusterDesign;
   /** Annual infrastructure cost of all copies. */
   readonly infrastructure: number;

@@ -4,7 +4,6 @@ import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { say, seeFlag, toTypedText } from "../../input/format/messages/message.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import { hasUsualZones } from "../../scenario/usualZones.js";
 import { resolveHostingEnvironment } from "../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
@@ -46,8 +45,7 @@ export function refuseOutsideUsualZones(
   architecture: Architecture,
   attempts: readonly (PlanCandidate | Refusal)[],
 ): readonly (PlanCandidate | Refusal)[] {
-  if ((document.sites ?? asMappingOrEmpty(document.network).racks) || isMultiSiteArchitecture(architecture))
-    return attempts;
+  if ((document.sites ?? document.network?.racks) || isMultiSiteArchitecture(architecture)) return attempts;
   const named = dropRefusals(attempts).filter((one) => one.changes.sites && isInZones(one));
   return attempts.flatMap<PlanCandidate | Refusal>((attempt) => {
     if (isRefusal(attempt) || attempt.nodes === 1 || !hasUsualZones(attempt.scenario)) return attempt;

@@ -17,7 +17,7 @@ import { exceedsBudget } from "../../results/budgetSchema.js";
 import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { OmittedCost, RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields } from "../../scenario/scenarioFields.js";
 import { listDefaultPrices } from "../../study/cost/defaultPrices.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -83,16 +83,18 @@ export function askInventoryRecovery(
  */
 export function askStackRecovery(
   input: PlanRequest,
-  asked: RawScenarioFields,
+  asked: ScenarioFields,
   stack: ServiceStackWithDesigns,
   request: RecoveryRequest,
 ): RecoveryQuestion | InvalidInputResult {
   const { objectives, prices, environment, backup, needs } = asked;
-  const { survive, surviveRansomware, immutableCopy, budget, constraints } = asMappingOrEmpty(needs);
-  const { cloud, settings, automaticSiteFailover } = asMappingOrEmpty(constraints);
-  const { rto, rpo, compliance, rtoFrom } = asMappingOrEmpty(objectives);
+  const { survive, surviveRansomware, immutableCopy, budget, constraints } = readBlock(needs);
+  const { cloud, settings, automaticSiteFailover } = readBlock(constraints);
+  const { rto, rpo, compliance, rtoFrom } = readBlock(objectives);
   const terms = resolveRecoveryTerms(input, {
-    ...{ objectives: { rto, rpo, compliance, rtoFrom }, environment, backup },
+    objectives: { rto, rpo, compliance, rtoFrom },
+    environment,
+    backup,
     ransomware: readSiteRansomware(asked),
     prices: prices ?? stack.scenario.prices.name,
     needs: omitUndefined({

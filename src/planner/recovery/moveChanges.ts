@@ -3,7 +3,7 @@ import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.
 import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import type { SectionFields } from "../../scenario/scenarioFields.js";
 import { listFailingHomes } from "../../study/siteLoss/addStandby.js";
 import { describeLinkLoad } from "../../study/siteLoss/recoveryLink.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -30,7 +30,7 @@ const LABELS: Readonly<Record<TierStrategy, string>> = {
 export function listMoveChanges(
   { today: query }: ParsedStackPlanRequest,
   today: SiteRecovery,
-  stated: RawScenarioFields,
+  stated: SectionFields<"recovery">,
   recoverAll: (strategy: TierStrategy) => SiteRecovery,
 ): StackChange[] {
   const { place, lostPlace } = today;

@@ -1,24 +1,25 @@
 // Which requests to plan a stack get the recovery of its site beside their local changes.
 
 import { LOST_PLACES, type LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { readTargetsByClass, type TargetFieldsByClass } from "../../objectives/rtoRpoTargets.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../scenario/scenarioFields.js";
+import { readBlock, toScenarioFields } from "../../scenario/scenarioFields.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import { getServiceFields } from "../stack/applyStackPatches.js";
 import { describesSeveralSites } from "../stack/stackPlanRequest.js";
 import { parseLocalRequest } from "./splitStackRequest.js";
 
 /** Returns the normalized scenario of a request, with its flags. It need not be valid. */
-export const readDocument = ({ text, fileName, catalog, overrides }: PlanRequest): RawScenarioFields =>
-  asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
+export const readDocument = ({ text, fileName, catalog, overrides }: PlanRequest): ScenarioFields =>
+  toScenarioFields(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
 
 /** Whether a request says that its targets must hold after ransomware. */
 export const mustSurviveRansomware = (request: PlanRequest): boolean =>
-  asMappingOrEmpty(readDocument(request).needs).surviveRansomware === true;
+  readDocument(request).needs?.surviveRansomware === true;
 
 export const statesDisasterToSurvive = (request: PlanRequest): boolean =>
-  (asMappingOrEmpty(readDocument(request).needs).survive ?? "none") !== "none" || mustSurviveRansomware(request);
+  (readDocument(request).needs?.survive ?? "none") !== "none" || mustSurviveRansomware(request);
 
 /**
  * Returns the place whose loss a stack must recover from, if any. Besides `needs.survive`, a target for that place asks for
@@ -26,14 +27,14 @@ export const statesDisasterToSurvive = (request: PlanRequest): boolean =>
  */
 export function findPlaceToRecover(request: PlanRequest): LostPlace | undefined {
   const document = readDocument(request);
-  const needs = asMappingOrEmpty(document.needs);
+  const needs = readBlock(document.needs);
   if (needs.survive !== undefined) return LOST_PLACES.find((place) => place === needs.survive);
-  const parts = [document, needs, ...Object.values(getServiceFields(document))].map(asMappingOrEmpty);
-  const hasTarget = (key: "rto" | "rpo", of: string): boolean =>
-    parts.some(({ objectives }) => of in asMappingOrEmpty(asMappingOrEmpty(objectives)[key]));
+  const parts = [document, needs, ...Object.values(getServiceFields(document))].map(readBlock);
+  const hasTarget = (key: "rto" | "rpo", of: keyof TargetFieldsByClass): boolean =>
+    parts.some(({ objectives }) => of in readTargetsByClass(objectives?.[key]));
   const isWide = hasTarget("rto", "region") || hasTarget("rpo", "region");
   if (!isWide && hasTarget("rto", "zone")) return "zone";
-  if (!isWide && !(Number(asMappingOrEmpty(needs.sites).max) > 1)) return undefined;
+  if (!isWide && !(Number(needs.sites?.max) > 1)) return undefined;
   const parsed = parseLocalRequest(request, "site");
   if ("problems" in parsed) return "site";
   if (describesSeveralSites(parsed.document, parsed.today) && !hasTarget("rto", "region")) return undefined;

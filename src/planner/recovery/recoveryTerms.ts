@@ -22,9 +22,9 @@ import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocumen
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { withUsualStandby } from "../../scenario/prices/machinePrices.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields } from "../../scenario/scenarioFields.js";
+import { readBlock, toScenarioFields } from "../../scenario/scenarioFields.js";
 import type { SiteLossSpec } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import { resolveSiteLoss, restateDailyChange } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -72,7 +72,7 @@ export const RECOVERY_FIELDS =
  */
 export function resolveRecoveryTerms(
   { fileName, catalog, overrides = {} }: Omit<PlanRequest, "text">,
-  base: RawScenarioFields,
+  base: ScenarioFields,
 ): RecoveryTerms | InvalidInputResult {
   const used = filterOverrides(overrides, (path) => RECOVERY_FIELDS.test(path));
   const server = {
@@ -82,8 +82,8 @@ export function resolveRecoveryTerms(
     ransomware: base.ransomware ?? {},
   };
   const text = JSON.stringify(server);
-  const stated = asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, used).data);
-  const { survive: place, surviveRansomware } = asMappingOrEmpty(stated.needs);
+  const stated = toScenarioFields(parseAndNormalizeScenario(text, fileName, catalog, used).data);
+  const { survive: place, surviveRansomware } = readBlock(stated.needs);
   const survive = flattenAndDropFalsy<RecoveryTerms["survive"][number]>(
     (place !== undefined || !surviveRansomware) && "site",
     surviveRansomware === true && "ransomware",
@@ -101,7 +101,7 @@ export function resolveRecoveryTerms(
 
 function buildTerms(
   parsed: ScenarioParseResult,
-  stated: RawScenarioFields,
+  stated: ScenarioFields,
   given: Pick<RecoveryTerms, "catalog" | "survive" | "otherOverrides">,
 ): RecoveryTerms | InvalidInputResult {
   if ("problems" in parsed) return { problems: parsed.problems.map((problem) => ({ ...problem, line: undefined })) };

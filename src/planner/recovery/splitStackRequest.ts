@@ -9,10 +9,18 @@ import { distributionSchema } from "../../input/distributions/notationSchema.js"
 import { isObject, maxBy, omitUndefined } from "../../kernel/collections.js";
 import { explainNoStandbyReplica } from "../../objectives/dataLoss/lossModes.js";
 import { objectivesSchema } from "../../objectives/objectivesSchema.js";
+import { readTargetsByClass } from "../../objectives/rtoRpoTargets.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import {
+  isMapping,
+  readBlock,
+  type ScenarioFields,
+  type SectionFields,
+  type ServiceFields,
+  toScenarioFields,
+} from "../../scenario/scenarioFields.js";
 import { SHARED_LINK_KEYS } from "../../scenario/stack/stackSpec.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listPlacesHolding } from "../../study/stack/stackSiteLoss.js";
@@ -33,15 +41,15 @@ export const omitSiteWideFlags = (request: PlanRequest): PlanRequest => ({
 });
 
 /** Returns the `recovery:` section that the flags of a request give. */
-export function readRecoveryFlags({ fileName, catalog, overrides }: PlanRequest): RawScenarioFields {
+export function readRecoveryFlags({ fileName, catalog, overrides }: PlanRequest): SectionFields<"recovery"> {
   const flags = filterOverrides(overrides ?? {}, (path) => path.startsWith("recovery."));
-  return asMappingOrEmpty(asMappingOrEmpty(parseAndNormalizeScenario("{}", fileName, catalog, flags).data).recovery);
+  return readBlock(toScenarioFields(parseAndNormalizeScenario("{}", fileName, catalog, flags).data).recovery);
 }
 
 /** The targets that each service states, by its name. */
 export type StatedServiceTargets = ReadonlyMap<string, ReturnType<typeof objectivesSchema.parse>>;
 
-export const readServiceTargets = (document: RawScenarioFields): StatedServiceTargets =>
+export const readServiceTargets = (document: ScenarioFields): StatedServiceTargets =>
   new Map(
     Object.entries(getServiceFields(document)).flatMap(([name, { objectives }]) =>
       objectives === undefined ? [] : [[name, objectivesSchema.parse(objectives)] as const],
@@ -49,11 +57,9 @@ export const readServiceTargets = (document: RawScenarioFields): StatedServiceTa
   );
 
 /** Returns the `ransomware:` of a stack. Each step that the whole site waits for is the slowest that any service states. */
-export function readSiteRansomware(document: RawScenarioFields): RawScenarioFields {
-  const sections = [document, ...Object.values(getServiceFields(document))].map((part) =>
-    asMappingOrEmpty(part.ransomware),
-  );
-  const steps = ["contain", "rebuildFirstTier", "check"].flatMap((key) => {
+export function readSiteRansomware(document: ScenarioFields): SectionFields<"ransomware"> {
+  const sections = [document, ...Object.values(getServiceFields(document))].map((part) => readBlock(part.ransomware));
+  const steps = (["contain", "rebuildFirstTier", "check"] as const).flatMap((key) => {
     const stated = sections.map((section) => section[key]).filter((time) => time !== undefined);
     return stated.length > 0
       ? [[key, maxBy(stated, (time) => buildDistribution(distributionSchema.parse(time)).mean)]]
@@ -65,7 +71,7 @@ export function readSiteRansomware(document: RawScenarioFields): RawScenarioFiel
 /** Returns an RTO or RPO without the class that is the target for the loss of a place. */
 function omitLostPlace(objective: unknown, place: LostPlace): unknown {
   if (!isObject(objective)) return objective;
-  const classes = asMappingOrEmpty(objective);
+  const classes = readTargetsByClass(objective);
   // The class `zone` includes sites, so on its own it is the target for the site.
   const lost = place === "zone" || (place === "site" && classes.region === undefined) ? "zone" : "region";
   // A malformed target stays, to be reported.
@@ -74,36 +80,39 @@ function omitLostPlace(objective: unknown, place: LostPlace): unknown {
   return Object.values(rest).some((time) => time !== "any") ? rest : undefined;
 }
 
+/** A part of a scenario that can have targets: its top level, its `needs:` or a service. */
+type PartWithTargets = Pick<ScenarioFields, "objectives" | "corruption" | "silentCorruption">;
+
 /** Returns a part of a scenario without the targets that a recovery from ransomware answers. */
-function omitRansomwareTargets(part: RawScenarioFields): RawScenarioFields {
+function omitRansomwareTargets<Part extends PartWithTargets>(part: Part): Part {
   if (!objectivesSchema.safeParse(part.objectives).success || (part.corruption ?? part.silentCorruption)) return part;
-  const stated = asMappingOrEmpty(part.objectives);
+  const stated = readBlock(part.objectives);
   const [rto, rpo] = [stated.rto, stated.rpo].map((objective) => {
-    const { corruption, ...rest } = asMappingOrEmpty(objective);
+    const { corruption, ...rest } = readTargetsByClass(objective);
     return corruption === undefined ? objective : Object.keys(rest)[0] && rest;
   });
   return withObjectives(part, { ...stated, rto, rpo });
 }
 
 /** Returns a part of a scenario with other targets, or without its `objectives:` if there are none. */
-function withObjectives(part: RawScenarioFields, given: RawScenarioFields): RawScenarioFields {
+function withObjectives<Part extends PartWithTargets>(part: Part, given: SectionFields<"objectives">): Part {
   const objectives = omitUndefined(given);
-  return omitUndefined({ ...part, objectives: Object.keys(objectives).length > 0 ? objectives : undefined });
+  return omitUndefined({ ...part, objectives: Object.keys(objectives).length > 0 ? objectives : undefined }) as Part;
 }
 
 /**
  * Returns a part of a scenario with the targets that local changes have to meet.
  * @param classes those to which a single RTO applies. Default: all.
  */
-function withLocalTargets(
-  part: RawScenarioFields,
+function withLocalTargets<Part extends PartWithTargets>(
+  part: Part,
   place: LostPlace,
   classes: readonly DisruptionClass[] | undefined,
-): RawScenarioFields {
-  if (!isObject(part.objectives) || Array.isArray(part.objectives)) return part;
-  const stated = asMappingOrEmpty(part.objectives);
+): Part {
+  if (!isMapping(part.objectives)) return part;
+  const stated = readBlock(part.objectives);
   const [rto, rpo] = [stated.rto, stated.rpo].map((objective) => omitLostPlace(objective, place));
-  const { default: plain, ...overrides } = isObject(rto) ? asMappingOrEmpty(rto) : { default: rto };
+  const { default: plain, ...overrides } = isObject(rto) ? readTargetsByClass(rto) : { default: rto };
   return withObjectives(part, {
     ...stated,
     rto:
@@ -113,24 +122,24 @@ function withLocalTargets(
 }
 
 /** Drops a service's `compliance` if all its targets have gone to the recovery. */
-function omitIdleCompliance(service: RawScenarioFields, stated: RawScenarioFields): RawScenarioFields {
-  const hasTarget = ({ objectives }: RawScenarioFields): boolean =>
-    ["rto", "rpo"].some((key) => key in asMappingOrEmpty(objectives));
+function omitIdleCompliance(service: ServiceFields, stated: ServiceFields): ServiceFields {
+  const hasTarget = ({ objectives }: ServiceFields): boolean =>
+    ["rto", "rpo"].some((key) => key in readBlock(objectives));
   return hasTarget(stated) && !hasTarget(service)
-    ? withObjectives(service, { ...asMappingOrEmpty(service.objectives), compliance: undefined })
+    ? withObjectives(service, { ...readBlock(service.objectives), compliance: undefined })
     : service;
 }
 
 /** Replaces each service of a scenario, unless the scenario is malformed there. */
 function mapServices(
-  document: RawScenarioFields,
-  change: (service: RawScenarioFields, name: string) => RawScenarioFields,
-): RawScenarioFields {
-  const stack = asMappingOrEmpty(document.stack);
+  document: ScenarioFields,
+  change: (service: ServiceFields, name: string) => ServiceFields,
+): ScenarioFields {
+  const stack = readBlock(document.stack);
   if (!isObject(stack.services) || Array.isArray(stack.services)) return document;
   const services = Object.entries(stack.services).map(([name, service]) => [
     name,
-    isObject(service) ? change(service as RawScenarioFields, name) : service,
+    isObject(service) ? change(service, name) : service,
   ]);
   return { ...document, stack: { ...stack, services: Object.fromEntries(services) } };
 }
@@ -141,22 +150,20 @@ function mapServices(
  * @param isLost true if it is lost with the site, so that the recovery pays for its backup.
  */
 function withSiteWideData(
-  service: RawScenarioFields,
-  inherited: unknown,
+  service: ServiceFields,
+  inherited: ScenarioFields["backup"],
   flags: ScenarioOverrides,
   isLost: boolean,
-): RawScenarioFields {
+): ServiceFields {
   const { backup = inherited, dataSize = flags["needs.data.size"] } = service;
-  const own = asMappingOrEmpty(backup);
+  const own = readBlock(backup);
   const [every, takes, logs] = ["every", "takes", "logs"].map((key) => flags[`needs.backup.${key}`]);
   const rate = flags["needs.data.restoreRate"];
-  const isTransfer = Object.keys(asMappingOrEmpty(own.restore)).some((key) => key === "size" || key === "rate");
-  const restore =
-    rate !== undefined && (own.restore === undefined || isTransfer)
-      ? { ...asMappingOrEmpty(own.restore), rate }
-      : undefined;
+  const transfer = isMapping(own.restore) ? own.restore : {};
+  const isTransfer = Object.keys(transfer).some((key) => key === "size" || key === "rate");
+  const restore = rate !== undefined && (own.restore === undefined || isTransfer) ? { ...transfer, rate } : undefined;
   const dailyChange = own.dailyChange === undefined ? flags["needs.data.dailyChange"] : undefined;
-  const changes = omitUndefined({ every, takes, logs, restore, dailyChange });
+  const changes = omitUndefined<SectionFields<"backup">>({ every, takes, logs, restore, dailyChange });
   const isChanged = backup === undefined ? isLost : Object.keys(changes).length > 0;
   return omitUndefined({ ...service, dataSize, ...(isChanged && { backup: { ...own, ...changes } }) });
 }
@@ -182,11 +189,11 @@ export function parseLocalRequest(
   place: LostPlace,
   measuredRate?: number,
 ): ParsedStackPlanRequest | InvalidInputResult {
-  const selectTargets = (document: RawScenarioFields, classes?: readonly DisruptionClass[]): RawScenarioFields => {
-    const { surviveRansomware, ...stated } = asMappingOrEmpty(document.needs);
-    const select = (part: RawScenarioFields) =>
+  const selectTargets = (document: ScenarioFields, classes?: readonly DisruptionClass[]): ScenarioFields => {
+    const { surviveRansomware, ...stated } = readBlock(document.needs);
+    const select = <Part extends PartWithTargets>(part: Part) =>
       withLocalTargets(surviveRansomware ? omitRansomwareTargets(part) : part, place, classes);
-    const needs = omitUndefined({
+    const needs = omitUndefined<SectionFields<"needs">>({
       ...select(stated),
       survive: "none",
       ...(surviveRansomware === true && { immutableCopy: undefined }),
@@ -223,7 +230,7 @@ export function parseLocalRequest(
   const statesBackups = Object.keys(flags).some((key) => key.startsWith("needs.backup."));
   const lacksCopy = today.clusters.some((cluster) => cluster && explainNoStandbyReplica(cluster)?.hasBackup === false);
   const unprotected = lacksCopy && !statesBackups ? complete(false) : undefined;
-  const needs = asMappingOrEmpty(parsed.asked.needs);
+  const needs = readBlock(parsed.asked.needs);
   const asked = needs.surviveRansomware ? parsed.asked : { ...parsed.asked, needs: { ...needs, survive: place } };
   // The recovery reports a malformed flag by its own name.
   return {

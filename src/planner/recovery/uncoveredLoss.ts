@@ -5,7 +5,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { UncoveredSiteLoss } from "../../results/uncoveredSiteLossSchema.js";
 import type { EscalatingDowntimeCost } from "../../scenario/prices/escalatingDowntimeCost.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import { weighOutages } from "../../study/siteLoss/expectedLoss.js";
 import { resolveAdviceScope } from "../request/environment/adviceScope.js";
 import type { PlanRequest } from "../request/planRequest.js";
@@ -17,7 +17,7 @@ import { hasHostsElsewhere, scheduleRestores } from "./restoreOnly.js";
 /** Whether a request prices downtime and leaves open what to survive. Failure data that count as complete close that question. */
 export function leavesSiteLossOpen(request: PlanRequest): boolean {
   const document = readDocument(request);
-  const needs = asMappingOrEmpty(document.needs);
+  const needs = readBlock(document.needs);
   const parts = [document, needs, ...Object.values(getServiceFields(document))];
   return (
     parts.some(({ downtimeCost }) => downtimeCost !== undefined) &&

@@ -1,11 +1,10 @@
 import { FACILITY_DOMAIN_KINDS } from "../../cluster/failureDomains/failureDomainSpec.js";
-import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { isPlacePrepared } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { flag, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "./planRequest.js";
 
 /** The code of the warning that two inputs of a plan contradict each other. */
@@ -17,10 +16,10 @@ export function warnOfConflictingInputs({ needs, base, document }: ParsedPlanReq
   const { platforms } = needs.constraints ?? {};
   const { recovery } = base.siteLoss;
   const oneSite = flag("--max-sites", 1);
-  const described = (document.sites ?? []) as readonly RawFailureDomain[];
+  const described = document.sites ?? [];
   const places = described.map(({ kind = "site" }) => kind).filter((kind) => FACILITY_DOMAIN_KINDS.includes(kind));
   const statedRecovery =
-    asMappingOrEmpty(document.recovery).strategy === undefined
+    document.recovery?.strategy === undefined
       ? flag("--recovery-place", recovery.place)
       : flag("--recovery-strategy", recovery.strategy);
   const conflicts = flattenAndDropFalsy<Message>(
@@ -31,7 +30,7 @@ export function warnOfConflictingInputs({ needs, base, document }: ParsedPlanReq
       places.length > 1 &&
       say`${places.length} ${places[0]}s are stated, but ${oneSite} allows one; the limit wins`,
     third === false &&
-      asMappingOrEmpty(document.quorum).witness !== undefined &&
+      readBlock(document.quorum).witness !== undefined &&
       say`${flag("--witness")} states a witness, but ${flag("--third-site", "false")} leaves no site for one; the witness wins`,
     base.platform &&
       platforms?.includes(base.platform.name) === false &&

@@ -4,8 +4,8 @@ import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { lazily } from "../../kernel/memoize.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { readBlock, type ScenarioFields } from "../../scenario/scenarioFields.js";
 import { listStatedValues, type StatedValue } from "../../scenario/statedValues.js";
 import {
   createValueProbe,
@@ -27,17 +27,15 @@ export const listRequestValues = ({ text = "{}", catalog, overrides }: RequestWi
 /** Creates the probe of a design, given as the scenario that `--out` would write. */
 export const createDesignProbe = (
   { catalog }: RequestWithOverrides,
-  write: () => RawScenarioFields | undefined,
+  write: () => ScenarioFields | undefined,
 ): ValueProbe =>
   createValueProbe(() => {
     const parsed = parseScenario(JSON.stringify(write() ?? {}), "", catalog);
     return "problems" in parsed ? undefined : parsed;
   });
 
-const omitCoordinatorPlaces = (design: RawScenarioFields): RawScenarioFields =>
-  design.platform
-    ? { ...design, platform: { ...asMappingOrEmpty(design.platform), coordinatorsIn: undefined } }
-    : design;
+const omitCoordinatorPlaces = (design: ScenarioFields): ScenarioFields =>
+  design.platform ? { ...design, platform: { ...readBlock(design.platform), coordinatorsIn: undefined } } : design;
 
 /** What the planner reads itself, to build and to choose designs. A finished design need not depend on it. */
 const READ_BY_PLANNER =
@@ -51,14 +49,14 @@ const READ_BY_PLANNER =
  */
 export function listDroppedPlanInputs(
   request: RequestWithOverrides,
-  designs: IterableIterator<() => RawScenarioFields>,
+  designs: IterableIterator<() => ScenarioFields>,
   recommended: Scenario,
   warnings: readonly ScenarioWarning[],
 ): UnusedInput[] {
   const values = listRequestValues(request);
   // The places that a plan gives to coordinators follow from the platform's settings, and would fit no other value of those.
   const keepsPlaces = values.some(({ path }) => path.includes("coordinatorsIn"));
-  const createProbe = (write: () => RawScenarioFields) =>
+  const createProbe = (write: () => ScenarioFields) =>
     createDesignProbe(request, () => (keepsPlaces ? write() : omitCoordinatorPlaces(write())));
   const first = designs.next();
   const own = first.done ? [] : [createProbe(first.value)];

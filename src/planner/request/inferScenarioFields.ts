@@ -1,13 +1,12 @@
 import { activePassiveArchitecture } from "../../architectures/activePassive.js";
+import type { FailureDomainFields } from "../../cluster/failureDomains/sitesSection.js";
+import { readTargetsByClass } from "../../objectives/rtoRpoTargets.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields } from "../../scenario/scenarioFields.js";
 import { inferPoolState } from "./gpuPool.js";
 
-const asMappings = (value: unknown): readonly RawScenarioFields[] =>
-  Array.isArray(value) ? value.map(asMappingOrEmpty) : [];
-
 /** Infers the fields that a scenario requires but a plan request may omit. */
-export const inferOmittedScenarioFields = (document: RawScenarioFields): ScenarioOverrides => ({
+export const inferOmittedScenarioFields = (document: ScenarioFields): ScenarioOverrides => ({
   ...inferNodeCounts(document),
   ...inferArchitecture(document),
   ...inferCorruption(document),
@@ -15,18 +14,16 @@ export const inferOmittedScenarioFields = (document: RawScenarioFields): Scenari
 });
 
 /** Replication is valid only with a standby, so a placeholder stands for the design that the planner chooses. */
-const inferArchitecture = ({ replication, architecture, stack, gpus }: RawScenarioFields): ScenarioOverrides =>
+const inferArchitecture = ({ replication, architecture, stack, gpus }: ScenarioFields): ScenarioOverrides =>
   replication !== undefined && (architecture ?? stack ?? gpus) === undefined
     ? { architecture: activePassiveArchitecture.name }
     : {};
 
 /** An RTO or RPO for corruption implies that corruption is modeled. */
-function inferCorruption(document: RawScenarioFields): ScenarioOverrides {
+function inferCorruption(document: ScenarioFields): ScenarioOverrides {
   const { objectives, needs, ransomware, silentCorruption, corruption = ransomware ?? silentCorruption } = document;
-  const targets = [objectives, asMappingOrEmpty(needs).objectives]
-    .map(asMappingOrEmpty)
-    .flatMap(({ rto, rpo }) => [rto, rpo]);
-  return corruption === undefined && targets.some((times) => "corruption" in asMappingOrEmpty(times))
+  const targets = [objectives, needs?.objectives].map(readBlock).flatMap(({ rto, rpo }) => [rto, rpo]);
+  return corruption === undefined && targets.some((times) => "corruption" in readTargetsByClass(times))
     ? { corruption: "{}" }
     : {};
 }
@@ -36,15 +33,15 @@ function inferCorruption(document: RawScenarioFields): ScenarioOverrides {
  * least two if there is a network) and the count per site (by default all at the first). Empty if the document names an
  * architecture, node classes, a stack or GPUs.
  */
-function inferNodeCounts(document: RawScenarioFields): ScenarioOverrides {
+function inferNodeCounts(document: ScenarioFields): ScenarioOverrides {
   const { sites, nodes, nodeClasses, architecture, stack, gpus } = document;
   if ([architecture, nodeClasses, stack, gpus].some((value) => value !== undefined)) return {};
-  const domains = asMappings(sites);
+  const domains = Array.isArray(sites) ? sites.map(readBlock<FailureDomainFields>) : [];
   const counts = domains
     .flatMap((domain) => (domain.inside === undefined ? (domain.nodes ?? []) : [Number.NaN]))
     .map(Number);
   // An invalid number of spares must not cause an error about nodes that nobody stated.
-  const spares = Math.min(MAX_INFERRED_SPARES, Math.floor(Number(asMappingOrEmpty(document.service).spares)) || 0);
+  const spares = Math.min(MAX_INFERRED_SPARES, Math.floor(Number(document.service?.spares)) || 0);
   const min = Math.max(spares + 1, MULTI_NODE_SECTIONS.some((section) => document[section] !== undefined) ? 2 : 1);
   const total = Number(nodes ?? (counts.length > 0 ? counts.reduce((sum, count) => sum + count) : min));
   const overrides: ScenarioOverrides = nodes === undefined && total > 0 ? { nodes: `${total}` } : {};
@@ -58,4 +55,4 @@ function inferNodeCounts(document: RawScenarioFields): ScenarioOverrides {
 const MAX_INFERRED_SPARES = 10_000;
 
 /** Sections that require more than one node. */
-const MULTI_NODE_SECTIONS = ["network", "quorum", "fencing", "replication"];
+const MULTI_NODE_SECTIONS = ["network", "quorum", "fencing", "replication"] as const;

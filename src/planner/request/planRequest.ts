@@ -12,8 +12,8 @@ import { sharePricesWithAlternatives } from "../../scenario/prices/alternativeLi
 import { withCustomRepairContracts } from "../../scenario/prices/customRepairContracts.js";
 import { buildDemandGrowthCurve, type DemandGrowthCurve, findPeakDemand } from "../../scenario/prices/demandGrowth.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { readBlock, type ScenarioFields, type SectionFields, toScenarioFields } from "../../scenario/scenarioFields.js";
 import { createSectionValidator, type SectionValidator } from "../../scenario/sectionValidator.js";
 import { restateSynchronousMode } from "../../scenario/synchronousReplication.js";
 import { type AssumedInput, assumeHorizon } from "./assumedInputs.js";
@@ -37,9 +37,9 @@ export interface ParsedPlanRequest {
   readonly spreadsWide?: boolean;
   readonly request: PlanRequest;
   /** The raw scenario with flags applied. A candidate is this document with some fields changed. */
-  readonly document: RawScenarioFields;
+  readonly document: ScenarioFields;
   /** The raw scenario as in the file, without flags. */
-  readonly original: RawScenarioFields;
+  readonly original: ScenarioFields;
   /** The validated scenario before a design is chosen. */
   readonly base: Scenario;
   readonly needs: PlanRequirementsSection;
@@ -93,7 +93,7 @@ const NORMALIZED_FIELDS = [
   "fencing",
   "storage",
   "replication",
-];
+] as const;
 
 const STACK_ERROR: ValidationFinding = {
   path: ["stack"],
@@ -110,10 +110,10 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
   const { data, declinesWitness: declinesInFile } = parseAndNormalizeScenario(text, fileName, request.catalog);
   const witness = flags["quorum.witness"];
   const catalog = withCustomRepairContracts(request.catalog, applyScenarioOverrides(data, flags).data);
-  const flagged = asMappingOrEmpty(applyScenarioOverrides(data, flags).data);
+  const flagged = toScenarioFields(applyScenarioOverrides(data, flags).data);
   // The plan gives each candidate its own safeguards, in place of those of the scenario's design.
   const safeguards = parseYesOrNo(flagged.safeguards);
-  const isRequiredStated = asMappingOrEmpty(asMappingOrEmpty(flagged.needs).safeguards).required !== undefined;
+  const isRequiredStated = flagged.needs?.safeguards?.required !== undefined;
   const stated = {
     ...inferOmittedScenarioFields(flagged),
     ...(safeguards && !isRequiredStated && { "needs.safeguards.required": "true" }),
@@ -125,7 +125,7 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
   if ("problems" in first) return first;
   const { services: loads = [], horizon } = first.scenario.needs ?? {};
   const lacksHorizon = horizon === undefined && loads.some(({ growth }) => growth);
-  const topHorizon = lacksHorizon ? asMappingOrEmpty(data).horizon : undefined;
+  const topHorizon = lacksHorizon ? toScenarioFields(data).horizon : undefined;
   const assumed = lacksHorizon && topHorizon === undefined ? [assumeHorizon(catalog)] : [];
   const placed = convertSpreadToSites(text, fileName, catalog, {
     ...stated,
@@ -145,12 +145,10 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
       : withRequestQueueing(planned, (load) => parseScenario(text, fileName, catalog, { ...overrides, ...load }));
   if ("problems" in base) return base;
   const services = countServices(needs, base);
-  const typed = sharePricesWithAlternatives(
-    applyScenarioOverrides(data, overrides).data,
-    overrides,
-    catalog,
-  ) as RawScenarioFields;
-  const normalized = asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
+  const typed = toScenarioFields(
+    sharePricesWithAlternatives(applyScenarioOverrides(data, overrides).data, overrides, catalog),
+  );
+  const normalized = toScenarioFields(parseAndNormalizeScenario(text, fileName, catalog, overrides).data);
   const named = NORMALIZED_FIELDS.filter((key) => normalized[key] !== undefined);
   // Normalizing may have removed these sections.
   const { ransomware: _, quorum: __, fencing: ___, ...others } = typed;
@@ -165,7 +163,7 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
   return {
     request: { ...request, catalog },
     document,
-    original: (data ?? {}) as RawScenarioFields,
+    original: toScenarioFields(data),
     base,
     needs,
     demand,
@@ -187,11 +185,11 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
  */
 export function deriveCandidateScenario(
   context: ParsedPlanRequest,
-  changes: RawScenarioFields,
+  changes: ScenarioFields,
 ): Scenario | InvalidInputResult {
   const { fileName, catalog } = context.request;
-  const needs = {
-    ...(context.document.needs as RawScenarioFields | undefined),
+  const needs: SectionFields<"needs"> = {
+    ...context.document.needs,
     survive: context.needs.survive,
     countSiteLoss: context.needs.countSiteLoss,
     surviveRansomware: undefined,
@@ -200,29 +198,29 @@ export function deriveCandidateScenario(
     constraints: undefined,
   };
   // The cluster model depends on the hours in which downtime counts or costs more.
-  const { downtimeCost = context.document.downtimeCost, backup: schedule } = asMappingOrEmpty(context.document.needs);
-  const { hours, days } = asMappingOrEmpty(asMappingOrEmpty(context.document.needs).objectives);
-  const inHours = (hours ?? days) !== undefined && {
+  const { downtimeCost = context.document.downtimeCost, backup: schedule } = readBlock(context.document.needs);
+  const { hours, days } = readBlock(context.document.needs?.objectives);
+  const inHours: ScenarioFields | false = (hours ?? days) !== undefined && {
     objectives: {
-      ...asMappingOrEmpty(context.document.objectives),
+      ...context.document.objectives,
       ...(hours !== undefined && { hours }),
       ...(days !== undefined && { days }),
     },
   };
-  const clusterOnly = context.environment && {
+  const clusterOnly: ScenarioFields | undefined = context.environment && {
     environment: undefined,
     scope: undefined,
     changes: undefined,
     practices: undefined,
   };
-  const merged: RawScenarioFields = {
+  const merged: ScenarioFields = {
     ...context.document,
     ...clusterOnly,
     downtimeCost,
     ...inHours,
     // The logs that a restore reads depend on the schedule.
     ...(context.base.spec.backup.logs && {
-      backup: { ...asMappingOrEmpty(context.document.backup), ...asMappingOrEmpty(schedule) },
+      backup: { ...readBlock(context.document.backup), ...readBlock(schedule) },
     }),
     needs,
     ...changes,
@@ -230,7 +228,7 @@ export function deriveCandidateScenario(
   const needsLoad = (merged.requests ?? merged.stream ?? merged.pattern) !== undefined;
   const load = needsLoad ? findLargestDemand(context.needs, context.base.spec.load)?.load : undefined;
   const text = JSON.stringify(
-    load ? { ...merged, service: { ...(merged.service as object), ...demandToScenarioFields(load) } } : merged,
+    load ? { ...merged, service: { ...merged.service, ...demandToScenarioFields(load) } } : merged,
   );
   const parsed =
     context.scenarioCache.get(text) ?? parseScenario(text, fileName, catalog, {}, context.validateSections);
@@ -276,7 +274,7 @@ export const demandToScenarioFields = ({
   demand,
   capacityPerNode,
   minimum,
-}: DemandAndCapacitySpec): RawScenarioFields => ({
+}: DemandAndCapacitySpec): SectionFields<"service"> => ({
   demand: `${demand}/s`,
   capacityPerNode: `${capacityPerNode}/s`,
   ...(minimum < 1 && { minimum }),
@@ -395,4 +393,4 @@ function listRequestNotes({ services = [], horizon }: PlanRequirementsSection): 
 
 /** Whether a plan request describes a stack. It need not be valid. */
 export const isStackPlanRequest = ({ text, fileName, catalog }: PlanRequest): boolean =>
-  "stack" in asMappingOrEmpty(parseAndNormalizeScenario(text, fileName, catalog).data);
+  "stack" in toScenarioFields(parseAndNormalizeScenario(text, fileName, catalog).data);

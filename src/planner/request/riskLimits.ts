@@ -1,8 +1,8 @@
 import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
-import { isAsyncReplication, type RawDataReplication } from "../../cluster/replication/replicationSchema.js";
+import { isAsyncReplication } from "../../cluster/replication/replicationSchema.js";
 import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import { resolveSiteLoss } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import { readRecoveryTime, sampleRecovery } from "../../study/siteLoss/sampleRecovery.js";
@@ -10,14 +10,14 @@ import type { ParsedPlanRequest } from "./planRequest.js";
 
 /** Whether a request describes an async replica. */
 export function statesAsyncReplica({ document }: ParsedPlanRequest): boolean {
-  const { mode } = asMappingOrEmpty(document.replication) as Partial<RawDataReplication>;
+  const { mode } = readBlock(document.replication);
   return mode !== undefined && isAsyncReplication(mode);
 }
 
 /** Whether a request asks for automatic failover between sites, or describes an async replica. */
 const admitsAsyncFailover = (context: ParsedPlanRequest): boolean =>
   context.needs.constraints?.automaticSiteFailover === true ||
-  asMappingOrEmpty(context.document.recovery).declare === "automatic" ||
+  context.document.recovery?.declare === "automatic" ||
   statesAsyncReplica(context);
 
 /**
@@ -30,7 +30,7 @@ export function findOperatorFailoverTime(context: ParsedPlanRequest): number {
   const runbook = needs.constraints?.settings !== false && {
     declare: request.catalog.presets.get("settings.declaration.takes")?.value,
   };
-  const raw = { ...asMappingOrEmpty(document.recovery), strategy: "hot-standby", place: undefined };
+  const raw = { ...readBlock(document.recovery), strategy: "hot-standby", place: undefined };
   const times = [raw, { ...raw, ...runbook }].map((fields) => {
     const input = { recovery: siteRecoverySection.schema.parse(fields) };
     const { outages, steps } = sampleRecovery(resolveSiteLoss(input, false, request.catalog).recovery);
@@ -44,7 +44,7 @@ export function findOperatorFailoverTime(context: ParsedPlanRequest): number {
  * request itself describes synchronous writes: a sync replica, or a quorum in its own sites.
  */
 export function findUsualRoundTrip({ request, document, base }: ParsedPlanRequest): number {
-  const { mode } = asMappingOrEmpty(document.replication) as Partial<RawDataReplication>;
+  const { mode } = readBlock(document.replication);
   const hasQuorum = document.sites && createArchitectureTraitsLookup(base.architecture).design.majorityDecides;
   if (hasQuorum || (mode !== undefined && !isAsyncReplication(mode))) return Number.POSITIVE_INFINITY;
   return createPresetDefaultsTracker(request.catalog).seconds("settings.regions.writeWithin");

@@ -1,7 +1,7 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { listSubsets, sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../scenario/scenarioFields.js";
 import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../designs/choices/designChoice.js";
 import { applyTuningToCandidate } from "../designs/deriveCandidate.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
@@ -225,7 +225,7 @@ function mergeSettings(
 }
 
 /** The raw scenario of each candidate. Every search tries every setting on it. */
-const documents = memoize((_: ParsedPlanRequest) => new WeakMap<PlanCandidate, RawScenarioFields>(), new WeakMap());
+const documents = memoize((_: ParsedPlanRequest) => new WeakMap<PlanCandidate, ScenarioFields>(), new WeakMap());
 
 /** Tuned candidates, by untuned candidate and label. */
 const tunedCache = memoize((_: PlanCandidate) => new Map<string, PlanCandidate | undefined>(), new WeakMap());

@@ -1,30 +1,35 @@
-import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import type { FailureDomainFields } from "../../cluster/failureDomains/sitesSection.js";
 import { isDistributionBlock } from "../../input/distributions/notationSchema.js";
-import { isObject, omitUndefined, unique } from "../../kernel/collections.js";
+import { listEntries, omitUndefined, unique } from "../../kernel/collections.js";
+import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
 import { replaceFailureModes } from "../../scenario/nodeShorthand.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
-import type { RawServiceDependency } from "../../scenario/stack/stackSchema.js";
+import {
+  isMapping,
+  readBlock,
+  type ScenarioFields,
+  type SectionFields,
+  type ServiceFields,
+} from "../../scenario/scenarioFields.js";
 import { listDependencyNames } from "../../scenario/stack/stackSpec.js";
 import { expandServiceShorthand, listSiteNames, replaceDesign } from "./replaceDesign.js";
 import type { FieldsByName, StackPatch } from "./stackChange.js";
 
-type Services = Map<string, RawScenarioFields>;
+type Services = Map<string, ServiceFields>;
 
 /** Returns the services of a stack's scenario document. */
-export const getServiceFields = (document: RawScenarioFields): FieldsByName =>
-  asMappingOrEmpty(asMappingOrEmpty(document.stack).services) as FieldsByName;
+export const getServiceFields = (document: ScenarioFields): FieldsByName =>
+  isMapping(document.stack?.services) ? document.stack.services : {};
 
 /** Returns the shared sites of a stack's scenario document. Their durations are still text. */
-export const getSiteFields = (document: RawScenarioFields): readonly RawFailureDomain[] =>
-  (asMappingOrEmpty(document.stack).sites ?? []) as RawFailureDomain[];
+export const getSiteFields = (document: ScenarioFields): readonly FailureDomainFields[] => document.stack?.sites ?? [];
 
 /**
  * Applies patches to a stack's scenario document. The result does not depend on their order unless they conflict,
  * because each kind of edit is applied for all of them before the next: new designs, then changed keys, then fallbacks.
  * Services that no patch touches keep their identity.
  */
-export function applyStackPatches(document: RawScenarioFields, patches: readonly StackPatch[]): RawScenarioFields {
-  const stack = asMappingOrEmpty(document.stack);
+export function applyStackPatches(document: ScenarioFields, patches: readonly StackPatch[]): ScenarioFields {
+  const stack = readBlock(document.stack);
   const services: Services = new Map(Object.entries(getServiceFields(document)));
   const named = [...getSiteFields(document), ...patches.flatMap(({ sites = [] }) => sites)];
   const sites = named.filter(({ name }, i) => named.findIndex((site) => site.name === name) === i);
@@ -40,7 +45,7 @@ export function applyStackPatches(document: RawScenarioFields, patches: readonly
   const top = patches.reduce((merged, { scenario }) => (scenario ? mergeFields(merged, scenario) : merged), document);
   return {
     ...top,
-    stack: omitUndefined({
+    stack: omitUndefined<SectionFields<"stack">>({
       ...stack,
       sites: sites.length > 0 ? sites : undefined,
       pools,
@@ -56,29 +61,28 @@ export const changesDependencies = ({ add, remove, fallback, change = {}, replac
   [...Object.values(change), ...Object.values(replace)].some((fields) => "dependsOn" in fields || "count" in fields);
 
 /** Whether two values of this key are merged key by key, rather than one replacing the other. */
-export const isMergeableSection = (key: string, value: unknown): value is RawScenarioFields =>
-  isObject(value) && !Array.isArray(value) && !["in", "downtimeCost"].includes(key) && !isDistributionBlock(value);
+export const isMergeableSection = (key: string, value: unknown): value is Readonly<Record<string, unknown>> =>
+  isMapping(value) && !["in", "downtimeCost"].includes(key) && !isDistributionBlock(value);
 
-function mergeFields(base: unknown, fields: RawScenarioFields): RawScenarioFields {
-  const old = asMappingOrEmpty(base);
+function mergeFields<Block extends object>(base: Block | undefined, fields: Block): Block {
+  const old = Object.fromEntries(listEntries(base));
   const merged = Object.entries(fields).map(([key, value]) => {
     // The settings of one platform mean nothing to another.
     const isOtherPlatform =
-      key === "platform" &&
-      "name" in asMappingOrEmpty(value) &&
-      asMappingOrEmpty(value).name !== asMappingOrEmpty(old[key]).name;
-    const isMerged = isMergeableSection(key, value) && isMergeableSection(key, old[key]) && !isOtherPlatform;
-    if (key === "practices") return [key, unique([old[key] ?? [], value].flat())];
-    return [key, isMerged ? mergeFields(old[key], value) : value];
+      key === "platform" && isMapping(value) && "name" in value && value.name !== getValueAtPath(old, [key, "name"]);
+    const before = old[key];
+    if (key === "practices") return [key, unique([before ?? [], value].flat())];
+    const isMerged = isMergeableSection(key, value) && isMergeableSection(key, before) && !isOtherPlatform;
+    return [key, isMerged ? mergeFields(before, value) : value];
   });
-  return omitUndefined({ ...old, ...Object.fromEntries(merged) });
+  return omitUndefined({ ...old, ...Object.fromEntries(merged) }) as Block;
 }
 
-function changeService(old: RawScenarioFields, fields: RawScenarioFields): RawScenarioFields {
-  const mtbf = fields.mtbf ?? asMappingOrEmpty(fields.node).mtbf;
+function changeService(old: ServiceFields, fields: ServiceFields): ServiceFields {
+  const mtbf = fields.mtbf ?? fields.node?.mtbf;
   // A new number of nodes is spread over the same sites.
   const placement = "nodes" in fields && { in: listSiteNames(old.in) };
-  const base = { ...(mtbf === undefined ? old : replaceFailureModes(old, mtbf)), ...placement };
+  const base: ServiceFields = { ...(mtbf === undefined ? old : replaceFailureModes(old, mtbf)), ...placement };
   return mergeFields(base, expandServiceShorthand(fields));
 }
 
@@ -107,15 +111,16 @@ function removeServices(services: Services, names: readonly string[]): void {
     editDependencies(services, name, (target) => (names.includes(target) ? undefined : target));
 }
 
-const getDependencies = (service: RawScenarioFields | undefined): readonly RawServiceDependency[] =>
-  (service?.dependsOn ?? []) as RawServiceDependency[];
+type DependencyFields = NonNullable<ServiceFields["dependsOn"]>[number];
+
+const getDependencies = (service: ServiceFields | undefined): readonly DependencyFields[] => service?.dependsOn ?? [];
 
 /** Renames the services that one depends on, dropping those for which `rename` returns undefined. */
 function editDependencies(services: Services, name: string, rename: (target: string) => string | undefined): void {
   const service = services.get(name)!;
   const before = getDependencies(service);
   if (before.flatMap(listDependencyNames).every((target) => rename(target) === target)) return;
-  const dependsOn = before.flatMap((dependency): unknown[] => {
+  const dependsOn = before.flatMap((dependency): DependencyFields[] => {
     const targets = listDependencyNames(dependency).flatMap((target) => rename(target) ?? []);
     if (typeof dependency === "string" || targets.length === 0) return targets;
     if (targets.length > 1) return [{ ...dependency, anyOf: targets }];
@@ -133,9 +138,9 @@ function editDependencies(services: Services, name: string, rename: (target: str
  * Finds the value of `usersSee` after the dependencies have changed. A new service in front of a user-facing one takes
  * its place, and a service that has merely lost its dependents does not become user-facing.
  */
-function findEntryPoints(document: RawScenarioFields, services: Services): readonly string[] | undefined {
+function findEntryPoints(document: ScenarioFields, services: Services): readonly string[] | undefined {
   const before: Services = new Map(Object.entries(getServiceFields(document)));
-  const { usersSee } = asMappingOrEmpty(document.stack) as { usersSee?: string | string[] };
+  const { usersSee } = readBlock(document.stack);
   const roots = listRoots(services);
   const fronts = roots.filter((name) => !before.has(name));
   const behind = new Set(fronts);

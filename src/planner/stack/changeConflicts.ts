@@ -1,6 +1,7 @@
 import { unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
+import type { ScenarioFields, ServiceFields } from "../../scenario/scenarioFields.js";
 import { getServiceFields, getSiteFields, isMergeableSection } from "./applyStackPatches.js";
 import { replaceDesign } from "./replaceDesign.js";
 import type { StackChange, StackPatch } from "./stackChange.js";
@@ -11,7 +12,7 @@ type Path = readonly string[];
 export type ConflictTest = (a: StackChange, b: StackChange) => boolean;
 
 /** Creates the test for changes to this document: they conflict if one writes a key that the other writes too. */
-export function createConflictTest(document: RawScenarioFields): ConflictTest {
+export function createConflictTest(document: ScenarioFields): ConflictTest {
   const getWrites = memoize(({ patch }: StackChange) => listWrittenPaths(document, patch));
   const overlap = (a: Path, b: Path) => a.every((key, i) => i >= b.length || b[i] === key);
   const getTest = memoize((a: StackChange) =>
@@ -23,13 +24,15 @@ export function createConflictTest(document: RawScenarioFields): ConflictTest {
 /** Stands for a service's design as a whole, so that two new designs conflict even if they differ in other keys. */
 const DESIGN = "(design)";
 
-function listWrittenPaths(document: RawScenarioFields, patch: StackPatch): Path[] {
+function listWrittenPaths(document: ScenarioFields, patch: StackPatch): Path[] {
   const { add = {}, remove = [], replace = {}, change = {}, pools = {}, scenario = {}, fallback } = patch;
   const services = getServiceFields(document);
-  const listReplacedKeys = (old: RawScenarioFields, design: RawScenarioFields): string[] => {
+  const listReplacedKeys = (old: ServiceFields, design: ServiceFields): string[] => {
     const replaced = replaceDesign(old, design, getSiteFields(document));
     const keys = unique([...Object.keys(old), ...Object.keys(replaced)]);
-    return keys.filter((key) => JSON.stringify(old[key]) !== JSON.stringify(replaced[key]));
+    return keys.filter(
+      (key) => JSON.stringify(getValueAtPath(old, [key])) !== JSON.stringify(getValueAtPath(replaced, [key])),
+    );
   };
   return [
     ...[...Object.keys(add), ...remove].map((name) => ["services", name]),
@@ -43,7 +46,7 @@ function listWrittenPaths(document: RawScenarioFields, patch: StackPatch): Path[
   ];
 }
 
-function listLeafPaths(fields: RawScenarioFields, path: Path): Path[] {
+function listLeafPaths(fields: object, path: Path): Path[] {
   return Object.entries(fields).flatMap(([key, value]): Path[] => {
     if (key === "practices") return [value].flat().map((practice) => [...path, key, String(practice)]);
     if (key === "mtbf") return [[...path, "node", "failures"]];

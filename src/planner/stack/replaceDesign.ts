@@ -1,31 +1,32 @@
-import { flattenFailureDomains, type RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
-import { isObject, omitUndefined, unique } from "../../kernel/collections.js";
+import { type FailureDomainFields, flattenFailureDomains } from "../../cluster/failureDomains/sitesSection.js";
+import { omitUndefined, unique } from "../../kernel/collections.js";
 import { listInnermostDomains } from "../../scenario/managed/defaultZones.js";
 import { MANAGED_PRODUCTS } from "../../scenario/managed/managedServices.js";
 import { expandNodeShorthand } from "../../scenario/nodeShorthand.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import type { ServiceFields } from "../../scenario/scenarioFields.js";
+import { isMapping } from "../../scenario/scenarioFields.js";
 import { expandSparesShorthand } from "../../scenario/sparesShorthand.js";
 import { SERVICE_ROLE_KEYS } from "../../scenario/stack/stackSchema.js";
 
 /** Expands the shorthand keys of a service, as the scenario parser does for those under `stack.services`. */
-export const expandServiceShorthand = (fields: RawScenarioFields): RawScenarioFields =>
-  expandSparesShorthand(expandNodeShorthand(fields).data).data as RawScenarioFields;
+export const expandServiceShorthand = (fields: ServiceFields): ServiceFields =>
+  expandSparesShorthand(expandNodeShorthand(fields).data).data as ServiceFields;
 
 /** Lists the sites in a service's `in`, whether or not it gives their node counts; undefined if it has none. */
-export const listSiteNames = (placement: unknown): readonly string[] | undefined =>
-  isObject(placement) && !Array.isArray(placement) ? Object.keys(placement) : (placement as string[] | undefined);
+export const listSiteNames = (placement: ServiceFields["in"]): readonly string[] | undefined =>
+  isMapping(placement) ? Object.keys(placement) : placement;
 
 /**
  * Returns a service with a new design. It keeps its role, and its instance size and location unless the design gives its
  * own. Otherwise a new design would seem better only because it is smaller, or escapes the outages of its site.
  */
 export function replaceDesign(
-  old: RawScenarioFields,
-  design: RawScenarioFields,
-  sites: readonly RawFailureDomain[],
-): RawScenarioFields {
+  old: ServiceFields,
+  design: ServiceFields,
+  sites: readonly FailureDomainFields[],
+): ServiceFields {
   const isPlaced = "sites" in design || "pool" in design;
-  const kept = omitUndefined({
+  const kept = omitUndefined<ServiceFields>({
     ...Object.fromEntries(SERVICE_ROLE_KEYS.map((key) => [key, old[key]])),
     size: runsOnInstances(design) ? old.size : undefined,
     in: isPlaced ? undefined : inheritSites(old, design, sites),
@@ -34,15 +35,15 @@ export function replaceDesign(
   return { ...fields, ...kept, ...fields };
 }
 
-function runsOnInstances(design: RawScenarioFields): boolean {
+function runsOnInstances(design: ServiceFields): boolean {
   if ("managed" in design) return MANAGED_PRODUCTS.get(String(design.managed))?.instances !== undefined;
   return !("availability" in design || "pool" in design);
 }
 
 function inheritSites(
-  old: RawScenarioFields,
-  design: RawScenarioFields,
-  sites: readonly RawFailureDomain[],
+  old: ServiceFields,
+  design: ServiceFields,
+  sites: readonly FailureDomainFields[],
 ): readonly string[] | undefined {
   const names = listSiteNames(old.in);
   // A third-party service that replaces a cluster is run elsewhere.

@@ -1,9 +1,12 @@
-import type { RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import type { FailureDomainFields } from "../../cluster/failureDomains/sitesSection.js";
 import type { ChangedSetting } from "../../results/changesFromTodaySchema.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import type { PoolFields, ScenarioFields, SectionFields, ServiceFields } from "../../scenario/scenarioFields.js";
 
-/** Blocks of a scenario document by name, such as the services of a stack. */
-export type FieldsByName = Readonly<Record<string, RawScenarioFields>>;
+/** The services of a stack's document, by name. */
+export type FieldsByName = Readonly<Record<string, ServiceFields>>;
+
+/** One of `needs.upgrades`, as it is written. */
+export type UpgradeFields = NonNullable<SectionFields<"needs">["upgrades"]>[number];
 
 /**
  * The effect of a change on a stack's scenario document. It is written like a scenario file, with normalized keys
@@ -17,13 +20,13 @@ export interface StackPatch {
   readonly add?: FieldsByName | undefined;
   readonly remove?: readonly string[] | undefined;
   /** Turns every dependency on `for` into one on any of `for` and `to`. The other keys go into that dependency. */
-  readonly fallback?: ({ readonly for: string; readonly to: string } & RawScenarioFields) | undefined;
+  readonly fallback?: UpgradeFields["fallback"];
   /** Appended to `stack.sites`. */
-  readonly sites?: readonly RawFailureDomain[] | undefined;
+  readonly sites?: readonly FailureDomainFields[] | undefined;
   /** Merged into `stack.pools`. */
-  readonly pools?: FieldsByName | undefined;
+  readonly pools?: Readonly<Record<string, PoolFields>> | undefined;
   /** Merged into the top level of the scenario, such as `practices`. */
-  readonly scenario?: RawScenarioFields | undefined;
+  readonly scenario?: ScenarioFields | undefined;
 }
 
 /** One thing that a plan for a stack may buy. Changes combine freely unless their patches write the same key. */

@@ -6,8 +6,8 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { omitUndefined, sumBy } from "../../kernel/collections.js";
 import { buildFromDocument, parseAndCompleteScenario, parseScenario } from "../../scenario/parseScenario.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
 import type { Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { readBlock, type ScenarioFields, toScenarioFields } from "../../scenario/scenarioFields.js";
 import { annualize } from "../../study/cost/annualCost.js";
 import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDesigns.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
@@ -23,9 +23,9 @@ export interface ParsedStackPlanRequest {
    * Today's scenario document, normalized and with flags applied. The targets and prices under `needs:` have moved to
    * its top level, where `run` reads them.
    */
-  readonly document: RawScenarioFields;
+  readonly document: ScenarioFields;
   /** That document with all that the request states, and without the scope that the planner has chosen. */
-  readonly asked: RawScenarioFields;
+  readonly asked: ScenarioFields;
   /** Today's stack. */
   readonly today: ServiceStackWithDesigns;
   readonly needs: PlanRequirementsSection;
@@ -56,8 +56,8 @@ export const sumLocalCost = (request: ParsedStackPlanRequest, query: ServiceStac
 export const isSite = ({ kind }: FailureDomainSpec): boolean => FACILITY_DOMAIN_KINDS.includes(kind);
 
 /** Whether the author of a stack has described more than one site. */
-export const describesSeveralSites = (document: RawScenarioFields, { stack }: ServiceStackWithDesigns): boolean =>
-  asMappingOrEmpty(document.stack).sites !== undefined && stack.sites.filter(isSite).length > 1;
+export const describesSeveralSites = (document: ScenarioFields, { stack }: ServiceStackWithDesigns): boolean =>
+  document.stack?.sites !== undefined && stack.sites.filter(isSite).length > 1;
 
 /**
  * Parses a request to plan a stack, or returns all problems in its text.
@@ -65,12 +65,12 @@ export const describesSeveralSites = (document: RawScenarioFields, { stack }: Se
  */
 export function parseStackPlanRequest(
   request: PlanRequest,
-  select: (document: RawScenarioFields) => RawScenarioFields = (document) => document,
+  select: (document: ScenarioFields) => ScenarioFields = (document) => document,
   survived?: LostPlace,
 ): ParsedStackPlanRequest | InvalidInputResult {
   const { text, fileName, catalog, overrides = {} } = request;
   const normalized = parseAndCompleteScenario(text, fileName, catalog, overrides);
-  const written = asMappingOrEmpty(normalized.data);
+  const written = toScenarioFields(normalized.data);
   const data = written.stack === undefined ? normalized.data : select(written);
   const stated = buildFromDocument({ ...normalized, data }, { text, fileName, catalog });
   if ("problems" in stated) return stated;
@@ -81,7 +81,7 @@ export function parseStackPlanRequest(
   }
   const asked = moveNeedsToTopLevel(written, request);
   const document = {
-    ...moveNeedsToTopLevel(asMappingOrEmpty(stated.sections), request),
+    ...moveNeedsToTopLevel(toScenarioFields(stated.sections), request),
     scope: resolveAdviceScope(asked),
   };
   const parsed = parseScenario(JSON.stringify(document), fileName, catalog);
@@ -115,16 +115,16 @@ export function parseStackPlanRequest(
 }
 
 /** Moves the targets and the price of downtime out of `needs:`. They override the top level, except where flags set it. */
-function moveNeedsToTopLevel(document: RawScenarioFields, { overrides = {} }: PlanRequest): RawScenarioFields {
-  const { objectives, downtimeCost, slaCredit = document.slaCredit, ...needs } = asMappingOrEmpty(document.needs);
+function moveNeedsToTopLevel(document: ScenarioFields, { overrides = {} }: PlanRequest): ScenarioFields {
+  const { objectives, downtimeCost, slaCredit = document.slaCredit, ...needs } = readBlock(document.needs);
   if ((objectives ?? downtimeCost ?? slaCredit) === undefined) return document;
-  const fromFile = Object.entries(asMappingOrEmpty(objectives)).filter(([key]) => !(`objectives.${key}` in overrides));
-  return omitUndefined({
+  const fromFile = Object.entries(readBlock(objectives)).filter(([key]) => !(`objectives.${key}` in overrides));
+  return omitUndefined<ScenarioFields>({
     ...document,
     needs,
     slaCredit,
     ...(fromFile.length > 0 && {
-      objectives: { ...asMappingOrEmpty(document.objectives), ...Object.fromEntries(fromFile) },
+      objectives: { ...document.objectives, ...Object.fromEntries(fromFile) },
     }),
     downtimeCost: "downtimeCost" in overrides ? document.downtimeCost : (downtimeCost ?? document.downtimeCost),
   });

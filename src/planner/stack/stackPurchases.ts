@@ -1,8 +1,8 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { StackPurchase } from "../../results/stackPlanResultSchema.js";
-import type { RawScenarioFields } from "../../scenario/rawScenarioFields.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../scenario/scenarioFields.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listStackCosts, sumInfrastructure } from "../../study/stack/stackCost.js";
 import { nameChange } from "./changeNames.js";
@@ -50,15 +50,15 @@ export function listStackPurchases(
  * gives the cost that the plan does.
  */
 export function withStatedPrices(
-  document: RawScenarioFields,
+  document: ScenarioFields,
   request: ParsedStackPlanRequest,
   variations: StackVariations,
   changes: readonly StackChange[],
-): RawScenarioFields {
+): ScenarioFields {
   const priced = changes.filter(({ price }) => price !== undefined);
   const { today } = request;
-  const stack = asMappingOrEmpty(document.stack);
-  const otherCosts = { ...asMappingOrEmpty(stack.otherCosts) };
+  const stack = readBlock(document.stack);
+  const otherCosts = { ...stack.otherCosts };
   let before = sumLocalCost(request, today);
   for (const [i, change] of priced.entries()) {
     const [label, price] = [nameChange(change), change.price];

@@ -3,7 +3,13 @@ import { zodIssuesToFindings } from "../../input/diagnostics/zodIssues.js";
 import { groupBy, omitUndefined } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { parseScenario, type ScenarioParseResult } from "../../scenario/parseScenario.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../scenario/rawScenarioFields.js";
+import {
+  isMapping,
+  readBlock,
+  type ScenarioFields,
+  type ServiceFields,
+  toScenarioFields,
+} from "../../scenario/scenarioFields.js";
 import {
   type RawServiceStack,
   type RawStackService,
@@ -15,7 +21,7 @@ import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDes
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { applyStackPatches, changesDependencies, getServiceFields } from "./applyStackPatches.js";
 import { listEditedServices } from "./changeConflicts.js";
-import type { FieldsByName, StackChange, StackPatch } from "./stackChange.js";
+import type { FieldsByName, StackChange, UpgradeFields } from "./stackChange.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 
 type ParsedScenario = Extract<ScenarioParseResult, { scenario: unknown }>;
@@ -30,9 +36,9 @@ export class StackVariations {
   private readonly frames = new Map<string, RawServiceStack>();
   private readonly errors = new Map<string, readonly ValidationFinding[]>();
   /** Today's document without the parts that do not describe the stack. */
-  private readonly base: RawScenarioFields;
+  private readonly base: ScenarioFields;
   /** An upgrade to a managed service puts the whole stack in a cloud region, whether or not it is bought. */
-  private readonly upgrades: readonly StackPatch[];
+  private readonly upgrades: readonly UpgradeFields[];
 
   constructor(private readonly request: ParsedStackPlanRequest) {
     const { expect: _, needs, ...document } = request.document;
@@ -42,15 +48,15 @@ export class StackVariations {
       upgrades,
       survive,
       data,
-    } = asMappingOrEmpty(needs);
-    const safeguards = document.safeguards ? asMappingOrEmpty(needs).safeguards : undefined;
-    this.base = omitUndefined({
+    } = readBlock(needs);
+    const safeguards = document.safeguards ? needs?.safeguards : undefined;
+    this.base = omitUndefined<ScenarioFields>({
       ...document,
       dataLossCost,
       dataValue,
       needs: (survive ?? data ?? safeguards) && omitUndefined({ survive, data, safeguards }),
     });
-    this.upgrades = (upgrades ?? []) as StackPatch[];
+    this.upgrades = upgrades ?? [];
   }
 
   /** Returns the stack with these changes, or null if they do not give a valid one. */
@@ -83,17 +89,17 @@ export class StackVariations {
   }
 
   /** Returns the scenario with these changes, as a document that `run` accepts. */
-  toDocument(changes: readonly StackChange[]): RawScenarioFields {
+  toDocument(changes: readonly StackChange[]): ScenarioFields {
     const parsed = this.parseTopLevel([]) as ParsedScenario;
     for (let document = this.apply(changes); ; ) {
       const unused = parsed.checkStack(this.parseStack(document)).find(isUnusedSite);
       if (!unused) return this.keepCloudHosting(document);
-      document = withoutListItem(document, unused.path.slice(0, -1)) as RawScenarioFields;
+      document = toScenarioFields(withoutListItem(document, unused.path.slice(0, -1)));
     }
   }
 
   /** Keeps the upgrades to managed services in a document that has none, so that `run` places it as the plan did. */
-  private keepCloudHosting(document: RawScenarioFields): RawScenarioFields {
+  private keepCloudHosting(document: ScenarioFields): ScenarioFields {
     const hasManaged = (services: FieldsByName = {}) => Object.values(services).some((service) => "managed" in service);
     const services = getServiceFields(document);
     const upgrades = this.upgrades.filter(
@@ -103,7 +109,7 @@ export class StackVariations {
     return hasManaged(services) || upgrades.length === 0 ? document : withUpgrades(document, upgrades);
   }
 
-  private apply(changes: readonly StackChange[]): RawScenarioFields {
+  private apply(changes: readonly StackChange[]): ScenarioFields {
     return applyStackPatches(
       this.base,
       changes.map(({ patch }) => patch),
@@ -123,8 +129,8 @@ export class StackVariations {
     });
   }
 
-  private parseStack(document: RawScenarioFields): RawServiceStack {
-    const frame = { ...asMappingOrEmpty(document.stack), services: {} };
+  private parseStack(document: ScenarioFields): RawServiceStack {
+    const frame = { ...document.stack, services: {} };
     const services = Object.entries(getServiceFields(document)).map(([name, fields]) => [
       name,
       getOrCompute(this.services, JSON.stringify(fields), () => stackServiceSchema.parse(fields)),
@@ -159,20 +165,20 @@ function listInteractingSubsets(changes: readonly StackChange[]): (readonly Stac
 }
 
 /** The keys of a service that decide how much of a pool it takes. */
-const POOL_KEYS = ["pool", "replicas", "cores", "memory"];
+const POOL_KEYS = ["pool", "replicas", "cores", "memory"] satisfies (keyof ServiceFields)[];
 
 /** Whether a change can be checked on the services that it edits, without the others. */
 const isLocalChange =
-  (document: RawScenarioFields) =>
+  (document: ScenarioFields) =>
   ({ patch }: StackChange): boolean =>
     !changesDependencies(patch) &&
     !patch.pools &&
     !patch.scenario &&
-    asMappingOrEmpty(document.stack).pools === undefined &&
+    document.stack?.pools === undefined &&
     listEditedServices(patch).length > 0;
 
 /** Reduces a stack to the services that the changes edit. */
-function keepOnly(document: RawScenarioFields, changes: readonly StackChange[]): RawScenarioFields {
+function keepOnly(document: ScenarioFields, changes: readonly StackChange[]): ScenarioFields {
   const all = getServiceFields(document);
   const services = changes
     .flatMap(({ patch }) => listEditedServices(patch))
@@ -186,7 +192,7 @@ function keepOnly(document: RawScenarioFields, changes: readonly StackChange[]):
     services.some(([, own]) => Object.keys(own).length === 0)
   )
     return document;
-  const { usersSee: _, ...stack } = asMappingOrEmpty(document.stack);
+  const { usersSee: _, ...stack } = readBlock(document.stack);
   return { ...document, stack: { ...stack, services: Object.fromEntries(services) } };
 }
 
@@ -202,12 +208,13 @@ function withoutListItem(value: unknown, [key, ...rest]: ValidationFinding["path
         : value.with(key as number, withoutListItem(value[key as number], rest));
     return items.length > 0 ? items : undefined;
   }
-  const { [key as string]: child, ...others } = asMappingOrEmpty(value);
+  const block = isMapping(value) ? value : {};
+  const { [key as string]: child, ...others } = block;
   const pruned = withoutListItem(child, rest);
-  return pruned === undefined ? others : { ...asMappingOrEmpty(value), [key as string]: pruned };
+  return pruned === undefined ? others : { ...block, [key as string]: pruned };
 }
 
-const withUpgrades = (document: RawScenarioFields, upgrades: readonly StackPatch[]): RawScenarioFields => ({
+const withUpgrades = (document: ScenarioFields, upgrades: readonly UpgradeFields[]): ScenarioFields => ({
   ...document,
-  needs: { ...asMappingOrEmpty(document.needs), upgrades },
+  needs: { ...document.needs, upgrades },
 });

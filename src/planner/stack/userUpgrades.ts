@@ -4,17 +4,13 @@ import { getProblemMessage, toProblemText } from "../../input/format/messages/pr
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
 import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
 import type { StackChange, StackPatch } from "./stackChange.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 import type { StackVariations } from "./stackVariations.js";
 
 /** Converts `needs.upgrades` to changes. An upgrade's id is its name. */
 export function listUserUpgrades({ document, needs }: ParsedStackPlanRequest): StackChange[] {
-  const written = (asMappingOrEmpty(document.needs).upgrades ?? []) as (StackPatch & {
-    name: string;
-    price?: string;
-  })[];
+  const written = document.needs?.upgrades ?? [];
   return written.map(({ name, price: _, ...patch }, i) => {
     const { price } = needs.upgrades![i]!;
     const { change = {}, replace = {}, fallback } = patch;

@@ -1,7 +1,7 @@
 import { LOST_PLACES } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { camelCaseToWords, flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields, type SectionFields } from "../../scenario/scenarioFields.js";
 import { type Block, paragraph, strong } from "../format/document.js";
 import { formatTargetName } from "../format/labels.js";
 
@@ -42,10 +42,10 @@ function describeSurvival(survive: unknown): string | false {
  * @param asked the plan's request.
  * @param isPriced whether downtime has a cost, which a stack may state for each service.
  */
-export function buildInputsParagraph(asked: Readonly<Record<string, unknown>>, isPriced: boolean): Block {
-  const needs = asMappingOrEmpty(asked.needs);
-  const read = (key: string): unknown => needs[key] ?? asked[key];
-  const objectives = { ...asMappingOrEmpty(asked.objectives), ...asMappingOrEmpty(needs.objectives) };
+export function buildInputsParagraph(asked: ScenarioFields, isPriced: boolean): Block {
+  const needs = readBlock(asked.needs);
+  const read = (key: keyof ScenarioFields & keyof SectionFields<"needs">): unknown => needs[key] ?? asked[key];
+  const objectives = { ...asked.objectives, ...needs.objectives };
   const inputs = flattenAndDropFalsy(
     ...Object.entries(objectives).map(([name, value]) => describeInput(formatTargetName(name), value)),
     describeInput("downtime cost", read("downtimeCost")) ||
@@ -54,7 +54,7 @@ export function buildInputsParagraph(asked: Readonly<Record<string, unknown>>, i
     describeInput("value of the data", read("dataValue")),
     describeInput("SLA credit", read("slaCredit")),
     describeSurvival(needs.survive),
-    describeInput("data", asMappingOrEmpty(needs.data).size),
+    describeInput("data", needs.data?.size),
     describeInput("budget", needs.budget),
     describeInput("workload", needs.services),
     describeInput("sites", needs.sites),

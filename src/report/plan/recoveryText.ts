@@ -12,7 +12,7 @@ import { getFeatures } from "../../planner/designs/settingLabels.js";
 import type { DataSizeBreakEven, OptionRecoveries, RecoveryTargets } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import { type Inline, muted } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import {
@@ -173,7 +173,7 @@ export function describeAssumedLossRate(plan: PlanSummary): string | undefined {
 export function describeOmittedLoss({ comparison, recommendation, currency, asked }: PlanSummary): Message | undefined {
   const own = comparison?.choices && comparison.rows.find(({ id }) => id === recommendation?.candidate.id);
   const { costPerLoss, lostPlace } = own?.disasterRecovery ?? {};
-  const { survive, countSiteLoss } = asMappingOrEmpty(asked.needs);
+  const { survive, countSiteLoss } = readBlock(asked.needs);
   if (!costPerLoss || own?.siteLossCost !== undefined || (survive ?? countSiteLoss) !== undefined) return undefined;
   const amount = formatRoughMoney(costPerLoss, currency);
   return say`The totals leave out a lost ${lostPlace!}, which would cost about ${amount}${advice`; to count it, add ${flag("--count-site-loss", "true")}`}.`;

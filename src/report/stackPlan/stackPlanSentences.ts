@@ -8,7 +8,7 @@ import { unique } from "../../kernel/collections.js";
 import { describeSwitch } from "../../planner/stack/changeNames.js";
 import type { ChangeSetResult, DetailedChangeSetResult, StackPlanResult } from "../../results/stackPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
-import { asMappingOrEmpty } from "../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import { formatTargetLabel } from "../format/labels.js";
 import { describePracticesForProduction } from "../plan/practicesText.js";
 
@@ -189,7 +189,7 @@ function explainObstacle(plan: StackPlanResult, closest: DetailedChangeSetResult
   }
   if (isInconclusive(closest)) return [reach];
   const [largest] = Object.entries(closest.services).sort(([, a], [, b]) => b.impact - a.impact);
-  const { covers } = asMappingOrEmpty(plan.asked.objectives);
+  const { covers } = readBlock(plan.asked.objectives);
   return flattenAndDropFalsy(
     reach,
     plan.scope === "production" &&

@@ -1,4 +1,8 @@
-import { flattenFailureDomains, type RawFailureDomain } from "../../cluster/failureDomains/sitesSection.js";
+import {
+  type FailureDomainFields,
+  flattenFailureDomains,
+  type RawFailureDomain,
+} from "../../cluster/failureDomains/sitesSection.js";
 import type { RawPool } from "../stack/poolSchema.js";
 import { withLargestHosts } from "../stack/resolvePools.js";
 import type { RawServiceStack, RawStackService } from "../stack/stackSchema.js";
@@ -10,7 +14,7 @@ export const DEFAULT_REGION: RawFailureDomain = { name: "cloud region", kind: "r
 const ZONE_LETTERS = ["a", "b", "c"];
 
 /** Lists the names of the domains that contain no others. */
-export const listInnermostDomains = (domains: readonly RawFailureDomain[]): string[] =>
+export const listInnermostDomains = (domains: readonly FailureDomainFields[]): string[] =>
   domains.flatMap(({ name, inside }) => (inside ? listInnermostDomains(inside) : [name]));
 
 const lacksZones = ({ kind, inside }: RawFailureDomain): boolean => kind === "region" && !inside;

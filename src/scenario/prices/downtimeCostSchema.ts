@@ -9,6 +9,7 @@ import {
   wageSchema,
 } from "../../input/document/quantityFieldSchemas.js";
 import type { MoneyRate } from "../../input/units/money.js";
+import { isObject } from "../../kernel/collections.js";
 import { buildEscalatingDowntimeCost, type EscalatingDowntimeCost } from "./escalatingDowntimeCost.js";
 
 const HOURS_PER_DAY = 24;
@@ -96,6 +97,12 @@ export const downtimeCostSchema = z
     "The cost of downtime, such as $5000/min. You can itemize it, as in {revenue: {of: $20M/y, lost: 60%}, staff: {people: 40, each: $60/h, idle: 50%}}, " +
       "or let it rise during an outage, as in {flat: $100/min, after: {1h: $500/min}}. Optional.",
   );
+
+/** Returns the part of a document's downtime cost that applies at all times, as it is written. */
+export function readFlatCost(cost: unknown): unknown {
+  const items: z.input<typeof itemizedCost> = isObject(cost) ? cost : {};
+  return items.flat ?? cost;
+}
 
 /** The default working week, giving 52 weeks of 40 hours. */
 const WORK_WEEK = { hours: 8, days: 5 };

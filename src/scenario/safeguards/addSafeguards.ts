@@ -3,20 +3,21 @@ import { meansNodes } from "../../cluster/failureDomains/place.js";
 import { layOutFailureDomains } from "../../cluster/failureDomains/separateSites.js";
 import {
   countNodesInDomain,
+  type FailureDomainFields,
   listFailureDomainNames,
-  type RawFailureDomain,
 } from "../../cluster/failureDomains/sitesSection.js";
 import { hasRemoteStandby } from "../../cluster/replication/replicationSection.js";
-import { doesSpreadMatter, type NodeLayout } from "../../cluster/storage/storageHosts.js";
+import { doesSpreadMatter } from "../../cluster/storage/storageHosts.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { omitUndefined } from "../../kernel/collections.js";
-import { getPlatform, type PlatformName } from "../../platforms/registry.js";
+import { getPlatform } from "../../platforms/registry.js";
+import { getValueAtPath } from "../commandLineOverrides.js";
 import {
   type DataSafeguardKind,
   type DataSafeguardRequirements,
   requiresDataSafeguard,
 } from "../prices/dataSafeguardsSchema.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
+import { readBlock, type ScenarioFields, type SectionFields } from "../scenarioFields.js";
 import {
   addMajorityWrites,
   addVotesBetweenSites,
@@ -27,14 +28,14 @@ import { addSynchronousStandbys, chooseStandbyData } from "./standbyData.js";
 import type { UnprotectedDesign } from "./unprotectedDesign.js";
 
 /** The sections of a scenario that hold each safeguard. */
-const SECTIONS: Readonly<Record<DataSafeguardKind, readonly string[]>> = {
+const SECTIONS: Readonly<Record<DataSafeguardKind, readonly (keyof ScenarioFields)[]>> = {
   fencing: ["quorum", "fencing"],
   storage: ["storage", "replication"],
   backup: ["backup"],
 };
 
 /** Where a design keeps its data decides whether it needs fencing. Majority writes imply a copy on each node. */
-const STEPS: readonly (readonly [DataSafeguardKind, (draft: UnprotectedDesign) => RawScenarioFields])[] = [
+const STEPS: readonly (readonly [DataSafeguardKind, (draft: UnprotectedDesign) => ScenarioFields])[] = [
   ["fencing", addMajorityWrites],
   ["storage", addStorage],
   ["storage", addSynchronousStandbys],
@@ -49,14 +50,14 @@ const STEPS: readonly (readonly [DataSafeguardKind, (draft: UnprotectedDesign) =
 export function addSafeguards(
   design: UnprotectedDesign,
   required: DataSafeguardRequirements | undefined,
-): { readonly changes: RawScenarioFields; readonly added: readonly DataSafeguardKind[] } {
-  let changes: RawScenarioFields = {};
+): { readonly changes: ScenarioFields; readonly added: readonly DataSafeguardKind[] } {
+  let changes: ScenarioFields = {};
   const added: DataSafeguardKind[] = [];
   for (const [safeguard, add] of STEPS.filter(([safeguard]) => requiresDataSafeguard(required, safeguard))) {
     const document = { ...design.document, ...changes };
     const more = add({ ...design, document });
     const isNew = SECTIONS[safeguard].some(
-      (key) => key in more && (document[key] ?? asMappingOrEmpty(document.needs)[key]) === undefined,
+      (key) => key in more && (document[key] ?? getValueAtPath(document.needs, [key])) === undefined,
     );
     if (isNew) added.push(safeguard);
     changes = { ...changes, ...more };
@@ -66,36 +67,36 @@ export function addSafeguards(
 }
 
 /** Gives a standby a replica if its platform allows, and designs whose nodes share their data a storage system that can fail. */
-function addStorage(draft: UnprotectedDesign): RawScenarioFields {
+function addStorage(draft: UnprotectedDesign): ScenarioFields {
   const { base, architecture, nodes, document } = draft;
-  if (document.storage !== undefined) return completeStorage(draft, asMappingOrEmpty(document.storage));
+  if (document.storage !== undefined) return completeStorage(draft, readBlock(document.storage));
   // A standby at another site has an async replica by default. A sync one would slow every write.
   const hasRemoteReplica =
     isMultiSiteArchitecture(architecture) || hasRemoteStandby(document, { design: architecture });
   if (document.replication !== undefined || hasRemoteReplica) return {};
-  const platform = asMappingOrEmpty(document.platform).name as PlatformName | undefined;
+  const platform = document.platform?.name;
   const hasOwnCopies =
     architecture.majorityDecides ||
     hasMajorityWrites(document) ||
     (platform && getPlatform(platform).writtenEverywhere);
   if ((hasOwnCopies && nodes > 1) || runsSingleJob(architecture)) return {};
   const mode = chooseStandbyData(document.platform, architecture, nodes);
-  if (architecture.standbysFollow && document.volume === undefined && mode !== "array")
+  if (architecture.standbysFollow && document.volume === undefined && (mode === "sync" || mode === "async"))
     return { replication: { mode } };
   // A server that is rebuilt at another site gets new disks there, while `storage:` would stay where it is.
   if (document.sites && architecture.strategy === "dr") return {};
-  const isRented = (asMappingOrEmpty(document.prices).like ?? document.prices ?? base.prices.name) === "cloud";
+  const isRented = (readBlock(document.prices).like ?? document.prices ?? base.prices.name) === "cloud";
   return completeStorage(draft, { kind: nodes === 1 && !isRented ? "raid" : "ceph" });
 }
 
 /** Puts storage where the nodes are, spreads its copies, and restores it in the time that the scenario gives for its backup. */
-function completeStorage(draft: UnprotectedDesign, storage: RawScenarioFields): RawScenarioFields {
+function completeStorage(draft: UnprotectedDesign, storage: SectionFields<"storage">): ScenarioFields {
   const { architecture, nodes, document } = draft;
-  const sites = architecture.strategy === "dr" ? undefined : (document.sites as RawFailureDomain[] | undefined);
-  const usual = omitUndefined({
+  const sites = architecture.strategy === "dr" ? undefined : document.sites;
+  const usual = omitUndefined<SectionFields<"storage">>({
     in: sites && findEnclosingDomain(sites, nodes),
     zoneAware: gainsFromSpread(draft, storage) || undefined,
-    restore: asMappingOrEmpty(document.backup).restore && "backup",
+    restore: document.backup?.restore && "backup",
   });
   return { storage: { ...storage, ...usual, ...storage } };
 }
@@ -103,23 +104,23 @@ function completeStorage(draft: UnprotectedDesign, storage: RawScenarioFields): 
 /** Checks whether storage is Ceph on the nodes, of whose copies a zone holds fewer if they are spread. */
 function gainsFromSpread(
   { architecture, nodes, document, catalog }: UnprotectedDesign,
-  storage: RawScenarioFields,
+  storage: SectionFields<"storage">,
 ): boolean {
-  const domains = document.sites as RawFailureDomain[] | undefined;
-  const isOnNodes = meansNodes(storage.in as string | undefined, listFailureDomainNames(domains));
+  const domains = document.sites;
+  const isOnNodes = meansNodes(storage.in, listFailureDomainNames(domains));
   if (storage.kind !== "ceph" || !isOnNodes || architecture.strategy === "dr") return false;
   const copies = Number(storage.units ?? getPreset(catalog, "storage.ceph.units").value);
-  const network = asMappingOrEmpty(document.network) as NodeLayout["network"];
+  const network = readBlock(document.network);
   return doesSpreadMatter({ nodes, sites: layOutFailureDomains(domains), network }, copies);
 }
 
 /** Returns the name of the innermost failure domain that holds all nodes, if there is one. */
-function findEnclosingDomain(sites: readonly RawFailureDomain[], nodes: number): string | undefined {
+function findEnclosingDomain(sites: readonly FailureDomainFields[], nodes: number): string | undefined {
   const domain = sites.find((site) => countNodesInDomain(site) === nodes);
   return domain && (findEnclosingDomain(domain.inside ?? [], nodes) ?? domain.name);
 }
 
 /** Adds a backup, keeping any settings that it has. */
-function addBackup({ catalog, document }: UnprotectedDesign): RawScenarioFields {
-  return { backup: { every: getPreset(catalog, "backup.every").value, ...asMappingOrEmpty(document.backup) } };
+function addBackup({ catalog, document }: UnprotectedDesign): ScenarioFields {
+  return { backup: { every: getPreset(catalog, "backup.every").value, ...readBlock(document.backup) } };
 }

@@ -7,8 +7,8 @@ import { omitUndefined, unique } from "../../kernel/collections.js";
 import { getValueAtPath } from "../commandLineOverrides.js";
 import { declinesWitness } from "../completeQuorum.js";
 import type { NormalizedScenarioData } from "../parseNormalizedDocument.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../rawScenarioFields.js";
 import type { Scenario } from "../resolvedScenarioTypes.js";
+import { readBlock, type ScenarioFields, toScenarioFields } from "../scenarioFields.js";
 import type { RawScenario } from "../schema.js";
 import type { RawStackService } from "../stack/stackSchema.js";
 import { extractServiceScenario } from "../stack/stackSpec.js";
@@ -23,36 +23,36 @@ export function writeOutSafeguards(
   { data, stated }: Pick<NormalizedScenarioData, "data" | "stated">,
   bare: Scenario,
   catalog: PresetCatalog,
-): RawScenarioFields {
-  const document = asMappingOrEmpty(data);
+): ScenarioFields {
+  const document = toScenarioFields(data);
   const readTyped = (path: readonly string[]) => ({
-    ...asMappingOrEmpty(getValueAtPath(stated?.written, path)),
-    ...omitUndefined(asMappingOrEmpty(getValueAtPath(stated?.after, path))),
+    ...toScenarioFields(getValueAtPath(stated?.written, path)),
+    ...omitUndefined(toScenarioFields(getValueAtPath(stated?.after, path))),
   });
   const declinesBackup = parseYesOrNo(readTyped([]).backup) === false;
   const waive = unique([...(bare.needs?.safeguards?.waive ?? []), ...(declinesBackup ? (["backup"] as const) : [])]);
   const required = { required: true, ...(waive.length > 0 && { waive }) };
-  const listChanges = (cluster: RawScenarioFields, base: Scenario, typed: RawScenarioFields): RawScenarioFields => {
+  const listChanges = (cluster: ScenarioFields, base: Scenario, typed: ScenarioFields): ScenarioFields => {
     if (base.state === "stateless") return {};
     const { design: architecture } = createArchitectureTraitsLookup(base.architecture);
     const witnessKind = declinesWitness(typed) ? undefined : chooseWitnessKind(bare.needs);
     const design = { architecture, nodes: base.spec.nodes, document: cluster, base, witnessKind, catalog };
     // `fencing: no` is stated too, although the normalized document keeps no trace of it.
     const sections = Object.entries(addSafeguards(design, required).changes);
-    return Object.fromEntries(sections.filter(([key]) => parseYesOrNo(typed[key]) !== false));
+    return Object.fromEntries(sections.filter(([key]) => parseYesOrNo(getValueAtPath(typed, [key])) !== false));
   };
-  const needs = { ...asMappingOrEmpty(document.needs), safeguards: required };
+  const needs = { ...document.needs, safeguards: required };
   if (!bare.stack) return { ...document, ...listChanges(document, bare, readTyped([])), needs };
-  const stack = asMappingOrEmpty(document.stack);
-  const services = Object.entries(asMappingOrEmpty(stack.services)).map(([name, entry]) => {
+  const stack = readBlock(document.stack);
+  const services = Object.entries(readBlock(stack.services)).map(([name, entry]) => {
     const { own } = bare.stack!.members.find((member) => member.name === name)!;
     if (own?.kind !== "cluster") return [name, entry];
     // The extraction only moves keys around, so it works on a document as well as on a validated scenario.
-    const service = { ...asMappingOrEmpty(entry), nodes: own.scenario.spec.nodes } as RawStackService;
+    const service = { ...readBlock(entry), nodes: own.scenario.spec.nodes } as RawStackService;
     const cluster = extractServiceScenario(document as RawScenario, name, service);
     return [
       name,
-      { ...asMappingOrEmpty(entry), ...listChanges(cluster, own.scenario, readTyped(["stack", "services", name])) },
+      { ...readBlock(entry), ...listChanges(cluster, own.scenario, readTyped(["stack", "services", name])) },
     ];
   });
   return { ...document, stack: { ...stack, services: Object.fromEntries(services) }, needs };

@@ -52,7 +52,7 @@ const NON_CLUSTER_KEYS = [
 
 type ClusterFields = Omit<RawStackService, (typeof NON_CLUSTER_KEYS)[number]>;
 
-const pickClusterFields = (service: RawStackService): ClusterFields =>
+const pickClusterFields = (service: object): ClusterFields =>
   Object.fromEntries(Object.entries(service).filter(([key]) => !(NON_CLUSTER_KEYS as readonly string[]).includes(key)));
 
 /** Lists the top-level defaults that every cluster and pool of a stack replaces with its own value. */
@@ -159,16 +159,17 @@ interface OrderedDomain {
 const getDomain = ({ domain }: OrderedDomain): RawFailureDomain => domain;
 
 /** Checks whether a service is replicas that a pool restarts, rather than a cluster that only takes room on it. */
-export const isPoolWorkload = ({ pool, architecture }: RawStackService): boolean =>
+export const isPoolWorkload = ({ pool, architecture }: Pick<RawStackService, "pool" | "architecture">): boolean =>
   pool !== undefined && architecture === undefined;
 
 /** Checks whether a service of a stack describes a cluster of its own. */
-export const serviceDefinesCluster = (service: RawStackService): boolean =>
+export const serviceDefinesCluster = (service: Pick<RawStackService, "managed" | "pool" | "architecture">): boolean =>
   service.managed === undefined && !isPoolWorkload(service) && Object.keys(pickClusterFields(service)).length > 0;
 
 /** Lists the service names in a dependency. */
-export const listDependencyNames = (dependency: RawServiceDependency): readonly string[] =>
-  typeof dependency === "string" ? [dependency] : (dependency.anyOf ?? [dependency.name ?? ""]);
+export const listDependencyNames = (
+  dependency: string | Pick<Exclude<RawServiceDependency, string>, "name" | "anyOf">,
+): readonly string[] => (typeof dependency === "string" ? [dependency] : (dependency.anyOf ?? [dependency.name ?? ""]));
 
 /** Lists the services that users see: those in `usersSee`, or else those that no other service depends on. */
 export function listUserFacingServices({ services, usersSee }: RawServiceStack): readonly string[] {

@@ -6,7 +6,7 @@ import type { Flags } from "../../../jobs/question/flagValues.js";
 import { toFlagName } from "../../../jobs/requests/purchaseOptions.js";
 import { omitUndefined } from "../../../kernel/collections.js";
 import type { InventoryCapacityResult } from "../../../results/inventoryCapacityResultSchema.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { writeFileAtomically } from "../../outputs/atomicWrite.js";
 
 type Purchase = NonNullable<InventoryCapacityResult["purchase"]>;
@@ -23,7 +23,7 @@ const toPercent = (share: number): string => `${Number((100 * share).toPrecision
 /** Writes a scenario for `run`, from which `capacity` gets the same size again. */
 export function writeSizedScenario(
   file: string,
-  document: RawScenarioFields,
+  document: ScenarioFields,
   kind: keyof typeof KEPT_OPTIONS,
   { flags, purchase }: { readonly flags: Flags; readonly purchase: Purchase | null | undefined },
 ): void {

@@ -2,9 +2,10 @@
 
 import { isClusterModel } from "../../../cluster/clusterModel.js";
 import { omitUndefined, unique } from "../../../kernel/collections.js";
+import { readTargetsByClass, type TargetFieldsByClass } from "../../../objectives/rtoRpoTargets.js";
 import { listUnmetObjectives, type SurvivalRow } from "../../../results/survivalResult.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
 import { judgeSingleFault } from "../../../study/survival/applyVerdicts.js";
 import { drillNetworkFaults } from "../../../study/survival/tabulateSurvival.js";
@@ -21,16 +22,16 @@ export function listUnmetNetworkFaults(scenario: Scenario): SurvivalRow[] {
 }
 
 /** Returns an RTO or RPO, as a scenario states it, that leaves out the network. Undefined if it then covers nothing. */
-function exceptNetwork(objective: unknown): RawScenarioFields | undefined {
-  const targets = typeof objective === "object" ? asMappingOrEmpty(objective) : { default: objective };
-  const accepting = { ...targets, network: "any" };
+function exceptNetwork(objective: unknown): TargetFieldsByClass | undefined {
+  const targets = typeof objective === "object" ? readTargetsByClass(objective) : { default: objective };
+  const accepting: TargetFieldsByClass = { ...targets, network: "any" };
   return Object.values(accepting).some((target) => target !== "any") ? accepting : undefined;
 }
 
 /** Returns a scenario that accepts the risk of the network, in each target that one of these rows does not meet. */
-export function acceptFaults(document: RawScenarioFields, unmet: readonly SurvivalRow[]): RawScenarioFields {
+export function acceptFaults(document: ScenarioFields, unmet: readonly SurvivalRow[]): ScenarioFields {
   if (unmet.length === 0) return document;
-  const objectives = { ...asMappingOrEmpty(document.objectives) };
+  const objectives = { ...document.objectives };
   for (const name of unique(unmet.flatMap(listUnmetObjectives))) objectives[name] = exceptNetwork(objectives[name]);
   return { ...document, objectives: omitUndefined(objectives) };
 }

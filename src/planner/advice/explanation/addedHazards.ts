@@ -1,10 +1,9 @@
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 
 /** Says in a sentence that the targets cover the loss of a place, if the request only implies that. */
 export function listAddedHazards({ document, base }: ParsedPlanRequest): string[] {
   const [place] = base.objectives.lostPlaces ?? [];
-  if (!place || asMappingOrEmpty(document.needs).survive !== undefined) return [];
+  if (!place || document.needs?.survive !== undefined) return [];
   const { rto, rpo } = base.objectives;
   const isTargeted = [rto, rpo].some(
     (target) => typeof target === "object" && (target.zone ?? target.region) !== undefined,

@@ -1,7 +1,6 @@
 import { flagAside, say, toTypedText } from "../../../input/format/messages/message.js";
 import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
 import type { InfeasibilityReport } from "../../../results/planResultSchema.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import { describeCandidate } from "../../designs/candidateNames.js";
 import { listNamedPlatforms } from "../../designs/choices/platforms.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
@@ -24,7 +23,7 @@ const DATA_KEYS = [
   "silentCorruption",
   "storage",
   "volume",
-];
+] as const;
 
 function holdsData(name: PlatformName): boolean {
   const { replicatesData, writtenEverywhere, runs } = getPlatform(name);
@@ -34,7 +33,7 @@ function holdsData(name: PlatformName): boolean {
 /** Whether the service is stateful only by default: the request neither says so nor mentions any data. */
 function isStateOnlyAssumed(context: ParsedPlanRequest): boolean {
   const { base, document } = context;
-  const stated = { ...document, ...asMappingOrEmpty(document.needs) };
+  const stated = { ...document, ...document.needs };
   return (
     base.state === "stateful" &&
     base.assumptions.some(({ what }) => what === "state") &&

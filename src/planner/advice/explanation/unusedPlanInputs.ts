@@ -10,7 +10,7 @@ import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { CandidateSummary, PlanSummary } from "../../../results/planSummary.js";
 import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
 import type { PlanRequirementsSection } from "../../../scenario/prices/planRequirementsSchema.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields } from "../../../scenario/scenarioFields.js";
 import {
   explainUnusedFailoverFields,
   explainUnusedLoadFields,
@@ -47,7 +47,7 @@ const NO_ENVIRONMENT = say`the plan includes no environment${seeFlag("--environm
 
 const isMultiSite = ({ spec }: PlanCandidate["scenario"]): boolean => listSitesWithNodes(spec.sites ?? []).length > 1;
 
-const getMode = ({ replication }: RawScenarioFields): unknown => asMappingOrEmpty(replication).mode;
+const getMode = ({ replication }: ScenarioFields): unknown => replication?.mode;
 
 /** Explains the fields that the plan decides by itself, or that none of its candidates has a use for. */
 function explainUnusedByCandidates(
@@ -97,7 +97,7 @@ function explainUnusedByCandidates(
     "needs.sites.writeWithin": isSingleSite && SINGLE_SITE,
     "needs.sites.third": needs.sites?.third === true && isSingleSite && !document.network && SINGLE_SITE,
     repairContracts:
-      candidates.every(({ repairContract }) => !((repairContract ?? "") in asMappingOrEmpty(raw.repairContracts))) &&
+      candidates.every(({ repairContract }) => !((repairContract ?? "") in readBlock(raw.repairContracts))) &&
       "no option uses these contracts (see mttr, repairContract and needs.constraints.repairContracts)",
     cascade:
       candidates.every(({ architecture }) => !findArchitecture(architecture)!.sharesLoad) &&

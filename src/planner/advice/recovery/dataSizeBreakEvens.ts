@@ -5,7 +5,7 @@ import { unique } from "../../../kernel/collections.js";
 import { bisectFirstTrueInteger } from "../../../kernel/math/bisection.js";
 import { memoize } from "../../../kernel/memoize.js";
 import type { DataSizeBreakEven } from "../../../results/planRecoverySchemas.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import { buildCandidatesWithNodeCount } from "../../designs/generateCandidates.js";
@@ -39,8 +39,8 @@ export interface SizedPlan {
 
 function withDataSize(context: ParsedPlanRequest, size: number): ParsedPlanRequest {
   const { document, needs } = context;
-  const raw = asMappingOrEmpty(document.needs);
-  const data = { ...asMappingOrEmpty(raw.data), size: `${size / TERABYTE}TB` };
+  const raw = readBlock(document.needs);
+  const data = { ...readBlock(raw.data), size: `${size / TERABYTE}TB` };
   return {
     ...context,
     document: { ...document, needs: { ...raw, data } },

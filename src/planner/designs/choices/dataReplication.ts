@@ -4,7 +4,6 @@ import {
   supportsDataReplicas,
 } from "../../../cluster/architectureTraits.js";
 import { layOutFailureDomains } from "../../../cluster/failureDomains/separateSites.js";
-import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
 import {
   isAsyncReplication,
   modePromotesStaleStandby,
@@ -12,7 +11,7 @@ import {
 } from "../../../cluster/replication/replicationSchema.js";
 import { getLagPreset, selectReplicaKind } from "../../../cluster/siteRecovery/replicaKind.js";
 import { getPlatform } from "../../../platforms/registry.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
@@ -44,7 +43,7 @@ export function listDataReplicationChoices(
     ? { features: [], changes: { replication: undefined } }
     : NO_CHANGE_DESIGN_CHOICE;
   if (base.state === "stateless") return [unreplicated];
-  const sites = layOutFailureDomains((placement.changes.sites ?? document.sites) as RawFailureDomain[] | undefined);
+  const sites = layOutFailureDomains(placement.changes.sites ?? document.sites);
   const roundTrip = computeRoundTrip(meters ?? estimateSiteDistance(context, sites));
   if (design.majorityDecides || allowsMultipleWriters(context, design)) return [{ ...unreplicated, roundTrip }];
   if (!supportsDataReplicas(design)) return placement.spansFacilities ? null : [unreplicated];
@@ -89,7 +88,7 @@ function findLagOfNamedPlatform(
   context: ParsedPlanRequest,
   { secondSite }: ArchitectureTraits,
 ): { readonly lag: unknown } | undefined {
-  const isStated = asMappingOrEmpty(context.document.recovery).lag !== undefined;
+  const isStated = context.document.recovery?.lag !== undefined;
   if (!secondSite || isStated || !context.needs.constraints?.platforms) return undefined;
   const rules = findRemoteReplicaRules(context);
   const kind = selectReplicaKind(readStatedReplica(context), secondSite !== "off", rules);
@@ -97,7 +96,6 @@ function findLagOfNamedPlatform(
 }
 
 /** Returns the raw value of `needs.sites.writeWithin`: how long a write may wait for another site. */
-function readWriteWithin({ needs }: RawScenarioFields): unknown {
-  const { sites } = (needs ?? {}) as { readonly sites?: { readonly writeWithin?: unknown } };
-  return sites?.writeWithin;
+function readWriteWithin({ needs }: ScenarioFields): unknown {
+  return needs?.sites?.writeWithin;
 }

@@ -1,11 +1,11 @@
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { DesignFeature } from "./designFeature.js";
 
 /** One value of a design variable: its features, and the scenario fields that it changes (undefined removes one). */
 export interface DesignChoice {
   /** Empty for the default. */
   readonly features: readonly DesignFeature[];
-  readonly changes: RawScenarioFields;
+  readonly changes: ScenarioFields;
   /** The round trip to another failure domain that each write waits for, in seconds, if its distance is known or assumed. */
   readonly roundTrip?: number | undefined;
 }
@@ -14,7 +14,7 @@ export interface DesignChoice {
 export interface RepairContractChoice {
   /** Null for the scenario's own repair times. */
   readonly name: string | null;
-  readonly changes: RawScenarioFields;
+  readonly changes: ScenarioFields;
 }
 
 /** A row in the docs: something that a plan varies, the prices that it involves, and the need that fixes it. */

@@ -1,5 +1,5 @@
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
 import { resolveJobCheckpointsForModel } from "../../../study/workload/checkpoints/lostWork.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
@@ -18,15 +18,15 @@ export const CHECKPOINT_CHOICE_DOC_ROW: DesignVariableDocRow = {
  */
 export function listCheckpointIntervalChoices(
   context: ParsedPlanRequest,
-  job: RawScenarioFields,
+  job: ScenarioFields,
 ): readonly DesignChoice[] {
-  const raw = (context.document.checkpoints ?? {}) as RawScenarioFields;
+  const raw = context.document.checkpoints ?? {};
   const { every = "optimal" } = raw;
   const own: DesignChoice = {
     features: [every === "never" ? { kind: "noCheckpoints" } : { kind: "checkpoints", every: String(every) }],
     changes: {},
   };
-  const best = { features: [], changes: { checkpoints: { ...raw, every: "optimal" } } };
+  const best: DesignChoice = { features: [], changes: { checkpoints: { ...raw, every: "optimal" } } };
   const within = findMaxIntervalForRpo(context, { ...job, ...best.changes });
   const short: DesignChoice | false = within !== undefined && {
     features: [{ kind: "checkpoints", every: formatDurationForLabel(within) }],
@@ -41,7 +41,7 @@ export function listCheckpointIntervalChoices(
  * Returns the longest interval, in whole seconds, at which no interruption loses more work than the RPO allows.
  * Undefined if the optimal interval is shorter still, or if none is short enough.
  */
-function findMaxIntervalForRpo(context: ParsedPlanRequest, best: RawScenarioFields): number | undefined {
+function findMaxIntervalForRpo(context: ParsedPlanRequest, best: ScenarioFields): number | undefined {
   const targets = listRtoRpoTargets(context.base.objectives.rpo).filter(({ of }) => of !== "corruption");
   const rpo = Math.min(...targets.map(({ seconds }) => seconds));
   const derived = rpo < Number.POSITIVE_INFINITY ? deriveCandidateScenario(context, best) : null;

@@ -6,8 +6,8 @@ import {
 import { FACILITY_DOMAIN_KINDS, type FailureDomainKind } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import {
   countNodesInDomain,
+  type FailureDomainFields,
   listFailureDomainNames,
-  type RawFailureDomain,
 } from "../../../cluster/failureDomains/sitesSection.js";
 import type { LostPlace } from "../../../cluster/siteRecovery/recoveryStrategy.js";
 import { evenSplitPartSize, listSubsets, unique } from "../../../kernel/collections.js";
@@ -78,13 +78,13 @@ export function listNodePlacements(
 function placeInDomains(
   context: ParsedPlanRequest,
   design: ArchitectureTraits,
-  domains: readonly RawFailureDomain[],
+  domains: readonly FailureDomainFields[],
   { nodes, spread, min }: { readonly nodes: number; readonly spread: number; readonly min: number },
 ): NodePlacement[] {
   const max = design.secondSite ? 2 : USUAL_SPREAD_DOMAIN_COUNT;
   const allowed = countAllowedDomains(context, design, domains[0]!.kind);
   const distances = assignFailureDomainDistances(context, domains);
-  const isAllowed = (chosen: readonly RawFailureDomain[]): boolean =>
+  const isAllowed = (chosen: readonly FailureDomainFields[]): boolean =>
     chosen.length >= min &&
     (chosen.length <= allowed || !spansFacilities(chosen)) &&
     // Distances are known only from the first domain.
@@ -186,8 +186,8 @@ export function countPlacementFailureDomains(context: ParsedPlanRequest): number
  * Lists the failure domains that the request describes, whether or not they hold nodes. Returns null for nested domains,
  * which stay as written.
  */
-function listDescribedDomains({ document }: ParsedPlanRequest): readonly RawFailureDomain[] | null {
-  const raw = (document.sites ?? []) as readonly RawFailureDomain[];
+function listDescribedDomains({ document }: ParsedPlanRequest): readonly FailureDomainFields[] | null {
+  const raw = document.sites ?? [];
   return raw.some(({ inside }) => inside) ? null : raw;
 }
 
@@ -206,7 +206,7 @@ export function listKindsToSurvive(
 }
 
 /** Generates identical domains of a kind. Their outages count only if those of a cluster in one of them do. */
-function generateDomains({ needs, environment }: ParsedPlanRequest, kind: FailureDomainKind): RawFailureDomain[] {
+function generateDomains({ needs, environment }: ParsedPlanRequest, kind: FailureDomainKind): FailureDomainFields[] {
   const count = 1 + (needs.sites?.distances?.length ?? USUAL_SPREAD_DOMAIN_COUNT);
   const outages = environment?.name === undefined && kind !== "site" && { fails: false };
   return ORDINALS.slice(0, count).map((ordinal) => ({ name: `${ordinal} ${kind}`, kind, ...outages }));
@@ -215,14 +215,14 @@ function generateDomains({ needs, environment }: ParsedPlanRequest, kind: Failur
 const ORDINALS = ["first", "second", "third"] as const;
 
 /** Whether there are several domains and any of them is a separate facility. */
-const spansFacilities = (chosen: readonly RawFailureDomain[]): boolean =>
+const spansFacilities = (chosen: readonly FailureDomainFields[]): boolean =>
   chosen.length > 1 && chosen.some(({ kind = "site" }) => FACILITY_DOMAIN_KINDS.includes(kind));
 
 /**
  * Keeps as many equivalent domains as could be used at once, and of the result the `MAX_DISTINCT_DOMAINS` most
  * reliable.
  */
-function selectUsefulDomains(domains: readonly RawFailureDomain[], scenario: Scenario): RawFailureDomain[] {
+function selectUsefulDomains(domains: readonly FailureDomainFields[], scenario: Scenario): FailureDomainFields[] {
   const seen = new Map<string, number>();
   const some = domains.filter((domain) => {
     const count = (seen.get(equivalenceKey(domain)) ?? 0) + 1;
@@ -234,10 +234,10 @@ function selectUsefulDomains(domains: readonly RawFailureDomain[], scenario: Sce
 
 /** Sorts failure domains by unavailability, lowest first. */
 function sortByReliability(
-  domains: readonly RawFailureDomain[],
+  domains: readonly FailureDomainFields[],
   { spec: { sites = [] } }: Scenario,
-): RawFailureDomain[] {
-  const down = (domain: RawFailureDomain): number => {
+): FailureDomainFields[] {
+  const down = (domain: FailureDomainFields): number => {
     const fails = sites.find(({ name }) => name === domain.name)?.fails;
     return fails ? fails.repair.mean / fails.life.mean : 0;
   };
@@ -245,24 +245,24 @@ function sortByReliability(
 }
 
 /** Lists every subset of one to `max` domains, smallest first. */
-function subsets(domains: readonly RawFailureDomain[], max: number): RawFailureDomain[][] {
+function subsets(domains: readonly FailureDomainFields[], max: number): FailureDomainFields[][] {
   const all = listSubsets(domains).slice(1);
   return all.filter(({ length }) => length <= max).sort((a, b) => a.length - b.length);
 }
 
-const equivalenceKey = (domain: RawFailureDomain): string => JSON.stringify({ ...domain, name: "", nodes: 0 });
+const equivalenceKey = (domain: FailureDomainFields): string => JSON.stringify({ ...domain, name: "", nodes: 0 });
 
 /**
  * Spreads nodes evenly over the chosen domains.
  * @param all every available domain; the label names the chosen ones only if these differ.
  */
 function buildPlacement(
-  domains: readonly RawFailureDomain[],
-  chosen: readonly RawFailureDomain[],
+  domains: readonly FailureDomainFields[],
+  chosen: readonly FailureDomainFields[],
   nodes: number,
-  all: readonly RawFailureDomain[],
+  all: readonly FailureDomainFields[],
 ): NodePlacement {
-  const count = (domain: RawFailureDomain): number => {
+  const count = (domain: FailureDomainFields): number => {
     const at = chosen.indexOf(domain);
     return at < 0 ? 0 : evenSplitPartSize(nodes, chosen.length, at);
   };
@@ -290,7 +290,7 @@ type Distances = ReadonlyMap<string, number>;
  */
 function assignFailureDomainDistances(
   { document, needs }: ParsedPlanRequest,
-  domains: readonly RawFailureDomain[],
+  domains: readonly FailureDomainFields[],
 ): Distances {
   const { distances = [] } = needs.sites ?? {};
   const inOrder = document.sites ? distances : distances.toSorted((a, b) => a - b);
@@ -298,14 +298,14 @@ function assignFailureDomainDistances(
 }
 
 /** Sorts failure domains nearest first, so that the nearest of equivalent ones are chosen. */
-function sortDomainsByDistance(domains: readonly RawFailureDomain[], distances: Distances): RawFailureDomain[] {
-  const distance = ({ name }: RawFailureDomain): number => distances.get(name) ?? 0;
+function sortDomainsByDistance(domains: readonly FailureDomainFields[], distances: Distances): FailureDomainFields[] {
+  const distance = ({ name }: FailureDomainFields): number => distances.get(name) ?? 0;
   return domains.toSorted((a, b) => distance(a) - distance(b));
 }
 
 /** Returns how far a write travels: to the nearest other domain, or to the farthest if all sites serve. */
 function findWriteReplicationDistance(
-  chosen: readonly RawFailureDomain[],
+  chosen: readonly FailureDomainFields[],
   distances: Distances,
   design: ArchitectureTraits,
 ): number | undefined {

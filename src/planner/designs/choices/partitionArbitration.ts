@@ -1,9 +1,9 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import { evenSplitPartSize } from "../../../kernel/collections.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { addWitness } from "../../../scenario/safeguards/quorumAndFencingFields.js";
 import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
+import type { ScenarioFields, SectionFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
@@ -13,11 +13,6 @@ export const ARBITRATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
   costs: "`witness`",
   fixedBy: "`sites.third`, `constraints.automaticSiteFailover`",
 };
-
-interface Rack {
-  readonly name: string;
-  readonly nodes: number;
-}
 
 /**
  * Lists the ways to arbitrate between two partitioned nodes, if the scenario models a network.
@@ -32,13 +27,13 @@ export function listArbitrationChoices(
   const { third } = needs.sites ?? {};
   const { automaticSiteFailover } = needs.constraints ?? {};
   if (design.secondSite && third && automaticSiteFailover !== false) {
-    const recovery = { ...(document.recovery as RawScenarioFields | undefined), declare: "automatic", thirdSite: true };
+    const recovery: SectionFields<"recovery"> = { ...document.recovery, declare: "automatic", thirdSite: true };
     return [NO_CHANGE_DESIGN_CHOICE, { features: [{ kind: "thirdSiteWitness" }], changes: { recovery } }];
   }
-  const alone = { network: undefined, quorum: undefined, fencing: undefined };
+  const alone: ScenarioFields = { network: undefined, quorum: undefined, fencing: undefined };
   if (nodes === 1) return [{ features: [], changes: alone }];
   if (document.network === undefined) return [NO_CHANGE_DESIGN_CHOICE];
-  const network = spreadOverRacks(document.network as RawScenarioFields, nodes);
+  const network = spreadOverRacks(document.network, nodes);
   const asStated = { features: [], changes: { network } };
   if (nodes !== 2) return [asStated];
   const mustDecide = requiresDataSafeguard(findRequiredDataSafeguards(context), "fencing");
@@ -46,7 +41,11 @@ export function listArbitrationChoices(
   const withWitness = quorum ? [{ features: [{ kind: "witness" as const }], changes: { network, quorum } }] : [];
   // The safeguards complete what is stated. Without them, a witness is an option.
   if ((document.quorum ?? document.fencing) !== undefined) return mustDecide ? [asStated] : [asStated, ...withWitness];
-  const fencing = { network, fencing: {}, ...(mustDecide && { quorum: { policy: "votequorum", twoNode: true } }) };
+  const fencing: ScenarioFields = {
+    network,
+    fencing: {},
+    ...(mustDecide && { quorum: { policy: "votequorum", twoNode: true } }),
+  };
   return [
     ...(mustDecide ? [] : [asStated]),
     ...withWitness,
@@ -55,8 +54,8 @@ export function listArbitrationChoices(
 }
 
 /** Returns the network with the nodes spread as evenly as possible over its racks. */
-function spreadOverRacks(network: RawScenarioFields, nodes: number): RawScenarioFields {
-  const racks = network.racks as readonly Rack[] | undefined;
+function spreadOverRacks(network: SectionFields<"network">, nodes: number): SectionFields<"network"> {
+  const { racks } = network;
   const filled = racks?.map((rack, i) => ({ ...rack, nodes: evenSplitPartSize(nodes, racks.length, i) }));
   return filled ? { ...network, racks: filled } : network;
 }

@@ -4,7 +4,6 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { PlatformName } from "../../../platforms/registry.js";
 import { getPlatform } from "../../../platforms/registry.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import { chooseStandbyData, listUsableModes } from "../../../scenario/safeguards/standbyData.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
@@ -20,7 +19,7 @@ export function listPlatformDataVariants(
   choice: DesignChoice,
 ): DesignChoice[] {
   const { platform, storage, replication, volume } = { ...context.document, ...choice.changes };
-  const name = asMappingOrEmpty(platform).name as PlatformName | undefined;
+  const name = platform?.name;
   if (name && stretchesStorage(context, name, design, nodes, choice)) return [withStretchedStorage(choice, nodes)];
   const isOpen = (storage ?? replication ?? volume) === undefined && (design.failsOver || design.placesPods);
   if (!isOpen || !requiresDataSafeguard(findRequiredDataSafeguards(context), "storage")) return [choice];
@@ -48,8 +47,7 @@ function stretchesStorage(
   nodes: number,
   { changes }: DesignChoice,
 ): boolean {
-  const isAdded =
-    asMappingOrEmpty(changes.replication).mode === "sync" && (document.replication ?? document.storage) === undefined;
+  const isAdded = changes.replication?.mode === "sync" && (document.replication ?? document.storage) === undefined;
   return (
     isAdded &&
     design.standbysFollow === true &&

@@ -1,10 +1,10 @@
 import { findArchitecture } from "../../../architectures/registry.js";
-import { isAsyncReplication, type RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
+import { isAsyncReplication } from "../../../cluster/replication/replicationSchema.js";
 import { getSynchronousMode } from "../../../platforms/clusterRules/synchronousModes.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
 import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import { explainUnsharedDisk } from "../../../study/platform/designLimits.js";
 import { findPlatformLimit } from "../../../study/platform/platformAcrossSites.js";
 import {
@@ -35,7 +35,7 @@ function explainLimit(context: ParsedPlanRequest, candidate: PlanCandidate, name
   const { scenario } = candidate;
   const { spec, siteLoss, state } = scenario;
   // A request that states automatic failover has a tool of its own for that.
-  const isStated = asMappingOrEmpty(context.document.recovery).declare === "automatic";
+  const isStated = context.document.recovery?.declare === "automatic";
   if (state === "stateful" && (spec.recovery ?? siteLoss.recovery).automatic && !isStated)
     return `${formatPlatformName(name)} does not promote a standby site by itself`;
   const followsWithLag = findArchitecture(candidate.architecture)!.standbysFollow && spec.replication?.lag;
@@ -43,16 +43,11 @@ function explainLimit(context: ParsedPlanRequest, candidate: PlanCandidate, name
     return `${formatPlatformName(name)} does not fail over to an async replica by itself`;
   const ownMode = getSynchronousMode(name);
   const isSemiSync = spec.replication?.stale === "promoted";
-  if (
-    isSemiSync &&
-    ownMode &&
-    !ownMode.hasSemiSync &&
-    asMappingOrEmpty(context.document.replication).mode !== "semi-sync"
-  )
+  if (isSemiSync && ownMode && !ownMode.hasSemiSync && context.document.replication?.mode !== "semi-sync")
     return `${formatPlatformName(name)} does not offer semi-synchronous replication`;
   const roundTrip = candidate.roundTrip || computeRoundTrip(estimateSiteDistance(context, spec.sites));
   const isStrategyStated =
-    asMappingOrEmpty(context.document.recovery).strategy !== undefined ||
+    context.document.recovery?.strategy !== undefined ||
     (findArchitecture(scenario.architecture)!.secondSite !== undefined &&
       isArchitectureNamed(context, scenario.architecture));
   return (
@@ -67,6 +62,6 @@ function isDataModeStated({ document }: ParsedPlanRequest, scenario: Scenario): 
     return (
       (document.storage ?? document.volume) !== undefined || !findArchitecture(scenario.architecture)!.standbysFollow
     );
-  const { mode } = asMappingOrEmpty(document.replication) as Partial<RawDataReplication>;
+  const { mode } = readBlock(document.replication);
   return mode !== undefined && isAsyncReplication(mode) === (findStatedDataMode(scenario) === "async");
 }

@@ -4,7 +4,6 @@ import { getDataRules, replicatesAsynchronously } from "../../../platforms/clust
 import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
 import { USUAL_DESIGNS } from "../../../platforms/usualDesigns.js";
 import { PLATFORM_NAMES } from "../../../scenario/prices/planRequirementsSchema.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 
@@ -35,7 +34,7 @@ export const allowsMultipleWriters = (context: ParsedPlanRequest, design: Archit
 
 /** Lists the platforms to try for a design: each one that the constraints name, or else the scenario's. */
 export function listPlatformChoices(context: ParsedPlanRequest, design: ArchitectureTraits): readonly DesignChoice[] {
-  const raw = context.document.platform as RawScenarioFields | undefined;
+  const raw = context.document.platform;
   return (
     listAllowedPlatforms(context, design)?.map((name) => ({
       features: [{ kind: "platform", platform: name }],

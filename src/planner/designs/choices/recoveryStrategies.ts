@@ -7,7 +7,7 @@ import type { RemoteReplicaRules } from "../../../cluster/siteRecovery/replicaKi
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { getDataRules } from "../../../platforms/clusterRules/dataModes.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { countRecoveryNodes } from "../../../study/siteLoss/recoveryNodes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
@@ -54,7 +54,7 @@ function listAllowedChoices(
   { remoteLagPreset: lagPreset, replicaKinds, isManaged }: RemoteReplicaRules,
 ): RecoveryChoice[] {
   const { needs, document } = context;
-  const stated = asMappingOrEmpty(document.recovery);
+  const stated = readBlock(document.recovery);
   const { cloud, automaticSiteFailover } = needs.constraints ?? {};
   const { max, third } = needs.sites ?? {};
   const places: [RecoveryPlace, PreparedPlace][] = [];
@@ -128,7 +128,7 @@ export function listRecoveryChoices(
     `${lostPlace} ${isRented} ${rules.remoteLagPreset} ${rules.replicaKinds} ${rules.isManaged}`,
     () => listAllowedChoices(context, lostPlace, isRented, rules),
   );
-  const isStrategyStated = asMappingOrEmpty(context.document.recovery).strategy !== undefined;
+  const isStrategyStated = context.document.recovery?.strategy !== undefined;
   // Where one node carries the load, a warm standby is as fast as a hot one.
   const needsHot = countRecoveryNodes(local) > 1 || isStrategyStated;
   // A standby is a further node. Only a target for the site, or a stated strategy, takes it beyond the limit on nodes.

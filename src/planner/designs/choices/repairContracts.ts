@@ -3,8 +3,9 @@ import {
   getPriceListName,
   listRepairContractsForPriceList,
 } from "../../../scenario/prices/priceLists.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE, type RepairContractChoice } from "./designChoice.js";
 
@@ -38,8 +39,7 @@ export function buildRepairContractChoice(context: ParsedPlanRequest, name: stri
   const { needs, base, document, request } = context;
   const list = findPriceListOfRepairContract(request.catalog, name) ?? base.prices.name;
   const index = needs.prices?.findIndex((prices) => getPriceListName(prices) === list) ?? -1;
-  const prices =
-    index < 0 ? resolvePriceList(list, base, document) : (document.needs as { prices: unknown[] }).prices[index];
+  const prices = index < 0 ? resolvePriceList(list, base, document) : document.needs?.prices?.[index];
   return { name, changes: { repairContract: name, ...(prices !== document.prices && { prices }) } };
 }
 
@@ -48,7 +48,7 @@ export function listPriceChoices({ needs, base, document }: ParsedPlanRequest): 
   if (!needs.prices || base.contract || needs.constraints?.repairContracts) return [NO_CHANGE_DESIGN_CHOICE];
   return needs.prices.map((list, i, all) => ({
     features: all.length > 1 ? [{ kind: "prices", list: getPriceListName(list)! }] : [],
-    changes: { prices: (asMappingOrEmpty(document.needs).prices as unknown[])[i] },
+    changes: { prices: document.needs?.prices?.[i] },
   }));
 }
 
@@ -56,8 +56,8 @@ export function listPriceChoices({ needs, base, document }: ParsedPlanRequest): 
  * Returns the scenario's own price list if it has this name, or else a reference to the named list in the scenario's
  * currency.
  */
-function resolvePriceList(list: string, base: Scenario, { prices }: RawScenarioFields): unknown {
+function resolvePriceList(list: string, base: Scenario, { prices }: ScenarioFields): ScenarioFields["prices"] {
   if (list === base.prices.name) return prices;
-  const { exchange } = typeof prices === "object" ? (prices as { exchange?: unknown }) : {};
+  const { exchange } = readBlock(prices);
   return exchange === undefined ? list : { like: list, exchange };
 }

@@ -1,7 +1,6 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
 import type { ClusterSpec, FailureModeSpec } from "../../../cluster/clusterSpec.js";
 import { resolveRepairInPlace } from "../../../cluster/node/statedTimes.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import type { DesignFeature } from "./designFeature.js";
@@ -27,12 +26,11 @@ export function listRestartInPlaceChoices(
   if (!design.failsOver && design.strategy !== "none") return [NO_CHANGE_DESIGN_CHOICE];
   const quicker = listFailuresFasterToRestart(base.spec);
   if (quicker.length === 0) return [NO_CHANGE_DESIGN_CHOICE];
-  const node = (document.node ?? {}) as RawScenarioFields;
-  const raw = (node.failures ?? {}) as RawScenarioFields;
+  const { node } = document;
   const failures = Object.fromEntries(
     only.modes.map((mode) => [
       mode.name,
-      { ...(raw[mode.name] as object), ...(quicker.includes(mode) && { recovery: "in-place" }) },
+      { ...node?.failures?.[mode.name], ...(quicker.includes(mode) && { recovery: "in-place" as const }) },
     ]),
   );
   const feature: DesignFeature = { kind: "restartInPlace", failureModes: quicker.map(({ name }) => name) };

@@ -3,7 +3,7 @@ import { listSeparateSites } from "../../../cluster/failureDomains/separateSites
 import { FIBER_SECONDS_PER_METER } from "../../../cluster/replication/replicationLink.js";
 import { distanceSchema } from "../../../input/document/quantityFieldSchemas.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { listCountedLosses } from "../../request/survivedPlace.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
@@ -14,7 +14,7 @@ export const computeRoundTrip = (meters: number | undefined): number | undefined
 
 /** Returns the meters to the nearest other site, if the request gives any distance. */
 export function findStatedDistance({ needs, document }: ParsedPlanRequest): number | undefined {
-  const { distance } = asMappingOrEmpty(document.replication);
+  const { distance } = readBlock(document.replication);
   if (distance !== undefined) return distanceSchema.parse(distance);
   return needs.sites?.distances && Math.min(...needs.sites.distances);
 }

@@ -14,9 +14,9 @@ import type { DowntimeScope, ScopedOutage } from "../../../scenario/environment/
 import type { TeamOperationalPractices } from "../../../scenario/environment/typicalOutages.js";
 import { buildPresetEnvironmentOutage, TYPICAL_OUTAGE_KINDS } from "../../../scenario/environment/typicalOutages.js";
 import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDowntimeCost.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { findSplitBrainRisk } from "../../../scenario/safeguards/splitBrain.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
 import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import {
@@ -46,7 +46,7 @@ import { estimateSplitBrainOutages } from "./splitBrainOutages.js";
  */
 export function computeExternalOutageProfile(
   context: ParsedPlanRequest,
-  changes: RawScenarioFields,
+  changes: ScenarioFields,
   cluster: Scenario,
 ): ExternalOutageProfile | undefined {
   const { environment, needs, base } = context;
@@ -96,14 +96,14 @@ const isEfficient = (
  */
 export function computeOutagesUnderPractices(
   context: ParsedPlanRequest,
-  changes: RawScenarioFields,
+  changes: ScenarioFields,
   environment: HostingEnvironmentName | undefined,
   practices: readonly OperatingPracticeName[],
   scope: DowntimeScope,
   simulated: readonly ExternalOutageProcess[] = [],
 ): ExternalOutagesUnderPractices | undefined {
   const presets = createPlanPresetReader(context);
-  const keys: RawScenarioFields = {
+  const keys: ScenarioFields = {
     environment: environment ?? context.document.environment,
     scope,
     ...buildPracticeScenarioFields(context.document, practices, presets),
@@ -153,7 +153,7 @@ export function sumExternalOutages(
 }
 
 /** Parses the keys `changes:` and `practices:` of a document. */
-export const parseTeam = ({ changes, practices }: RawScenarioFields): TeamOperationalPractices => ({
+export const parseTeam = ({ changes, practices }: ScenarioFields): TeamOperationalPractices => ({
   changes: hostingEnvironmentSchemaFields.changes.parse(changes),
   practices: hostingEnvironmentSchemaFields.practices.parse(practices),
 });

@@ -1,8 +1,8 @@
 import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js";
-import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
+import type { FailureDomainFields } from "../../../cluster/failureDomains/sitesSection.js";
 import { omitUndefined } from "../../../kernel/collections.js";
 import { listClusterSites, placeNodesInEnvironment } from "../../../scenario/environment/failureDomainPlacement.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { RawScenario } from "../../../scenario/schema.js";
 import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
@@ -17,8 +17,8 @@ export function expandSiteZones(
   context: ParsedPlanRequest,
   design: ArchitectureTraits,
   nodes: number,
-  changes: RawScenarioFields,
-): RawScenarioFields {
+  changes: ScenarioFields,
+): ScenarioFields {
   const name = resolveHostingEnvironment(context, context.base.prices.name);
   if (name === undefined || name === "none") return {};
   const raw = { ...context.document, ...changes } as RawScenario;
@@ -36,7 +36,7 @@ export function addMultiZoneStaffHours(
   design: ArchitectureTraits,
   placement: NodePlacement,
 ): NodePlacement {
-  const [first, ...further] = (placement.changes.sites ?? []) as readonly RawFailureDomain[];
+  const [first, ...further] = placement.changes.sites ?? [];
   const isCloud = placement.isSpread || resolveHostingEnvironment(context, context.base.prices.name) === "cloud";
   const isPriced = first?.kind === "zone";
   if (!isCloud || !isPriced || further.length === 0 || context.document.sites || design.secondSite) return placement;
@@ -46,7 +46,7 @@ export function addMultiZoneStaffHours(
 }
 
 /** The environment's domain names contain a slash, which a scenario does not allow. */
-const toScenarioDomain = ({ name, inside, ...domain }: RawFailureDomain): RawFailureDomain => ({
+const toScenarioDomain = ({ name, inside, ...domain }: FailureDomainFields): FailureDomainFields => ({
   name: name.split("/").toReversed().join(" of "),
   ...omitUndefined(domain),
   ...(inside && { inside: inside.map(toScenarioDomain) }),

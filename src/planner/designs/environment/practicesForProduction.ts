@@ -1,7 +1,7 @@
 import { YEAR } from "../../../input/units/timeConstants.js";
 import type { DowntimeReductionOption } from "../../../results/planEnvironmentSchemas.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import {
   combineOutageUnavailability,
   listModeledEnvironmentOutages,
@@ -24,7 +24,7 @@ import { parseTeam, rebuildOutagesForTeam } from "./computeExternalOutages.js";
  */
 export function listPracticesForProduction(
   { request, needs }: Pick<ParsedPlanRequest, "request" | "needs">,
-  document: RawScenarioFields,
+  document: ScenarioFields,
   { environment, prices }: Scenario,
 ): DowntimeReductionOption[] {
   if (environment.isModeled || needs.constraints?.newPractices === false) return [];

@@ -4,7 +4,7 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import { omitUndefined } from "../../../kernel/collections.js";
 import type { HostingEnvironmentSummary } from "../../../results/planEnvironmentSchemas.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { findStandby } from "../../../study/siteLoss/standby.js";
 import { findEnvironmentForPriceList, getPlanScope } from "../../request/environment/assumedHostingEnvironment.js";
 import { sumPracticeStaffHours } from "../../request/environment/externalOutageProfile.js";
@@ -86,12 +86,12 @@ export function listExternalOutageNotes({ outageProfile, scenario }: PlanCandida
  * counted.
  */
 export function addEnvironmentToScenario(
-  scenario: RawScenarioFields,
+  scenario: ScenarioFields,
   { outageProfile, copies }: Pick<PlanCandidate, "outageProfile" | "copies">,
-): RawScenarioFields {
+): ScenarioFields {
   if (!outageProfile) return { ...scenario, scope: scenario.scope ?? "cluster" };
   const { adopted } = outageProfile;
-  const objectives = asMappingOrEmpty(scenario.objectives);
+  const objectives = readBlock(scenario.objectives);
   const hours = sumPracticeStaffHours(adopted) / copies;
   return {
     ...scenario,

@@ -2,7 +2,7 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import { exponential } from "../../../kernel/distributions/exponential.js";
 import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { simulateAddedCauses } from "../../../study/forecast/clusterForecast.js";
 import type { ExternalOutageProcess } from "../../request/environment/externalOutageCosts.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
@@ -15,7 +15,7 @@ export const PARTITION_CAUSE = "partition";
  */
 export function estimateSplitBrainOutages(
   context: ParsedPlanRequest,
-  changes: RawScenarioFields,
+  changes: ScenarioFields,
   environment: HostingEnvironmentName,
 ): ExternalOutageProcess[] {
   const scenario = deriveCandidateScenario(context, { ...changes, environment, scope: "cluster" });

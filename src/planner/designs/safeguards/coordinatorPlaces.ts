@@ -5,10 +5,9 @@ import { ELSEWHERE } from "../../../cluster/failureDomains/place.js";
 import { range } from "../../../kernel/collections.js";
 import { getCoordinatorServers } from "../../../platforms/clusterRules/coordinatorServers.js";
 import { type CoordinatorRules, getCoordinatorRules } from "../../../platforms/clusterRules/coordinators.js";
-import type { PlatformName } from "../../../platforms/registry.js";
 import { resolvePlatformSettings } from "../../../platforms/shared/settings/platformDefaults.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
+import { readBlock, type ScenarioFields, type SectionFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 
 /** The fewest coordinators that survive the loss of one, and the most that a plan installs. */
@@ -29,10 +28,10 @@ export function placeCandidateCoordinators(
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
-  document: RawScenarioFields,
-): RawScenarioFields {
-  const { coordinatorsIn: stated, ...platform } = asMappingOrEmpty(document.platform);
-  const name = platform.name as PlatformName | undefined;
+  document: ScenarioFields,
+): ScenarioFields {
+  const { coordinatorsIn: stated, ...platform } = readBlock(document.platform);
+  const name = platform.name;
   if (name === undefined) return {};
   // Stated places may name a node that a single server lacks.
   if (nodes === 1 || architecture.secondSite) return stated === undefined ? {} : { platform };
@@ -43,9 +42,9 @@ export function placeCandidateCoordinators(
   const rules = getCoordinatorRules(name, settings, nodes);
   if (!rules || !getCoordinatorServers(name, settings)?.belongToCluster) return {};
 
-  const given = asMappingOrEmpty(platform.settings);
-  const { witness, device } = asMappingOrEmpty(document.quorum);
-  const witnessPlace = String(asMappingOrEmpty(witness ?? device).in ?? ELSEWHERE);
+  const given = readBlock(platform.settings);
+  const { witness, device } = readBlock(document.quorum);
+  const witnessPlace = String(readBlock(witness ?? device).in ?? ELSEWHERE);
   const mayHaveWitness = (witness ?? device ?? chooseWitnessKind(needs)) !== undefined;
   const needsMajority = nodes === 2 || document.quorum !== undefined || architecture.majorityDecides === true;
   const canShareNodes = rules.count !== 1 && given.oneOnMaster !== false;
@@ -66,5 +65,5 @@ function countVotes(nodes: number, mayHaveWitness: boolean): number {
   return Math.min(MAX_COORDINATORS, Math.max(MIN_COORDINATORS, odd));
 }
 
-const stateCount = (rules: CoordinatorRules, count: number, given: RawScenarioFields): RawScenarioFields =>
+const stateCount = (rules: CoordinatorRules, count: number, given: object): SectionFields<"platform"> =>
   rules.setting && rules.count !== count ? { settings: { ...given, [rules.setting]: count } } : {};

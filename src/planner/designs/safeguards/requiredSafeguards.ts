@@ -1,8 +1,8 @@
 import type { Architecture } from "../../../architectures/architecture.js";
 import { DATA_SAFEGUARD_KINDS, type DataSafeguardRequirements } from "../../../scenario/prices/dataSafeguardsSchema.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import { addSafeguards } from "../../../scenario/safeguards/addSafeguards.js";
 import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesign.js";
+import { readBlock, type ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 
 /**
@@ -27,7 +27,7 @@ export function addRequiredSafeguards(
   context: ParsedPlanRequest,
   architecture: Architecture,
   nodes: number,
-  chosen: RawScenarioFields,
+  chosen: ScenarioFields,
 ): ReturnType<typeof addSafeguards> {
   if (context.addsNoSafeguards) return { changes: chosen, added: [] };
   const { base, needs, request } = context;
@@ -37,7 +37,7 @@ export function addRequiredSafeguards(
     findRequiredDataSafeguards(context),
   );
   // A schedule in the needs takes precedence, unless the plan has tuned it.
-  const needed = chosen.backup === undefined && asMappingOrEmpty(asMappingOrEmpty(document.needs).backup);
-  const backup = changes.backup !== undefined && { backup: { ...asMappingOrEmpty(changes.backup), ...needed } };
+  const needed = chosen.backup === undefined && readBlock(document.needs?.backup);
+  const backup = changes.backup !== undefined && { backup: { ...readBlock(changes.backup), ...needed } };
   return { changes: { ...chosen, ...changes, ...backup }, added };
 }

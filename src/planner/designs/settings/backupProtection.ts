@@ -7,7 +7,6 @@ import { costBudgetObjective } from "../../../objectives/costBudget.js";
 import { describeDataThreat } from "../../../objectives/failures/disruptionRows.js";
 import { RECOVERY_OBJECTIVES } from "../../../objectives/failures/failureRow.js";
 import { missesAnyTarget } from "../../../objectives/failures/judgeFailures.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import type { PlanCandidate } from "../planCandidate.js";
@@ -150,7 +149,7 @@ export const backupProtectionSetting: TunableSetting = {
     const options = listProtectionOptionsOfCandidate(context, candidate);
     if (options.length === 0) return undefined;
     const best = chooseProtection(options, candidate, requirements);
-    const rawCopy = asMappingOrEmpty(document.backup).immutable ?? asMappingOrEmpty(document.needs).immutableCopy;
+    const rawCopy = document.backup?.immutable ?? document.needs?.immutableCopy;
     const change = describeBackupProtectionChange(options[0]!.backup, best.backup, rawCopy);
     return change && { features: change.features, changes: withBackup(target, change.changes) };
   },

@@ -5,8 +5,8 @@ import { computeDataThreatOutcome, type DataThreatOutcome } from "../../../clust
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { DAY, YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import { readBlock, type SectionFields } from "../../../scenario/scenarioFields.js";
 import { listBackupProtectionItems } from "../../../study/dataThreats/backupProtectionCost.js";
 import { computeCostWeightedOutage, priceDataThreat } from "../../../study/dataThreats/dataLossCost.js";
 import type { DesignChoice } from "../choices/designChoice.js";
@@ -112,8 +112,8 @@ const formatRetention = (seconds: number): string => `${seconds / DAY}d`;
 export function describeBackupProtectionChange(
   current: BackupSpec,
   { retention, immutable }: BackupSpec,
-  rawCopy: unknown,
-): DesignChoice | undefined {
+  rawCopy: SectionFields<"backup">["immutable"],
+): { readonly features: DesignChoice["features"]; readonly changes: SectionFields<"backup"> } | undefined {
   const longer = retention === current.retention ? undefined : retention;
   const locked = immutable?.retention === current.immutable?.retention ? undefined : immutable?.retention;
   if (!longer && !locked) return undefined;
@@ -121,9 +121,9 @@ export function describeBackupProtectionChange(
     ...(longer ? [{ kind: "backupRetention" as const, seconds: longer }] : []),
     ...(locked ? [{ kind: "immutableCopy" as const, seconds: locked }] : []),
   ];
-  const changes: RawScenarioFields = {
+  const changes: SectionFields<"backup"> = {
     ...(longer && { retention: formatRetention(longer) }),
-    ...(locked && { immutable: { ...asMappingOrEmpty(rawCopy), retention: formatRetention(locked) } }),
+    ...(locked && { immutable: { ...readBlock(rawCopy), retention: formatRetention(locked) } }),
   };
   return { features, changes };
 }

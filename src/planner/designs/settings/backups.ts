@@ -19,7 +19,7 @@ import { listRestoreSources } from "../../../objectives/dataLoss/lossModes.js";
 import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import { getIncidentShare } from "../../../objectives/verdict.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields, type SectionFields } from "../../../scenario/scenarioFields.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { findBackupAfterLoss } from "../../../study/siteLoss/recoveryLink.js";
 import { allowsDatabaseReplica } from "../choices/platforms.js";
@@ -78,12 +78,12 @@ function createRpoTest(
 }
 
 /** Returns `backup:` with more fields. `needs.backup` overrides `backup:`, and earlier tuning overrides both. */
-export function withBackup({ context, document }: CandidateBeingTuned, fields: RawScenarioFields): RawScenarioFields {
-  const stated =
-    document.backup === context.document.backup
-      ? asMappingOrEmpty(asMappingOrEmpty(context.document.needs).backup)
-      : {};
-  return { backup: { ...asMappingOrEmpty(document.backup), ...stated, ...fields } };
+export function withBackup(
+  { context, document }: CandidateBeingTuned,
+  fields: SectionFields<"backup">,
+): ScenarioFields {
+  const stated = document.backup === context.document.backup ? readBlock(context.document.needs?.backup) : {};
+  return { backup: { ...readBlock(document.backup), ...stated, ...fields } };
 }
 
 /** Formats a whole number of minutes as a scenario value: `6h`, `90min`. */
@@ -94,7 +94,7 @@ const formatInterval = (seconds: number): string =>
 function readTunedSchedule(target: CandidateBeingTuned): BackupSpec {
   const { backup: own } = target.candidate.scenario.spec;
   const backup = own.isWaived ? { ...own, isWaived: false } : own;
-  const every = parseDuration(String(asMappingOrEmpty(withBackup(target, {}).backup).every));
+  const every = parseDuration(String(withBackup(target, {}).backup?.every));
   return "value" in every && every.value !== backup.every ? { ...backup, every: every.value } : backup;
 }
 
@@ -111,7 +111,7 @@ export const backupIntervalSetting: TunableSetting = {
       const seconds = chooseBackupInterval(schedule.takes, (every) => meetsRpo(shortenInterval(schedule, every, of)));
       if (seconds === undefined) continue;
       const every = formatInterval(seconds);
-      const copy = of && { [of]: { ...asMappingOrEmpty(asMappingOrEmpty(target.document.backup)[of]), every } };
+      const copy = of && { [of]: { ...readBlock(target.document.backup?.[of]), every } };
       return {
         features: [{ kind: of ? "copyInterval" : "backupInterval", seconds }],
         changes: withBackup(target, { ...(seconds <= schedule.every && { every }), ...copy }),

@@ -1,7 +1,7 @@
 import { findArchitecture } from "../../../architectures/registry.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { sumBy } from "../../../kernel/collections.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type CandidateBeingTuned, type TunableSetting } from "./tunableSetting.js";
 
@@ -34,15 +34,15 @@ export const failoverDrillSetting: TunableSetting = {
 function improveSuccessRates(
   { candidate, document }: CandidateBeingTuned,
   improve: (success: number) => number,
-): RawScenarioFields | undefined {
+): ScenarioFields | undefined {
   const { secondSite, failsOver, placesPods } = findArchitecture(candidate.architecture)!;
   const { takeover, recovery } = candidate.scenario.spec;
   if (secondSite && recovery) {
-    const raw = asMappingOrEmpty(document.recovery);
+    const raw = readBlock(document.recovery);
     if (raw.tests !== undefined || recovery.steps.every(({ success, rush = 1 }) => success === 1 && rush === 1))
       return undefined;
     const steps = recovery.steps.map(({ name, success, rush }, i) => ({
-      ...asMappingOrEmpty((raw.steps as readonly unknown[] | undefined)?.[i]),
+      ...readBlock(raw.steps?.[i]),
       name,
       success: formatPercent(improve(success)),
       ...(rush !== undefined && { rush: formatPercent(rush) }),

@@ -3,7 +3,7 @@ import { isPlacePrepared } from "../../../cluster/siteRecovery/recoveryStrategy.
 import { buildDistribution } from "../../../input/distributions/buildFromNotation.js";
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import { withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import { createPlanPresetReader } from "./planPresetReader.js";
 import { addStaffHours, type TunableSetting } from "./tunableSetting.js";
 
@@ -23,8 +23,8 @@ export const fastDisasterDeclarationSetting: TunableSetting = {
     const presets = createPlanPresetReader(context);
     const meanDelay = buildDistribution(presets.law("declared after", "settings.declaration.takes")).mean;
     const sections = [
-      ...(recovery && recovery.declare.mean > meanDelay ? ["recovery"] : []),
-      ...(rebuilds && spec.backup.declare.mean > meanDelay ? ["backup"] : []),
+      ...(recovery && recovery.declare.mean > meanDelay ? (["recovery"] as const) : []),
+      ...(rebuilds && spec.backup.declare.mean > meanDelay ? (["backup"] as const) : []),
     ];
     if (sections.length === 0) return undefined;
     const declare = presets.rawValue("settings.declaration.takes");
@@ -32,7 +32,7 @@ export const fastDisasterDeclarationSetting: TunableSetting = {
     return {
       features: [{ kind: "fastDeclaration", seconds: meanDelay }],
       changes: {
-        ...Object.fromEntries(sections.map((name) => [name, { ...asMappingOrEmpty(document[name]), declare }])),
+        ...Object.fromEntries(sections.map((name) => [name, { ...readBlock(document[name]), declare }])),
         ...addStaffHours(document, hours),
       },
     };

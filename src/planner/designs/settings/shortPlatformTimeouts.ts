@@ -1,5 +1,5 @@
 import { listPresetNames } from "../../../input/presets/catalog.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import type { TunableSetting } from "./tunableSetting.js";
 
 /** Shortens a platform's timeouts to the values that its vendor or its operators recommend. */
@@ -17,8 +17,8 @@ export const shortTimeoutsSetting: TunableSetting = {
       name,
       catalog.presets.get(`${prefix}.${name}`)!.value,
     ]);
-    const raw = asMappingOrEmpty(document.platform);
-    const given = asMappingOrEmpty(raw.settings);
+    const raw = readBlock(document.platform);
+    const given = readBlock(raw.settings);
     if (shorter.length === 0 || shorter.every(([name]) => given[String(name)] !== undefined)) return undefined;
     return {
       features: [{ kind: "shortTimeouts", platform: platform.name }],

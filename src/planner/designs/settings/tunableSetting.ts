@@ -1,5 +1,5 @@
 import type { DowntimePhase } from "../../../cluster/nodeRolesAndEventKinds.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import type { DesignChoice } from "../choices/designChoice.js";
@@ -12,7 +12,7 @@ export interface CandidateBeingTuned {
   /** The untuned candidate. */
   readonly candidate: PlanCandidate;
   /** Its raw scenario, including the settings applied so far. */
-  readonly document: RawScenarioFields;
+  readonly document: ScenarioFields;
 }
 
 /** A configuration change or inexpensive add-on that a plan tries before buying more hardware. */
@@ -34,6 +34,6 @@ export interface TunableSetting {
 }
 
 /** Returns the change that adds staff hours per year to those already in a document. */
-export const addStaffHours = ({ staffHours = 0 }: RawScenarioFields, hours: number): RawScenarioFields => ({
+export const addStaffHours = ({ staffHours = 0 }: ScenarioFields, hours: number): ScenarioFields => ({
   staffHours: Number((Number(staffHours) + hours).toPrecision(4)),
 });

@@ -1,7 +1,7 @@
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { resolveScope } from "../../../scenario/environment/scope.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
+import { readBlock, type ServiceFields } from "../../../scenario/scenarioFields.js";
 import { serviceDefinesCluster } from "../../../scenario/stack/stackSpec.js";
 import { flattenToValuesByPath } from "../flattenToValuesByPath.js";
 
@@ -10,9 +10,9 @@ const FAILURE_RATE =
   /^(stack\.((services|pools)\..+\.)?)?(node|nodeClasses|sites|network|storage|commonCause|disruptions|corruption)\b(?!.*\.(detection|heartbeat)\b).*\.(life|every)\b/;
 
 /** Whether a request specifies any failure rate, or describes every service of a stack by its availability. */
-function hasOwnFailureData(document: RawScenarioFields): boolean {
-  const services = Object.values(asMappingOrEmpty(asMappingOrEmpty(document.stack).services)).map(asMappingOrEmpty);
-  const needsPresets = (service: RawScenarioFields): boolean =>
+function hasOwnFailureData(document: ScenarioFields): boolean {
+  const services = Object.values(readBlock(document.stack?.services)).map(readBlock);
+  const needsPresets = (service: ServiceFields): boolean =>
     service.availability === undefined &&
     ((service.managed ?? service.pool) !== undefined || serviceDefinesCluster(service));
   if (services.length > 0 && !services.some(needsPresets)) return true;
@@ -23,5 +23,5 @@ function hasOwnFailureData(document: RawScenarioFields): boolean {
  * Returns the scope in which `plan` and `capacity` advise. Unless the request decides it, that is the infrastructure.
  * Failure data that the user gives are taken as complete, so nothing is added to them.
  */
-export const resolveAdviceScope = (document: RawScenarioFields): DowntimeScope =>
+export const resolveAdviceScope = (document: ScenarioFields): DowntimeScope =>
   resolveScope(document, hasOwnFailureData(document) ? "cluster" : "infrastructure");

@@ -7,7 +7,6 @@ import type { FailureDomainKind } from "../../../cluster/failureDomains/failureD
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import { listPriceListNames } from "../survivedPlace.js";
 import { resolveAdviceScope } from "./adviceScope.js";
@@ -49,7 +48,7 @@ export function rejectRtoRpoOnExternalOutages({
 }: ParsedPlanRequest): ValidationFinding | undefined {
   const { covers, rto, rpo } = base.objectives;
   if (!environment || covers !== "all" || (rto ?? rpo) === undefined) return undefined;
-  const isNeed = asMappingOrEmpty(asMappingOrEmpty(document.needs).objectives).covers !== undefined;
+  const isNeed = document.needs?.objectives?.covers !== undefined;
   return {
     path: [...(isNeed ? ["needs"] : []), "objectives", "covers"],
     message:
@@ -89,11 +88,7 @@ export function listSpreadDomainKinds(
   otherwise?: HostingEnvironmentName,
 ): FailureDomainKind[] {
   // Racks under `network:` already say where the nodes are.
-  if (
-    isMultiSiteArchitecture(design) ||
-    runsSingleJob(design) ||
-    asMappingOrEmpty(context.document.network).racks !== undefined
-  )
+  if (isMultiSiteArchitecture(design) || runsSingleJob(design) || context.document.network?.racks !== undefined)
     return [];
   return [
     ...new Set(

@@ -1,7 +1,7 @@
 import type { DisruptionSpec } from "../../../cluster/disruption/serviceWideDisruptionSpec.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { ExternalOutageProcess } from "./externalOutageCosts.js";
 import type { OperatingPracticeName } from "./operatingPractices.js";
 
@@ -12,7 +12,7 @@ export interface ExternalOutagesUnderPractices {
   /** Staff hours a year for each of `practices`. */
   readonly hours: readonly number[];
   /** The scenario keys `environment:`, `scope:`, `changes:` and `practices:` that describe it. */
-  readonly keys: RawScenarioFields;
+  readonly keys: ScenarioFields;
   readonly outages: readonly ExternalOutageProcess[];
   /** The fraction of time in which any of these outages is in progress. */
   readonly unavailability: number;

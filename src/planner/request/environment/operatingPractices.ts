@@ -1,6 +1,6 @@
 import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields, type SectionFields } from "../../../scenario/scenarioFields.js";
 
 /** The operating practices that a plan may recommend, in the order in which they are listed. */
 export const OPERATING_PRACTICE_NAMES = [
@@ -46,19 +46,19 @@ export const formatOperatingPractices = (names: readonly string[]): string => jo
  * Returns the keys `changes:` and `practices:` for a team that works as in `document` and also adopts these practices.
  */
 export function buildPracticeScenarioFields(
-  document: RawScenarioFields,
+  document: ScenarioFields,
   names: readonly OperatingPracticeName[],
   presets: PresetDefaultsTracker,
-): RawScenarioFields {
-  const changes = {
-    ...asMappingOrEmpty(document.changes),
+): ScenarioFields {
+  const changes: SectionFields<"changes"> = {
+    ...readBlock(document.changes),
     ...(names.includes("canary") && { rollout: "canary" }),
     ...(names.includes("fast-rollback") && {
       rollback: `${presets.seconds("changes.rollback", "settings.practices.fast-rollback.takes") / 60}min`,
     }),
   };
   const listed = names.filter((name) => name !== "canary" && name !== "fast-rollback");
-  const practices = [...new Set([...((document.practices ?? []) as readonly string[]), ...listed])];
+  const practices = [...new Set([...(document.practices ?? []), ...listed])];
   return {
     changes: Object.keys(changes).length > 0 ? changes : undefined,
     practices: practices.length > 0 ? practices : undefined,

@@ -19,8 +19,8 @@ import type { RunResult } from "../../../results/runResult.js";
 import { changeScope } from "../../../scenario/environment/hostingEnvironment.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { isWithinScope } from "../../../scenario/environment/scope.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { assessSystem } from "../../../study/assessment/assessSystem.js";
 import { moveToScope } from "../../../study/assessment/judgeInScope.js";
 import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
@@ -38,7 +38,7 @@ import { extractPlanRequirements, listStatedObjectives } from "../../request/pla
 export interface EvaluatedSize extends ScenarioWithDesign {
   readonly copies: number;
   /** The fields in which it differs from the request. */
-  readonly changes: RawScenarioFields;
+  readonly changes: ScenarioFields;
   /** The share of time in its result that the patching of nodes adds. */
   readonly patching?: number;
   readonly result: Pick<

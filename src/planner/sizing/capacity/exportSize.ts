@@ -1,5 +1,5 @@
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { exportCandidateScenario } from "../../designs/exportScenario.js";
 import { demandToScenarioFields, type ParsedPlanRequest } from "../../request/planRequest.js";
 import type { SizedDesign } from "./unavailabilityByNodeCount.js";
@@ -13,14 +13,14 @@ export function exportSize(
   { scenario, changes }: SizedDesign,
   shards: number,
   scope: DowntimeScope,
-): RawScenarioFields {
+): ScenarioFields {
   const { load, need } = context.base.spec;
   const exported = exportCandidateScenario(context, { scenario, changes, copies: 1 });
   const service = {
-    ...asMappingOrEmpty(exported.service),
+    ...exported.service,
     ...demandToScenarioFields({ ...load!, demand: context.demand!.now / shards }),
     need,
-    spares: asMappingOrEmpty(changes.service).spares,
+    spares: changes.service?.spares,
   };
   // Nodes that are stated to be stateful stall each other's writes, and those that are only assumed to be do not.
   const isStateAssumed = scenario.assumptions.some(({ what }) => what === "state");

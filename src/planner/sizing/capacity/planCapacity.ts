@@ -8,7 +8,7 @@ import { maxBy } from "../../../kernel/collections.js";
 import { getObjectiveLabel } from "../../../objectives/registry.js";
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
 import type { CapacityPlanResult, NodeCountMilestone } from "../../../results/capacityResultSchema.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { listDefaultPricesOfDesign } from "../../../study/cost/defaultPrices.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
@@ -55,7 +55,7 @@ export interface CapacityPlanOptions {
 /** A capacity plan, and today's size as a scenario for `run`. */
 export interface CapacityPlanWithScenario {
   readonly result: CapacityPlanResult;
-  readonly document: RawScenarioFields;
+  readonly document: ScenarioFields;
 }
 
 /**

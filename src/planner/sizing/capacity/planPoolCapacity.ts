@@ -10,8 +10,8 @@ import { reportDefaults } from "../../../results/assumptionSchemas.js";
 import type { PoolCapacityResult, PoolSizing } from "../../../results/poolCapacityResultSchema.js";
 import { joinOverridePath } from "../../../scenario/commandLineOverrides.js";
 import { findPeakDemand } from "../../../scenario/prices/demandGrowth.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { ServiceStackSpec, StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
+import { readBlock, type ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { listPoolMembers } from "../../../scenario/stack/resolvePools.js";
 import type { ServiceStackWithDesigns } from "../../../study/stack/clusterDesignsAndDomains.js";
 import { createStackEstimator } from "../../../study/stack/estimateStack.js";
@@ -46,7 +46,7 @@ import { listUnusedPoolInputs } from "./unusedSizingInputs.js";
 export function planPoolCapacity(
   request: PlanRequest,
   purchase: PurchaseRequest,
-): { readonly result: PoolCapacityResult; readonly document: RawScenarioFields } | InvalidInputResult {
+): { readonly result: PoolCapacityResult; readonly document: ScenarioFields } | InvalidInputResult {
   const stated = parseStackPlanRequest(request);
   if ("problems" in stated) return stated;
   if (!stated.today.stack.pools) {
@@ -131,12 +131,12 @@ function warnOfScaledPrice({ overrides = {} }: PlanRequest, pools: readonly Stac
 }
 
 /** Writes the hosts of resolved pools into the document of their stack. */
-function withPools(document: RawScenarioFields, pools: readonly StackPoolSpec[]): RawScenarioFields {
-  const stack = asMappingOrEmpty(document.stack);
+function withPools(document: ScenarioFields, pools: readonly StackPoolSpec[]): ScenarioFields {
+  const stack = readBlock(document.stack);
   const entries = pools.map(({ name, pool, overcommit, pricePerHost, scenario }) => [
     name,
     {
-      ...asMappingOrEmpty(asMappingOrEmpty(stack.pools)[name]),
+      ...readBlock(stack.pools?.[name]),
       ...buildHostFields(
         range(pool.hosts).map((host) => pool.sizes?.[host] ?? pool.capacity),
         overcommit,

@@ -9,7 +9,8 @@ import { computeExactMetrics } from "../../../metrics/fromMarkovChain.js";
 import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
 import type { RunResult } from "../../../results/runResult.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
+import { toScenarioFields } from "../../../scenario/scenarioFields.js";
 import { spreadOverFailureDomains } from "../../../scenario/spreadOverFailureDomains.js";
 import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
@@ -67,7 +68,7 @@ export interface DesignSizingModel {
 export interface SizedDesign extends ScenarioWithDesign {
   readonly copies: number;
   /** The fields in which it differs from the request. */
-  readonly changes: RawScenarioFields;
+  readonly changes: ScenarioFields;
 }
 
 type SizingResult = SizedDesign | InvalidInputResult;
@@ -97,7 +98,7 @@ export function createDesignSizingModel(
     const unplaced = { nodes, prices: context.base.prices.name, staffHours };
     const isPlaced = zones !== undefined && spread !== "own";
     const { data } = spreadOverFailureDomains(unplaced, isPlaced ? { zones: `${zones}` } : {}, context.request.catalog);
-    const { prices: _, ...placed } = data as RawScenarioFields;
+    const { prices: _, ...placed } = toScenarioFields(data);
     const isAlone = nodes === 1 && !isPlaced && mayBeSingle;
     const pair = isAlone ? build(1, 1) : undefined;
     const design =
@@ -203,17 +204,14 @@ export function solveNodeUnavailability(context: ParsedPlanRequest): number {
 const isAboutLoad = ({ what }: { readonly what: string }): boolean => /^(service|requests)\./.test(what);
 
 /** Removes the sections that depend on a load; only the number of serving nodes matters here. */
-const NO_WORKLOAD: RawScenarioFields = {
+const NO_WORKLOAD: ScenarioFields = {
   stream: undefined,
   requests: undefined,
   pattern: undefined,
   experiment: undefined,
 };
 
-function resolveVariant(
-  context: ParsedPlanRequest,
-  changes: RawScenarioFields,
-): ScenarioWithDesign | InvalidInputResult {
+function resolveVariant(context: ParsedPlanRequest, changes: ScenarioFields): ScenarioWithDesign | InvalidInputResult {
   const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes, scope: "cluster" });
   // The document was generated here, so its line numbers mean nothing to the user.
   if ("problems" in derived) return { problems: derived.problems.map((problem) => ({ ...problem, line: undefined })) };

@@ -11,7 +11,7 @@ import { lazily } from "../../../kernel/memoize.js";
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
 import type { InventoryCapacityResult } from "../../../results/inventoryCapacityResultSchema.js";
 import type { ScenarioOverrides } from "../../../scenario/commandLineOverrides.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { doubtAssessment } from "../../../study/assessment/doubtTargets.js";
 import { listDefaultsUsedByStack } from "../../../study/stack/notesAndWarnings.js";
 import { getPoolCost } from "../../../study/stack/stackCost.js";
@@ -48,7 +48,7 @@ import type { VmDowntime } from "./vmDowntime.js";
 /** The result for an inventory, and the scenario of the hosts that it recommends, if it does. */
 export interface InventoryPlan {
   readonly result: Omit<InventoryCapacityResult, "read">;
-  readonly document?: RawScenarioFields | undefined;
+  readonly document?: ScenarioFields | undefined;
   /** Those of its notes that say why a quote was not considered. */
   readonly rejected?: readonly Message[];
   /** The time until the VMs of a lost zone run again, if the purchase survives that. */

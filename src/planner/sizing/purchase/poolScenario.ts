@@ -1,10 +1,12 @@
+import type { FailureDomainFields } from "../../../cluster/failureDomains/sitesSection.js";
 import type { Resources } from "../../../cluster/stack/pools/hostPool.js";
 import type { SharedStorageSpec } from "../../../cluster/storage/storageSection.js";
 import { HOUR } from "../../../input/units/timeConstants.js";
 import { groupBy, range, sumBy } from "../../../kernel/collections.js";
 import { buildVoteSettings } from "../../../platforms/clusterRules/clusterSize.js";
 import { formatExampleExchangeRate } from "../../../scenario/prices/pricesSchema.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { PoolFields, ScenarioFields, ServiceFields } from "../../../scenario/scenarioFields.js";
+import { toScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { HostFleet } from "./hostFleet.js";
 
 /** Where the hosts of an inventory run, and the currency of their prices. */
@@ -22,22 +24,24 @@ const POOL = "hosts";
 /** The name of the array, as a service and on a bill. */
 export const ARRAY = "storage array";
 
-export const listZoneSites = (zones: number) => range(zones, 1).map((zone) => ({ name: `zone-${zone}`, kind: "zone" }));
+export const listZoneSites = (zones: number): FailureDomainFields[] =>
+  range(zones, 1).map((zone) => ({ name: `zone-${zone}`, kind: "zone" }));
 
 /** Builds the document of a stack with one pool, on which all its services run unless they say `pool: undefined`. */
 export function buildPoolDocument(
   { platform: name, zones, currency = "USD", hasWitness, array }: PoolSetting,
-  pool: RawScenarioFields,
-  services: Readonly<Record<string, RawScenarioFields>>,
-): RawScenarioFields {
+  pool: PoolFields,
+  services: Readonly<Record<string, ServiceFields>>,
+): ScenarioFields {
   const sites = zones ? listZoneSites(zones) : undefined;
   const hosts = Array.isArray(pool.hosts) ? sumBy(pool.hosts, ({ count }) => count) : Number(pool.hosts);
   const settings = name && hasWitness && hosts % 2 === 0 && buildVoteSettings(name, hosts + 1);
-  const platform = settings ? { name, settings } : name;
-  const place = (service: RawScenarioFields) => ({
+  // The name is as the user typed it, so only the parser can check it.
+  const { platform } = toScenarioFields({ platform: settings ? { name, settings } : name });
+  const place = (service: ServiceFields): ServiceFields => ({
     pool: POOL,
     ...service,
-    ...(array && !("pool" in service) && { dependsOn: [ARRAY, ...((service.dependsOn as string[]) ?? [])] }),
+    ...(array && !("pool" in service) && { dependsOn: [ARRAY, ...(service.dependsOn ?? [])] }),
   });
   return {
     prices: buildPricesIn(currency),
@@ -67,7 +71,7 @@ const toFields = (cores: number, mebibytes: number) => ({
 });
 
 /** Builds the keys of a pool that give the number and size of its hosts, from the room that each has. */
-export function buildHostFields(hosts: readonly Resources[], overcommit: number): RawScenarioFields {
+export function buildHostFields(hosts: readonly Resources[], overcommit: number): PoolFields {
   const sizes = hosts.map(({ cores = 0, memory = 0 }) => toFields(cores / overcommit, Math.ceil(memory / MEBIBYTE)));
   const kinds = [...groupBy(sizes, (size) => JSON.stringify(size)).values()];
   return {
@@ -87,7 +91,7 @@ export function buildFleetDocument(
   fleet: HostFleet,
   size: { readonly hosts: number; readonly overcommit: number; readonly costPerYear: number },
   goals: { readonly availability: number | undefined; readonly costPerSecond: number | undefined },
-): RawScenarioFields {
+): ScenarioFields {
   const { demand, groups, listHosts } = fleet.fullest;
   const money = (amount: number, period: string) => `${round(amount)} ${setting.currency}/${period}`;
   const hosts = listHosts(size.hosts / fleet.clusters).map(({ cores, memoryBytes }) => ({

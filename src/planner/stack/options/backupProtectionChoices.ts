@@ -1,5 +1,5 @@
 import { groupBy, minBy, sumBy } from "../../../kernel/collections.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import type { DesignChoice } from "../../designs/choices/designChoice.js";
 import {
   getBackupLossPrices,
@@ -25,8 +25,8 @@ export function listBackupProtectionChoices({ context, today, document, stack }:
   const requirements = extractPlanRequirements(context);
   const prices = getBackupLossPrices(today, requirements);
   const isPriced = prices.downtimeRate > 0 || (prices.dataLossCost ?? prices.dataValue) !== undefined;
-  const backup = asMappingOrEmpty(document.backup);
-  const rawCopy = backup.immutable ?? asMappingOrEmpty(stack.document.needs).immutableCopy;
+  const backup = readBlock(document.backup);
+  const rawCopy = backup.immutable ?? stack.document.needs?.immutableCopy;
   return [...groupBy(others, (option) => option.backup.immutable !== undefined).values()].flatMap((alike) => {
     const eligible = listEligibleProtectionOptions(alike, today, requirements);
     const best = isPriced ? findCheapestBackupProtection(eligible, prices) : findCheapestNearLeastDowntime(eligible);

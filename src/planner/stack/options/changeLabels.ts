@@ -1,4 +1,4 @@
-import type { RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
+import type { FailureDomainFields } from "../../../cluster/failureDomains/sitesSection.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { formatCandidate } from "../../designs/candidateNames.js";
 import { type DesignFeature, isPlacement } from "../../designs/choices/designFeature.js";
@@ -50,7 +50,7 @@ export function listNamedFeatures(service: ServiceAlone, candidate: PlanCandidat
 
 const SAFEGUARDS: readonly DesignFeature["kind"][] = ["witness", "thirdSiteWitness", "fencing"];
 
-const sortCounts = (domains: readonly RawFailureDomain[]): number[] =>
+const sortCounts = (domains: readonly FailureDomainFields[]): number[] =>
   domains.map(({ nodes = 0 }) => nodes).sort((a, b) => a - b);
 
 const ORDINALS = ["second", "third", "fourth", "fifth", "sixth"];

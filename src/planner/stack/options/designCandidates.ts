@@ -1,9 +1,9 @@
 import type { Architecture } from "../../../architectures/architecture.js";
 import { ARCHITECTURES } from "../../../architectures/registry.js";
 import { isMultiSiteArchitecture, servesFromAllSites } from "../../../cluster/architectureTraits.js";
-import { countNodesInDomain, type RawFailureDomain } from "../../../cluster/failureDomains/sitesSection.js";
+import { countNodesInDomain, type FailureDomainFields } from "../../../cluster/failureDomains/sitesSection.js";
 import { groupBy, omitUndefined } from "../../../kernel/collections.js";
-import { asMappingOrEmpty } from "../../../scenario/rawScenarioFields.js";
+import { readBlock } from "../../../scenario/scenarioFields.js";
 import { buildCandidate } from "../../designs/buildCandidate.js";
 import type { DesignChoice } from "../../designs/choices/designChoice.js";
 import { listAllowedPlatforms } from "../../designs/choices/platforms.js";
@@ -101,7 +101,7 @@ function createResizingRequest(service: ServiceAlone): ParsedPlanRequest | undef
   const sharesSpares = hostsMultipleServices(architecture, context.base) && context.base.spec.spares !== undefined;
   const placed = deriveCandidateScenario(context, { sites });
   if ("problems" in placed) return undefined;
-  const load = sharesSpares && { service: { ...asMappingOrEmpty(context.document.service), spares: undefined } };
+  const load = sharesSpares && { service: { ...context.document.service, spares: undefined } };
   // Where the stack has no sites to choose from, a design may be spread over the environment's racks or zones.
   const { name, scope } = stack.today.scenario.environment;
   const maySpread = name !== "none" && scope !== "cluster" && stack.today.stack.sites.length === 0 && !sites;
@@ -142,7 +142,7 @@ function createRedesignRequest({ stack, today }: ServiceAlone, resized: ParsedPl
 /** A request, and the placements to take from it. */
 interface RequestForPlacements {
   readonly context: ParsedPlanRequest;
-  accepts(domains: readonly RawFailureDomain[]): boolean;
+  accepts(domains: readonly FailureDomainFields[]): boolean;
 }
 
 /**
@@ -160,7 +160,7 @@ function listResizingRequests(
     today.design.recoveryPoint === "shared" &&
     !architecture.sharesLoad &&
     !areSeparateFacilities(listOccupiedDomains(document));
-  const needsReplica = (domains: readonly RawFailureDomain[]) => sharesStorage && areSeparateFacilities(domains);
+  const needsReplica = (domains: readonly FailureDomainFields[]) => sharesStorage && areSeparateFacilities(domains);
   // The planner makes no choices about the data of a stateless service.
   const withoutData: ParsedPlanRequest = { ...resized, base: { ...resized.base, state: "stateless" } };
   const { constraints } = redesigned.needs;
@@ -207,7 +207,7 @@ function buildSizes(
 interface Draft {
   readonly context: ParsedPlanRequest;
   readonly choice: DesignChoice;
-  readonly domains: readonly RawFailureDomain[];
+  readonly domains: readonly FailureDomainFields[];
 }
 
 /**
@@ -218,7 +218,7 @@ interface Draft {
 function isSensiblePlacement(
   { document, context }: ServiceAlone,
   architecture: Architecture,
-  domains: readonly RawFailureDomain[],
+  domains: readonly FailureDomainFields[],
 ): boolean {
   const today = listOccupiedDomains(document).map(({ name }) => name);
   const added = domains.filter(({ name }) => !today.includes(name));
@@ -234,7 +234,7 @@ function isSensiblePlacement(
   return !architecture.majorityDecides || 2 * Math.max(...counts) < counts.reduce((sum, count) => sum + count);
 }
 
-const isRegion = (domain: RawFailureDomain): boolean => getDomainKind(domain) === "region";
+const isRegion = (domain: FailureDomainFields): boolean => getDomainKind(domain) === "region";
 
 /** Keeps one placement in the fewest failure domains, and one in the most. */
 function keepNarrowestAndWidest(drafts: readonly Draft[]): Draft[] {
@@ -257,6 +257,6 @@ function withUsualReplication(
   const { replication, ...changes } = choice.changes;
   if (context.base.state !== today.scenario.state) return { ...choice, changes };
   const isDistant = isMultiSiteArchitecture(architecture) || domains.filter(isRegion).length > 1;
-  const { mode = isDistant ? "async" : "sync" } = asMappingOrEmpty(document.replication);
-  return (asMappingOrEmpty(replication).mode ?? mode) === mode ? choice : undefined;
+  const { mode = isDistant ? "async" : "sync" } = readBlock(document.replication);
+  return (replication?.mode ?? mode) === mode ? choice : undefined;
 }

@@ -1,7 +1,7 @@
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { groupBy, minBy, omitUndefined } from "../../../kernel/collections.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { readBlock, type ScenarioFields, type ServiceFields } from "../../../scenario/scenarioFields.js";
 import { type DesignFeature, REPLICATION_MODES } from "../../designs/choices/designFeature.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { describeFeature, subtractFeatures } from "../../designs/settingLabels.js";
@@ -82,16 +82,16 @@ function listTunedDesigns(service: ServiceAlone, designs: readonly DesignCandida
 }
 
 /** Returns a candidate's changes in the terms of a stack, without those that have nothing to do with its design. */
-function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate): RawScenarioFields {
+function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate): ServiceFields {
   const { entry, context, today } = service;
   // If today's storage is not modeled, modeling it would count against the change. The same goes for a faster failover.
   const countsStorage = service.stack.today.scenario.environment.scope !== "cluster";
   const { storage, takeover, sites, ...changes } = candidate.changes;
   const { need, pods, spares } = candidate.scenario.spec;
   const load = {
-    ...asMappingOrEmpty(context.document.service),
+    ...context.document.service,
     ...(need !== undefined && !pods && { need }),
-    spares: asMappingOrEmpty(changes.service).spares ?? (spares === today.scenario.spec.spares ? spares : undefined),
+    spares: changes.service?.spares ?? (spares === today.scenario.spec.spares ? spares : undefined),
   };
   return {
     ...changes,
@@ -107,14 +107,15 @@ function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate):
 function describeSafeguards(
   service: ServiceAlone,
   candidate: PlanCandidate,
-  changes: RawScenarioFields,
+  changes: ServiceFields,
 ): string | undefined {
   const { document } = service;
   const named = listNamedFeatures(service, candidate);
-  const isNew = (key: string): boolean => document[key] === undefined && changes[key] !== undefined;
-  const { witness, device } = asMappingOrEmpty(changes.quorum);
+  const isNew = (key: keyof ScenarioFields & keyof ServiceFields): boolean =>
+    document[key] === undefined && changes[key] !== undefined;
+  const { witness, device } = readBlock(changes.quorum);
   const names = (...kinds: DesignFeature["kind"][]): boolean => named.some(({ kind }) => kinds.includes(kind));
-  const mode = REPLICATION_MODES.find((mode) => mode === asMappingOrEmpty(changes.replication).mode);
+  const mode = REPLICATION_MODES.find((mode) => mode === changes.replication?.mode);
   const isBackupDesign = candidate.design.recoveryPoint === "backup" && candidate.scenario.state === "stateful";
   const namesBackup =
     (isBackupDesign && isNewDesign(service, candidate)) || names("backupInterval", "offsiteBackup", "backupRetention");

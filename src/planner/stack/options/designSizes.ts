@@ -57,7 +57,7 @@ function listSizesSurvivingDomainLoss(
   architecture: Architecture,
 ): DesignSize[] {
   if (!isSpreadByDefault) return listNodeCountsSurvivingDomainLoss(context, architecture);
-  const sites = range(USUAL_SPREAD_DOMAIN_COUNT).map((zone) => ({ name: `${zone}`, kind: "zone" }));
+  const sites = range(USUAL_SPREAD_DOMAIN_COUNT).map((zone) => ({ name: `${zone}`, kind: "zone" as const }));
   const inZones = { ...context, document: { ...context.document, sites } };
   return listNodeCountsSurvivingDomainLoss(inZones, architecture)
     .slice(-1)

@@ -1,6 +1,6 @@
 import { getOrCompute } from "../../../kernel/memoize.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { StackServiceSpec } from "../../../scenario/resolvedScenarioTypes.js";
+import type { ServiceFields } from "../../../scenario/scenarioFields.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { getServiceFields } from "../applyStackPatches.js";
 import type { StackChange } from "../stackChange.js";
@@ -38,7 +38,7 @@ export function listPlannerChanges(request: ParsedStackPlanRequest): StackChange
 function listServiceOptions(
   request: ParsedStackPlanRequest,
   member: StackServiceSpec,
-  entry: RawScenarioFields,
+  entry: ServiceFields,
   cluster: ScenarioWithDesign | null,
 ): ServiceOption[] {
   if (entry.managed !== undefined) return listManagedOptions(entry);

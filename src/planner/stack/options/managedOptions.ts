@@ -1,12 +1,12 @@
 import { listManagedAlternatives, MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import type { ServiceFields } from "../../../scenario/scenarioFields.js";
 import type { ServiceOption } from "./serviceOption.js";
 
 /**
  * Lists the provider's other products of the same kind and size, for a managed service. There are none if the scenario
  * states its availability or price, because those would not be known for another product.
  */
-export function listManagedOptions(entry: RawScenarioFields): ServiceOption[] {
+export function listManagedOptions(entry: ServiceFields): ServiceOption[] {
   if ((entry.availability ?? entry.price) !== undefined) return [];
   // What the scenario says about this product's instances and outages does not carry over either.
   const dropped = ["nodes", "takeover", "outage"].filter((key) => key in entry).map((key) => [key, undefined]);

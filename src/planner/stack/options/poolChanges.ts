@@ -1,7 +1,7 @@
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { range, unique } from "../../../kernel/collections.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { StackPoolSpec } from "../../../scenario/resolvedScenarioTypes.js";
+import { type PoolFields, readBlock } from "../../../scenario/scenarioFields.js";
 import { MAX_POOL_HOSTS, POOL_HOST_KEYS } from "../../../scenario/stack/poolSchema.js";
 import { countMinimumHosts } from "../../../scenario/stack/resolvePools.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
@@ -15,10 +15,13 @@ import { isolateService } from "./serviceAlone.js";
 import { formatChangeId, type ServiceOption } from "./serviceOption.js";
 import { listRepairContractOptions, listSettingOptions } from "./settingOptions.js";
 
+/** A change to a pool. */
+type PoolOption = Omit<ServiceOption, "fields"> & { readonly fields: Omit<PoolFields, "in"> };
+
 /** Lists other numbers of hosts for a pool, and the repair contracts and settings that its hosts can have. */
 export function listPoolChanges(request: ParsedStackPlanRequest, pool: StackPoolSpec): StackChange[] {
   const { name } = pool;
-  const entry = asMappingOrEmpty(asMappingOrEmpty(asMappingOrEmpty(request.document.stack).pools)[name]);
+  const entry = readBlock(request.document.stack?.pools?.[name]);
   return [...listHostCountOptions(request, pool), ...listHostOptions(request, pool, entry)].map(
     ({ label, fields, notes }) => ({
       id: formatChangeId(name, label),
@@ -34,7 +37,7 @@ export function listPoolChanges(request: ParsedStackPlanRequest, pool: StackPool
 /** Every number of spare hosts up to this one is considered, and as many more than today's. */
 const USUAL_SPARE_HOSTS = 3;
 
-function listHostCountOptions(request: ParsedStackPlanRequest, spec: StackPoolSpec): ServiceOption[] {
+function listHostCountOptions(request: ParsedStackPlanRequest, spec: StackPoolSpec): PoolOption[] {
   const { today, needs } = request;
   const { name, pool } = spec;
   // A number would replace a list of unequal hosts.
@@ -67,11 +70,7 @@ function countFewestHosts({ today, request }: ParsedStackPlanRequest, spec: Stac
 }
 
 /** Lists the options of a cluster of such hosts that a pool has keys for. */
-function listHostOptions(
-  request: ParsedStackPlanRequest,
-  pool: StackPoolSpec,
-  entry: RawScenarioFields,
-): ServiceOption[] {
+function listHostOptions(request: ParsedStackPlanRequest, pool: StackPoolSpec, entry: PoolFields): PoolOption[] {
   const isHostKey = (key: string): boolean => (POOL_HOST_KEYS as readonly string[]).includes(key);
   const cluster = buildDesignFromScenario(pool.scenario);
   if ("validationErrors" in cluster) return [];

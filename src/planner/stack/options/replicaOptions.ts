@@ -1,5 +1,5 @@
 import { isClusterModel } from "../../../cluster/clusterModel.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { readBlock, type ServiceFields } from "../../../scenario/scenarioFields.js";
 import { buildCandidate } from "../../designs/buildCandidate.js";
 import { isRefusal } from "../../designs/refusal.js";
 import { describeAddition } from "./changeLabels.js";
@@ -17,7 +17,7 @@ export function listPodOptions(service: ServiceAlone): ServiceOption[] {
   if (!isClusterModel(design.model)) return [];
   const { slots, need } = design.model.cluster.config;
   if (slots - need >= ENOUGH_SPARE_REPLICAS) return [];
-  const changes = { pods: { ...asMappingOrEmpty(context.document.pods), count: slots + 1, need } };
+  const changes = { pods: { ...readBlock(context.document.pods), count: slots + 1, need } };
   const more = buildCandidate(context, architecture, today.nodes, { features: [], changes });
   if (isRefusal(more)) return [];
   return [{ label: describeAddition(1, slots + 1, "pod"), fields: toEntryPatch(service, changes) }];
@@ -27,7 +27,7 @@ export function listPodOptions(service: ServiceAlone): ServiceOption[] {
  * Offers one more replica to a service on a pool that has few to spare. Only a service that states `replicas` gets the
  * offer: most virtual machines cannot simply be run twice.
  */
-export function listPooledReplicaOptions(entry: RawScenarioFields, statedPrice: number | undefined): ServiceOption[] {
+export function listPooledReplicaOptions(entry: ServiceFields, statedPrice: number | undefined): ServiceOption[] {
   const [replicas, need] = [Number(entry.replicas), Number(entry.need ?? 1)];
   if (entry.replicas === undefined || replicas - need >= ENOUGH_SPARE_REPLICAS) return [];
   const label = describeAddition(1, replicas + 1, "replica");

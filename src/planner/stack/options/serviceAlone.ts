@@ -2,8 +2,8 @@ import type { Architecture } from "../../../architectures/architecture.js";
 import { findArchitecture } from "../../../architectures/registry.js";
 import { isClusterModel } from "../../../cluster/clusterModel.js";
 import { omitUndefined } from "../../../kernel/collections.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
 import type { Scenario, StackServiceSpec } from "../../../scenario/resolvedScenarioTypes.js";
+import type { ScenarioFields, ServiceFields } from "../../../scenario/scenarioFields.js";
 import type { RawScenario } from "../../../scenario/schema.js";
 import type { RawStackService } from "../../../scenario/stack/stackSchema.js";
 import { extractServiceScenario } from "../../../scenario/stack/stackSpec.js";
@@ -20,11 +20,11 @@ import type { ParsedStackPlanRequest } from "../stackPlanRequest.js";
 export interface ServiceAlone {
   readonly stack: ParsedStackPlanRequest;
   /** Its entry in `stack.services`. */
-  readonly entry: RawScenarioFields;
+  readonly entry: ServiceFields;
   /** What one copy costs per year, if the scenario states that. */
   readonly statedPrice: number | undefined;
   /** Its standalone scenario, including the stack's defaults. */
-  readonly document: RawScenarioFields;
+  readonly document: ScenarioFields;
   /** The request for it: the same load and the stack's targets, without constraints, and with only the safeguards that it has. */
   readonly context: ParsedPlanRequest;
   readonly architecture: Architecture;
@@ -37,13 +37,13 @@ export interface ServiceAlone {
 export function isolateService(
   stack: ParsedStackPlanRequest,
   member: Omit<StackServiceSpec, "own">,
-  entry: RawScenarioFields,
+  entry: ServiceFields,
   cluster: ScenarioWithDesign,
 ): ServiceAlone | undefined {
   const { nodes } = cluster.scenario.spec;
   const architecture = findArchitecture(cluster.scenario.architecture)!;
   // The extraction only moves keys around, so it works on a document as well as on a validated scenario.
-  const written: RawScenarioFields = omitUndefined(
+  const written: ScenarioFields = omitUndefined(
     extractServiceScenario(stack.document as RawScenario, member.name, { ...entry, nodes } as RawStackService),
   );
   // Managed services imply cloud prices without a key that says so.
@@ -75,14 +75,14 @@ export function isolateService(
  * would be taken to carry a larger load.
  */
 function withExplicitNeed(
-  document: RawScenarioFields,
+  document: ScenarioFields,
   architecture: Architecture,
   { scenario, design: { model } }: ScenarioWithDesign,
-): RawScenarioFields {
+): ScenarioFields {
   const { need, load, pods, checkpoints } = scenario.spec;
   const isStated = (need ?? load ?? pods?.need ?? checkpoints) !== undefined;
   if (isStated || !isClusterModel(model) || !allNodesServeOneService(architecture, scenario)) return document;
-  return { ...document, service: { ...asMappingOrEmpty(document.service), need: model.cluster.config.need } };
+  return { ...document, service: { ...document.service, need: model.cluster.config.need } };
 }
 
 /** Returns the targets and the price of downtime that a service is sized for: its own, or else the stack's. */

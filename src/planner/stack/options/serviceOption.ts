@@ -1,5 +1,6 @@
 import { unique } from "../../../kernel/collections.js";
-import type { RawScenarioFields } from "../../../scenario/rawScenarioFields.js";
+import { getValueAtPath } from "../../../scenario/commandLineOverrides.js";
+import type { ServiceFields } from "../../../scenario/scenarioFields.js";
 import { slugifyPhrase } from "../../designs/candidateNames.js";
 import { isMergeableSection } from "../applyStackPatches.js";
 import type { StackChange } from "../stackChange.js";
@@ -8,7 +9,7 @@ import type { ServiceAlone } from "./serviceAlone.js";
 /** A change to one copy of a service. It does not name the service, so identical services share it. */
 export interface ServiceOption extends Pick<StackChange, "label" | "price" | "notes" | "settings"> {
   /** The patch of the service's entry; see `StackPatch.change`. */
-  readonly fields: RawScenarioFields;
+  readonly fields: ServiceFields;
 }
 
 /** Makes an option a change to all copies of the named service. */
@@ -33,9 +34,12 @@ export const formatChangeId = (subject: string, label: string): string =>
  * Converts a cluster planner's changes, which replace whole sections of the service's standalone scenario, to a patch
  * of its entry. A section that the service inherits from the stack is written out in full if it changes.
  */
-export function toEntryPatch({ entry, document }: ServiceAlone, changes: RawScenarioFields): RawScenarioFields {
-  const changed = Object.entries(changes).filter(([key, value]) => !isEqual(value, document[key] ?? entry[key]));
-  return Object.fromEntries(changed.map(([key, value]) => [key, diff(key, entry[key], value)]));
+export function toEntryPatch({ entry, document }: ServiceAlone, changes: ServiceFields): ServiceFields {
+  const readEntry = (key: string) => getValueAtPath(entry, [key]);
+  const changed = Object.entries(changes).filter(
+    ([key, value]) => !isEqual(value, getValueAtPath(document, [key]) ?? readEntry(key)),
+  );
+  return Object.fromEntries(changed.map(([key, value]) => [key, diff(key, readEntry(key), value)]));
 }
 
 /** Returns what must be merged into the value of a key to get `after`. It names few keys, so that changes combine. */

@@ -1,7 +1,8 @@
 import { findArchitecture } from "../../../../architectures/registry.js";
 import type { AssumedDefault } from "../../../../input/presets/assumedDefault.js";
 import { overridePreset } from "../../../../input/presets/catalog.js";
-import { asMappingOrEmpty, type RawScenarioFields } from "../../../../scenario/rawScenarioFields.js";
+import { getValueAtPath } from "../../../../scenario/commandLineOverrides.js";
+import { type FieldPath, readBlock } from "../../../../scenario/scenarioFields.js";
 import { listDefaultsUsedByDesign } from "../../../../study/design/usedDefaults.js";
 import { buildCandidate } from "../../../designs/buildCandidate.js";
 import { estimateSiteDistance } from "../../../designs/choices/siteDistance.js";
@@ -13,7 +14,7 @@ import type { ParsedPlanRequest } from "../../../request/planRequest.js";
 
 /** A preset that a plan writes into a candidate's scenario, where it then looks like a value that the user gave. */
 interface IntroducedDefault {
-  readonly path: readonly [section: string, key: string];
+  readonly path: FieldPath<"replication" | "fencing" | "recovery" | "backup">;
   readonly preset: string;
   readonly type: "law" | "seconds";
 }
@@ -26,15 +27,12 @@ const INTRODUCED_DEFAULTS: readonly IntroducedDefault[] = [
   { path: ["backup", "declare"], preset: "settings.declaration.takes", type: "law" },
 ];
 
-const readField = (fields: RawScenarioFields, [section, key]: IntroducedDefault["path"]): unknown =>
-  asMappingOrEmpty(fields[section])[key];
-
 const listIntroducedDefaults = ({ request, document }: ParsedPlanRequest, { changes }: PlanCandidate) =>
   INTRODUCED_DEFAULTS.filter(
     ({ path, preset }) =>
-      readField(changes, path) !== undefined &&
-      readField(changes, path) === request.catalog.presets.get(preset)?.value &&
-      (readField(document, path) ?? readField(asMappingOrEmpty(document.needs), path)) === undefined,
+      getValueAtPath(changes, path) !== undefined &&
+      getValueAtPath(changes, path) === request.catalog.presets.get(preset)?.value &&
+      (getValueAtPath(document, path) ?? getValueAtPath(document.needs, path)) === undefined,
   );
 
 /** Lists the defaults that a candidate's cluster uses, starting with those that the plan itself has introduced. */
@@ -43,7 +41,7 @@ export function listCandidateDefaults(context: ParsedPlanRequest, candidate: Pla
   for (const { path, preset, type } of listIntroducedDefaults(context, candidate))
     presets[type](path.join("."), preset);
   const { backup } = candidate.changes;
-  if (backup !== undefined && asMappingOrEmpty(backup).success === undefined)
+  if (backup !== undefined && backup.success === undefined)
     presets.fraction("backup.success", "safeguards.backupSuccess");
   if (candidate.roundTrip > 0) estimateSiteDistance(context, candidate.scenario.spec.sites, presets);
   return [...presets.assumptions, ...listDefaultsUsedByDesign(candidate.scenario, candidate.design)];
@@ -62,11 +60,11 @@ export function rebuildWithPresets(
   values: ReadonlyMap<string, unknown>,
 ): PlanCandidate {
   const catalog = [...values].reduce((all, [id, value]) => overridePreset(all, id, value), context.request.catalog);
-  const changes: Record<string, unknown> = { ...candidate.changes };
+  let { changes } = candidate;
   for (const { path, preset } of listIntroducedDefaults(context, candidate)) {
     const [section, key] = path;
-    const value = values.get(preset) ?? readField(changes, path);
-    changes[section] = { ...asMappingOrEmpty(changes[section]), [key]: value };
+    const value = values.get(preset) ?? getValueAtPath(changes, path);
+    changes = { ...changes, [section]: { ...readBlock(changes[section]), [key]: value } };
   }
   const { environment } = context;
   const isShared = [...values.keys()].some((id) => SHARED_WITH_ENVIRONMENT.test(id));
