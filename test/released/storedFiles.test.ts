@@ -14,18 +14,19 @@ import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
-import { listTypes } from "./outputShapes.mjs";
-import { RELEASES, readFiles, readLines } from "./releaseFolders.mjs";
+import { listTypes } from "./listTypes.js";
+import { fingerprintFiles, RELEASES, readFiles, readLines, SHARDED_COMMANDS } from "./releaseFolders.mjs";
 
 const releases = RELEASES.filter((name) => existsSync(join(import.meta.dirname, name, "keep")));
 
-const SWEEP = "sweep known.yaml --vary crews=1,2 --method crude --replications 20";
-/** The commands whose shards a release stores as NAME-part-N.json. */
-const SHARDED = {
-  sweep: SWEEP,
-  drill: "drill drill.yaml",
-};
+const SWEEP = SHARDED_COMMANDS.sweep;
 
+/** Tells whether no earlier release has stored the same content, which needs to be opened only once. */
+function isFirstStoredBy(release: string, content: string): boolean {
+  return getOrCompute(firstReleases, content, () => release) === release;
+}
+
+const firstReleases = new Map<string, string>();
 const outcomes = new Map<string, ReturnType<typeof runHasim>>();
 
 describe.each(releases)("files that %s stored", (release) => {
@@ -36,11 +37,13 @@ describe.each(releases)("files that %s stored", (release) => {
     runHasim(command.split(" "), { ...files, ...others }, cwd);
   /** Runs a command that reads only the files it names, unless an earlier release has run it on the same ones. */
   const runOnce = (command: string) => {
-    const key = JSON.stringify(command.split(" ").map((word) => [word, files[word]]));
+    const key = command + fingerprintFiles(folder, command.split(" "));
     return getOrCompute(outcomes, key, () => run(command));
   };
 
-  const listStored = (...names: string[]) => names.filter((name) => name in files);
+  /** Selects the files that this release has, unless an earlier one has the same. */
+  const listStored = (...names: string[]) =>
+    names.filter((name) => name in files && isFirstStoredBy(release, fingerprintFiles(folder, [name])));
   /** Saved plans and baselines state their release since 0.4.0. */
   const savedBy = `saved by ${parse("plan.json").release ? `hasim ${release}` : "an earlier release of hasim"}`;
 
@@ -117,7 +120,7 @@ describe.each(releases)("files that %s stored", (release) => {
   );
 
   // `check` would also sample the failover times of each platform, which takes seconds.
-  it.each(listStored("settings.yaml"))("the platform settings in %s are valid", (name) => {
+  it.each(listStored("settings.yaml", "persistence.yaml"))("the platform settings in %s are valid", (name) => {
     expect(parseScenario(files[name]!, name, loadPresetCatalog())).not.toHaveProperty("problems");
   });
 
@@ -129,11 +132,12 @@ describe.each(releases)("files that %s stored", (release) => {
 
   // ../results/upgradeStoredResult.test.ts opens those of the releases before assessments.
   const results = readLines(join(folder, "results.jsonl")).map((line) => JSON.parse(line));
+  const newResults = results.filter(([, result]) => isFirstStoredBy(release, JSON.stringify(result)));
   const plans = listStored("plan.json", "map-plan.json", "stack-plan.json", "recovery-plan.json").map((name) => [
     name,
     parse(name),
   ]);
-  it.each("assessment" in results[0][1] ? [...results, ...plans] : [])(
+  it.each("assessment" in results[0][1] ? [...newResults, ...plans] : [])(
     "the result of %s opens as a report and as charts",
     async (_, result) => {
       const [main] = Object.values(charts(result));
@@ -146,8 +150,8 @@ describe.each(releases)("files that %s stored", (release) => {
   );
 
   it.each([
-    ["import.json", "import patroni.yml --json"],
-    ["fit.json", "fit outages.csv --json"],
+    ...listStored("import.json").map((name) => [name, "import patroni.yml --json"]),
+    ...listStored("fit.json").map((name) => [name, "fit outages.csv --json"]),
   ])("the scenario in %s is valid, and the command gives the same keys and types", async (name, command) => {
     const { code, stderr } = await run("check s.yaml --json", undefined, {
       "s.yaml": parse(name).scenario.replace(/^node:/, "architecture: single\n$&"),
@@ -201,7 +205,7 @@ describe.each(releases)("files that %s stored", (release) => {
     },
   );
 
-  it.each(Object.entries(SHARDED))("the shards of a %s merge into today's result", async (name, command) => {
+  it.each(Object.entries(SHARDED_COMMANDS))("the shards of a %s merge into today's result", async (name, command) => {
     const merged = await run(`merge ${name}-part-*.json --json`);
     expect(merged.code, merged.stderr).toBe(0);
     expect(merged.stdout).toBe((await runOnce(`${command} --json`)).stdout);
