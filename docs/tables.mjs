@@ -5,9 +5,9 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { posix, sep } from "node:path";
 import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
+import { ARCHITECTURES } from "../dist/architectures/registry.js";
 import { FLAG_SYNONYMS } from "../dist/cli/flags/flagSynonyms.js";
 import { INJECTED_FAULT_KINDS } from "../dist/cluster/faultInjection/injectedFault.js";
-import { ARCHITECTURES, PLATFORMS } from "../dist/index.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
 import { formatDuration } from "../dist/input/units/duration.js";
 import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";
@@ -22,8 +22,8 @@ import { findNodeRequirement } from "../dist/platforms/clusterRules/nodesNeeded.
 import { getUnflushedWriteRule } from "../dist/platforms/clusterRules/unflushedWrites.js";
 import { getVotingRules } from "../dist/platforms/clusterRules/voting.js";
 import { PRODUCTS } from "../dist/platforms/products.js";
-import { getPlatform } from "../dist/platforms/registry.js";
-import { resolvePlatformSettings } from "../dist/platforms/shared/settings/platformDefaults.js";
+import { getPlatform, PLATFORM_REGISTRY } from "../dist/platforms/registry.js";
+import { getPlatformDefaults, resolvePlatformSettings } from "../dist/platforms/shared/settings/platformDefaults.js";
 import { getMaxRoundTrip } from "../dist/platforms/siteAbilities.js";
 import { USUAL_DESIGNS } from "../dist/platforms/usualDesigns.js";
 import { IMPORTERS } from "../dist/review/formats/registry.js";
@@ -43,6 +43,14 @@ const hasim = (...args) =>
     encoding: "utf8",
     maxBuffer: 1 << 26,
   });
+/** Each platform by its name, with the default settings from its presets. */
+const PLATFORMS = Object.fromEntries(
+  Object.entries(PLATFORM_REGISTRY).map(([name, platform]) => [
+    name,
+    { ...platform, defaults: getPlatformDefaults(name, loadPresetCatalog()) },
+  ]),
+);
+
 /** The scenario schema without the older names of keys, which the pages list separately. */
 const schema = JSON.parse(hasim("schema"), (_, value) =>
   value?.$comment?.startsWith("older name of ") ? undefined : value,

@@ -5,7 +5,6 @@ import { parseScenarioWithDesign } from "../dist/api/argumentValidation.js";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import {
   compare,
-  DEFAULT_ASK,
   drill,
   evaluatePlan,
   fit as fitOutages,
@@ -23,6 +22,7 @@ import * as charts from "../dist/report/charts/chartsByCommand.js";
 import { renderChartFigures } from "../dist/report/charts/style/htmlPage.js";
 import { renderHtmlPage } from "../dist/report/format/renderHtmlPage.js";
 import { simulateChaosExperiment } from "../dist/study/drill/simulateExperiment.js";
+import { DEFAULT_RUN_OPTIONS } from "../dist/study/method/solverRunOptions.js";
 import { listSweepPoints, runParameterSweep } from "../dist/study/sweep/parameterSweep.js";
 
 /** Enough replications for a chart. The commands use more. */
@@ -70,7 +70,7 @@ function sweepRecovery() {
   const questions = listSweepPoints(vary).map((place) =>
     parseScenarioWithDesign({ architecture: "active-passive", ...place }, {}),
   );
-  return runParameterSweep(vary, questions, { ...DEFAULT_ASK, ...OPTIONS });
+  return runParameterSweep(vary, questions, { ...DEFAULT_RUN_OPTIONS, ...OPTIONS });
 }
 
 /** Plans capacity for three years of growing demand. */

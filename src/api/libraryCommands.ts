@@ -3,7 +3,6 @@ import { compareJob, createRequestForDesigns } from "../jobs/compare.js";
 import { checkStackPlanRequest } from "../jobs/plan/checkStackPlanRequest.js";
 import { planJob } from "../jobs/plan.js";
 import { runJob } from "../jobs/run.js";
-import { addClusterKeys } from "../results/addClusterKeys.js";
 import type { ComparisonResult } from "../results/comparisonResultSchema.js";
 import type { PlatformDrillResult } from "../results/drillResult.js";
 import type { PlanResult } from "../results/planResultSchema.js";
@@ -33,14 +32,11 @@ import {
   unwrapOrThrowScenarioError,
 } from "./argumentValidation.js";
 import { loadPresetCatalog } from "./presetCatalog.js";
-import { selectUserFacingCluster } from "./selectStackService.js";
 import { createVerifyRunOptions, verifyScenarioTask } from "./verifyExpectationsTask.js";
 
 /**
  * Simulates a cluster and returns its availability, downtime, recovery times and cost, as `hasim run` does. Small
- * Markov chains are also solved exactly. For services that depend on one another, use `stack`. If a stack's only
- * user-facing service is a cluster, as when `importFiles` finds the etcd server of a Patroni cluster, the result has the
- * keys of both functions.
+ * Markov chains are also solved exactly. For services that depend on one another, use `stack`.
  * @param overrides scenario fields by path, as text in the notation of a scenario file. Default: none.
  * @param options by default, the method is chosen automatically, intervals have 95% confidence, and the run stops at a
  * relative precision of 5% or after 3,000,000 events. The defaults are varied only with `varyDefaults`.
@@ -55,8 +51,6 @@ export function simulate(
 ): RunResult {
   const { solver, varyDefaults } = resolveSimulateOptions(options);
   const parsed = parseScenarioInput(scenario, overrides);
-  const main = selectUserFacingCluster(parsed.scenario, toScenarioText(scenario));
-  if (main) return addClusterKeys(stack(scenario, overrides, solver), simulate(main, overrides, options));
   const request = { subject: requireCluster(parsed), parsed, catalog: loadPresetCatalog() };
   return throwAsScenarioError(() => runJob(request, solver, { varyDefaults })).result;
 }

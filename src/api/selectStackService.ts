@@ -6,7 +6,7 @@ import { listClusterNames } from "../jobs/requests/resolveScenarioDesigns.js";
 import { omitUndefined, unique } from "../kernel/collections.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../scenario/parseScenario.js";
-import type { Scenario, ServiceStackSpec } from "../scenario/resolvedScenarioTypes.js";
+import type { ServiceStackSpec } from "../scenario/resolvedScenarioTypes.js";
 import type { RawScenario } from "../scenario/schema.js";
 import { serializeScenario } from "../scenario/serializeScenario.js";
 import { extractServiceScenario, findIndispensableServices } from "../scenario/stack/stackSpec.js";
@@ -52,14 +52,6 @@ export function selectStackService(text: string, fileName: string, name: string,
       : service.objectives;
   const { downtimeCost } = service;
   return serializeScenario(omitUndefined({ ...cluster, ...around, objectives, downtimeCost }), text);
-}
-
-/** Returns a stack's only user-facing service as a scenario of its own. Undefined unless that is one cluster. */
-export function selectUserFacingCluster({ stack }: Scenario, text: string): string | undefined {
-  const [main, other] = stack?.seen.map((member) => stack.members[member]!) ?? [];
-  return main?.own?.kind === "cluster" && !other
-    ? selectStackService(text, "scenario", main.name, "scenario")
-    : undefined;
 }
 
 function findService({ members }: ServiceStackSpec, name: string, source: string) {

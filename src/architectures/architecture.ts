@@ -66,15 +66,7 @@ interface Purchases {
   /** True if several nodes accept writes, whose conflicts take staff time. */
   readonly hasSeveralWriters?: boolean;
   /** The quantities that differ if the service is stateful. */
-  readonly ifStateful?: Partial<Pick<Purchases, "clusteredNodes" | "hasSeveralWriters">> & {
-    /** @deprecated Read `cost.lines` of a result. */
-    readonly staffHours?: number;
-  };
-  /** @deprecated Read `cost.lines` of a result. These are the yearly staff hours that 0.5.0 assumed. */
-  // biome-ignore lint/suspicious/noExplicitAny: programs for 0.5.0 read a number, and those for 0.6.0 leave it out. No other type allows both.
-  readonly staffHours?: any;
-  /** @deprecated Read `cost.lines` of a result. These are the nodes that are powered on, if the design has a standby site. */
-  readonly runningNodes?: number;
+  readonly ifStateful?: Partial<Pick<Purchases, "clusteredNodes" | "hasSeveralWriters">>;
 }
 
 /** Returns what a design buys for a service with or without state. */

@@ -17,7 +17,6 @@ import type { ImportedSystem } from "../review/repository/importSystem.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import type { AppliedQuestion } from "../scenario/question/applyQuestion.js";
 import { writeFileAtomically } from "./outputs/atomicWrite.js";
-import { followRenamedExample } from "./renamedExamples.js";
 
 /** Parses and validates `models/`, and writes the presets for `loadPresetCatalog`. This is a build step. */
 export function compilePresets(): void {
@@ -146,8 +145,6 @@ export function readInputBytes(file: string, maxBytes = MAX_FILE_BYTES): Uint8Ar
     if (bytes.length <= MAX_BLANK_BYTES && bytes.every((byte) => BLANK_BYTES.includes(byte))) emptyFiles.add(file);
     return bytes;
   } catch (error) {
-    const renamed = isAbsent(error) ? followRenamedExample(file) : file;
-    if (renamed !== file) return readInputBytes(renamed, maxBytes);
     throw describeReadError(file, error);
   }
 }

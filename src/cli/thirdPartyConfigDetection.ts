@@ -15,7 +15,6 @@ import type { ImportedScenarioKind } from "./configImport.js";
 import { rejectFolderFlags } from "./flags/scenarioFlags.js";
 import { warnOfUnusedFlags } from "./flags/unusedFlags.js";
 import { isFolder, readInputText, readThirdPartyFile, substituteScenarioForFile, TABLE_FILE } from "./inputFiles.js";
-import { followRenamedExample } from "./renamedExamples.js";
 import { readSloFile } from "./sloDefinitionFiles.js";
 import { TABLE_FILES } from "./tableFiles.js";
 
@@ -70,7 +69,7 @@ export async function findCompanionConfigFiles(argv: readonly string[]): Promise
     0,
     [...argv, "-"].findIndex((arg) => arg.startsWith("-")),
   );
-  if (files.length < 2 || !files.map(followRenamedExample).every(existsSync)) return [];
+  if (files.length < 2 || !files.every(existsSync)) return [];
   const slos = await Promise.all(files.map(readSloFile));
   const others = files.filter((_, i) => !slos[i]?.holdsOnlySlos);
   return others.length < 2 || (await Promise.all(others.map(isThirdPartyConfigFile))).every(Boolean)

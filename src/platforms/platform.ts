@@ -36,8 +36,6 @@ export interface PlatformDefinition<Name extends string, Schema extends z.ZodObj
   readonly routesClients?: true;
   /** True if each standby keeps its own copy of the data, so that failover needs no shared storage. */
   readonly replicatesData?: true;
-  /** @deprecated Read `acrossSites`. True if it never fails over to an asynchronous replica by itself. */
-  readonly failsOverOnlyInSync?: true;
   /** True if production use needs a paid license. Other platforms pay no `clusterLicence` by default. */
   readonly needsLicense?: true;
   /**

@@ -59,7 +59,6 @@ const defineManagedDatabase = <const Name extends keyof typeof REMOTE_REPLICAS>(
     name,
     otherNames: [`amazon-${name}`, `aws-${name}`],
     isProvided: true,
-    failsOverOnlyInSync: true,
     runs: ["standbysFollow"],
     acrossSites: {
       stretchesOver: "zones",

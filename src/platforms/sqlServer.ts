@@ -96,7 +96,6 @@ export const sqlServerPlatform = definePlatform({
     remoteReplica: "asynchronous-commit replica",
     source: "SQL Server documentation, Availability modes: only a synchronous-commit replica takes over by itself",
   },
-  failsOverOnlyInSync: true,
   needsLicense: true,
   replicatesData: true,
   settings,

@@ -194,15 +194,6 @@ export const stackResultSchema = z
     forecast: runFields.forecast,
     slo: runFields.slo,
     history: runFields.history,
-    cluster: z
-      .object({
-        service: stringSchema,
-        keys: stringListSchema.describe("The keys that describe this cluster alone, without its dependencies."),
-      })
-      .exactOptional()
-      .describe(
-        "Present for config files that are named one by one. The result then also has the keys of a cluster's result (hasim schema result).",
-      ),
   })
   .describe(
     "End-to-end results of a stack of dependent services. Times are in seconds, rates are per year of 8,766 hours, and shares are fractions from 0 to 1.",

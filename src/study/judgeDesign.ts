@@ -19,7 +19,6 @@ import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "./method/solverRunOptions.js";
 import type { EvaluatedSiteLoss } from "./siteLoss/evaluateSiteLoss.js";
 import { evaluateSiteLoss } from "./siteLoss/evaluateSiteLoss.js";
-import { restoreImpliedTargets } from "./siteLoss/impliedTargets.js";
 import { listOverloadRows } from "./workload/loadHeadroom.js";
 import { repairsOnlyInWorkingHours, scaleDowntimeToServiceHours } from "./workload/serviceHoursDowntime.js";
 
@@ -69,8 +68,7 @@ export function judgeDesign(
     ...siteLoss.rows,
     ...listOverloadRows(scenario, design),
   ];
-  const reported = restoreImpliedTargets(subject, { rto, rpo }, () => judgeRecoveries(subject, metrics, options));
-  return { ...reported, objectives, figures, siteLoss, tabulate, ...(groups && { storageGroups: groups.summary }) };
+  return { rto, rpo, objectives, figures, siteLoss, tabulate, ...(groups && { storageGroups: groups.summary }) };
 }
 
 /** Limits the effort of a further evaluation to that of a default run, however many runs the main one has. */

@@ -204,7 +204,7 @@ const mirroredPair: Architecture = {
     model: buildClusterModel({ ...spec, slots: 2, need: 1, hosting: "shared" }),
     understood: "2 mirrored nodes",
     recoveryPoint: "shared",
-    buys: { clusteredNodes: 2, loadBalancers: 0, dataCopies: 1, backup: false, staffHours: 20 },
+    buys: { clusteredNodes: 2, loadBalancers: 0, dataCopies: 1, backup: false },
   }),
 };
 

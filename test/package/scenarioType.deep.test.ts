@@ -5,7 +5,9 @@ import { join } from "node:path";
 import ts from "typescript";
 import { beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { ARCHITECTURES, check, PLATFORMS } from "../../src/index.js";
+import { ARCHITECTURES } from "../../src/architectures/registry.js";
+import { check } from "../../src/index.js";
+import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
 
 const root = join(import.meta.dirname, "../..");
 /** A user's program, which exists only in memory. Inside this package, "hasim" resolves to the shipped library. */
@@ -61,7 +63,7 @@ describe("ScenarioDocument", () => {
   it("accepts every architecture and platform", () => {
     const scenarios = [
       ...ARCHITECTURES.map(({ name }) => ({ architecture: name })),
-      ...Object.keys(PLATFORMS).flatMap((name) => [{ platform: name }, { platform: { name } }]),
+      ...Object.keys(PLATFORM_REGISTRY).flatMap((name) => [{ platform: name }, { platform: { name } }]),
     ];
     expect(compile(scenarios.map(toAssertion))).toEqual([]);
   });

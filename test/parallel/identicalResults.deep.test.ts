@@ -5,8 +5,9 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
-import { check, compare, drill, PLATFORMS, plan, simulate, stack } from "../../src/index.js";
+import { check, compare, drill, plan, simulate, stack } from "../../src/index.js";
 import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
+import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
 import { runRareEventPilot } from "../../src/solvers/rareEvent/pilotRun.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
 import { selectCount } from "../releaseRun.js";
@@ -96,7 +97,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(() => plan({ environment: "none", needs }))).toContain("years");
   });
 
-  it.each(Object.entries(PLATFORMS))("drills of %s", async (platform, { faults }) => {
+  it.each(Object.entries(PLATFORM_REGISTRY))("drills of %s", async (platform, { faults }) => {
     for (const fault of faults)
       expect(await expectSameWhenIsolated(() => drill({ drill: { platform, fault, trials: 45 } }))).toContain("trials");
   });

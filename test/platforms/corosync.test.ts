@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
 import { compareWithMeasurements, MEASURED_COROSYNC } from "./measuredSystems.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const RECOVERY = 0.004;
 const times = (changes: Partial<PlatformSettings<"corosync">>) =>

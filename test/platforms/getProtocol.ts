@@ -1,5 +1,5 @@
-import { PLATFORMS, type PlatformWithDefaults } from "../../src/api/platformsWithDefaults.js";
 import type { PlatformName } from "../../src/platforms/registry.js";
+import { PLATFORMS, type PlatformWithDefaults } from "./platformsWithDefaults.js";
 
 /**
  * Returns a platform with its defaults, without the type of its settings. The caller must pass that platform's own

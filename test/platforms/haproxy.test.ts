@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
 import { compareWithMeasurements, MEASURED_HAPROXY } from "./measuredSystems.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const times = (fault: FaultKind, changes: Partial<PlatformSettings<"haproxy">> = {}) =>
   sampleIncidentTimes(PLATFORMS.haproxy.incident({ ...PLATFORMS.haproxy.defaults, ...changes }, fault), 2000);

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
 import { compareWithMeasurements, MEASURED_KEEPALIVED } from "./measuredSystems.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const times = (fault: FaultKind, changes: Partial<PlatformSettings<"keepalived">> = {}, incidents = 2000) =>
   sampleIncidentTimes(

@@ -1,7 +1,7 @@
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind, PlatformFailoverModel } from "../../src/platforms/platformFailoverModel.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { type Comparison, loadMeasurements, type Measurement, sampleIncidentTimes } from "./goodnessOfFit.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 /** Maps the fixture rows of one measured system to the settings and faults of its model. */
 export interface MeasuredSystem<Settings> {

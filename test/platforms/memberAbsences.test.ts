@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { OtherMemberOutage } from "../../src/platforms/shared/incident/otherMemberOutages.js";
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 import { getProtocol } from "./getProtocol.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const downForever = (member: number): OtherMemberOutage => ({ member, kind: "kill", at: 0, lasts: undefined });
 const downFor = (member: number, lasts: number, kind: OtherMemberOutage["kind"] = "kill"): OtherMemberOutage => ({

@@ -1,8 +1,8 @@
-import type { PlatformFailoverModel } from "../platforms/platformFailoverModel.js";
-import { PLATFORM_REGISTRY, type PlatformName } from "../platforms/registry.js";
-import type { WithClientSettings } from "../platforms/shared/clients/clientSettings.js";
-import { getPlatformDefaults, type PlatformSettings } from "../platforms/shared/settings/platformDefaults.js";
-import { loadPresetCatalog } from "./presetCatalog.js";
+import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import type { PlatformFailoverModel } from "../../src/platforms/platformFailoverModel.js";
+import { PLATFORM_REGISTRY, type PlatformName } from "../../src/platforms/registry.js";
+import type { WithClientSettings } from "../../src/platforms/shared/clients/clientSettings.js";
+import { getPlatformDefaults, type PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 
 /**
  * A platform's failover model, which describes what happens between a fault and restored service, together with its

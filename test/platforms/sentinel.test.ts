@@ -1,10 +1,10 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
 import type { PlatformSettings } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
 import { compareWithMeasurements, MEASURED_SENTINEL } from "./measuredSystems.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const INCIDENTS = 2000;
 /** The timer periods are 1000/hz ms for hz from 10 to 19: 100, 90, 83, 76, 71, 66, 62, 58, 55 and 52 ms. */

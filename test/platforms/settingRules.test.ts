@@ -1,7 +1,6 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { PlatformName } from "../../src/platforms/registry.js";
 import { getPlatform } from "../../src/platforms/registry.js";
 import { applySettingRules } from "../../src/platforms/shared/settings/applySettingRules.js";
@@ -9,6 +8,7 @@ import type { PlatformSettings } from "../../src/platforms/shared/settings/platf
 import { listSettingPaths, mergeSettingDefaults } from "../../src/platforms/shared/settings/platformDefaults.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/schemasByPlatform.js";
 import { getProtocol } from "./getProtocol.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const platforms = Object.keys(PLATFORMS) as PlatformName[];
 const applyRules = (platform: PlatformName, given: object) =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
 import { getProtocol } from "./getProtocol.js";
 import { sampleIncidentTimes } from "./goodnessOfFit.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const NEVER = Number.POSITIVE_INFINITY;
 const INCIDENTS = 1000;

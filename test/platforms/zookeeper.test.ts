@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import type { ActivityScheduler } from "../../src/kernel/stochasticModel.js";
 import type { FaultKind } from "../../src/platforms/platformFailoverModel.js";
 import { createIncidentModelState } from "../../src/platforms/shared/incident/incidentModelFactory.js";
@@ -13,6 +12,7 @@ import {
 } from "../../src/platforms/zookeeper/zooKeeperModelState.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
 import { compareWithMeasurements, MEASURED_ZOOKEEPER } from "./measuredSystems.js";
+import { PLATFORMS } from "./platformsWithDefaults.js";
 
 const times = (fault: FaultKind, changes: Partial<PlatformSettings<"zookeeper">> = {}, incidents = 1000) =>
   sampleIncidentTimes(PLATFORMS.zookeeper.incident({ ...PLATFORMS.zookeeper.defaults, ...changes }, fault), incidents);

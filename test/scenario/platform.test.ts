@@ -1,7 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { PLATFORMS } from "../../src/api/platformsWithDefaults.js";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { expandPresetPlaceholders } from "../../src/input/presets/catalog.js";
 import { getPlatform, type PlatformName } from "../../src/platforms/registry.js";
@@ -13,6 +12,7 @@ import {
 import { PLATFORM_SETTING_SCHEMAS } from "../../src/platforms/shared/settings/schemasByPlatform.js";
 import { formatAdjustedSetting } from "../../src/platforms/shared/settings/validation.js";
 import { getProtocol } from "../platforms/getProtocol.js";
+import { PLATFORMS } from "../platforms/platformsWithDefaults.js";
 import { listScenarioProblems, parseValidScenario } from "./fixtures.js";
 
 const platforms = Object.keys(PLATFORMS) as PlatformName[];

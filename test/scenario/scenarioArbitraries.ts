@@ -1,5 +1,6 @@
 import fc, { type Arbitrary } from "fast-check";
-import { ARCHITECTURES, PLATFORMS } from "../../src/index.js";
+import { ARCHITECTURES } from "../../src/architectures/registry.js";
+import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
 import { MANAGED_PRODUCTS } from "../../src/scenario/managed/managedServices.js";
 
 // Scenarios as users write them, with sections in every combination. Most are valid; `check` tells which.
@@ -35,7 +36,7 @@ const clusterOptions = someOf(
   {
     mtbf: oneOf("30d", "3y"),
     mttr: oneOf("1h", "2d"),
-    platform: oneOf(...Object.keys(PLATFORMS)),
+    platform: oneOf(...Object.keys(PLATFORM_REGISTRY)),
     quorum: oneOf("majority"),
     fencing: oneOf("yes"),
     replication: oneOf({ mode: "sync" }, { mode: "async" }),

@@ -1,8 +1,8 @@
 import type { Argv } from "yargs";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
-import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
-import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
+import { createInputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
+import type { Flags } from "../../jobs/question/flagValues.js";
 import type { RunRequest } from "../../jobs/run.js";
 import { createRunRequest, runJob } from "../../jobs/run.js";
 import { buildRunAnswer, formatRunAnswer } from "../../report/answer/runAnswer.js";
@@ -11,12 +11,9 @@ import { formatResultsCsv } from "../../report/csv.js";
 import { listReproductionFlags } from "../../report/format/assumptionsAndProvenance.js";
 import { formatRunResultDetails } from "../../report/run/detailsText.js";
 import { formatServiceStackDetails } from "../../report/serviceStackOutput.js";
-import { addClusterKeys, stackWithClusterSchema } from "../../results/addClusterKeys.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { stackResultSchema } from "../../results/serviceStackResult.js";
-import { TooManyStatesError } from "../../solvers/markov/stateSpace/generateChain.js";
-import type { SolverRunOptions } from "../../study/method/solverRunOptions.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { readOverridesWithHost, withHostFlag } from "../flags/hostFlag.js";
@@ -26,7 +23,6 @@ import { withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
 import { warnOfUnusedMethodFlags } from "../flags/unusedFlags.js";
-import { isFolder, isSubstituted, readInputText, substituteScenarioForFile } from "../inputFiles.js";
 import { writeFileAtomically } from "../outputs/atomicWrite.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import {
@@ -121,11 +117,9 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   };
   const outcome = runJob(request, options, { ...RUN_JOB_OPTIONS, isForText, ...(showsTableFirst && { preview }) });
   const result = withHistory?.(outcome.result, scenario) ?? outcome.result;
-  const cluster = scenario.stack && (flags.json || csv) ? await evaluateMainCluster(flags, options) : undefined;
   clearProgressLine();
   warnOfUnusedMethodFlags(flags, [result]);
-  const complete = cluster && "services" in result ? addClusterKeys(result, cluster) : result;
-  const write = csv && (() => writeFileAtomically(csv, formatResultsCsv([complete])));
+  const write = csv && (() => writeFileAtomically(csv, formatResultsCsv([result])));
   if ("services" in result)
     await writeFilesAndPrint(
       [write, () => writeChartAndReportFiles(visuals, "stack", result, { scenarios: [file] })],
@@ -133,7 +127,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
         formatCommandOutput(
           flags,
           result,
-          () => createJsonFormatter(cluster ? stackWithClusterSchema : stackResultSchema)(complete),
+          createJsonFormatter(stackResultSchema),
           flags.details ? formatServiceStackDetails : formatStackAnswer,
         ),
     );
@@ -154,22 +148,4 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   }
   await printExplanation(flags, outcome);
   return toExitCode(outcome);
-}
-
-/** Evaluates the main cluster of named config files that read as a stack. Returns undefined for any other input. */
-async function evaluateMainCluster(flags: Flags, options: SolverRunOptions): Promise<RunResult | undefined> {
-  const files = [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
-  const [file] = files;
-  if (file === undefined || !isSubstituted(file) || files.some(isFolder)) return undefined;
-  const stack = readInputText(file);
-  try {
-    await (await import("../configImport.js")).importAsScenario(files, flags, "cluster");
-    const { subject, ...source } = readRunRequest({ ...flags, scenario: file });
-    return "design" in subject ? runJob({ ...source, subject }, options, RUN_JOB_OPTIONS).result : undefined;
-  } catch (error) {
-    if (error instanceof InputError || error instanceof TooManyStatesError) return undefined;
-    throw error;
-  } finally {
-    substituteScenarioForFile(file, stack);
-  }
 }

@@ -1,12 +1,7 @@
 import { defineReplayableFactory } from "../../kernel/tasks/replayableFactories.js";
 import { type AbsorbingChain, discretePhaseType } from "./discretePhaseType.js";
 import { assertValidLossProbability } from "./timeToFalseSuspicion.js";
-import {
-  type HeartbeatCountDistribution,
-  INFINITE_HEARTBEAT_COUNT,
-  type TimeToNthHeartbeatDistribution,
-  timeToNthHeartbeatDistribution,
-} from "./timeToNthHeartbeat.js";
+import { type HeartbeatCountDistribution, INFINITE_HEARTBEAT_COUNT } from "./timeToNthHeartbeat.js";
 
 /**
  * A link that is either good or bad, with a separate heartbeat loss rate in each state (Gilbert 1960, Elliott 1963).
@@ -34,23 +29,6 @@ type Matrix = readonly [fromGood: GilbertElliottStateVector, fromBad: GilbertEll
 export function createBurstyLink(share: number, burst: number): GilbertElliottLink {
   const toGood = 1 / burst;
   return { lossGood: 0, lossBad: 1, toBad: (share * toGood) / (1 - share), toGood };
-}
-
-/** Returns the long-run fraction of heartbeats lost. */
-export function meanHeartbeatLossRate({ lossGood, lossBad, toBad, toGood }: GilbertElliottLink): number {
-  return (toGood * lossGood + toBad * lossBad) / (toGood + toBad);
-}
-
-/**
- * Returns the distribution of the time until a live node is falsely declared dead after `misses` consecutive losses on
- * a bursty link, without simulating each heartbeat. The link starts in steady state. `every` is the heartbeat interval
- * in seconds.
- * @throws RangeError unless the link's probabilities are in range, misses is an integer ≥ 1 and every > 0.
- */
-export function burstySuspicionDistribution(
-  setting: GilbertElliottLink & { readonly misses: number; readonly every: number },
-): TimeToNthHeartbeatDistribution {
-  return timeToNthHeartbeatDistribution(burstyBeatsUntilSuspicion(setting, setting.misses), setting.every);
 }
 
 /** The probability of each state of a link at the next heartbeat. */

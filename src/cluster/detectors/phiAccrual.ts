@@ -6,7 +6,7 @@ import { inverseLnNormalSurvival } from "../../kernel/math/special/cdfsAndQuanti
  * detector suspects a node when φ = −log₁₀ P(a heartbeat comes even later) exceeds a threshold. If the intervals have a
  * stable mean and variance, this amounts to a fixed timeout.
  */
-export type PhiAccrualShape =
+type PhiAccrualShape =
   /** Hayashibara: normally distributed intervals. */
   | "normal"
   /** Akka: a logistic approximation of the normal distribution, which suspects earlier. */
@@ -32,14 +32,6 @@ export function phiAccrualTimeout(setting: {
   if (shape === "exponential") return pause + threshold * LN_TEN * mean;
   const z = shape === "normal" ? inverseLnNormalSurvival(-threshold * LN_TEN) : logisticDeviate(threshold);
   return pause + mean + z * deviation;
-}
-
-/**
- * Returns how many heartbeats must be missed to reach the timeout: m = ⌈(timeout − delay)/every⌉, at least 1. This is
- * the `misses` of `falseSuspicionDistribution`. `delay` is the network delay in seconds.
- */
-export function missedBeatsUntilPhiTimeout(timeout: number, every: number, delay = 0): number {
-  return Math.max(1, Math.ceil((timeout - delay) / every));
 }
 
 /**

@@ -31,6 +31,4 @@ export interface MaintenanceSpec extends NodeMaintenancePlan {
   readonly every: Distribution;
   /** If false, the work is done on all nodes at once and everything stops. */
   readonly rolling: boolean;
-  /** @deprecated Use `replacedFault`. hasim neither sets nor reads this. */
-  readonly mends?: NodeFaultId | undefined;
 }

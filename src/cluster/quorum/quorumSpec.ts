@@ -92,15 +92,11 @@ export interface RequiredNodesSpec {
 
 interface OutsideVotersSpec {
   readonly places: readonly Place[];
-  /** @deprecated Use `places`. These are the failure domains among them. */
-  readonly domains: readonly number[];
   readonly nodesNeeded: number;
 }
 
 /** Servers besides the nodes without which no node fails over. */
 interface CoordinatorsSpec extends PlacedServers {
-  /** @deprecated Use `places`. These are the failure domains among them. */
-  readonly domains: readonly number[];
   readonly whenLost: CoordinatorLossEffect;
   /** True if `places` lists all of them, and clients cannot find the service unless one is up. */
   readonly areAskedByClients?: boolean;

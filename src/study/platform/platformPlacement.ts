@@ -116,12 +116,11 @@ export function placeCoordinators(
   if (!rules || places.length === 0) return {};
   const { whenLost, countNeeded = majoritySize } = rules;
   const { length } = all;
-  const domains = places.flatMap(({ domain }) => domain ?? []);
   if (whenLost === "votes")
-    return { outsideVoters: { places, domains, nodesNeeded: majoritySize(spec.nodes + length) - length } };
+    return { outsideVoters: { places, nodesNeeded: majoritySize(spec.nodes + length) - length } };
   const spare = length - countNeeded(length);
   const asked = rules.areAskedByClients && places.length === length && { areAskedByClients: true };
-  return places.length > spare ? { coordinators: { places, domains, spare, whenLost, ...asked } } : {};
+  return places.length > spare ? { coordinators: { places, spare, whenLost, ...asked } } : {};
 }
 
 /** Says where votes and copies are assumed to be in a cluster that spans failure domains. Each clause follows "assumes". */

@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { burstySuspicionDistribution } from "../../../src/cluster/detectors/gilbertElliott.js";
 import { falseSuspicionDistribution } from "../../../src/cluster/detectors/timeToFalseSuspicion.js";
 import { sampleCases } from "../../releaseRun.js";
 import { simulateBurstyHeartbeats, simulateEachHeartbeat, simulateEachLoss } from "./beatByBeat.js";
+import { burstySuspicionDistribution } from "./burstyLinks.js";
 import { BURSTY, INDEPENDENT } from "./lossSettings.js";
 import { expectMatchesReference } from "./referenceSampling.js";
 

@@ -1,23 +1,15 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { crashDetectionUnderLoss } from "../../../src/cluster/detectors/crashDetectionUnderLoss.js";
-import {
-  burstyBeatsUntilSuspicion,
-  burstySuspicionDistribution,
-  meanHeartbeatLossRate,
-} from "../../../src/cluster/detectors/gilbertElliott.js";
-import { missedBeatsUntilPhiTimeout, phiAccrualTimeout } from "../../../src/cluster/detectors/phiAccrual.js";
-import {
-  swimDetectionPeriods,
-  swimFalseSuspicionProbability,
-  swimWorstCaseDetectionPeriods,
-} from "../../../src/cluster/detectors/swim.js";
+import { burstyBeatsUntilSuspicion } from "../../../src/cluster/detectors/gilbertElliott.js";
+import { phiAccrualTimeout } from "../../../src/cluster/detectors/phiAccrual.js";
 import {
   beatsUntilSuspicion,
   falseSuspicionDistribution,
 } from "../../../src/cluster/detectors/timeToFalseSuspicion.js";
 import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
 import { simulateBurstyHeartbeats, simulateCrashDetection, simulateEachHeartbeat } from "./beatByBeat.js";
+import { burstySuspicionDistribution, meanHeartbeatLossRate } from "./burstyLinks.js";
 import { BURSTY, INDEPENDENT } from "./lossSettings.js";
 import { average, createSeededStream, expectMatchesReference } from "./referenceSampling.js";
 
@@ -151,20 +143,7 @@ describe("numerical values", () => {
     expect(z("logistic", 8)).toBeCloseTo(5.226, 3);
     expect(z("logistic", 12)).toBeCloseTo(6.292, 3);
     expect(phiAccrualTimeout({ shape: "exponential", threshold: 8, mean: 1, deviation: 0 })).toBeCloseTo(18.42, 2);
-    expect(missedBeatsUntilPhiTimeout(18.42, 1)).toBe(19);
     expect(() => phiAccrualTimeout({ shape: "normal", threshold: 0, mean: 1, deviation: 1 })).toThrow("threshold");
-  });
-
-  it("SWIM has the expected detection time, false suspicion rate and round-robin bound", () => {
-    expect(swimDetectionPeriods(5)).toBeCloseTo(1.463, 3);
-    expect(swimDetectionPeriods(10)).toBeCloseTo(1.53, 3);
-    expect(swimDetectionPeriods(100)).toBeCloseTo(1.577, 3);
-    expect(swimDetectionPeriods(1_000_000)).toBeCloseTo(Math.E / (Math.E - 1), 5);
-    expect(swimFalseSuspicionProbability(0.01, 1)).toBeCloseTo(7.84e-4, 6);
-    expect(swimFalseSuspicionProbability(0.01, 3) / 1.22e-6).toBeCloseTo(1, 2);
-    expect(swimFalseSuspicionProbability(0.01, 5).toPrecision(2)).toBe("1.9e-9");
-    expect(swimWorstCaseDetectionPeriods(10)).toBe(19);
-    expect(() => swimDetectionPeriods(1)).toThrow("at least 2");
   });
 });
 

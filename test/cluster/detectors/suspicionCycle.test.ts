@@ -3,12 +3,9 @@ import {
   burstyLossSuspicionCycle,
   independentLossSuspicionCycle,
 } from "../../../src/cluster/detectors/falseSuspicionCycle.js";
-import {
-  createBurstyLink,
-  type GilbertElliottLink,
-  meanHeartbeatLossRate,
-} from "../../../src/cluster/detectors/gilbertElliott.js";
+import { createBurstyLink, type GilbertElliottLink } from "../../../src/cluster/detectors/gilbertElliott.js";
 import type { RandomStream } from "../../../src/kernel/random/randomStream.js";
+import { meanHeartbeatLossRate } from "./burstyLinks.js";
 import { criticalDistance, twoSampleDistance } from "./kolmogorovSmirnov.js";
 import { average, createSeededStream } from "./referenceSampling.js";
 

@@ -5,9 +5,9 @@ import {
   startCorosyncDaemon,
 } from "../../../src/cluster/quorum/corosync/daemonLifecycle.js";
 import { onLastManStandingExpiry } from "../../../src/cluster/quorum/corosync/votequorum.js";
-import { createVotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
+import { createVotequorumWorld } from "../quorum/createVotequorumWorld.js";
 import { buildModel, buildQuorumScenario, expectSameSteadyState, solveScenario } from "./quorumScenarios.js";
 
 const FENCING = "fencing: {action: {exponential: 30min}, delay: {exponential: 20min}, success: 100%}\n";

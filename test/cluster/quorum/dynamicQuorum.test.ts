@@ -1,15 +1,38 @@
 import { describe, expect, it } from "vitest";
 import {
-  balanceDynamicVotes,
-  createDynamicQuorum,
   type DynamicQuorum,
   keepsDynamicQuorum,
+  reassignDynamicVotes,
 } from "../../../src/cluster/quorum/dynamic/dynamicQuorum.js";
 import { RandomStream } from "../../../src/kernel/random/randomStream.js";
 
 const stream = new RandomStream();
 stream.seed(2012, 2, 3, 4);
 const pickRandom = (from: readonly number[]): number => from[Math.floor(stream.uniform() * from.length)];
+
+/** Creates a cluster of `nodes` members. Call `balanceDynamicVotes` before evaluating quorum. */
+function createDynamicQuorum(nodes: number, witness: boolean): DynamicQuorum {
+  return {
+    member: new Int32Array(nodes).fill(1),
+    vote: new Int32Array(nodes).fill(1),
+    witnessUp: Int32Array.of(witness ? 1 : 0),
+    witnessVote: new Int32Array(1),
+  };
+}
+
+/**
+ * Reassigns the votes. With an even number of members and no witness, the member that `pickNonVoter` returns loses its
+ * vote.
+ */
+function balanceDynamicVotes(
+  quorum: DynamicQuorum,
+  alive: ArrayLike<number>,
+  pickNonVoter: (candidates: readonly number[]) => number,
+): void {
+  if (!reassignDynamicVotes(quorum, alive)) return;
+  const { member, vote } = quorum;
+  vote[pickNonVoter([...member.keys()].filter((node) => member[node] === 1))] = 0;
+}
 
 /**
  * Removes `count` random members at once. Returns true if the rest keep quorum, in which case they rebalance their

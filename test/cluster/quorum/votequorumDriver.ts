@@ -2,15 +2,20 @@ import {
   formCorosyncMemberships,
   killCorosyncDaemon,
   startCorosyncDaemon,
-  stopCorosyncDaemon,
 } from "../../../src/cluster/quorum/corosync/daemonLifecycle.js";
-import { countVotesSeenByNode, onLastManStandingExpiry } from "../../../src/cluster/quorum/corosync/votequorum.js";
+import {
+  countVotesSeenByNode,
+  createNodeinfoMessage,
+  onLastManStandingExpiry,
+  receiveNodeinfo,
+} from "../../../src/cluster/quorum/corosync/votequorum.js";
 import {
   type CorosyncConfQuorumSettings,
   type EffectiveVotequorumSettings,
   resolveVotequorumSettings,
 } from "../../../src/cluster/quorum/corosync/votequorumSettings.js";
-import { createVotequorumWorld, type VotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
+import type { VotequorumWorld } from "../../../src/cluster/quorum/corosync/votequorumWorld.js";
+import { createVotequorumWorld } from "./createVotequorumWorld.js";
 
 /** Drives votequorum through steps written as in the fixture, such as "split 1+2|3+4", with nodes numbered from 1. */
 export interface VotequorumDriver {
@@ -98,4 +103,16 @@ export function createVotequorumDriver(settings: CorosyncConfQuorumSettings): Vo
       return [world.expected[i * nodes + i] ?? 0, countVotesSeenByNode(rules, world, i), world.quorum[i] ?? 0];
     },
   };
+}
+
+/** Stops a node's daemon gracefully. It notifies the members only with allow_downscale. */
+function stopCorosyncDaemon(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): void {
+  if (rules.allowDownscale) {
+    const goodbye = createNodeinfoMessage(rules, world, node, true);
+    for (let other = 0; other < rules.nodes; other++) {
+      const isMember = world.member[node * rules.nodes + other] === 1;
+      if (isMember && other !== node) receiveNodeinfo(rules, world, other, goodbye);
+    }
+  }
+  killCorosyncDaemon(rules, world, node);
 }

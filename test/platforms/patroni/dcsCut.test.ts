@@ -1,7 +1,6 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import type { PlatformSettings } from "../../../src/platforms/shared/settings/platformDefaults.js";
 import {
@@ -9,6 +8,7 @@ import {
   simulateFailoverIncident,
 } from "../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
+import { PLATFORMS } from "../platformsWithDefaults.js";
 
 const INCIDENTS = 2000;
 

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import type { FaultKind } from "../../../src/platforms/platformFailoverModel.js";
 import type { PlatformSettings } from "../../../src/platforms/shared/settings/platformDefaults.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { findMismatches, sampleIncidentTimes } from "../goodnessOfFit.js";
 import { compareWithMeasurements, MEASURED_PATRONI } from "../measuredSystems.js";
+import { PLATFORMS } from "../platformsWithDefaults.js";
 
 const times = (
   fault: FaultKind,

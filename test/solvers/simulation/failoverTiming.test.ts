@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../src/kernel/random/namedStreams.js";
 import type { PlatformName } from "../../../src/platforms/registry.js";
 import {
@@ -9,6 +8,7 @@ import {
 import { simulateFailoverIncident } from "../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { getProtocol } from "../../platforms/getProtocol.js";
+import { PLATFORMS } from "../../platforms/platformsWithDefaults.js";
 
 const INCIDENTS = 2000;
 

@@ -1,11 +1,11 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../src/api/platformsWithDefaults.js";
 import { buildLinearHistogram } from "../../../src/metrics/durationStatistics.js";
 import type { PlatformName } from "../../../src/platforms/registry.js";
 import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatformDrill.js";
 import { getProtocol } from "../../platforms/getProtocol.js";
+import { PLATFORMS } from "../../platforms/platformsWithDefaults.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Runs the drill of a scenario's text. */

@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { compareWithHistory, fit as fitHistory, type Result, simulate } from "../../../src/index.js";
+import { compareWithHistory, fit as fitHistory, type RunResult, simulate } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
 
 const [HOUR, YEAR] = [3600, 8766 * 3600];
@@ -19,7 +19,7 @@ function writeRecord(years: number, perYear: number, length: number) {
   return [text, { since: String(START), until: String(START + years * YEAR) }] as const;
 }
 const compare = (scenario: string, ...record: Parameters<typeof writeRecord>) =>
-  compareWithHistory(scenario, ...writeRecord(...record), EXACT) as Result & Required<Pick<Result, "history">>;
+  compareWithHistory(scenario, ...writeRecord(...record), EXACT) as RunResult & Required<Pick<RunResult, "history">>;
 
 describe("a model compared with a history", () => {
   it("allows for drift, and still flags a record that is far off", () => {

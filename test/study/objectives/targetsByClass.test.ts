@@ -68,9 +68,13 @@ describe("an RTO per disruption class", () => {
     expect(objectives[1]!.got).toMatch(/the scenario has no zone outages.*sites:/);
   });
 
-  it("keeps the verdict on a lost site under its class", () => {
-    const { rto } = runScenario(server("{rto: {application: 20h, region: 1y}}"));
-    expect(rto).toMatchObject({ verdict: "missed", byClass: { region: { verdict: "missed" } } });
+  it("judges the target for a lost site in objectives, and only those of the cluster in rto", () => {
+    const { rto, objectives } = runScenario(server("{rto: {application: 20h, region: 1y}}"));
+    expect(objectives.map(({ name, verdict }) => `${name} ${verdict}`)).toEqual([
+      "rto application met",
+      "rto region missed",
+    ]);
+    expect(Object.keys(rto!.byClass!)).toEqual(["application"]);
   });
 });
 

@@ -1,11 +1,12 @@
 // @module-tag deep
 import { describe, expect, test } from "vitest";
-import { type Ask, type Estimate, type SloResult, simulate, solve, stack } from "../../../src/index.js";
+import { type Estimate, type SolverRunOptions, simulate, solve, stack } from "../../../src/index.js";
+import type { SloResult } from "../../../src/results/sloResultSchema.js";
 
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 const WINDOW = 30 * DAY;
 const YEAR = 8766 * HOUR;
-const QUICK: Partial<Ask> = { maxEvents: 150_000, mttfEvents: 1000 };
+const QUICK: Partial<SolverRunOptions> = { maxEvents: 150_000, mttfEvents: 1000 };
 
 /** Servers that are down only from a failure until its repair. */
 const servers = (life: string, repair: object, slo: object, more: object = {}) => ({

@@ -5,7 +5,7 @@ import { CorosyncNodeState, QnetdReply, type VotequorumWorld } from "./votequoru
 
 /**
  * Events of a Corosync cluster: daemons start and stop, and the network partitions and heals. Call
- * `startCorosyncDaemon`, `killCorosyncDaemon` or `stopCorosyncDaemon` for each affected node, and then
+ * `startCorosyncDaemon` or `killCorosyncDaemon` for each affected node, and then
  * `formCorosyncMemberships` once with the connectivity. The caller's timer ends a last_man_standing window
  * (`onLastManStandingExpiry`).
  */
@@ -25,16 +25,6 @@ export function startCorosyncDaemon(rules: EffectiveVotequorumSettings, world: V
 
 /** Kills a node's daemon without notice. The others find out at the next `formCorosyncMemberships`. */
 export function killCorosyncDaemon(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): void {
-  clearState(rules, world, node);
-}
-
-/** Stops a node's daemon gracefully. It notifies the members only with allow_downscale. */
-export function stopCorosyncDaemon(rules: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): void {
-  if (rules.allowDownscale) {
-    const goodbye = createNodeinfoMessage(rules, world, node, true);
-    for (const member of listMembers(rules, world, node))
-      if (member !== node) receiveNodeinfo(rules, world, member, goodbye);
-  }
   clearState(rules, world, node);
 }
 
@@ -136,12 +126,6 @@ function broadcastNodeinfo(
 ): void {
   const info = createNodeinfoMessage(rules, world, sender);
   for (const node of group) receiveNodeinfo(rules, world, node, info);
-}
-
-function listMembers({ nodes }: EffectiveVotequorumSettings, world: VotequorumWorld, node: number): number[] {
-  return [...world.member.subarray(node * nodes, (node + 1) * nodes)].flatMap((flag, other) =>
-    flag === 1 ? [other] : [],
-  );
 }
 
 function hasSameMembers(

@@ -1,5 +1,4 @@
 import {
-  createWorldStateLayout,
   getStateFieldView,
   type StateVariableGroupSpec,
   type WorldState,
@@ -69,16 +68,6 @@ export class VotequorumWorld implements WorldState {
     this.member = pair("member");
     this.before = pair("before");
   }
-}
-
-/** Creates a standalone world of Corosync daemons, none of which is running yet. */
-export function createVotequorumWorld(rules: EffectiveVotequorumSettings): VotequorumWorld {
-  const layout = createWorldStateLayout([
-    { name: "whole", size: 1, fields: {} },
-    { name: "node", size: rules.nodes, fields: {} },
-    ...listVotequorumStateGroups(rules),
-  ]);
-  return new VotequorumWorld(layout, new Int32Array(layout.size));
 }
 
 /**

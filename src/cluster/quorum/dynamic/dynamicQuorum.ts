@@ -15,16 +15,6 @@ export interface DynamicQuorum {
   readonly witnessVote: Int32Array;
 }
 
-/** Creates a cluster of `nodes` members. Call `balanceDynamicVotes` before evaluating quorum. */
-export function createDynamicQuorum(nodes: number, witness: boolean): DynamicQuorum {
-  return {
-    member: new Int32Array(nodes).fill(1),
-    vote: new Int32Array(nodes).fill(1),
-    witnessUp: Int32Array.of(witness ? 1 : 0),
-    witnessVote: new Int32Array(1),
-  };
-}
-
 /**
  * Returns whether the survivors hold more than half of the last assigned votes. `alive[node]` is 1 for the members of
  * one partition, and `withWitness` is whether that partition holds the witness.
@@ -53,18 +43,4 @@ export function reassignDynamicVotes(quorum: DynamicQuorum, alive: ArrayLike<num
   const even = members > 0 && members % 2 === 0;
   witnessVote[0] = even && witnessUp[0] === 1 ? 1 : 0;
   return even && witnessVote[0] === 0;
-}
-
-/**
- * Reassigns the votes. With an even number of members and no witness, the member that `pickNonVoter` returns loses its
- * vote.
- */
-export function balanceDynamicVotes(
-  quorum: DynamicQuorum,
-  alive: ArrayLike<number>,
-  pickNonVoter: (candidates: readonly number[]) => number,
-): void {
-  if (!reassignDynamicVotes(quorum, alive)) return;
-  const { member, vote } = quorum;
-  vote[pickNonVoter([...member.keys()].filter((node) => member[node] === 1))] = 0;
 }

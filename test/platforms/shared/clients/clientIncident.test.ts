@@ -1,6 +1,5 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
 import type { PlatformName } from "../../../../src/platforms/registry.js";
@@ -18,6 +17,7 @@ import {
 import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
 import { getProtocol } from "../../getProtocol.js";
+import { PLATFORMS } from "../../platformsWithDefaults.js";
 import {
   createFixedRecovery,
   mean,

@@ -1,9 +1,9 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import type { FaultKind } from "../../../../src/platforms/platformFailoverModel.js";
 import type { PlatformName } from "../../../../src/platforms/registry.js";
 import { getProtocol } from "../../getProtocol.js";
+import { PLATFORMS } from "../../platformsWithDefaults.js";
 import { mean, simulatePlatformClients } from "./clientIncidents.js";
 
 const COUNT = 2000;

@@ -2,10 +2,10 @@
 // @module-tag rotating
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import { quantileConfidenceRanks, quantileRank } from "../../../../src/kernel/statistics/durations/quantileRanks.js";
 import type { FaultKind } from "../../../../src/platforms/platformFailoverModel.js";
 import { composeServerAndClientModel } from "../../../../src/platforms/shared/clients/failoverWithClients.js";
+import { PLATFORMS } from "../../platformsWithDefaults.js";
 import { mean, simulateClientIncidents, simulatePlatformClients } from "./clientIncidents.js";
 
 const COUNT = 4000;

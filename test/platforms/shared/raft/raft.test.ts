@@ -1,7 +1,6 @@
 // @module-tag deep
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import { ObserverEventKind } from "../../../../src/cluster/nodeRolesAndEventKinds.js";
 import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
@@ -26,6 +25,7 @@ import type { PlatformSettings } from "../../../../src/platforms/shared/settings
 import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
 import { findMismatches, sampleIncidentTimes } from "../../goodnessOfFit.js";
 import { compareWithMeasurements, MEASURED_ETCD } from "../../measuredSystems.js";
+import { PLATFORMS } from "../../platformsWithDefaults.js";
 import { simulateReferenceElection } from "./referenceRaft.js";
 
 const E = 10;

@@ -1,5 +1,4 @@
 import { expect, it } from "vitest";
-import { PLATFORMS } from "../../../../src/api/platformsWithDefaults.js";
 import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
 import type { ActivityScheduler, Model } from "../../../../src/kernel/stochasticModel.js";
@@ -11,6 +10,7 @@ import {
 } from "../../../../src/solvers/simulation/drill/failoverTimeDistributions.js";
 import { simulateFailoverIncident } from "../../../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../../../src/solvers/simulation/stepwiseSimulation.js";
+import { PLATFORMS } from "../../../platforms/platformsWithDefaults.js";
 
 const INCIDENTS = 2000;
 const SETTINGS = { ...PLATFORMS.etcd.defaults, members: 5 };
