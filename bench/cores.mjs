@@ -12,7 +12,7 @@ const CASES = {
   rare: "run --arch n+1 --nodes 6 --method rare-event --runs 15000",
   stack: "run scenarios/bench/ten-services.yaml",
   compare: "compare --arch single,active-passive,n+1 --method monte-carlo --runs 30000",
-  sweep: "sweep --arch n+1 --vary nodes=3..22 --vary repair=4h,8h,12h,24h",
+  sweep: "sweep --arch n+1 --vary nodes=3..22 --vary mttr=4h,8h,12h,24h",
   drill: "drill --platform etcd --fault kill --trials 500000",
   verify: `verify ${["L1", "L2", "L3", "L4"].map((name) => `scenarios/reference/${name}.yaml`).join(" ")} --seeds 1,2,3`,
   capacity: "capacity --demand 4000/s --capacity-per-node 200/s --growth 100%/y --horizon 3y --availability 99.9%",

@@ -62,10 +62,10 @@ export function stackScenario(
 }
 
 /** Servers with exponential failures and repairs that are down 0.1% of the time, so their chains are solved exactly. */
-export const EXPONENTIAL_SERVERS = `node: {failures: {hardware: {life: {exponential: 9990h}, repair: {exponential: 10h}}}}
+export const EXPONENTIAL_SERVERS = `node: {failures: {hardware: {mtbf: {exponential: 9990h}, mttr: {exponential: 10h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
 

@@ -4,8 +4,9 @@ import { ARCHITECTURE_ALIASES } from "../dist/architectures/registry.js";
 import { getAcceptedInputShapes } from "../dist/input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "../dist/input/document/foldCaseAndSeparators.js";
 import { SWITCHABLE_SECTIONS } from "../dist/input/document/normalizeSpelling.js";
+import { toCurrentKey } from "../dist/input/document/olderKeys.js";
 import { isShorthandKey } from "../dist/input/document/quantityFieldSchemas.js";
-import { getPreferredKey, KEY_SYNONYMS, WORD_SYNONYMS } from "../dist/input/document/synonyms.js";
+import { KEY_SYNONYMS, WORD_SYNONYMS } from "../dist/input/document/synonyms.js";
 import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
 import { scenarioSchema } from "../dist/scenario/schema.js";
 
@@ -36,7 +37,7 @@ function listScalarTypes({ literals, synonyms, quantity, text, number, flag }, k
 /** Returns the type of a key's value. An interface is named after the schema's id, or else after `path`. */
 function printType(schema, key, path) {
   const { id } = readMetadata(schema);
-  const name = id ? `Scenario${capitalize(getPreferredKey(id))}` : path;
+  const name = id ? `Scenario${capitalize(toCurrentKey(id))}` : path;
   const forms = getAcceptedInputShapes(schema);
   const { blocks, record, list } = forms;
   const types = listScalarTypes(forms, key);
@@ -69,16 +70,14 @@ function declareBlock({ shape, keys }, wanted) {
   names.set(shape, name);
   declarations.set(name, "");
   const members = Object.entries(shape).flatMap(([key, schema]) => {
-    const preferred = getPreferredKey(key);
     const synonyms = (KEY_SYNONYMS[key] ?? [])
       .map(toCamelCase)
       .filter((one) => keys.get(foldCaseAndSeparators(one)) === key);
     const isRequired = schema._zod.optin !== "optional" && synonyms.length === 0;
-    const type = printType(schema, key, name + capitalize(preferred.replace(/\W/g, "")));
+    const type = printType(schema, key, name + capitalize(key.replace(/\W/g, "")));
     const description = expandPresetPlaceholders(readMetadata(schema).description ?? "", loadPresetCatalog());
-    const main = synonyms.includes(preferred) ? preferred : key;
     return [key, ...synonyms].map((one) => {
-      const comment = one === main ? description.replaceAll("*/", "*\\/") : `Another name for \`${main}\`.`;
+      const comment = one === key ? description.replaceAll("*/", "*\\/") : `Another name for \`${key}\`.`;
       return `  /** ${comment} */\n  readonly ${quote(one)}${isRequired ? `: ${type}` : `?: ${type} | undefined`};\n`;
     });
   });

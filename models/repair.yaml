@@ -30,9 +30,9 @@ repair:
       grade: assumed
       source: the mean of 24 to 72h, including weekends, is assumed, and the spread was measured at Los Alamos. A scenario with workingHours uses repair.next-business-day.working instead
     working:
-      value: {shifted: {by: 8h, law: {lognormal: {mean: 3h, sigma: 1.3}}}}
-      low: {shifted: {by: 4h, law: {lognormal: {mean: 2h, sigma: 1.3}}}}
-      high: {shifted: {by: 16h, law: {lognormal: {mean: 8h, sigma: 1.3}}}}
+      value: {shifted: {by: 8h, distribution: {lognormal: {mean: 3h, sigma: 1.3}}}}
+      low: {shifted: {by: 4h, distribution: {lognormal: {mean: 2h, sigma: 1.3}}}}
+      high: {shifted: {by: 16h, distribution: {lognormal: {mean: 8h, sigma: 1.3}}}}
       grade: assumed
       source: "counted in working hours: a technician arrives after one working day and then does the repair. The spread was measured at Los Alamos"
     hours: {value: working hours, grade: vendor, source: "HP Proactive Care data sheet, next business day: Monday to Friday from 8:00 to 17:00, except holidays"}

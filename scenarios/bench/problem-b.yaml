@@ -10,12 +10,12 @@ nodes: 6
 node:
   failures:
     hardware:
-      life: {exponential: 4380h}
-      repair: {exponential: 8h}
+      mtbf: {exponential: 4380h}
+      mttr: {exponential: 8h}
 standby: {factor: 100%, latent: 0%}
 crews: 1
 detection: {uniform: [3s, 4s]}
-takeover: {lognormal: {mean: 30s, sigma: 0.5}}
+failover: {lognormal: {mean: 30s, sigma: 0.5}}
 coverage: 100%
 horizon: 87600h
 warmup: 200h

@@ -16,15 +16,15 @@ nodes: 6
 service: {need: 2}
 state: stateless
 sites:
-  - {name: main, nodes: 3, crews: 1, life: {exponential: 100000h}, repair: {exponential: {rate: 0.0014/h}}, detection: immediate, restart: immediate, destroys: true}
-  - {name: recovery, nodes: 3, crews: 1, life: {exponential: 100000h}, repair: {exponential: {rate: 0.0014/h}}, detection: immediate, restart: immediate, destroys: true}
+  - {name: main, nodes: 3, crews: 1, mtbf: {exponential: 100000h}, mttr: {exponential: {rate: 0.0014/h}}, detection: immediate, restart: immediate, destroys: true}
+  - {name: recovery, nodes: 3, crews: 1, mtbf: {exponential: 100000h}, mttr: {exponential: {rate: 0.0014/h}}, detection: immediate, restart: immediate, destroys: true}
 node:
   failures:
     hardware:
-      life: {exponential: 2000h}
-      repair: {exponential: 4h}
+      mtbf: {exponential: 2000h}
+      mttr: {exponential: 4h}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 takeoverFailed: waits for a person
 recovery:

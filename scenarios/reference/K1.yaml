@@ -14,11 +14,11 @@ service: {need: 1}
 node:
   failures:
     hardware:
-      life: {exponential: {rate: 0.001/h}}
-      repair: {exponential: {rate: 0.1/h}}
+      mtbf: {exponential: {rate: 0.001/h}}
+      mttr: {exponential: {rate: 0.1/h}}
 crews: 1
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: 8760h
 expect:

@@ -14,11 +14,11 @@ service: {need: 3}
 node:
   failures:
     hardware:
-      life: {exponential: {rate: 0.001/h}}
-      repair: {exponential: {rate: 0.25/h}}
+      mtbf: {exponential: {rate: 0.001/h}}
+      mttr: {exponential: {rate: 0.25/h}}
 crews: 5
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: 8760h
 expect:

@@ -13,12 +13,12 @@ nodes: 6
 node:
   failures:
     hardware:
-      life: {exponential: 4380h}
-      repair: {exponential: 8h}
+      mtbf: {exponential: 4380h}
+      mttr: {exponential: 8h}
 standby: hot
 crews: 1
 detection: {exponential: 3.5s}
-takeover: {exponential: 30s}
+failover: {exponential: 30s}
 coverage: 100%
 horizon: 8760h
 expect:

@@ -14,12 +14,12 @@ service: {spares: 2}
 node:
   failures:
     hardware:
-      life: {exponential: 4380h}
-      repair: {exponential: 8h}
+      mtbf: {exponential: 4380h}
+      mttr: {exponential: 8h}
 standby: {factor: 0.5}
 crews: 2
 detection: {exponential: 3.5s}
-takeover: {exponential: 30s}
+failover: {exponential: 30s}
 coverage: 100%
 horizon: 8760h
 expect:

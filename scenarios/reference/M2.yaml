@@ -10,13 +10,13 @@
 title: Data loss in eight disks with double parity
 architecture: single
 nodes: 1
-node: {failures: {hardware: {life: {exponential: 1000000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
 storage:
   kind: raid
   units: 8
   survives: 2
-  life: {exponential: 100000h}
+  mtbf: {exponential: 100000h}
   rebuild: {exponential: 25h}
   rebuilds: 1
   unreadable: 0%

@@ -15,12 +15,12 @@ service: {need: 3}
 node:
   failures:
     hardware:
-      life: {exponential: {rate: 0.0005/h}}
-      repair: {exponential: {rate: 0.125/h}}
+      mtbf: {exponential: {rate: 0.0005/h}}
+      mttr: {exponential: {rate: 0.125/h}}
 standby: hot
 crews: 1
 detection: immediate
-takeover: {exponential: {rate: 12/h}}
+failover: {exponential: {rate: 12/h}}
 coverage: 100%
 horizon: 8760h
 expect:

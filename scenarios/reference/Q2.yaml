@@ -17,16 +17,16 @@ nodes: 5
 node:
   failures:
     hardware:
-      life: {exponential: {rate: 0.001/h}}
-      repair: {exponential: {rate: 0.25/h}}
+      mtbf: {exponential: {rate: 0.001/h}}
+      mttr: {exponential: {rate: 0.25/h}}
 network:
   racks:
     - {name: A, nodes: 3, crews: 1}
     - {name: B, nodes: 2, crews: 1}
   links:
-    - {between: [A, B], life: {exponential: {rate: 0.0005/h}}, repair: {exponential: {rate: 0.5/h}}}
+    - {between: [A, B], mtbf: {exponential: {rate: 0.0005/h}}, mttr: {exponential: {rate: 0.5/h}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: 8760h
 expect:

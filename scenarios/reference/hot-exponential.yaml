@@ -13,12 +13,12 @@ nodes: 2
 node:
   failures:
     hardware:
-      life: {exponential: 100h}
-      repair: {exponential: 10h}
+      mtbf: {exponential: 100h}
+      mttr: {exponential: 10h}
 standby: hot
 crews: 1
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: 8760h
 expect:

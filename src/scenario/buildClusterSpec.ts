@@ -94,9 +94,9 @@ function buildFailoverTimes(
   const { defaults } = context;
   const isPromotion = promotesRunningReplica(raw, context) && !defaults.isGiven("operations.takeover");
   const preset = isPromotion ? "safeguards.promotion" : "operations.takeover";
-  const failover = buildDistribution(raw.takeover ?? defaults.law("takeover", preset));
+  const failover = buildDistribution(raw.failover ?? defaults.law("takeover", preset));
   const times = {
-    ...(raw.takeover !== undefined && { stated: failover }),
+    ...(raw.failover !== undefined && { stated: failover }),
     ...(raw.startTime !== undefined && !isJob(raw) && { start: buildDistribution(raw.startTime) }),
   };
   return { law: addStartTime(failover, times), ...times };
@@ -152,7 +152,7 @@ function buildFailureModes(
 
 /** Removes the default detection and service start from a single server's outage, if the failure mode asks for that. */
 function applyMttrIsOutage(raw: RawScenario, mode: RawFailureMode): RawFailureMode {
-  if (!mode.mttrIsOutage || (raw.detection ?? raw.takeover ?? raw.platform) !== undefined) return mode;
+  if (!mode.mttrIsOutage || (raw.detection ?? raw.failover ?? raw.platform) !== undefined) return mode;
   const { design } = createArchitectureTraitsLookup(raw.architecture);
   const isSingleServer = design.strategy === "none" && !runsSingleJob(design);
   return isSingleServer ? { detection: "immediate", recovery: "in-place", ...mode } : mode;
@@ -170,24 +170,27 @@ function buildFailureMode(
   // A preset measured on one fleet is dropped as soon as the scenario gives its own failure rate or repairs.
   const isReplaced =
     defaults.has(preset("customIfLifeGiven")) &&
-    ((mode.life ?? mode.every ?? raw.repair) !== undefined || overridesMeasuredRepairs(raw, defaults));
+    ((mode.mtbf ?? mode.every ?? raw.mttr) !== undefined || overridesMeasuredRepairs(raw, defaults));
   const hasPreset = (field: string): boolean => !isReplaced && defaults.has(preset(field));
-  const own = (field: "detection" | "repair"): DistributionNotation | undefined =>
-    mode[field] ?? (hasPreset(field) ? defaults.law(preset(field), preset(field)) : undefined);
+  const own = (field: "detection" | "repair", stated: DistributionNotation | undefined) =>
+    stated ?? (hasPreset(field) ? defaults.law(preset(field), preset(field)) : undefined);
   const crew = () => defaults.flag(preset("crew"), hasPreset("crew") ? preset("crew") : "operations.needsCrew");
   const recovery = () =>
     defaults.has(preset("recovery")) ? defaults.word(preset("recovery"), preset("recovery")) : "failover";
   const restarts = typeof mode.recovery === "object" ? mode.recovery : undefined;
-  const restartTime = name === "application" ? (mode.repair ?? (isJob(raw) ? undefined : raw.restartTime)) : undefined;
-  const life = buildLifetimeDistribution(mode.life ?? mode.every ?? defaults.life(preset("life"), preset("life")));
+  const restartTime = name === "application" ? (mode.mttr ?? (isJob(raw) ? undefined : raw.restartTime)) : undefined;
+  const life = buildLifetimeDistribution(mode.mtbf ?? mode.every ?? defaults.life(preset("life"), preset("life")));
   return {
     name,
     disruption: mode.class ?? toDisruptionClass(defaults.rawValue(preset("class"))),
     ...adaptGpuLifetime(life, name, mode, raw, defaults),
     beta: (mode.beta ?? resolveDefaultBetaFactor(raw, defaults)) || undefined,
     repeats: buildFlapping(mode.repeats, preset("repeats"), defaults),
-    detection: buildDetectionDistribution(own("detection") ?? resolveDefaultDetectionTime(raw, defaults), raw.network),
-    ...buildRepair(restartTime ?? own("repair"), raw, context),
+    detection: buildDetectionDistribution(
+      own("detection", mode.detection) ?? resolveDefaultDetectionTime(raw, defaults),
+      raw.network,
+    ),
+    ...buildRepair(restartTime ?? own("repair", mode.mttr), raw, context),
     ...(restartTime !== undefined && { isRestartStated: true }),
     needsCrew: mode.crew ?? (mode.crews !== undefined || crew()),
     crews: mode.crews,
@@ -253,7 +256,7 @@ function buildRepair(
   raw: RawScenario,
   { defaults, contract }: ClusterSpecBuildContext,
 ): RepairSpec {
-  const given = own ?? raw.repair;
+  const given = own ?? raw.mttr;
   if (given !== undefined) return { repair: buildDistribution(given) };
   const preset = (field: string) => `repair.${contract()}.${field}`;
   const isWorking = raw.workingHours !== undefined && defaults.has(preset("working"));
@@ -269,7 +272,7 @@ function resolveCrews(raw: RawScenario, { defaults, contract }: ClusterSpecBuild
   if (raw.crews !== undefined) return raw.crews;
   const hasOwnContract = Object.hasOwn(raw.repairContracts ?? {}, raw.repairContract ?? "");
   if (countGpusPerServer(raw) > 0 && !hasOwnContract) return defaults.crews("crews", "failures.gpu.crews");
-  const withContract = raw.repairContract !== undefined || raw.repair === undefined;
+  const withContract = raw.repairContract !== undefined || raw.mttr === undefined;
   return defaults.crews("crews", withContract ? `repair.${contract()}.crews` : "operations.crews");
 }
 

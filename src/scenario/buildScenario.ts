@@ -92,7 +92,7 @@ export function buildScenario(
   const otherSpec =
     simulatedCauses.length > 0 ? buildSpec(!isModeled, createPresetDefaultsTracker(catalog)) : undefined;
   /** A field is used if omitting it would make the model need its default. */
-  const isUsed = (field: "detection" | "repair") => {
+  const isUsed = (field: "detection" | "mttr") => {
     const others = createPresetDefaultsTracker(catalog);
     const contract = () => others.word("repairContract", `operations.repairContract.${list}`);
     buildClusterSpec({ ...raw, [field]: undefined }, nodes, {
@@ -102,8 +102,10 @@ export function buildScenario(
     });
     // A repair time also replaces one that was measured for a failure mode.
     const isReplaced = (what: string) =>
-      what.endsWith(`.${field}`) && defaults.assumptions.every((used) => used.what !== what);
-    return others.assumptions.some(({ what }) => what === field || (field === "repair" && isReplaced(what)));
+      what.endsWith(".repair") && defaults.assumptions.every((used) => used.what !== what);
+    return others.assumptions.some(({ what }) =>
+      field === "mttr" ? what === "repair" || isReplaced(what) : what === field,
+    );
   };
   // A default contract that supplies no repair time has no effect.
   const hasOwnRepairTimes =
@@ -162,7 +164,7 @@ export function buildScenario(
     assumptions: [...defaults.assumptions, ...expansion.assumptions],
     general: {
       ...(raw.detection !== undefined && { detection: isUsed("detection") }),
-      ...(raw.repair !== undefined && { repair: isUsed("repair") }),
+      ...(raw.mttr !== undefined && { mttr: isUsed("mttr") }),
     },
   };
 }

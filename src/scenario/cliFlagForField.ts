@@ -6,8 +6,6 @@ const FLAG_NAMES: Readonly<Record<string, string>> = {
   architecture: "--arch",
   siteCount: "--sites",
   partitionClients: "--clients",
-  repair: "--mttr",
-  takeover: "--failover-time",
   failover: "--failover-time",
   coverage: "--failover-success",
   [REBOOT_TIME_FIELD]: "--reboot-time",

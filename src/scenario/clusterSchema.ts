@@ -66,7 +66,7 @@ const detectionTimeSchema: z.ZodType<DistributionNotation> = z
 const nodeCount = positiveIntegerSchema.max(20_000);
 
 const failureModeSchema = strictObjectSchema({
-  life: timeToFailureSchema
+  mtbf: timeToFailureSchema
     .optional()
     .describe(
       "Mean time between failures of this kind on one node (30y), a failure rate (2.9%/y) or a distribution. Required unless the failure mode has a preset.",
@@ -79,7 +79,7 @@ const failureModeSchema = strictObjectSchema({
     .describe(
       "Time until the cluster detects this failure, such as 10s. Default: the preset's value, or else the top-level detection.",
     ),
-  repair: distributionSchema
+  mttr: distributionSchema
     .optional()
     .describe(
       "Time to repair, reboot or restart, such as 5min. Default: the preset's value, or else the top-level mttr.",
@@ -242,7 +242,7 @@ export const clusterSchemaFields = {
     .describe(
       "Time to detect a failure, such as 10s or {check: {every: 10s, misses: 3, timeout: 5s}}. Default: {operations.detection}.",
     ),
-  takeover: distributionSchema
+  failover: distributionSchema
     .optional()
     .describe(
       "Failover time, from detecting a failure until the service runs on another node, such as 30s. It replaces all of a platform's time after detection. Default: the platform's time, or else {safeguards.promotion} to promote a running replica and {operations.takeover} for any other failover.",
@@ -274,7 +274,7 @@ export const clusterSchemaFields = {
       'What happens after a failed or refused failover. With "goes back", the service resumes on the next node that recovers, unless an operator restores it first. ' +
         'With "waits for a person", it stays down until an operator acts. Default: {operations.takeoverFailed}.',
     ),
-  repair: distributionSchema
+  mttr: distributionSchema
     .optional()
     .describe(
       "Mean time to repair a node, as a fixed duration such as 4h or a distribution. It applies to failure modes without their own mttr, such as hardware; the presets os and application have their own. Without a repairContract, it is priced like the contract with the nearest repair time. Default: the repair contract's time.",

@@ -6,7 +6,7 @@ import {
   type ValidationFinding,
 } from "../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
-import { resolveSynonymsInPath } from "../input/document/keyAliases.js";
+import { findSchemasAtPath, renameOlderKeys, resolveSynonymsInPath } from "../input/document/keyAliases.js";
 import { parseYaml } from "../input/yaml/parseYaml.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import { getCliFlagForField } from "./cliFlagForField.js";
@@ -94,8 +94,9 @@ function findDuplicateOverrides(overrides: ScenarioOverrides): Problem[] {
   });
 }
 
-function withOverride(document: unknown, path: string, value: unknown): unknown {
+function withOverride(document: unknown, path: string, given: unknown): unknown {
   const { field, mtbfCluster } = resolveOverridePath(path);
+  const value = isObject(given) ? renameOlderKeys(findSchemasAtPath(scenarioSchema, field), given) : given;
   if (mtbfCluster === undefined) return withField(document, field, value);
   return withField(document, mtbfCluster, replaceFailureModes(mtbfCluster.reduce(getField, document), value));
 }
@@ -111,7 +112,7 @@ export function resolveOverridePath(path: string): {
   const cluster = field.slice(0, field[0] === "stack" && field[1] !== "sites" ? 3 : 0);
   const key = field.slice(cluster.length).join(".");
   if (key === "mtbf" || key === "node.mtbf") return { field: [...cluster, ...NODE_MTBF_PATH], mtbfCluster: cluster };
-  return { field: key === "node.mttr" ? [...cluster, "repair"] : field };
+  return { field: key === "node.mttr" ? [...cluster, "mttr"] : field };
 }
 
 /** Rewrites `slo: 99.9%` and `prices: cloud` as blocks, so that a flag for another of their keys leaves that value in place. */

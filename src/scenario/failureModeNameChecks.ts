@@ -68,7 +68,7 @@ export const warnOfMisspelledFailureModes = (data: unknown, presets: readonly st
   findModeBlocks(data).flatMap(({ path, modes }) =>
     Object.entries(modes).flatMap(([name, mode]): ValidationFinding[] => {
       const preset = presets.includes(name) ? undefined : findSimilarFailureMode(name, presets);
-      if (preset === undefined || Object(mode).repair !== undefined) return [];
+      if (preset === undefined || Object(mode).mttr !== undefined) return [];
       // A longer name that contains a preset's name, such as `wornHardware`, is deliberate.
       if (name.toLowerCase().includes(preset) && name.length > preset.length + 1) return [];
       const message = `${quoteValueForMessage(name)} can mean the preset ${quoteValueForMessage(preset)} or a custom failure mode, and is read as a custom one. Write ${preset}, or give it an mttr`;

@@ -5,7 +5,7 @@ type Path = readonly FieldPathSegment[];
 type Block = Record<string, unknown>;
 
 /** The field that a node's `mtbf` stands for. The preset `hardware` adds no repair time of its own, so `mttr` applies. */
-export const NODE_MTBF_PATH = ["node", "failures", "hardware", "life"] as const;
+export const NODE_MTBF_PATH = ["node", "failures", "hardware", "mtbf"] as const;
 
 /** A document without the shorthand keys `mtbf`, `node.mtbf` and `node.mttr`. */
 export interface ExpandedNodeShorthand {
@@ -21,7 +21,7 @@ interface Expansion {
   readonly moves: { readonly from: Path; readonly to: Path }[];
 }
 
-const createSingleFailureMode = (mtbf: unknown) => ({ hardware: { life: mtbf, mttrIsOutage: true } });
+const createSingleFailureMode = (mtbf: unknown) => ({ hardware: { mtbf, mttrIsOutage: true } });
 
 const isBlock = (value: unknown): value is Block => isObject(value) && !Array.isArray(value);
 
@@ -56,10 +56,10 @@ function expandCluster(cluster: unknown, path: Path, { findings, moves }: Expans
   const reject = (at: Path, message: string) => findings.push({ path: [...path, ...at], message, at: "key" });
   const move = (from: Path, to: Path) => moves.push({ from: [...path, ...from], to: [...path, ...to] });
   const repeatsOuter = (key: string) => reject(["node", key], `${key} is also set outside node; keep one of them`);
-  if (mttr !== undefined && others.repair !== undefined) repeatsOuter("mttr");
+  if (mttr !== undefined && others.mttr !== undefined) repeatsOuter("mttr");
   else if (mttr !== undefined) {
-    others.repair = mttr;
-    move(["node", "mttr"], ["repair"]);
+    others.mttr = mttr;
+    move(["node", "mttr"], ["mttr"]);
   }
   if (node.mtbf !== undefined && outerMtbf !== undefined) repeatsOuter("mtbf");
   const source = node.mtbf === undefined ? ["mtbf"] : ["node", "mtbf"];
@@ -87,6 +87,6 @@ export function listReplacedFailureModes(cluster: unknown): string[] {
     listEntries(Object(owner).failures),
   );
   const fields = modes.flatMap(([name, mode]) => listEntries(mode).map(([key]) => formatFieldPath([name, key])));
-  const isLoneMtbf = modes.length === 1 && fields.every((field) => /^hardware\.(life|mttrIsOutage)$/.test(field));
+  const isLoneMtbf = modes.length === 1 && fields.every((field) => /^hardware\.(mtbf|mttrIsOutage)$/.test(field));
   return isLoneMtbf ? [] : [...new Set(modes.map(([name]) => name))];
 }

@@ -93,7 +93,7 @@ export interface Scenario {
    * For each of `detection` and `repair` that is given for all failure modes: true if any mode uses it, false if all
    * have their own.
    */
-  readonly general: Readonly<Partial<Record<"detection" | "repair", boolean>>>;
+  readonly general: Readonly<Partial<Record<"detection" | "mttr", boolean>>>;
 }
 
 /** A stack of interdependent services, with every default filled in. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { addPreferredKeysToJsonSchema } from "../input/document/keyAliases.js";
+import { addOlderKeysToJsonSchema } from "../input/document/keyAliases.js";
 import { durationSchema, positiveIntegerSchema, strictObjectSchema } from "../input/document/quantityFieldSchemas.js";
 import { objectivesSchema } from "../objectives/objectivesSchema.js";
 import { clusterSchemaFields } from "./clusterSchema.js";
@@ -99,5 +99,5 @@ export function buildScenarioJsonSchema(): object {
   };
   const { description } = planRequirementsSchema.shape.survive;
   schema.properties.needs.properties.survive = { description, anyOf: SURVIVE_JSON_FORMS };
-  return { title: "hasim scenario", ...addPreferredKeysToJsonSchema(schema) };
+  return { title: "hasim scenario", ...addOlderKeysToJsonSchema(schema) };
 }

@@ -1,5 +1,5 @@
 import { foldCaseAndSeparators } from "../input/document/foldCaseAndSeparators.js";
-import { getPreferredKey, mapSpellingsToCanonicalKeys } from "../input/document/synonyms.js";
+import { mapSpellingsToCanonicalKeys } from "../input/document/synonyms.js";
 import { lazily } from "../kernel/memoize.js";
 import { buildNormalizedScenarioJsonSchema } from "./schema.js";
 
@@ -33,7 +33,7 @@ export const listSchemaPaths = (): string[] => [...getKeyIndex().paths.values()]
  */
 export function findSchemaPathsForKey(key: string): readonly string[] {
   const keyIndex = getKeyIndex();
-  return keyIndex.paths.get(keyIndex.spellings.get(foldCaseAndSeparators(getPreferredKey(key))) ?? "") ?? [];
+  return keyIndex.paths.get(keyIndex.spellings.get(foldCaseAndSeparators(key)) ?? "") ?? [];
 }
 
 function indexKeyPaths(): Map<string, string[]> {
@@ -46,8 +46,7 @@ function indexKeyPaths(): Map<string, string[]> {
     if (name !== undefined && openRefs.includes(name)) return;
     if (name !== undefined) openRefs.push(name);
     const shape = name === undefined ? node : root.$defs![name]!;
-    for (const [ownName, inner] of Object.entries(shape.properties ?? {})) {
-      const key = getPreferredKey(ownName);
+    for (const [key, inner] of Object.entries(shape.properties ?? {})) {
       // A stack's services repeat the scenario's fields; report only the shorter path.
       if (path.startsWith("stack.") && paths.has(key)) continue;
       const here = path === "" ? key : `${path}.${key}`;

@@ -291,10 +291,10 @@ function checkFailureMode(
   known: readonly string[],
 ): ValidationFinding[] {
   const findings: ValidationFinding[] = [];
-  if (mode.life !== undefined && mode.every !== undefined) {
+  if (mode.mtbf !== undefined && mode.every !== undefined) {
     findings.push({
       path: [...path, "every"],
-      message: "is another name for mtbf (or life), which is also set; keep one of them",
+      message: "is another name for mtbf, which is also set; keep one of them",
       at: "key",
     });
   }
@@ -335,7 +335,7 @@ function checkCustomMode(
   mode: RawFailureMode,
   known: readonly string[],
 ): ValidationFinding[] {
-  if (mode.life !== undefined || mode.every !== undefined) return [];
+  if (mode.mtbf !== undefined || mode.every !== undefined) return [];
   const similar = findSimilarFailureMode(name, known);
   const message = `needs an mtbf, because only ${known.join(", ")} have presets`;
   return [{ path, message, suggestion: similar, example: similar === undefined ? "mtbf: 5y" : undefined, at: "key" }];
@@ -350,11 +350,11 @@ function checkBetaFactor(
   mode: RawFailureMode,
   commonCause: RawScenario["commonCause"],
 ): ValidationFinding[] {
-  const life = mode.life ?? mode.every;
+  const life = mode.mtbf ?? mode.every;
   const shared = mode.beta ?? commonCause?.beta ?? (commonCause && commonCause.every === undefined ? 1 : 0);
   if (life === undefined || shared === 0 || buildLifetimeDistribution(life).kind === "exponential") return [];
   const message = "must be exponential (a constant failure rate) to be used with correlated failures (beta)";
-  return [{ path: [...path, mode.life === undefined ? "every" : "life"], message, suggestion: "beta: 0%" }];
+  return [{ path: [...path, mode.mtbf === undefined ? "every" : "mtbf"], message, suggestion: "beta: 0%" }];
 }
 
 /** The longest allowed horizon, in seconds. It is limited because downtime is stored for each year of the horizon. */

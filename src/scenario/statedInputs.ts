@@ -1,5 +1,5 @@
-import { getPreferredKey } from "../input/document/synonyms.js";
 import { flag, forTerminal, type Message } from "../input/format/messages/message.js";
+import { formatDefaultName } from "../input/presets/formatDefaultName.js";
 import { isObject, listEntries } from "../kernel/collections.js";
 import { getFlagOfOverride, getFlagOfRespelled, REMOVED, SET_FLAG } from "./overrides/flaggedFields.js";
 
@@ -24,13 +24,6 @@ export type StatedInputs = Readonly<Record<string, StatedInput>>;
 const OPENED_BLOCK =
   /^(detection|quorum|replication|service|objectives|recovery|backup(\.restore)?|needs(\.\w+(\.\d+)?)?)$/;
 
-/** The names that the help shows for flags whose field has an older name. */
-const PREFERRED_FLAGS: Readonly<Record<string, string>> = {
-  repair: "--mttr",
-  takeover: "--failover-time",
-  coverage: "--failover-success",
-};
-
 function listFields(block: unknown, prefix: string): [string, StatedInput][] {
   return listEntries(block).flatMap(([key, value]): [string, StatedInput][] => {
     if (value === undefined) return [];
@@ -52,10 +45,9 @@ function joinSurvived({ "needs.surviveRansomware": ransomware, ...fields }: Stat
  * @param spelling the name that `--set` was given, if that is known.
  */
 export function nameOverride(path: string, spelling?: string): string {
-  const name =
-    spelling === undefined ? (PREFERRED_FLAGS[path] ?? getFlagOfOverride(path)) : getFlagOfRespelled(path, spelling);
-  const keys = path.replace(/^(defaults|platform\.settings)\.|\\/g, "").split(".");
-  return name === SET_FLAG ? `${name} ${spelling ?? keys.map(getPreferredKey).join(".")}` : name;
+  const name = spelling === undefined ? getFlagOfOverride(path) : getFlagOfRespelled(path, spelling);
+  const key = path.replace(/^(defaults|platform\.settings)\.|\\/g, "");
+  return name === SET_FLAG ? `${name} ${spelling ?? formatDefaultName(key)}` : name;
 }
 
 /** Lists the fields of a normalized scenario document and those that flags set. */

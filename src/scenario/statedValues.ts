@@ -4,7 +4,6 @@ import type { z } from "zod";
 import { formatFieldPath } from "../input/diagnostics/inputProblem.js";
 import { getAcceptedInputShapes } from "../input/document/acceptedInputShapes.js";
 import { stepIntoSchemas } from "../input/document/keyAliases.js";
-import { getPreferredKey } from "../input/document/synonyms.js";
 import { parseDuration } from "../input/units/duration.js";
 import { isObject, listEntries, unique } from "../kernel/collections.js";
 import { findOverrideForPath, resolveOverridePath } from "./commandLineOverrides.js";
@@ -83,7 +82,7 @@ export function listStatedValues({
     if (alternatives.length === 0) return [];
     const flag = findOverrideForPath(path, overrides);
     const isWholeFlag = flag !== undefined && resolveOverridePath(flag).field.length === path.length;
-    const inFile = formatFieldPath(path.map((key) => (/^\d+$/.test(key) ? Number(key) : getPreferredKey(key))));
+    const inFile = formatFieldPath(path.map((key) => (/^\d+$/.test(key) ? Number(key) : key)));
     const name = isWholeFlag ? nameOverride(flag, spellings.get(flag)) : inFile;
     return [{ path, value, name, isFlag: flag !== undefined, alternatives }];
   };

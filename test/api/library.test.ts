@@ -5,8 +5,8 @@ const { check, compare, drill, plan, ScenarioError, simulate, solve, verify } = 
 
 const PAIR = [
   "architecture: active-passive",
-  "node: {failures: {hardware: {life: 100h, repair: {exponential: 1h}, detection: immediate}}}",
-  "takeover: immediate",
+  "node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 1h}, detection: immediate}}}",
+  "failover: immediate",
   "coverage: 100%",
 ].join("\n");
 const EXACT = { method: "exact" } as const;
@@ -77,7 +77,7 @@ describe("the library functions", () => {
     expect(check(PAIR)).toEqual([]);
     expect(check({ drill: { platform: "etcd", fault: "kill" } })).toEqual([]);
     expect(check({ architecture: "n+1", nodes: 1 }).map(({ path }) => path)).toEqual(["nodes"]);
-    expect(check({ architecture: "n+1", takeover: "x", coverage: "y" })).toHaveLength(2);
+    expect(check({ architecture: "n+1", failover: "x", coverage: "y" })).toHaveLength(2);
   });
 
   it("verify passes a correct expected value and fails a wrong one", { tags: "deep" }, () => {

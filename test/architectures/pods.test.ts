@@ -11,9 +11,9 @@ const getValidationErrors = (text: string): string => {
 
 const MODES = `node:
   failures:
-    hardware: {life: {exponential: 100h}, detection: {exponential: 1h}, repair: {exponential: 10h}}
-    application: {life: {exponential: 60h}, detection: {exponential: 30min}, repair: {exponential: 2h}, recovery: in-place, crew: false}
-takeover: {exponential: 1h}
+    hardware: {mtbf: {exponential: 100h}, detection: {exponential: 1h}, mttr: {exponential: 10h}}
+    application: {mtbf: {exponential: 60h}, detection: {exponential: 30min}, mttr: {exponential: 2h}, recovery: in-place, crew: false}
+failover: {exponential: 1h}
 coverage: 90%
 manualRecovery: {exponential: 5h}
 crews: 1
@@ -52,8 +52,8 @@ describe("pods on nodes with room for one each", () => {
 });
 
 describe("pods on nodes with room for several", () => {
-  const instant = `node: {failures: {hardware: {life: {exponential: 100h}, detection: immediate, repair: {exponential: 25h}}}}
-takeover: immediate
+  const instant = `node: {failures: {hardware: {mtbf: {exponential: 100h}, detection: immediate, mttr: {exponential: 25h}}}}
+failover: immediate
 coverage: 100%
 crews: unlimited
 `;
@@ -74,12 +74,12 @@ crews: unlimited
 
   it("wait if spreading is required and one of two zones is lost, and move if it is only preferred", () => {
     const zone = (name: string) =>
-      `{name: ${name}, kind: zone, nodes: 2, life: {exponential: 100h}, repair: {exponential: 25h}, detection: immediate, restart: immediate}`;
+      `{name: ${name}, kind: zone, nodes: 2, mtbf: {exponential: 100h}, mttr: {exponential: 25h}, detection: immediate, restart: immediate}`;
     const down = (spread: string) =>
       solveRewards(`architecture: orchestrated\nnodes: 4\npods: {count: 4, perNode: 2, need: 3, spread: ${spread}}
 sites: [${zone("A")}, ${zone("B")}]
-node: {failures: {hardware: {life: {exponential: 1e12h}, repair: immediate}}}
-takeover: immediate\ncoverage: 100%\n`).down!;
+node: {failures: {hardware: {mtbf: {exponential: 1e12h}, mttr: immediate}}}
+failover: immediate\ncoverage: 100%\n`).down!;
     expect(down("required")).toBeCloseTo(1 - 0.8 ** 2, 6);
     expect(down("preferred")).toBeCloseTo(0.2 ** 2, 6);
     expect(listScenarioProblems("architecture: orchestrated\npods: {perNode: 3, spread: required}\n")[0]).toContain(
@@ -103,13 +103,13 @@ takeover: immediate\ncoverage: 100%\n`).down!;
   it("reach their steady-state placement within the warm-up, even if redundant components make node failures rare", {
     tags: "deep",
   }, () => {
-    const disks = "life: {exponential: 1000h}, repair: {exponential: 10h}, parts: {count: 2, swap: {exponential: 40h}}";
+    const disks = "mtbf: {exponential: 1000h}, mttr: {exponential: 10h}, parts: {count: 2, swap: {exponential: 40h}}";
     const text = `architecture: orchestrated
 nodes: 3
 pods: {count: 3, perNode: 2, need: 2}
 node: {failures: {disks: {${disks}}}}
 detection: {exponential: 1min}
-takeover: {exponential: 5min}
+failover: {exponential: 5min}
 coverage: 100%
 crews: unlimited
 horizon: 1y
@@ -127,9 +127,9 @@ horizon: 1y
     const text = `architecture: orchestrated
 nodes: 3
 pods: {count: 3, perNode: 3, need: 1}
-node: {failures: {hardware: {life: {exponential: 20y}, repair: {exponential: 6h}}, os: {life: {exponential: 1000h}, repair: {exponential: 10min}, crew: false}}}
+node: {failures: {hardware: {mtbf: {exponential: 20y}, mttr: {exponential: 6h}}, os: {mtbf: {exponential: 1000h}, mttr: {exponential: 10min}, crew: false}}}
 detection: {exponential: 10s}
-takeover: {exponential: 2min}
+failover: {exponential: 2min}
 coverage: 100%`;
     const exact = evaluateLongRun(text, { method: "exact" }).unavailability.mean!;
     const { method, unavailability } = evaluateLongRun(text, { method: "accelerated", level: 0.999 });

@@ -53,7 +53,7 @@ describe("the command line's contract", () => {
   });
 
   it.concurrent("never prints an availability of 100% or an estimate of 0 ± 0", async () => {
-    const quiet = "architecture: active-passive\nnode: {failures: {hardware: {life: 900y, repair: 1h}}}\nhorizon: 1y\n";
+    const quiet = "architecture: active-passive\nnode: {failures: {hardware: {mtbf: 900y, mttr: 1h}}}\nhorizon: 1y\n";
     const { stdout } = await runHasim(["run", "s.yaml", "--runs", "30", "--json"], { "s.yaml": quiet });
     const result = JSON.parse(stdout);
     expect(result.availability.mean).toBeNull();
@@ -81,10 +81,10 @@ describe("the command line's contract", () => {
       "architecture: active-active",
       "nodes: 5",
       "service: {need: 3}",
-      "node: {failures: {hardware: {life: {weibull: {mean: 8760h, shape: 2}}, repair: {lognormal: {mean: 1h, sigma: 1}}}}}",
+      "node: {failures: {hardware: {mtbf: {weibull: {mean: 8760h, shape: 2}}, mttr: {lognormal: {mean: 1h, sigma: 1}}}}}",
       "crews: unlimited",
       "detection: immediate",
-      "takeover: immediate",
+      "failover: immediate",
       "coverage: 100%",
     ].join("\n");
     const { stdout } = await runHasim(["run", "s.yaml", "--method", "rare-event", "--json"], { "s.yaml": text });

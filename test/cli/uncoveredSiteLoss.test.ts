@@ -7,7 +7,7 @@ const FILES = {
   "rising.yaml": `stack: {services: {db: {architecture: single}}}
 downtimeCost: {flat: $9000/h, after: {1h: $18000/h}}`,
   "own-rate.yaml": `scope: infrastructure
-stack: {sites: [{name: a, kind: site, life: 20y, repair: 10d}], services: {db: {architecture: single, in: {a: 1}}}}`,
+stack: {sites: [{name: a, kind: site, mtbf: 20y, mttr: 10d}], services: {db: {architecture: single, in: {a: 1}}}}`,
   "vms.csv": readFileSync("scenarios/inventory/office.csv", "utf8"),
 };
 const PRICE = "--downtime-cost $9000/h";

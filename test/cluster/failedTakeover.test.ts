@@ -9,9 +9,9 @@ const COVERAGE = 0.7;
 
 const pair = (more = "") => `architecture: active-passive
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 200h}, detection: {exponential: 6min}, repair: {exponential: 10h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 200h}, detection: {exponential: 6min}, mttr: {exponential: 10h}}}}
 standby: cold
-takeover: {exponential: 30min}
+failover: {exponential: 30min}
 coverage: 70%
 manualRecovery: {exponential: 5h}
 crews: unlimited
@@ -81,9 +81,9 @@ describe("a failed takeover", () => {
     const { outageDuration } = evaluateScenarioText(
       `architecture: active-passive
 nodes: 2
-node: {failures: {os: {life: 1y, repair: 5min}}}
+node: {failures: {os: {mtbf: 1y, mttr: 5min}}}
 detection: 10s
-takeover: 5s
+failover: 5s
 coverage: 100%
 replication: {mode: async, lag: 30s, maxLag: 5s}
 `,

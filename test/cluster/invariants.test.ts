@@ -103,8 +103,8 @@ describe("the invariants hold in the shipped scenario", () => {
   }
 });
 
-const NODE = "node: {failures: {hardware: {life: 1000h, repair: 10h}}}\ncrews: 1\n";
-const SITE = "kind: site, nodes: 2, life: 10y, repair: 1d";
+const NODE = "node: {failures: {hardware: {mtbf: 1000h, mttr: 10h}}}\ncrews: 1\n";
+const SITE = "kind: site, nodes: 2, mtbf: 10y, mttr: 1d";
 const CLUSTERS = {
   spares: "architecture: n+m\nnodes: 4\nservice: {spares: 2}\nspareParts: {stock: 1, reorder: 14d}",
   pods: "architecture: orchestrated\nnodes: 3\npods: {count: 3, perNode: 2}",

@@ -64,7 +64,7 @@ reasons:
     needs.data.writeRate: PLAN PAIR <--write-rate 900MB/s|>
     needs.data.writePeak: PLAN PAIR <--set needs.data.writePeak=9|>
     needs.sites.third: PLAN PAIR <--set needs.sites.third=true|>
-    repairContracts: "PLAN ONE --mttr 9h <--set 'repairContracts={gold: {repair: 1h, price: $1/y}}'|>"
+    repairContracts: "PLAN ONE --mttr 9h <--set 'repairContracts={gold: {mttr: 1h, price: $1/y}}'|>"
     cascade: "PLAN PAIR <--set 'cascade={power: 4}'|>"
     needs.constraints.platforms: PLAN ONE <--platforms patroni|>
     objectives.hours: PLAN ONE --mttr 9h --downtime-cost $900/h <--hours 09:00-17:00|>
@@ -124,7 +124,7 @@ reasons:
     needs.immutableCopy: SITE <--set needs.immutableCopy.price=$900/y|>
     needs.data.link: plan vms.csv --survive ransomware <--set needs.data.link=1Mbit/s|>
     recovery.place: plan vms.csv --survive ransomware <--set recovery.place=cloud|>
-    repair: SITE <--mttr 9d|>
+    mttr: SITE <--mttr 9d|>
   planner/recovery/inventoryTiers.ts:
     needs.data.size: SITE <--data-size 900TB|>
     downtimeCost: SITE --tiers tiers.csv <--downtime-cost $9000/h|>

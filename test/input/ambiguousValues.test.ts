@@ -49,13 +49,13 @@ describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warn
     ["needs: {data: {restoreRate: #}}", "1.250GB/s", "1.25GB/s", "1250GB/s"],
     ["objectives: {degraded: #}", "6s/m", "6s/min", "6s/month"],
     ["objectives: {degraded: #}", "1.500h/y", "1.5h/y", "1500h/y"],
-    [mode("life: #"), "87.600h", "87.6h", "87600h"],
+    [mode("mtbf: #"), "87.600h", "87.6h", "87600h"],
     [LOAD, "1.500/s", "1.5/s", "1500/s"],
     [LOAD, "500B/s", "500/s", "500 billion/s"],
     ["nodes: #", "2.000", "2", "2000"],
-    [mode("life: #"), "6m", "6 minutes", "6 months"],
-    [mode("life: {weibull: {mean: #, shape: 2}}"), "18m", "18 minutes", "18 months"],
-    [mode("life: #"), "2/m", "2/min", "2/month"],
+    [mode("mtbf: #"), "6m", "6 minutes", "6 months"],
+    [mode("mtbf: {weibull: {mean: #, shape: 2}}"), "18m", "18 minutes", "18 months"],
+    [mode("mtbf: #"), "2/m", "2/min", "2/month"],
     ["maintenance: [{kind: patching, every: #}]", "3m", "3 minutes", "3 months"],
     ["horizon: #", "12m", "12 minutes", "12 months"],
   ])("%s with %s", (template, typed, meaning, other) => {
@@ -68,12 +68,12 @@ describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warn
   it.each([
     "coverage: 1.0",
     "Coverage: 1.0",
-    "takeover: 2m",
+    "failover: 2m",
     "objectives: {rto: 5m}",
     "detection: {heartbeat: {every: 1m, misses: 2}}",
   ])("%s is unambiguous", (text) => expect(read(text).warnings).toEqual([]));
 
-  it.each(["downtimeCost: $5,000/m", "downtimeCost: 5.000 Euro/h", mode("life: 87.600 Stunden")])(
+  it.each(["downtimeCost: $5,000/m", "downtimeCost: 5.000 Euro/h", mode("mtbf: 87.600 Stunden")])(
     "still rejects %s, which no release accepted",
     (text) => expect(() => read(text)).toThrow("write the one you mean"),
   );
@@ -120,14 +120,14 @@ describe("a custom failure mode named like a preset", () => {
     ["grey", "gray"],
     ["operatingSystem", "os"],
   ])("%s behaves like any custom mode, and the warning names %s", (name, preset) => {
-    const [similar, other] = [name, "zzz"].map((one) => read(`node: {failures: {${one}: {life: 90d}}}`));
+    const [similar, other] = [name, "zzz"].map((one) => read(`node: {failures: {${one}: {mtbf: 90d}}}`));
     expect(listModes(similar)).toEqual([{ ...listModes(other)[0], name }]);
     expect(similar.warnings).toEqual([expect.stringContaining(`the preset "${preset}" or a custom failure mode`)]);
-    expect(read(`node: {failures: {${name}: {life: 90d, repair: 1h}}}`).warnings).toEqual([]);
+    expect(read(`node: {failures: {${name}: {mtbf: 90d, mttr: 1h}}}`).warnings).toEqual([]);
   });
 
   it("OS and os stay separate modes, also in references", () => {
-    const both = read("node: {failures: {os: {}, OS: {life: 90d}}}\nplatform: {name: etcd, faults: {OS: freeze}}");
+    const both = read("node: {failures: {os: {}, OS: {mtbf: 90d}}}\nplatform: {name: etcd, faults: {OS: freeze}}");
     expect(listModes(both).map(({ name }) => name)).toEqual(["os", "OS"]);
     expect(both.scenario.platform.faults).toMatchObject({ os: "hostLoss", OS: "freeze" });
     expect(both.warnings).toHaveLength(1);
@@ -188,15 +188,15 @@ describe("informal ways of writing values", () => {
     ["horizon: #", "36 months", "3y"],
     ["maintenance: [{kind: patching, every: #}]", "once a quarter", "0.25y"],
     ["maintenance: [{kind: patching, every: #}]", "quarterly", "0.25y"],
-    [mode("life: #"), "AFR 0.44%", "0.44%/y"],
-    [mode("life: #"), "> 5y", "5y"],
+    [mode("mtbf: #"), "AFR 0.44%", "0.44%/y"],
+    [mode("mtbf: #"), "> 5y", "5y"],
     ["objectives: {availability: 99%, days: #}", "Mon-Fri", "5"],
     ["objectives: {availability: 99%, hours: #}", "24x7", "00:00-24:00"],
     ["workingHours: {days: #}", "Monday to Saturday", "6"],
     ["workingHours: #", "Mon-Fri", "{days: 5}"],
     ["workingHours: #", "24/7", "{days: 7, hours: 24h, holidays: 0}"],
     ["downtimeCost: {busy: {costs: $5/min, days: #}}", "Mon-Fri", "5"],
-    ["repairContracts: {gold: {repair: 6h, price: $1/y, hours: #}}\nrepairContract: gold", "24x7", "around the clock"],
+    ["repairContracts: {gold: {mttr: 6h, price: $1/y, hours: #}}\nrepairContract: gold", "24x7", "around the clock"],
     ["nodes: #", "3 nodes", "3"],
     ["nodes: #", "3 servers", "3"],
     ["crews: #", "2 crews", "2"],

@@ -47,15 +47,15 @@ describe("distribution notation", () => {
     [
       {
         mixture: [
-          { weight: 9, law: "1s" },
-          { weight: 1, law: { exponential: "11s" } },
+          { weight: 9, distribution: "1s" },
+          { weight: 1, distribution: { exponential: "11s" } },
         ],
       },
       "mixture",
       2,
       21.1,
     ],
-    [{ shifted: { by: "2s", law: { exponential: "3s" } } }, "shifted", 5, 9],
+    [{ shifted: { by: "2s", distribution: { exponential: "3s" } } }, "shifted", 5, 9],
     [{ heartbeat: { every: "1s", misses: 4 } }, "uniform", 3.5, 1 / 12],
   ])("%j is %s", (notation, kind, mean, variance) => {
     const built = build(notation);
@@ -98,7 +98,7 @@ describe("distribution notation", () => {
     [{ hyperexponential: { mean: "3s", cv: 0.5 } }],
     [{ empirical: [] }],
     [{ mixture: [] }],
-    [{ mixture: [{ weight: 0, law: "3s" }] }],
+    [{ mixture: [{ weight: 0, distribution: "3s" }] }],
     [{ heartbeat: { every: "1s", misses: 0 } }],
     [8],
     [null],
@@ -129,9 +129,9 @@ const { anyLaw: anyDistribution } = fc.letrec((tie) => ({
     fc.record({ hyperexponential: fc.record({ mean: duration, cv: fc.double({ min: 1, max: 5, noNaN: true }) }) }),
     fc.record({ empirical: fc.array(duration, { minLength: 1, maxLength: 5 }) }),
     fc.record({ heartbeat: fc.record({ every: duration, misses: fc.integer({ min: 1, max: 10 }) }) }),
-    fc.record({ shifted: fc.record({ by: duration, law: tie("anyLaw") }) }),
+    fc.record({ shifted: fc.record({ by: duration, distribution: tie("anyLaw") }) }),
     fc.record({
-      mixture: fc.array(fc.record({ weight: fc.integer({ min: 1, max: 9 }), law: tie("anyLaw") }), {
+      mixture: fc.array(fc.record({ weight: fc.integer({ min: 1, max: 9 }), distribution: tie("anyLaw") }), {
         minLength: 1,
         maxLength: 3,
       }),
@@ -157,11 +157,11 @@ describe("every valid notation", () => {
       fc.property(anyDistribution, anyDistribution, (a, b) => {
         const [first, second] = [build(a).mean, build(b).mean];
         const scale = 1 + first + second;
-        expect((build({ shifted: { by: "7s", law: a } }).mean - first - 7) / scale).toBeCloseTo(0, 9);
+        expect((build({ shifted: { by: "7s", distribution: a } }).mean - first - 7) / scale).toBeCloseTo(0, 9);
         const mixed = build({
           mixture: [
-            { weight: 1, law: a },
-            { weight: 3, law: b },
+            { weight: 1, distribution: a },
+            { weight: 3, distribution: b },
           ],
         }).mean;
         expect((mixed - 0.25 * first - 0.75 * second) / scale).toBeCloseTo(0, 9);
@@ -182,13 +182,13 @@ describe("describing a distribution", () => {
     [
       {
         mixture: [
-          { weight: 9, law: "1s" },
-          { weight: 1, law: "1h" },
+          { weight: 9, distribution: "1s" },
+          { weight: 1, distribution: "1h" },
         ],
       },
       "exactly 1s in 90% of cases; exactly 1h in 10% of cases",
     ],
-    [{ shifted: { by: "2s", law: { exponential: "3s" } } }, "2s plus exponential, mean 3s"],
+    [{ shifted: { by: "2s", distribution: { exponential: "3s" } } }, "2s plus exponential, mean 3s"],
     [{ heartbeat: { every: "1s", misses: 3 } }, "heartbeat every 1s, failed after 3 missed"],
     [{ empirical: ["1s", "2s"] }, "empirical, 2 measured durations"],
   ])("%j", (notation, text) => expect(describeDistribution(distributionSchema.parse(notation))).toBe(text));

@@ -36,12 +36,12 @@ describe("equivalent spellings give the same scenario", () => {
     [
       "MTBF and MTTR",
       `${n1}node: {failures: {os: {MTBF: 1y, MTTR: 5min}}}`,
-      `${n1}node: {failures: {os: {life: 1y, repair: 5min}}}`,
+      `${n1}node: {failures: {os: {mtbf: 1y, mttr: 5min}}}`,
     ],
     [
       "a failure mode in capitals",
-      `${n1}node: {failures: {OS: {life: 1y}}}`,
-      `${n1}node: {failures: {os: {life: 1y}}}`,
+      `${n1}node: {failures: {OS: {mtbf: 1y}}}`,
+      `${n1}node: {failures: {os: {mtbf: 1y}}}`,
     ],
     ["an empty failure mode", `${n1}node:\n  failures:\n    hardware:\n`, `${n1}node: {failures: {hardware: {}}}`],
     ["an empty key without effect", `${n1}downtimeCost:\nobjectives:\ntitle:\n`, n1],
@@ -58,8 +58,8 @@ describe("equivalent spellings give the same scenario", () => {
     ],
     [
       "a template",
-      `x-os: &os {os: {life: 1y}}\n${n1}node: {failures: {<<: *os}}`,
-      `${n1}node: {failures: {os: {life: 1y}}}`,
+      `x-os: &os {os: {mtbf: 1y}}\n${n1}node: {failures: {<<: *os}}`,
+      `${n1}node: {failures: {os: {mtbf: 1y}}}`,
     ],
     ["full-width characters and a full stop", `${n1}standby: ｈｏｔ.`, `${n1}standby: hot`],
     ["a Markdown fence", `Here it is:\n\n\`\`\`yaml\n${n1}\`\`\`\nAs told: it works.\n`, n1],
@@ -71,7 +71,7 @@ describe("equivalent spellings give the same scenario", () => {
   ])("%s", (_, variant, clean) => expect(plain(parseValidScenario(variant))).toEqual(plain(parseValidScenario(clean))));
 
   test("a custom failure mode stays custom even if its name abbreviates a preset", () => {
-    const { spec } = parseValidScenario(`${n1}node: {failures: {app: {life: 1y, repair: 3s, crew: no}}}`);
+    const { spec } = parseValidScenario(`${n1}node: {failures: {app: {mtbf: 1y, mttr: 3s, crew: no}}}`);
     expect(spec.classes[0]?.modes.map(({ name }) => name)).toEqual(["app"]);
   });
 
@@ -120,7 +120,7 @@ describe("ambiguous or unknown input is rejected with its source location", () =
   test("a new name, or a known name with a number, defines a custom failure mode", () => {
     expect(
       listScenarioProblems(
-        `${n1}node: {failures: {fan: {life: 5y}, hardware 2: {life: 5y}, wornHardware: {life: 5y}, disks: {life: 5y, repair: 1h}}}`,
+        `${n1}node: {failures: {fan: {mtbf: 5y}, hardware 2: {mtbf: 5y}, wornHardware: {mtbf: 5y}, disks: {mtbf: 5y, mttr: 1h}}}`,
       ),
     ).toEqual([]);
   });
@@ -138,7 +138,7 @@ test("accepts any single line of text as a name", () => {
     "x".repeat(200),
   ]) {
     const { spec } = parseValidScenario(
-      `${n1}sites: [{name: ${JSON.stringify(name)}, nodes: 3}]\nnode: {failures: {${JSON.stringify(name)}: {life: 1y, repair: 1h}}}`,
+      `${n1}sites: [{name: ${JSON.stringify(name)}, nodes: 3}]\nnode: {failures: {${JSON.stringify(name)}: {mtbf: 1y, mttr: 1h}}}`,
     );
     expect([spec.sites?.[0]?.name, spec.classes[0]?.modes[0]?.name]).toEqual([name, name]);
   }

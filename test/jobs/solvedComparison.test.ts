@@ -86,8 +86,8 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     const files = {
       "solved.yaml": "architecture: active-passive\nmtbf: 30d",
       "credits.yaml": "architecture: single\nmtbf: 30d\nslaCredit: {fee: $40k/month, below: {99.99%: 10%}}",
-      "chain.yaml": `{architecture: single, detection: immediate, takeover: immediate, coverage: 100%, objectives: {rto: 4h},
-        node: {failures: {hardware: {life: {exponential: 99h}, repair: {exponential: 1h}}}}}`,
+      "chain.yaml": `{architecture: single, detection: immediate, failover: immediate, coverage: 100%, objectives: {rto: 4h},
+        node: {failures: {hardware: {mtbf: {exponential: 99h}, mttr: {exponential: 1h}}}}}`,
     };
     const result = await expectScreenOfJson(Object.keys(files).join(" "), files);
     expect(listSolvers(result)).toEqual(["episodes", "monte-carlo", "markov"]);

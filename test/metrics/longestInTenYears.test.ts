@@ -8,9 +8,9 @@ import { simulate } from "../../src/index.js";
 const buildServer = (life: string) => ({
   architecture: "single",
   state: "stateless",
-  node: { failures: { hardware: { life: { exponential: life }, repair: { exponential: "10h" } } } },
+  node: { failures: { hardware: { mtbf: { exponential: life }, mttr: { exponential: "10h" } } } },
   detection: "immediate",
-  takeover: "immediate",
+  failover: "immediate",
 });
 const SERVER = buildServer("1000h");
 const PER_YEAR = 8766 / 1010;

@@ -30,9 +30,9 @@ describe("a new metric", () => {
   /** Down for 10 h out of 1010. */
   const server = {
     architecture: "single",
-    node: { failures: { hardware: { life: { exponential: "1000h" }, repair: { exponential: "10h" } } } },
+    node: { failures: { hardware: { mtbf: { exponential: "1000h" }, mttr: { exponential: "10h" } } } },
     detection: "immediate",
-    takeover: "immediate",
+    failover: "immediate",
   };
 
   it("is measured for a stack that is composed of solved services", () => {

@@ -75,9 +75,9 @@ describe("results are byte-identical when tasks run remotely, for", () => {
   });
 
   it("a plan with exponential times", async () => {
-    const node = { failures: { machine: { life: "1y", repair: { exponential: "1h" }, crew: false } } };
+    const node = { failures: { machine: { mtbf: "1y", mttr: { exponential: "1h" }, crew: false } } };
     const needs = { constraints: { architectures: ["single"] } };
-    const request = { environment: "none", detection: "immediate", takeover: "immediate", node, needs };
+    const request = { environment: "none", detection: "immediate", failover: "immediate", node, needs };
     expect(await expectSameWhenIsolated(() => plan(request))).toContain("chain");
   });
 

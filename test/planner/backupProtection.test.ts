@@ -8,8 +8,8 @@ const request = (
   needs: string,
   threat = "ransomware: {every: 10y, dwell: 45d, destroysBackups: 10%, restore: 1d, rebuild: 11d}",
 ) => `
-node: {failures: {hardware: {life: {exponential: 1000y}}}}
-repair: {exponential: 1h}
+node: {failures: {hardware: {mtbf: {exponential: 1000y}}}}
+mttr: {exponential: 1h}
 ${threat}
 needs: {constraints: {architectures: [active-passive], maxNodes: 2}, ${needs}}`;
 

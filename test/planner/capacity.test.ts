@@ -31,10 +31,10 @@ const LOAD = ["--demand", "8/s", "--capacity-per-node", "5/s", "--availability",
 /** Without headroom or a default spare, so that the sizes follow from the binomial sum. */
 const buildRequest = (services: string) => ({
   text: `
-node: {failures: {hardware: {life: {exponential: 1y}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1y}}}}
 detection: immediate
-takeover: immediate
-repair: {exponential: 24h}
+failover: immediate
+mttr: {exponential: 24h}
 crews: unlimited
 service: {spares: 0}
 needs: {services: [{maxUtilization: 100%, ${services}}], horizon: 2y, objectives: {availability: 99.9%}}`,

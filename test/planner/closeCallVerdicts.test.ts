@@ -12,8 +12,8 @@ const askForShare = (share: number, architectures = "single") => ({
   text: `
 environment: none
 state: stateless
-repair: {exponential: 20h}
-node: {failures: {hardware: {life: {exponential: 1y}}}}
+mttr: {exponential: 20h}
+node: {failures: {hardware: {mtbf: {exponential: 1y}}}}
 needs:
   objectives: {rto: ${(-20 * Math.log(1 - share)).toFixed(3)}h}
   constraints: {architectures: [${architectures}], settings: false, maxNodes: 2}`,

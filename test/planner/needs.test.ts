@@ -29,9 +29,9 @@ function kOutOfN(nodes: number, need: number, down: number): number {
 /** Nodes that fail and recover independently, with instant failover. */
 const independentNodes = (life: string, repair: string) =>
   `state: stateless
-node: {failures: {node: {life: {exponential: ${life}}, repair: {exponential: ${repair}}, crew: false, recovery: failover}}}
+node: {failures: {node: {mtbf: {exponential: ${life}}, mttr: {exponential: ${repair}}, crew: false, recovery: failover}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
 
@@ -147,7 +147,7 @@ describe("the recommendation changes 5% beyond each reported break-even point", 
 
 test("rolling patches on a pair cause one switchover per round, as in a run", { tags: "deep" }, () => {
   const plan =
-    cachedPlan(`${independentNodes("100000000h", "1h").replace("takeover: immediate", "takeover: 30s")}maintenance: [{kind: patching, every: 30d, takes: 30min}]
+    cachedPlan(`${independentNodes("100000000h", "1h").replace("failover: immediate", "failover: 30s")}maintenance: [{kind: patching, every: 30d, takes: 30min}]
 needs: {constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}}`);
   // The standby is patched first, then the primary. The next round begins 30 days after the two half-hours.
   const [pair] = plan.candidates;

@@ -21,7 +21,7 @@ describe("the recommendations of the essay", () => {
   });
 
   test("an RTO of 60 s gets a pair", { tags: ["deep", "rotating"] }, () => {
-    const result = cachedPlan(`takeover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
+    const result = cachedPlan(`failover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
     expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
     expect(result.candidates.find(({ architecture }) => architecture === "backup-and-restore")).toMatchObject({
       feasible: false,
@@ -130,7 +130,7 @@ describe("infeasible plans", () => {
       ),
       {
         repairContract: "four-hour",
-        "node.failures": "{hardware: {life: 1y}}",
+        "node.failures": "{hardware: {mtbf: 1y}}",
       },
     );
     expect(result.recommendation).toBeNull();
@@ -170,7 +170,7 @@ describe("candidates", () => {
   });
 
   test("a scenario's own repair times leave no contract to choose", () => {
-    const { candidates } = listExportedCandidates("repair: 8h\ncrews: 1\nneeds: {}", { environment: "none" });
+    const { candidates } = listExportedCandidates("mttr: 8h\ncrews: 1\nneeds: {}", { environment: "none" });
     expect(new Set(candidates.map(({ repairContract }) => repairContract))).toEqual(new Set([null]));
   });
 

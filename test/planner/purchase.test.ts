@@ -166,11 +166,11 @@ describe("a purchase for an inventory", () => {
   it("writes a scenario for which run gives the same spares and downtime", { tags: ["deep", "rotating"] }, () => {
     const cluster = { hosts: [size(16, 128), size(16, 128), size(32, 256)], workloads: [vms(14, 2, 32)] };
     for (const spares of [0, 1]) {
-      const { purchase, document } = plan(cluster, { spares }, { mtbf: "1y", repair: "2d" });
+      const { purchase, document } = plan(cluster, { spares }, { mtbf: "1y", mttr: "2d" });
       const { downtimePerYear, maintenanceDowntimePerYear } = purchase.sizes.find(
         ({ hosts }) => hosts === purchase.hosts,
       )!;
-      const { pools, services } = stack(document, { mtbf: "1y", repair: "2d" }, { maxEvents: 2000 });
+      const { pools, services } = stack(document, { mtbf: "1y", mttr: "2d" }, { maxEvents: 2000 });
       expect(pools!.hosts).toMatchObject({ hosts: 3 + spares, minimumHosts: 3, toleratedFailures: spares });
       // With unequal hosts, the estimate loses the largest ones first.
       const ratio = (downtimePerYear - maintenanceDowntimePerYear) / services["size-1"]!.downtimePerYear.mean!;
@@ -180,7 +180,7 @@ describe("a purchase for an inventory", () => {
   });
 
   it("never has fewer hosts for a stricter target", { tags: ["deep", "rotating"] }, () => {
-    const overrides = { mtbf: "1y", repair: "1d" };
+    const overrides = { mtbf: "1y", mttr: "1d" };
     const counts = ["99%", "99.99%", "99.999%", "99.9995%", "99.99999%"].map(
       (target) => plan(VMWARE, HOST, { ...overrides, "objectives.availability": target }).purchase.hosts,
     );
@@ -429,8 +429,8 @@ describe("a pool", () => {
   it("with an approximated queue has an interval that holds an independent simulation's 2,351 minutes", {
     tags: "deep",
   }, () => {
-    const repair = { lognormal: { mean: "5d", sigma: 1.3 } };
-    const p = { hosts: 9, cores: 1, crews: 2, mtbf: "100d", repair, detection: "0s", takeover: "0s", coverage: "100%" };
+    const mttr = { lognormal: { mean: "5d", sigma: 1.3 } };
+    const p = { hosts: 9, cores: 1, crews: 2, mtbf: "100d", mttr, detection: "0s", failover: "0s", coverage: "100%" };
     const scenario = {
       environment: "none",
       stack: { pools: { p }, services: { a: { pool: "p", count: 6, cores: 1 } } },

@@ -57,8 +57,8 @@ export function runWithPartitions(out: ScenarioFields): { splitBrains: number; w
       { name: "a", nodes: 1 },
       { name: "b", nodes: nodes - 1 },
     ],
-    link: { life: "20d" },
-    partitions: [{ kind: "one", life: "20d" }, ...(nodes > 2 ? [{ kind: "majority", life: "20d" }] : [])],
+    link: { mtbf: "20d" },
+    partitions: [{ kind: "one", mtbf: "20d" }, ...(nodes > 2 ? [{ kind: "majority", mtbf: "20d" }] : [])],
   };
   const scenario = { ...out, environment: "none", objectives: undefined, ...(hasNetwork && { network }) };
   const { splitBrain, warnings } = simulate(JSON.stringify(scenario), {}, SHORT_RUN);
@@ -69,8 +69,8 @@ const checked = new Set<string>();
 
 /** Asserts that network faults cause no split brain in a design, and that no warning names a missing safeguard. */
 export function expectOneWriter({ id, out }: ExportedCandidate): void {
-  const { architecture, nodes, quorum, fencing, platform, takeover, detection } = out;
-  const failover = JSON.stringify([architecture, nodes, quorum, fencing, platform, takeover, detection]);
+  const { architecture, nodes, quorum, fencing, platform, failover: time, detection } = out;
+  const failover = JSON.stringify([architecture, nodes, quorum, fencing, platform, time, detection]);
   if (checked.has(failover)) return;
   checked.add(failover);
   const { splitBrains, warnings } = runWithPartitions(out);

@@ -20,7 +20,7 @@ import {
 const REQUIRED = { "needs.safeguards.required": "true" };
 const style = { color: false, width: 200 };
 /** Own failure data, so that no environment is assumed. */
-const FAILURES = "node: {failures: {hardware: {life: 1y}}}\n";
+const FAILURES = "node: {failures: {hardware: {mtbf: 1y}}}\n";
 
 /** A request for some architectures, with additional scenario keys and needs. */
 const buildRequest = (architectures: string, scenario = "", needs = "", constraints = "maxNodes: 3"): string =>
@@ -32,7 +32,7 @@ const findPair = (scenario = "", needs = ""): ExportedCandidate =>
 describe("every stateful candidate is safe", () => {
   it.each([
     ["by default", buildRequest("single, backup-and-restore, active-passive, quorum")],
-    ["with an instant failover", buildRequest("active-passive", "detection: immediate\ntakeover: immediate")],
+    ["with an instant failover", buildRequest("active-passive", "detection: immediate\nfailover: immediate")],
     ["without a site for a witness", buildRequest("active-passive, quorum", "", "sites: {third: false}")],
     ["with shared spares", buildRequest("n+1, n+m", "", "services: [{count: 3}]", "maxNodes: 5")],
     ["across zones", buildRequest("active-passive, hot-standby", "", "objectives: {rto: {zone: 1h}}")],
@@ -87,7 +87,7 @@ describe("safeguards", () => {
       storage: { kind: "nas" },
       backup: { every: "6h", success: "100%" },
     });
-    expect(Object.keys(out).filter((key) => ["replication", "takeover"].includes(key))).toEqual([]);
+    expect(Object.keys(out).filter((key) => ["replication", "failover"].includes(key))).toEqual([]);
     expect(safeguards.included.map(({ added }) => added)).toEqual([false, false, false, false]);
   });
 

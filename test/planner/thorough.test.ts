@@ -9,8 +9,8 @@ import { runHasim } from "../cli/runCli.js";
 const close = `
 state: stateless
 detection: immediate
-node: {failures: {hardware: {life: 1y, repair: {uniform: [0s, 100min]}}}}
-takeover: immediate
+node: {failures: {hardware: {mtbf: 1y, mttr: {uniform: [0s, 100min]}}}}
+failover: immediate
 needs: {objectives: {rto: 90.25min}, constraints: {architectures: [single, active-active], settings: false, maxNodes: 2}}
 `;
 

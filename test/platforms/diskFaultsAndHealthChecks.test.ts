@@ -69,8 +69,8 @@ describe("a disk fault", () => {
 
   it("that the platform never detects lasts until an operator fails over", () => {
     const { outageDuration } = evaluateScenarioText(
-      `architecture: active-passive\nmanualRecovery: 20min\ntakeover: 30s\ncoverage: 100%
-node: {failures: {disk: {life: 100d, repair: 2h, detection: 1min}}}\nplatform: {name: patroni, faults: {disk: diskFull}}`,
+      `architecture: active-passive\nmanualRecovery: 20min\nfailover: 30s\ncoverage: 100%
+node: {failures: {disk: {mtbf: 100d, mttr: 2h, detection: 1min}}}\nplatform: {name: patroni, faults: {disk: diskFull}}`,
       { method: "crude", replications: 20, mttfEvents: 100 },
     );
     expect(outageDuration!.p50.mean! / 1290).toBeCloseTo(1, 1);

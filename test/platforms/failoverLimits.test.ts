@@ -109,7 +109,7 @@ describe("a long run", () => {
   // Crashes every 2 h, and a window of 1 h that nothing else ends. From one failover to the next, the service is up for
   // one lifetime, and the cycle lasts that long or as long as the window.
   const crashing = `${cluster("orchestrator")}manualRecovery: 1000y\ntakeoverFailed: waits for a person
-node: {failures: {application: {life: 2h, repair: 1s, crew: false, recovery: failover}}}\nhorizon: 30d`;
+node: {failures: {application: {mtbf: 2h, mttr: 1s, crew: false, recovery: failover}}}\nhorizon: 30d`;
   /** The mean seconds to detect a crash and fail over. */
   const FAILOVER = 3 + 1.5 + 3 + 1;
 
@@ -127,7 +127,7 @@ node: {failures: {application: {life: 2h, repair: 1s, crew: false, recovery: fai
   });
 
   it("gives the same downtime by rare-event simulation", { tags: ["deep", "rotating"] }, () => {
-    const text = crashing.replace("life: 2h", "life: 100h").replace("30d", "1y");
+    const text = crashing.replace("mtbf: 2h", "mtbf: 100h").replace("30d", "1y");
     const { mean, low, high } = evaluateLongRun(text, { method: "accelerated", maxEvents: 300_000 }).unavailability;
     const cycle = HOUR + 100 * HOUR * Math.exp(-(HOUR - FAILOVER) / (100 * HOUR));
     expect(Math.abs(mean! - (1 - (100 * HOUR) / cycle))).toBeLessThan(high! - low!);
@@ -144,7 +144,7 @@ node: {failures: {application: {life: 2h, repair: 1s, crew: false, recovery: fai
 
   it("adds the mean back-off to the crashes in a pool", () => {
     const outage = (life: string) => {
-      const { spec } = resolve(`${cluster("kubernetes")}node: {failures: {application: {life: ${life}}}}`);
+      const { spec } = resolve(`${cluster("kubernetes")}node: {failures: {application: {mtbf: ${life}}}}`);
       return describePoolFailures(spec).crashes!.outage.mean;
     };
     // Each step of the back-off is reached by the share of crashes that follow another within ten minutes.

@@ -65,10 +65,10 @@ function createClusterSimulations({ name, settings, fault }, duration) {
     architecture: getPlatform(name).runs.includes("majorityDecides") ? "quorum" : "active-passive",
     nodes: settings.ring?.nodes ?? settings.nodes ?? 3,
     platform: { name, settings },
-    node: { failures: { hardware: { life: "10y", repair: "1h" } } },
+    node: { failures: { hardware: { mtbf: "10y", mttr: "1h" } } },
     coverage: "100%",
   };
-  const wire = { life: "1y", repair: `${duration}s` };
+  const wire = { mtbf: "1y", mttr: `${duration}s` };
   if (fault === "linkDown") return [createLongRunSimulation({ ...cluster, network: { nic: wire } }, "unplug")];
   const partitions = [{ kind: "split", nodes: ["node-1"], ...wire }];
   const faults = [{ at: "0s", kind: "partition", target: "primary", for: `${duration}s` }];

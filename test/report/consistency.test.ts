@@ -48,15 +48,15 @@ describe("a comparison of single servers, pairs and n+1", () => {
 describe("phases and detection times describe what happens", () => {
   const regions = (node: string, life: string): string => `architecture: hot-standby
 nodes: 2
-sites: [{name: A, kind: region, nodes: 1, life: ${life}, repair: 48h}, {name: B, kind: region, nodes: 1, fails: false}]
-node: {failures: {os: {${node}, repair: 5min}}}
+sites: [{name: A, kind: region, nodes: 1, mtbf: ${life}, mttr: 48h}, {name: B, kind: region, nodes: 1, fails: false}]
+node: {failures: {os: {${node}, mttr: 5min}}}
 recovery: {detect: 10min, declare: 1h}
 horizon: 50y`;
 
   it("a failed failover that ends when the primary has rebooted is a restart, not a manual recovery", () => {
     const pair = (manual: string) =>
       run(`architecture: active-passive
-node: {failures: {os: {life: 30d, repair: 5min}}}
+node: {failures: {os: {mtbf: 30d, mttr: 5min}}}
 coverage: 50%
 manualRecovery: ${manual}`).downtimeByPhase;
     expect(pair("2h").restart!.mean).toBeGreaterThan(0);
@@ -65,19 +65,19 @@ manualRecovery: ${manual}`).downtimeByPhase;
   });
 
   it("a reboot that ends before anyone declares a disaster is not a manual recovery", () => {
-    const { downtimeByPhase, downtimePerYear } = run(regions("life: 30d", "1000000y").replace("10min", "0s"));
+    const { downtimeByPhase, downtimePerYear } = run(regions("mtbf: 30d", "1000000y").replace("10min", "0s"));
     expect(downtimeByPhase.manualRecovery?.mean ?? 0).toBeLessThan(0.02 * downtimePerYear.mean!);
   });
 
   it("the time to detect the loss of the serving site is that of the site", () => {
-    const { timeToDetect } = run(regions("life: 1000000y", "1y"));
+    const { timeToDetect } = run(regions("mtbf: 1000000y", "1y"));
     expect(timeToDetect!.max).toBeCloseTo(600, 3);
     expect(timeToDetect!.p50.mean).toBeCloseTo(600, 3);
   });
 
   it("a bad release counts as detected when it is noticed, and recovery is timed from then", () => {
     const { timeToDetect, timeToRecover } = run(`architecture: active-passive
-node: {failures: {hardware: {life: 1000000y, repair: 1h}}}
+node: {failures: {hardware: {mtbf: 1000000y, mttr: 1h}}}
 disruptions: [{kind: release, every: 90d, found: 20min, mended: 5min}]`);
     expect([timeToDetect!.max, timeToRecover!.max].map(Math.round)).toEqual([1200, 300]);
   });

@@ -24,7 +24,7 @@ import { parseValidScenario } from "../scenario/fixtures.js";
 const TEXT = `title: Two <servers> & a fault
 architecture: active-passive
 coverage: 100%
-takeover: 5s
+failover: 5s
 detection: 3s
 service: {demand: 30/s, capacityPerNode: 50/s}
 experiment:

@@ -36,7 +36,7 @@ it("the causes add up to the downtime of a run", () =>
 
 it("gives each of several services the whole outage of their storage", async () => {
   const { downtimeTerms } = await ask(
-    "solve --arch n+1 --nodes 3 --mtbf 1y --mttr 1m --detection 5s --failover-time 25s --failover-success 100% --storage nas --set storage.head={life:\t2y,repair:\t1h}",
+    "solve --arch n+1 --nodes 3 --mtbf 1y --mttr 1m --detection 5s --failover-time 25s --failover-success 100% --storage nas --set storage.head={mtbf:\t2y,mttr:\t1h}",
   );
   const [storage, node] = downtimeTerms;
   expect([storage.perYear, node.perYear]).toEqual([0.5, 1]);

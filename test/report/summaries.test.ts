@@ -72,13 +72,13 @@ describe("the default and detailed output", () => {
 
   it("reports requests lost while the service counts as up: half of them, until clients find the other region", () => {
     const region = (name: string) =>
-      `{name: ${name}, kind: region, nodes: 1, life: {exponential: 1000h}, repair: {exponential: 1h}, detection: {exponential: 1min}, redirect: {exponential: 5min}, restart: immediate}`;
+      `{name: ${name}, kind: region, nodes: 1, mtbf: {exponential: 1000h}, mttr: {exponential: 1h}, detection: {exponential: 1min}, redirect: {exponential: 5min}, restart: immediate}`;
     const text = formatRunResultDetails(
       evaluateScenarioText(
         `architecture: multi-site
 service: {need: 1}
-node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 1h}}}}
-takeover: immediate
+node: {failures: {hardware: {mtbf: {exponential: 100000000y}, mttr: {exponential: 1h}}}}
+failover: immediate
 coverage: 100%
 sites: [${region("eu")}, ${region("us")}]`,
         { method: "exact" },

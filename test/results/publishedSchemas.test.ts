@@ -26,8 +26,8 @@ const resolveQuery = (text: string) => {
 };
 const PAIR = [
   "architecture: active-passive",
-  "node: {failures: {hardware: {life: 100h, repair: {exponential: 1h}, detection: immediate}}}",
-  "takeover: immediate",
+  "node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 1h}, detection: immediate}}}",
+  "failover: immediate",
   "coverage: 100%",
 ].join("\n");
 
@@ -92,8 +92,8 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
   check: [
     buildResultJsonSchema("check", checkCommandResultSchema),
     () => {
-      const parsed = parseScenario("nodes: [x]\ntakeover: 2 huors\nnoodles: 3\na: [\n", "s.yaml", shippedCatalog);
-      const other = parseScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", shippedCatalog);
+      const parsed = parseScenario("nodes: [x]\nfailover: 2 huors\nnoodles: 3\na: [\n", "s.yaml", shippedCatalog);
+      const other = parseScenario("architecture: n+1\nfailover: 2 huors\n", "s.yaml", shippedCatalog);
       return [parsed, other]
         .map((output) => formatProblemsJson("problems" in output ? output.problems : []))
         .concat(formatProblemsJson([]));
@@ -113,7 +113,7 @@ describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
 });
 
 test("a problem in JSON includes the offending value and a suggestion", () => {
-  const parsed = parseScenario("architecture: n+1\ntakeover: 2 huors\n", "s.yaml", shippedCatalog);
+  const parsed = parseScenario("architecture: n+1\nfailover: 2 huors\n", "s.yaml", shippedCatalog);
   expect(JSON.parse(formatProblemsJson("problems" in parsed ? parsed.problems : []))).toEqual({
     formatVersion: "1.0",
     problems: [
@@ -121,7 +121,7 @@ test("a problem in JSON includes the offending value and a suggestion", () => {
         file: "s.yaml",
         line: 2,
         column: 11,
-        path: "takeover",
+        path: "failover",
         value: "2 huors",
         message: expect.stringContaining('"2 huors" is not a duration'),
         suggestion: "2 hours",

@@ -192,7 +192,7 @@ it.each([
 it("takes the restart time of a task's cluster form from the presets", () => {
   const catalog = overridePreset(loadPresetCatalog(), "managed.containers.restart", "7min");
   const { standalone } = fillInPresetValues(read(service("shop", "")).services[0]!, catalog);
-  expect(standalone!.fields["node.failures"]!.value).toMatchObject({ hardware: { repair: "7min" } });
+  expect(standalone!.fields["node.failures"]!.value).toMatchObject({ hardware: { mttr: "7min" } });
 });
 
 it("reads the parameters of each environment in samconfig.toml", () => {

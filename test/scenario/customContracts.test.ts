@@ -12,7 +12,7 @@ const listProblems = (text) => read(text).problems.map(formatInputError);
 describe("a custom repair contract", () => {
   it("has its own repair time and price, and inherits the rest", () => {
     const text =
-      "architecture: single\nrepairContract: gold\nrepairContracts: {gold: {like: four-hour, repair: 10h, price: $70/month}}";
+      "architecture: single\nrepairContract: gold\nrepairContracts: {gold: {like: four-hour, mttr: 10h, price: $70/month}}";
     const { scenario } = read(text);
     expect(scenario.spec.classes[0].modes.find(({ name }) => name === "hardware").repair.mean).toBe(36_000);
     expect(scenario.spec.crews).toBe(1);
@@ -27,7 +27,7 @@ describe("a custom repair contract", () => {
   });
 
   it("is matched case-insensitively", () => {
-    const { scenario } = read("architecture: single\nrepairContract: GOLD\nrepairContracts: {gold: {repair: 6h}}");
+    const { scenario } = read("architecture: single\nrepairContract: GOLD\nrepairContracts: {gold: {mttr: 6h}}");
     expect(scenario.contract.name).toBe("gold");
   });
 

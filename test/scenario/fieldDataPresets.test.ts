@@ -29,7 +29,7 @@ describe("GPU servers", () => {
   });
 
   it.each([
-    ["repair: 48h", 48],
+    ["mttr: 48h", 48],
     ["repairContract: spare-on-shelf", 2],
     // The recorded repairs already had the vendor's support.
     ["repairContract: next-business-day", 189],
@@ -38,7 +38,7 @@ describe("GPU servers", () => {
   });
 
   it.each(["gpu", "GPU", "cpu"])("leave a custom mode named %s with its own lifetime unchanged", (name) => {
-    const result = solve(server(`${name}: {life: 1y}`));
+    const result = solve(server(`${name}: {mtbf: 1y}`));
     expect(result.unavailability.mean! / expected(1, 6)).toBeCloseTo(1, 2);
     expect(result.assumptions.map(({ what }) => what)).toContain(`failures.${name}.crew`);
     expect(result.warnings).toEqual([]);
@@ -51,7 +51,7 @@ describe("GPU servers", () => {
       );
     expect(listWarnings("")).toContain("no-gpu-failures");
     expect(listWarnings("node: {failures: {gpu: {}, hardware: {}}}")).not.toContain("no-gpu-failures");
-    expect(listWarnings("node: {failures: {hardware: {life: 1y}}}")).not.toContain("no-gpu-failures");
+    expect(listWarnings("node: {failures: {hardware: {mtbf: 1y}}}")).not.toContain("no-gpu-failures");
   });
 });
 
@@ -66,8 +66,8 @@ it("rare-event sampling finds the downtime of a pair with the heavy-tailed repai
   // Renewal-reward theorem, over a cycle from the start of one repair to the next, with one crew.
   const exact = (mean - (1 - survives) / rate) / (mean + survives / (2 * rate));
   const { unavailability, method } = simulate(
-    `architecture: active-active\nnodes: 2\nservice: {need: 1}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%
-node: {failures: {hardware: {life: 1y}}}`,
+    `architecture: active-active\nnodes: 2\nservice: {need: 1}\ndetection: immediate\nfailover: immediate\ncoverage: 100%
+node: {failures: {hardware: {mtbf: 1y}}}`,
     {},
     { method: "accelerated" },
   );

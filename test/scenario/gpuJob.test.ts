@@ -70,7 +70,7 @@ describe("a job described by its GPUs", () => {
 
   test("a stated repair time replaces the measured one, and is not called unused", () => {
     const { spec, general } = build({ gpus: 64, mttr: "24h" });
-    expect([spec.classes[0]!.modes[0]!.repair.mean, general?.repair]).toEqual([24 * 3600, true]);
+    expect([spec.classes[0]!.modes[0]!.repair.mean, general?.mttr]).toEqual([24 * 3600, true]);
   });
 
   test("pays for GPU servers, unless it states its own price, and repairs cost in proportion", () => {

@@ -3,8 +3,10 @@ import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { simulate, solve } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
+import { renameOlderScenarioKeys } from "../../src/scenario/renameOlderScenarioKeys.js";
 import { buildScenarioJsonSchema } from "../../src/scenario/schema.js";
 import { compileJsonSchema } from "../results/compileJsonSchema.js";
 
@@ -27,11 +29,11 @@ function listErrors(text: string, overrides?: ScenarioOverrides): string[] {
 }
 
 const PAIR = "architecture: active-passive\n";
-const WITH_ALIASES = `${PAIR}failover: {shifted: {by: 5s, distribution: {exponential: 20s}}}
+const WITH_CURRENT_KEYS = `${PAIR}failover: {shifted: {by: 5s, distribution: {exponential: 20s}}}
 mttr: 4h
 node: {failures: {disk: {mtbf: 100d, mttr: {mixture: [{weight: 1, distribution: 2h}]}}, hardware: {mtbf: 1y}}}
 `;
-const toReleasedKeys = (text: string): string =>
+const toOlderKeys = (text: string): string =>
   text
     .replaceAll("failover:", "takeover:")
     .replaceAll("distribution:", "law:")
@@ -39,30 +41,77 @@ const toReleasedKeys = (text: string): string =>
     .replaceAll("mtbf:", "life:");
 
 describe("mtbf, mttr, failover and distribution", () => {
-  test("give the same result as the released keys", () => {
+  test("give the same result as their older names", () => {
     const options = { method: "crude", replications: 20 } as const;
-    expect(simulate(WITH_ALIASES, {}, options)).toEqual(simulate(toReleasedKeys(WITH_ALIASES), {}, options));
+    expect(simulate(WITH_CURRENT_KEYS, {}, options)).toEqual(simulate(toOlderKeys(WITH_CURRENT_KEYS), {}, options));
+  });
+
+  test.each([
+    ["failover: 77s"],
+    ["failover: {shifted: {by: 5s, distribution: 7s}}"],
+    ["mttr: {mixture: [{weight: 1, distribution: 7h}]}"],
+    ["mtbf: 7y"],
+    ["node: {mtbf: 7y, mttr: 7h}"],
+    ["nodeClasses: [{name: old, count: 2, failures: {disk: {mtbf: 7y, mttr: 7h}}}]"],
+    ["repairContracts: {Gold: {mttr: 7h}}\nrepairContract: gold"],
+    ["commonCause: {every: 7y, mttr: 7h}"],
+    ["operator: {mttr: 7h}"],
+    ["network: {switch: {mtbf: 7y, mttr: 7h}, partitions: {kind: one, mtbf: 7y, mttr: 7h}}"],
+    ["quorum: {policy: majority, witness: {mtbf: 7y, mttr: 7h}}"],
+    ["sites: [{name: a, nodes: 2, mtbf: 7y, mttr: 7h}]"],
+    ["storage: {kind: san, mtbf: 7y, head: {mtbf: 7y, mttr: 7h}}"],
+    ["replication: {mode: async, line: {kind: leased, mtbf: 7y, mttr: 7h}}"],
+  ])("in %j mean the same as their older names, and have an effect", (text) => {
+    expect(resolve(PAIR + toOlderKeys(text))).toEqual(resolve(PAIR + text));
+    expect(resolve(PAIR + text.replaceAll("7", "9"))).not.toEqual(resolve(PAIR + text));
+  });
+
+  test("keep their older names in the text that seeds a cluster of a stack", () => {
+    const db = "{architecture: active-passive, failover: {shifted: {by: 1s, distribution: 2s}}, mttr: 1h, mtbf: 1h}";
+    const { own } = readScenario(`stack: {services: {db: ${db}}}`).stack.members[0];
+    expect(JSON.parse(own.definition)).toMatchObject({
+      node: { failures: { hardware: { life: 3600 } } },
+      repair: 3600,
+      takeover: { shifted: { by: 1, law: 2 } },
+    });
+  });
+
+  test("replace the older names in the paths and the blocks of a plan's overrides", () => {
+    const overrides = { takeover: "9s", node: "{failures: {repair: {life: 1y, repair: 2h}}}" };
+    const plan = parsePlanRequest({ text: "needs: {}", fileName: "s.yaml", catalog: loadPresetCatalog(), overrides });
+    expect(plan.request.overrides).toHaveProperty("failover", "9s");
+    expect(plan.document).toMatchObject({ failover: "9s", node: { failures: { repair: { mtbf: "1y", mttr: "2h" } } } });
+  });
+
+  test("replace the older names in a stored scenario, but not the names that users chose", () => {
+    const text = (mttr: string, failover: string) => `
+stack: {services: {repair: {${mttr}: 1h, platform: {name: repmgr, settings: {failover: manual}}}}}
+needs: {upgrades: [{name: x, fallback: {for: repair, to: life, ${failover}: 5min}}]}`;
+    expect(renameOlderScenarioKeys(parse(text("repair", "takeover")))).toEqual(parse(text("mttr", "failover")));
   });
 
   test("are accepted by the published JSON Schema, which still requires one of the two names", {
     tags: ["deep", "rotating"],
   }, () => {
     const validate = compileJsonSchema(buildScenarioJsonSchema());
-    expect(validate(parse(WITH_ALIASES))).toBe(true);
-    expect(validate(parse(toReleasedKeys(WITH_ALIASES)))).toBe(true);
+    expect(validate(parse(WITH_CURRENT_KEYS))).toBe(true);
+    expect(validate(parse(toOlderKeys(WITH_CURRENT_KEYS)))).toBe(true);
     expect(validate({ mtbf: "3y", node: { mttr: "4h" } })).toBe(true);
     expect(validate({ failover: { shifted: { by: "5s" } } })).toBe(false);
   });
 
   test("work in overrides, whichever name the file uses", () => {
-    const expected = resolve(WITH_ALIASES, { takeover: "9s", repair: "1h", "node.failures.disk.life": "9d" });
-    for (const text of [WITH_ALIASES, toReleasedKeys(WITH_ALIASES)])
+    const expected = resolve(WITH_CURRENT_KEYS, { takeover: "9s", repair: "1h", "node.failures.disk.life": "9d" });
+    for (const text of [WITH_CURRENT_KEYS, toOlderKeys(WITH_CURRENT_KEYS)])
       expect(resolve(text, { failover: "9s", mttr: "1h", "node.failures.disk.mtbf": "9d" })).toEqual(expected);
   });
 
   test("leave a platform's own failover setting alone", () => {
     const { platform } = readScenario(`${PAIR}platform: repmgr`, { "platform.settings.failover": "manual" });
     expect(platform?.settings).toMatchObject({ failover: "manual" });
+    // `--set takeover=9s` arrives under this path.
+    const { spec } = readScenario(`${PAIR}platform: repmgr`, { "platform.settings.takeover": "9s" });
+    expect(spec.takeover.stated?.mean).toBe(9);
   });
 
   test.each([
@@ -71,6 +120,8 @@ describe("mtbf, mttr, failover and distribution", () => {
     ["mttr: 1h\nnode: {mttr: 2h}", {}, "s.yaml:3:8 node.mttr: mttr is also set outside node"],
     ["mtbf: 1y\nnode: {failures: {os: {}}}", {}, "s.yaml:2:1 mtbf: cannot be combined with node.failures"],
     ["failover: 30", {}, "s.yaml:2:11 failover: "],
+    ["takeover: {shifted: {by: 1s, law: 2}}", {}, "s.yaml:2:35 takeover.shifted.law: "],
+    ["node: {failures: {os: {life: 3}}}", {}, "s.yaml:2:30 node.failures.os.life: "],
     ["mtbf: 3", {}, "s.yaml:2:7 mtbf: "],
     ["node: {MTTR: 4}", {}, "s.yaml:2:14 node.MTTR: "],
     ["failover: {shifted: {by: 1s}}", {}, " failover.shifted.distribution: is missing"],
@@ -82,7 +133,7 @@ describe("mtbf, mttr, failover and distribution", () => {
 });
 
 describe("a node's mtbf", () => {
-  const LONGHAND = `${PAIR}node: {failures: {hardware: {life: 3y}}}\nrepair: 4h`;
+  const LONGHAND = `${PAIR}node: {failures: {hardware: {mtbf: 3y}}}\nmttr: 4h`;
 
   test.each(["mtbf: 3y\nmttr: 4h", "node: {mtbf: 3y, mttr: 4h}", "node.mtbf: 3y\nMTTR: 4h"])(
     "%j stands for a single failure mode",
@@ -100,8 +151,8 @@ describe("a node's mtbf", () => {
     expect(resolve(stack("mtbf: 3y", "node: {mtbf: 1y, mttr: 4h}"))).toEqual(
       resolve(
         stack(
-          "node: {failures: {hardware: {life: 3y, mttrIsOutage: true}}}",
-          "node: {failures: {hardware: {life: 1y, mttrIsOutage: true}}}, repair: 4h",
+          "node: {failures: {hardware: {mtbf: 3y, mttrIsOutage: true}}}",
+          "node: {failures: {hardware: {mtbf: 1y, mttrIsOutage: true}}}, mttr: 4h",
         ),
       ),
     );

@@ -53,13 +53,13 @@ test("specified values are not listed as assumptions: benchmark problem B", () =
   const { spec, assumptions, contract } = parseValidScenario(`
     architecture: n+1
     nodes: 6
-    node: {failures: {hardware: {life: 4380h}}}
+    node: {failures: {hardware: {mtbf: 4380h}}}
     detection: {uniform: [3s, 4s]}
-    takeover: {lognormal: {mean: 30s, sigma: 0.5}}
+    failover: {lognormal: {mean: 30s, sigma: 0.5}}
     coverage: 100%
     manualRecovery: immediate
     standby: hot
-    repair: {exponential: 8h}
+    mttr: {exponential: 8h}
     crews: 1
     horizon: 87600h
   `);
@@ -93,8 +93,8 @@ describe("valid input", () => {
       node:
         failures:
           os: {}
-          power supply: {life: {exponential: {rate: 1.5%/y}}, parts: {count: 2, swap: 24h}}
-          operator: {every: 2y, crew: false, recovery: in-place, repair: {exponential: 1h}}
+          power supply: {mtbf: {exponential: {rate: 1.5%/y}}, parts: {count: 2, swap: 24h}}
+          operator: {every: 2y, crew: false, recovery: in-place, mttr: {exponential: 1h}}
     `);
     const [os, power, operator] = spec.classes[0].modes;
     expect(os).toMatchObject({ name: "os", needsCrew: false, repair: { mean: 300 } });
@@ -107,7 +107,7 @@ describe("valid input", () => {
     const { spec } = parseValidScenario(`
       architecture: n+1
       nodeClasses:
-        - {name: old, count: 2, failures: {hardware: {life: 5y}}}
+        - {name: old, count: 2, failures: {hardware: {mtbf: 5y}}}
         - {name: new, count: 3}
     `);
     expect(spec.nodes).toBe(5);
@@ -140,7 +140,7 @@ describe("valid input", () => {
       state: stateless
       standby: {factor: 0.5, latent: 10%, test: {exponential: 25h}}
       crews: unlimited
-      commonCause: {every: 10y, repair: {exponential: 2h}}
+      commonCause: {every: 10y, mttr: {exponential: 2h}}
       survivorsFailWhileDown: false
       backup: {every: 12h, takes: 1h, restore: {exponential: 3h}}
       objectives: {availability: 99.95%, rto: 60s, rpo: 24h, rtoFrom: declaration}
@@ -227,7 +227,7 @@ describe("valid input", () => {
     const read = parseValidScenario("architecture: n+1\nnodes: 6\nstandby: cold\n", {
       nodes: "4",
       "objectives.rto": "60s",
-      takeover: "{exponential: 10s}",
+      failover: "{exponential: 10s}",
       "standby.latent": "10%",
     });
     expect(read.spec.nodes).toBe(4);
@@ -243,12 +243,12 @@ describe("errors are reported with a source location and a fix", () => {
   test.each([
     [
       "an unknown unit",
-      `${n1}takeover: 2 parsec`,
-      'x.yaml:3:11 takeover: "2 parsec" is not a duration',
+      `${n1}failover: 2 parsec`,
+      'x.yaml:3:11 failover: "2 parsec" is not a duration',
       "(a number with ms",
     ],
-    ["no unit", `${n1}takeover: 30`, 'x.yaml:3:11 takeover: "30" has no unit', "write 30ms, 30s"],
-    ["negative time", `${n1}takeover: -5s`, 'x.yaml:3:11 takeover: "-5s" is negative', ""],
+    ["no unit", `${n1}failover: 30`, 'x.yaml:3:11 failover: "30" has no unit', "write 30ms, 30s"],
+    ["negative time", `${n1}failover: -5s`, 'x.yaml:3:11 failover: "-5s" is negative', ""],
     ["months", `${n1}horizon: 3M`, 'x.yaml:3:10 horizon: "3M" can mean minutes or months', "3min or 91d"],
     ["0 nodes", "architecture: n+1\nnodes: 0", "x.yaml:2:8 nodes: 0 is too few for n+1", ""],
     ["half a node", "architecture: n+1\nnodes: 1.5", "x.yaml:2:8 nodes: must be a whole number, not 1.5", ""],
@@ -266,7 +266,7 @@ describe("errors are reported with a source location and a fix", () => {
       'x.yaml:1:15 architecture: unknown architecture "n+l"',
       'try "n+1"',
     ],
-    ["a misspelt key", `${n1}takover: 30s`, "x.yaml:3:1 takover: unknown key", 'try "takeover"'],
+    ["a misspelt key", `${n1}takover: 30s`, "x.yaml:3:1 takover: unknown key", 'try "failover"'],
     ["a truncated key", `${n1}service: {capacity: 9/s}`, "service.capacity: unknown key", 'try "capacityPerNode"'],
     ["a name instead of a block", `${n1}platform: vsfere`, 'platform: unknown platform "vsfere"', 'try "vsphere"'],
     [
@@ -284,20 +284,20 @@ describe("errors are reported with a source location and a fix", () => {
     ],
     [
       "a misspelled distribution",
-      `${n1}takeover: {exponentail: 8h}`,
-      "x.yaml:3:12 takeover.exponentail: unknown key",
+      `${n1}failover: {exponentail: 8h}`,
+      "x.yaml:3:12 failover.exponentail: unknown key",
       'try "exponential"',
     ],
     [
       "two distributions in one",
-      `${n1}takeover: {exponential: 8h, deterministic: 8h}`,
-      "x.yaml:3:11 takeover: must name exactly one distribution",
+      `${n1}failover: {exponential: 8h, deterministic: 8h}`,
+      "x.yaml:3:11 failover: must name exactly one distribution",
       "",
     ],
     [
       "an error nested in a distribution",
-      `${n1}takeover: {mixture: [{weight: 1, law: {weibull: {mean: 8, shape: 1}}}]}`,
-      'x.yaml:3:56 takeover.mixture[0].law.weibull.mean: "8" has no unit',
+      `${n1}failover: {mixture: [{weight: 1, distribution: {weibull: {mean: 8, shape: 1}}}]}`,
+      'x.yaml:3:65 failover.mixture[0].distribution.weibull.mean: "8" has no unit',
       "write 8ms, 8s",
     ],
     ["coverage above 1", `${n1}coverage: 975`, 'x.yaml:3:11 coverage: "975" is more than 100%', ""],
@@ -369,9 +369,9 @@ describe("errors are reported with a source location and a fix", () => {
       'try "hardware"',
     ],
     [
-      "life specified twice",
-      `${n1}node: {failures: {os: {life: 1y, every: 1y}}}`,
-      "x.yaml:3:34 node.failures.os.every: is another name for mtbf (or life)",
+      "an MTBF specified twice",
+      `${n1}node: {failures: {os: {mtbf: 1y, every: 1y}}}`,
+      "x.yaml:3:34 node.failures.os.every: is another name for mtbf",
       "",
     ],
     ["an unknown contract", `${n1}repairContract: for-hour`, "x.yaml:3:17 repairContract", 'try "four-hour"'],
@@ -456,19 +456,19 @@ describe("errors are reported with a source location and a fix", () => {
     expect(
       listScenarioProblems(`architecture: n+1
 nodes: 6
-takeover: 2 parsec
+failover: 2 parsec
 service: {need: 7}
 coverage: 150%
 nodes: 6
-repair: {weibull: {mean: 8h, shap: 2}}
+mttr: {weibull: {mean: 8h, shap: 2}}
 repairContract: nobody
 `).map((line) => line.split(" ").slice(0, 2).join(" ")),
     ).toEqual([
-      "x.yaml:3:11 takeover:",
+      "x.yaml:3:11 failover:",
       "x.yaml:4:17 service.need:",
       "x.yaml:5:11 coverage:",
       "x.yaml:6:1 nodes:",
-      "x.yaml:7:30 repair.weibull.shap:",
+      "x.yaml:7:28 mttr.weibull.shap:",
       "x.yaml:8:17 repairContract:",
     ]);
   });
@@ -548,8 +548,8 @@ test("a randomly mutated scenario is parsed or rejected with source locations, a
   const text = `architecture: n+1
 nodes: 6
 service: {demand: 4000/s, capacityPerNode: 1500/s, minimum: 80%}
-node: {failures: {hardware: {life: 30y, parts: {count: 2, need: 1, swap: 24h}}, os: {}}}
-takeover: {lognormal: {mean: 30s, sigma: 0.5}}
+node: {failures: {hardware: {mtbf: 30y, parts: {count: 2, need: 1, swap: 24h}}, os: {}}}
+failover: {lognormal: {mean: 30s, sigma: 0.5}}
 standby: warm
 objectives: {availability: 99.95%, rto: 60s}
 prices: {like: cloud, instance: $2000/y}

@@ -126,7 +126,7 @@ test("a stream's standby loads the state unless it has a copy", { tags: ["deep",
 architecture: active-passive
 environment: none
 mtbf: 10y
-repair: 1d
+mttr: 1d
 detection: 2s
 failover: 15s
 coverage: 100%

@@ -10,7 +10,7 @@ describe("validating a scenario section by section", () => {
 
   it("agrees with the whole schema, also in the order of keys", () => {
     const validate = createSectionValidator();
-    const pair = { takeover: "30s", nodes: 2, architecture: "active-passive", backup: { every: "6h" } };
+    const pair = { failover: "30s", nodes: 2, architecture: "active-passive", backup: { every: "6h" } };
     const changes = [{}, { backup: { every: "1h" } }, { title: "30s" }, { nodes: "many" }, { constructor: 1 }, {}];
     for (const document of [...changes.map((change) => ({ ...pair, ...change })), null, [], "text"])
       expect(JSON.stringify(validate(document))).toBe(JSON.stringify(scenarioSchema.safeParse(document).data));

@@ -1,25 +1,25 @@
 # By a pattern of keys, what a scenario needs for them to apply. The first match is added to a pair of nodes that fail so
 # often that a short run takes every path. A null removes a key.
-^(mtbf|node\.mt|gpus): {node: null, repair: null, architecture: training, nodes: null}
+^(mtbf|node\.mt|gpus): {node: null, mttr: null, architecture: training, nodes: null}
 ^service\.need: {architecture: active-active, nodes: 4}
-^network\.link\.: {network: {racks: [{name: a, nodes: 1}, {name: b, nodes: 1}], link: {life: 9d}}}
+^network\.link\.: {network: {racks: [{name: a, nodes: 1}, {name: b, nodes: 1}], link: {mtbf: 9d}}}
 ^downtimeCost\.after: {downtimeCost: {flat: $1/h}}
 ^service\.spares: {architecture: n+m, nodes: 6}
 ^(service|cascade): {architecture: active-active, nodes: 4, service: &load {demand: 250/s, capacityPerNode: 100/s}}
 failures\.hardware\.every: {node: {failures: {hardware: {}}}}
-failures\.hardware\.recovery\.0: {node: {failures: {hardware: {life: 9d, recovery: [{restart: 1min}]}}}}
-failures\.hardware\.recovery\.: {node: {failures: {hardware: {life: 9d, recovery: {restart: 1min}}}}}
-failures\.hardware\.parts: {node: {failures: {hardware: {life: 9d, parts: {count: 3}}}}}
+failures\.hardware\.recovery\.0: {node: {failures: {hardware: {mtbf: 9d, recovery: [{restart: 1min}]}}}}
+failures\.hardware\.recovery\.: {node: {failures: {hardware: {mtbf: 9d, recovery: {restart: 1min}}}}}
+failures\.hardware\.parts: {node: {failures: {hardware: {mtbf: 9d, parts: {count: 3}}}}}
 failures\.hardware\.class: {objectives: {rto: {node: 1min}}}
 failures\.hardware\.mttrIsOutage: {architecture: single, nodes: 1}
-^repairContracts: {repair: null, repairContract: a, repairContracts: {a: {price: $900/y}}, workingHours: {}}
+^repairContracts: {mttr: null, repairContract: a, repairContracts: {a: {price: $900/y}}, workingHours: {}}
 ^size: {prices: cloud, size: {cores: 4, memory: 16GB}}
 ^standby: {standby: {latent: 50%}}
 ^pods\.spread:
   architecture: orchestrated
   nodes: 4
   pods: {count: 4, perNode: 3, need: 2}
-  sites: [{name: a, kind: zone, nodes: 2, life: 9d}, {name: b, kind: zone, nodes: 2}]
+  sites: [{name: a, kind: zone, nodes: 2, mtbf: 9d}, {name: b, kind: zone, nodes: 2}]
 ^pods\.reserve: {architecture: orchestrated, nodes: 4, pods: {perNode: 3}}
 ^pods\.minAvailable: {architecture: orchestrated, nodes: 4, pods: {count: 8, perNode: 2, need: 3}, maintenance: [{kind: patching, atOnce: 3}]}
 ^pods: {architecture: orchestrated, nodes: 4, pods: {count: 6, perNode: 3, need: 3}}
@@ -34,42 +34,42 @@ failures\.hardware\.mttrIsOutage: {architecture: single, nodes: 1}
 ^network\.loss\.(good|bad|to): {detection: &beat {heartbeat: {every: 1s, misses: 5}}, network: {loss: {good: 1%, bad: 10%, toBad: 0.01%, toGood: 50%}}}
 ^network\.jitter: {detection: *beat, network: {latency: 1s}}
 ^network\.(loss|latency): {detection: *beat, network: {loss: {share: 1%, burst: 1.07}, latency: 1ms}}
-^quorum\.(twoNode|waitForAll|auto|allow): {network: &pair {racks: [{name: a, nodes: 1}, {name: b, nodes: 1}], partitions: [{kind: split, between: [a, b], life: 9d}]}, quorum: {policy: votequorum}}
+^quorum\.(twoNode|waitForAll|auto|allow): {network: &pair {racks: [{name: a, nodes: 1}, {name: b, nodes: 1}], partitions: [{kind: split, between: [a, b], mtbf: 9d}]}, quorum: {policy: votequorum}}
 ^quorum\.last: {nodes: 5, quorum: {policy: votequorum, lastManStanding: true}}
-^quorum\.device: {network: *pair, quorum: {policy: votequorum, device: {algorithm: ffsplit, life: 9d}}}
+^quorum\.device: {network: *pair, quorum: {policy: votequorum, device: {algorithm: ffsplit, mtbf: 9d}}}
 ^quorum\.(stab|redundancy): {architecture: quorum, nodes: 3, quorum: {policy: autopilot}}
-^quorum\.witness: {network: *pair, quorum: {witness: {life: 9d}}}
+^quorum\.witness: {network: *pair, quorum: {witness: {mtbf: 9d}}}
 ^fencing\.watchdog: {network: *pair, quorum: {witness: node}, fencing: {watchdog: 5s}}
 ^fencing: {network: *pair, quorum: {policy: none}, fencing: {success: 60%, attempts: 2}}
-^network\.partitions\.0\.kind: {nodes: 5, architecture: quorum, network: {partitions: [{kind: one, life: 9d}]}}
+^network\.partitions\.0\.kind: {nodes: 5, architecture: quorum, network: {partitions: [{kind: one, mtbf: 9d}]}}
 ^(network|quorum):
   nodes: 3
   network:
     racks: [{name: a, nodes: 1}, {name: b, nodes: 2}]
-    links: [{between: [a, b], life: 9d}]
-    partitions: [{kind: split, between: [a, b], life: 9d}]
-    switch: {life: 30d}
-    nic: {life: 30d}
-^sites: {sites: &sites [{name: a, kind: region, nodes: 1, life: 30d}, {name: b, kind: region, nodes: 1, life: 30d}]}
+    links: [{between: [a, b], mtbf: 9d}]
+    partitions: [{kind: split, between: [a, b], mtbf: 9d}]
+    switch: {mtbf: 30d}
+    nic: {mtbf: 30d}
+^sites: {sites: &sites [{name: a, kind: region, nodes: 1, mtbf: 30d}, {name: b, kind: region, nodes: 1, mtbf: 30d}]}
 ^recovery\.steps\.0\.(size|rate): {architecture: pilot-light, sites: *sites, recovery: {steps: [{name: restore, size: 1TB, rate: 50MB/s}]}}
 ^recovery\.strategy: {}
 ^recovery\.(place|lead): {recovery: {strategy: restore, place: new-hardware}}
 ^recovery\.declareBy:
   architecture: warm-standby
-  sites: [{name: a, kind: region, nodes: 1, life: 30d}, {name: b, kind: region, nodes: 1}, {name: c, kind: region, nodes: 0, life: 1d}]
+  sites: [{name: a, kind: region, nodes: 1, mtbf: 30d}, {name: b, kind: region, nodes: 1}, {name: c, kind: region, nodes: 0, mtbf: 1d}]
   recovery: {declare: automatic, thirdSite: c}
 ^recovery: {architecture: pilot-light, sites: *sites, recovery: {steps: [{name: scaleUp, success: 60%}], tests: {every: 90d}}}
-^storage\.head: {storage: {kind: nas, head: {life: 9d}}}
+^storage\.head: {storage: {kind: nas, head: {mtbf: 9d}}}
 ^storage\.zoneAware:
   nodes: 6
-  sites: [{name: a, kind: zone, nodes: 2, life: 9d}, {name: b, kind: zone, nodes: 2}, {name: c, kind: zone, nodes: 2}]
+  sites: [{name: a, kind: zone, nodes: 2, mtbf: 9d}, {name: b, kind: zone, nodes: 2}, {name: c, kind: zone, nodes: 2}]
   storage: {kind: ceph, in: nodes}
 ^storage\.down: {storage: {kind: ceph, down: {every: 5d, lasts: 9h}}}
-^storage: {storage: {kind: ceph, life: 5d, rebuild: 2d, down: {every: 5d, lasts: 9h}}}
+^storage: {storage: {kind: ceph, mtbf: 5d, rebuild: 2d, down: {every: 5d, lasts: 9h}}}
 ^volume: {volume: {kind: san}}
 ^replication\.(writes|link|burst|loss): {replication: {mode: async, writes: 10MB/s, link: 50MB/s, burst: 1GB, distance: 900km}}
 ^replication\.(lag|loss|maxLag): {replication: {mode: async}}
-^replication\.line: {sites: *sites, replication: {mode: async, distance: 900km, line: {kind: fibre, life: 9d}}}
+^replication\.line: {sites: *sites, replication: {mode: async, distance: 900km, line: {kind: fibre, mtbf: 9d}}}
 ^replication\.(distance|writeWithin): {replication: {mode: sync, distance: 900km, writeWithin: 3s}}
 ^replication: {replication: {mode: sync}}
 ^disruptions\.0\.perNode: {disruptions: [{kind: power, every: 9d}]}
@@ -91,7 +91,7 @@ failures\.hardware\.mttrIsOutage: {architecture: single, nodes: 1}
 ^(scope|changes|practices|calibration): {environment: datacenter}
 ^(objectives\.rtoAt|platform): {platform: {name: keepalived}}
 ^objectives\.(hours|days|rtoFrom|covers|compliance): {objectives: {availability: 99%, rto: 1min}, environment: datacenter}
-^slo: {node: null, repair: null, slo: {target: 99.99%}}
+^slo: {node: null, mttr: null, slo: {target: 99.99%}}
 ^downtimeCost\.:
   downtimeCost:
     flat: $1/h
@@ -104,11 +104,11 @@ failures\.hardware\.mttrIsOutage: {architecture: single, nodes: 1}
 ^needs\.services: {needs: {services: [*load]}}
 ^stack\.(pools|services\.a\.(cores|memory|priority|replicas|perHost|pin|need|spread|minAv|restart)):
   stack: {pools: {p: {hosts: 3, cores: 8, memory: 64GB}}, services: {a: {pool: p, cores: 1, memory: 2GB, replicas: 2}, b: {pool: p, cores: 1, memory: 2GB}}}
-^stack\.services\.a\.dependsOn\.0\.(takeover|failover|need|atLeast):
-  stack: {services: {a: {dependsOn: [{anyOf: [b, c], takeover: 1min}]}, b: {availability: 99%}, c: {availability: 99%}}}
+^stack\.services\.a\.dependsOn\.0\.(failover|need|atLeast):
+  stack: {services: {a: {dependsOn: [{anyOf: [b, c], failover: 1min}]}, b: {availability: 99%}, c: {availability: 99%}}}
 ^stack\.services\.a\.dependsOn\.0\.takesDown: {stack: {services: {a: {availability: 99%, dependsOn: [{name: b, soft: true}]}, b: {availability: 99%}}}}
 ^stack\.services\.a\.(availability|outage): {stack: {services: {a: {availability: 99%}}}}
 ^stack:
   stack:
-    sites: [{name: z, kind: zone, life: 30d}, {name: y, kind: zone}]
+    sites: [{name: z, kind: zone, mtbf: 30d}, {name: y, kind: zone}]
     services: {a: {architecture: active-passive, in: [z, y], dependsOn: [{name: b}], objectives: {rto: 1min, availability: 99%}}, b: {availability: 99%}}

@@ -19,23 +19,23 @@ const parseWith = (text: string, name: string, value: string) =>
 
 describe("--set", () => {
   test.each([
-    [PAIR, "failover=2m", { takeover: "2m" }],
+    [PAIR, "failover=2m", { failover: "2m" }],
     [PAIR, "Manual-Recovery=2m", { manualRecovery: "2m" }],
     [PAIR, "recovery.declare=3m", { recovery: { declare: "3m" } }],
     ["gpus: 64", "checkpoints.every=2h", { checkpoints: { every: "2h" } }],
     [PAIR, "site.rack.mtbf=2y", { defaults: { "site.rack.life": "2y" } }],
     [PAIR, "defaults.fencing.action=9s", { defaults: { "fencing.action": "9s" } }],
-    [PAIR, "node.failures.os.mtbf=2y", { node: { failures: { hardware: {}, os: { life: "2y" }, application: {} } } }],
+    [PAIR, "node.failures.os.mtbf=2y", { node: { failures: { hardware: {}, os: { mtbf: "2y" }, application: {} } } }],
     [
       `${PAIR}node: {failures: {os: {mtbf: 1y}}}`,
       "failures.os.mtbf=2y",
-      { node: { failures: { os: { life: "2y" } } } },
+      { node: { failures: { os: { mtbf: "2y" } } } },
     ],
-    [`${PAIR}sites: [{name: east, nodes: 2}]`, "sites.east.mtbf=2y", { sites: [{ name: "east", life: "2y" }] }],
+    [`${PAIR}sites: [{name: east, nodes: 2}]`, "sites.east.mtbf=2y", { sites: [{ name: "east", mtbf: "2y" }] }],
     [
       `${PAIR}quorum: {witness: cloud}`,
       "quorum.witness.mtbf=2y",
-      { quorum: { witness: { kind: "cloud", life: "2y" } } },
+      { quorum: { witness: { kind: "cloud", mtbf: "2y" } } },
     ],
     [`${PAIR}standby: cold`, "standby.latent=9%", { standby: "cold", defaults: { "standby.latent": "9%" } }],
     [`${PAIR}prices: cloud`, "prices.staffHour=$9", { prices: { like: "cloud", staffHour: "$9" } }],
@@ -43,7 +43,7 @@ describe("--set", () => {
     ["platform: pacemaker", "fencing=9s", { platform: { settings: { fencing: "9s" } } }],
     ["platform: pacemaker", "scenario.fencing={}", { fencing: {} }],
     ["platform: patroni", "platforms.patroni.ttl=40s", { platform: { settings: { ttl: "40s" } } }],
-    [STACK, "storage.mttr=9h", { stack: { services: { storage: { repair: "9h" } } } }],
+    [STACK, "storage.mttr=9h", { stack: { services: { storage: { mttr: "9h" } } } }],
     [STACK, "failures.os.mtbf=2y", { defaults: { "failures.os.life": "2y" } }],
     [STACK, "recovery.declare=3m", { defaults: { "recovery.declare": "3m" } }],
   ])("%j with %s", (text, setting, document) => {

@@ -15,8 +15,8 @@ const CONTEXTS = Object.entries(parse(readFileSync(new URL("contexts.yaml", impo
 const FRAIL_PAIR = {
   architecture: "active-passive",
   nodes: 2,
-  node: { failures: { hardware: { life: "9d" }, application: { life: "30d" } } },
-  repair: { exponential: "1d" },
+  node: { failures: { hardware: { mtbf: "9d" }, application: { mtbf: "30d" } } },
+  mttr: { exponential: "1d" },
   coverage: "70%",
   environment: "none",
   horizon: "2y",
@@ -51,7 +51,7 @@ export function toPlanContext({
   architecture,
   nodes,
   node,
-  repair,
+  mttr,
   horizon,
   warmup,
   objectives,
@@ -150,6 +150,6 @@ export function tryInput(document, key: string, values: readonly unknown[], comm
 export const createPlatformContext = (name: string) => ({
   ...withoutNulls({ ...FRAIL_PAIR, architecture: null, nodes: null }),
   platform: { name },
-  node: { failures: { hardware: { life: "30d" }, application: { life: "30d" } } },
+  node: { failures: { hardware: { mtbf: "30d" }, application: { mtbf: "30d" } } },
   horizon: "1y",
 });

@@ -77,7 +77,7 @@ network: {rings: 2, racks: [{name: a, nodes: 1}, {name: b, nodes: 2}, {name: c, 
 test("a drill's lanes have no gaps, and show two writers for the duration of the split-brain", () => {
   const text = `architecture: active-passive
 detection: 3s
-takeover: 5s
+failover: 5s
 coverage: 100%
 manualRecovery: 1min
 experiment: {faults: [{at: 1min, kind: partition, target: primary, for: 2min}], lasts: 10min}

@@ -8,7 +8,7 @@ it.each(["downtimeCost: $2000/h", "objectives: {availability: 99.99%}"])("ignore
   expect(identify(line)).toBe(identify());
 });
 
-it.each(["seed: 2", "nodes: 9", "mtbf: 3y", "takeover: 11s", "state: stateless", "environment: cloud"])(
+it.each(["seed: 2", "nodes: 9", "mtbf: 3y", "failover: 11s", "state: stateless", "environment: cloud"])(
   "distinguishes %s",
   (line) => {
     expect(identify(line)).not.toBe(identify());

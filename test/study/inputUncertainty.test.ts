@@ -17,7 +17,7 @@ function toQuery(text: string) {
 
 const server = (repair: string, nodes = 1) =>
   toQuery(
-    `architecture: ${nodes === 1 ? "single" : "n+1"}\nnodes: ${nodes}\nnode: {failures: {hardware: {life: 1000h, repair: ${repair}}}}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n`,
+    `architecture: ${nodes === 1 ? "single" : "n+1"}\nnodes: ${nodes}\nnode: {failures: {hardware: {mtbf: 1000h, mttr: ${repair}}}}\ndetection: immediate\nfailover: immediate\ncoverage: 100%\n`,
   );
 const fakeResult = (mean: number | null, method: RunResult["method"] = "crude") => {
   const found = { mean, low: 0, high: 1 };
@@ -85,10 +85,10 @@ describe("input uncertainty", () => {
   it("uses rare-event simulation if the result did: doubling the fault rate quadruples double faults", () => {
     // Eight nodes with six failure modes have too many states to solve.
     const modes = (life: number) =>
-      ["a", "b", "c", "d", "e", "f"].map((name) => `${name}: {life: ${life}h, repair: {exponential: 1h}}`).join(", ");
+      ["a", "b", "c", "d", "e", "f"].map((name) => `${name}: {mtbf: ${life}h, mttr: {exponential: 1h}}`).join(", ");
     const seven = (life: number) =>
       toQuery(
-        `architecture: active-active\nnodes: 8\nservice: {need: 7}\ncrews: unlimited\nnode: {failures: {${modes(life)}}}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n`,
+        `architecture: active-active\nnodes: 8\nservice: {need: 7}\ncrews: unlimited\nnode: {failures: {${modes(life)}}}\ndetection: immediate\nfailover: immediate\ncoverage: 100%\n`,
       );
     const extremes = { good: seven(4e6), bad: seven(1e6) };
     // Two of eight nodes are down, each for 1 h in 2e6/6 h.

@@ -7,9 +7,9 @@ import { runHasim } from "../cli/runCli.js";
 
 const PAIR = `architecture: active-passive
 nodes: 2
-node: {failures: {crash: {life: 1y, repair: {exponential: 30min}}}}
+node: {failures: {crash: {mtbf: 1y, mttr: {exponential: 30min}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 `;
 const ZONES = "sites: [{name: a, kind: zone, nodes: 1}, {name: b, kind: zone, nodes: 1}]\n";
 
@@ -20,7 +20,7 @@ describe("a default that affects a result is listed among its assumptions", () =
   it.each([
     ["takeoverFailed", PAIR, `${PAIR}takeoverFailed: goes back`],
     ["survivorsFailWhileDown", PAIR, `${PAIR}survivorsFailWhileDown: true`],
-    ["failures.crash.crew", PAIR, PAIR.replace("life:", "crew: true, life:")],
+    ["failures.crash.crew", PAIR, PAIR.replace("mtbf:", "crew: true, mtbf:")],
     ["site.destroys", PAIR + ZONES, PAIR + ZONES.replaceAll("nodes", "destroys: false, nodes")],
     ["commonCause.perNode", `${PAIR}commonCause: {every: 5y}`, `${PAIR}commonCause: {every: 5y, perNode: 100%}`],
     ["autoscaling.whileDomainLost", `${PAIR + ZONES}autoscaling: {capacityError: 0%}`, `${PAIR}autoscaling: {}`],

@@ -72,8 +72,8 @@ it.each([
 ])("judges a witness that fails every %s among all partitions", { tags: "deep" }, async (mtbf, verdict) => {
   const result = await run(
     "--arch active-passive --witness cloud --partitions 12/y,10h --rto 2m --failover-success 100%",
-    `quorum.witness.life=${mtbf}`,
-    "quorum.witness.repair={fixed: 1h}",
+    `quorum.witness.mtbf=${mtbf}`,
+    "quorum.witness.mttr={fixed: 1h}",
   );
   expect(listRows(result, "network")[0].verdict).toBe(verdict);
 });

@@ -24,11 +24,11 @@ const parseStatedError = (notes: readonly string[]) =>
 
 function solvedPair(repair: string, standby: string, perHour: number, phases: ErlangPhaseCountByActivity = {}) {
   const text = `architecture: active-passive
-node: {failures: {hardware: {life: {exponential: ${1 / perHour}h}, repair: ${repair}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${1 / perHour}h}, mttr: ${repair}}}}
 standby: ${standby}
 crews: 1
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%`;
   const { design, scenario } = toQuery(text);
   const { unavailability, notes } = computeExactMetrics(design.model, scenario.horizon, { phases });
@@ -88,7 +88,7 @@ const DISTRIBUTIONS: [string, transform: (s: number) => number, within: number][
     1e-12,
   ],
   [
-    "{mixture: [{weight: 1, law: {exponential: 1h}}, {weight: 1, law: {erlang: {mean: 19h, stages: 3}}}]}",
+    "{mixture: [{weight: 1, distribution: {exponential: 1h}}, {weight: 1, distribution: {erlang: {mean: 19h, stages: 3}}}]}",
     (s) => 0.5 / (1 + s) + 0.5 * (1 + (19 * s) / 3) ** -3,
     1e-12,
   ],

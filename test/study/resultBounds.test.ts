@@ -18,7 +18,7 @@ function scenario(): string {
   const life = oneOf("15min", "10h", "1000h", "3y", "100000y");
   const repair = oneOf("immediate", "{exponential: 10min}", "{lognormal: {mean: 8h, cv: 1.5}}", "30h");
   const lines = [
-    `node: {failures: {hardware: {life: {exponential: ${life}}, repair: ${repair}}}}`,
+    `node: {failures: {hardware: {mtbf: {exponential: ${life}}, mttr: ${repair}}}}`,
     `coverage: ${oneOf("100%", "90%")}`,
     `downtimeCost: ${oneOf("$100/min", "$1/h")}`,
     "objectives: {rto: 1min, availability: 99%}",
@@ -56,11 +56,11 @@ it("no metric or confidence bound of a result is outside its possible range", { 
   expect(found.join("\n\n")).toBe("");
 });
 
-const OFTEN = "node: {failures: {hardware: {life: {exponential: 20h}, repair: {exponential: 30h}}}}";
+const OFTEN = "node: {failures: {hardware: {mtbf: {exponential: 20h}, mttr: {exponential: 30h}}}}";
 const FILES = {
   "often.yaml": `architecture: active-passive\nnodes: 2\ncoverage: 50%\ndowntimeCost: $100/min\n${OFTEN}`,
   "seldom.yaml":
-    "architecture: n+1\nnodes: 3\nservice: {need: 2}\nnode: {failures: {hardware: {life: 100y, repair: 1min}}}",
+    "architecture: n+1\nnodes: 3\nservice: {need: 2}\nnode: {failures: {hardware: {mtbf: 100y, mttr: 1min}}}",
   "stack.yaml": `
 stack:
   services:
@@ -116,9 +116,9 @@ it("long replications are split into many short ones, and a job interrupted ever
     `
 architecture: training
 nodes: 1
-node: {failures: {hardware: {life: {exponential: 15min}, repair: immediate, crew: false, recovery: in-place}}}
+node: {failures: {hardware: {mtbf: {exponential: 15min}, mttr: immediate, crew: false, recovery: in-place}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 checkpoints: {every: optimal, takes: 5min, restart: 10min, work: 500h}
 `,

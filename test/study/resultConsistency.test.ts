@@ -11,9 +11,9 @@ import { selectCount } from "../releaseRun.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
-const NODE = `node: {failures: {board: {life: {exponential: 1000h}, repair: {exponential: 1h}}}}
+const NODE = `node: {failures: {board: {mtbf: {exponential: 1000h}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 `;
 
 const maybe = (...lines: string[]) => fc.constantFrom("", ...lines);

@@ -9,8 +9,8 @@ skipVariedDefaults();
 
 const QUICK = { maxEvents: 50_000, mttfEvents: 1 } as const;
 /** A server that is down for an hour a year. */
-const NODE = { failures: { crash: { life: "1y", repair: { exponential: "1h" }, crew: false } } };
-const SERVER = { architecture: "single", node: NODE, detection: "immediate", takeover: "immediate", coverage: "100%" };
+const NODE = { failures: { crash: { mtbf: "1y", mttr: { exponential: "1h" }, crew: false } } };
+const SERVER = { architecture: "single", node: NODE, detection: "immediate", failover: "immediate", coverage: "100%" };
 
 /** The hours a year from each cause in a cloud: its default rate times its duration, with the restart that follows. */
 const CLOUD = { zone: (3.8 + 1 / 12) / 10, region: (5 + 1 / 6) / 10, network: 2 / 5, storage: 4 / 20 };

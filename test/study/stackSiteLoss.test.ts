@@ -33,7 +33,7 @@ test("survive: none leaves the plain limit on sites", async () => {
 });
 
 const withBackup = (backup: string) => `services: {db: {${PAIR}, backup: ${backup}}}`;
-const web = (zone: string) => `{architecture: single, state: stateless, mtbf: 1y, repair: 1min, in: [${zone}]}`;
+const web = (zone: string) => `{architecture: single, state: stateless, mtbf: 1y, mttr: 1min, in: [${zone}]}`;
 
 test.each([
   ["one site", ONE_SITE, "site", TARGETS, ["missed", "missed"]],

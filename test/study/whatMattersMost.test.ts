@@ -43,7 +43,7 @@ describe("what matters most", () => {
 
   it("is the user's own value if that decides a miss", async () => {
     const found = (await run(`${PAIR} --failover-time 30m --detection 10s --rto 5m`)).whatMattersMost!;
-    expect(found).toMatchObject({ metric: "rto", isMet: false, what: "takeover", isStated: true });
+    expect(found).toMatchObject({ metric: "rto", isMet: false, what: "failover", isStated: true });
     expect(found.seconds / 1810).toBeCloseTo(1, 2);
   });
 });

@@ -17,7 +17,7 @@ import { runHasim } from "../cli/runCli.js";
 
 const SCENARIOS = join(import.meta.dirname, "../../scenarios");
 const readScenario = (name: string) => readFileSync(join(SCENARIOS, name), "utf8");
-const PAIR = "architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\ntakeover: 5s\n";
+const PAIR = "architecture: active-passive\ndetection: {heartbeat: {every: 1s, misses: 3}}\nfailover: 5s\n";
 const setControl = (scenario: string, name: string, value: string, service?: string) =>
   applyDesignControlToScenario(scenario, service, simulateExperimentPlayback({ scenario, service }).drill, name, value);
 
@@ -120,9 +120,9 @@ describe("a design control", () => {
     ["{exponential: 15s}", "{exponential: 15s}"],
   ])("shows the distribution %s as %s", (takeover, shown) => {
     const { controls } = simulateExperimentPlayback({
-      scenario: PAIR.replace("takeover: 5s", `takeover: ${takeover}`),
+      scenario: PAIR.replace("failover: 5s", `failover: ${takeover}`),
     });
-    expect(controls.find(({ name }) => name === "takeover").value).toBe(shown);
+    expect(controls.find(({ name }) => name === "failover").value).toBe(shown);
   });
 
   it("changes only the displayed service of a stack", () => {
@@ -135,13 +135,14 @@ describe("a design control", () => {
   });
 
   it("rejects an invalid value, and leaves no trace when cleared", () => {
-    expect(() => setControl(PAIR, "takeover", "soon")).toThrow("invalid input");
+    expect(() => setControl(PAIR, "failover", "soon")).toThrow("invalid input");
     expect(setControl(setControl(PAIR, "network.loss", "1%").scenario, "network.loss", "").scenario).toBe(PAIR);
   });
 
-  it("keeps the name that the scenario gives its failover time", () => {
-    expect(setControl(PAIR, "takeover", "9s").scenario).toContain("takeover: 9s");
-    expect(setControl(PAIR.replace("takeover", "failover"), "takeover", "9s").scenario).toContain("failover: 9s");
+  it("replaces a failover time that has its older name", () => {
+    const { scenario } = setControl(PAIR.replace("failover:", "takeover:"), "failover", "9s");
+    expect(scenario).toContain("failover: 9s");
+    expect(scenario).not.toContain("takeover");
   });
 
   it("counts stalls that outlast the timeout as false failovers", () => {

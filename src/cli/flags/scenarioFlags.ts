@@ -193,7 +193,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
         "Mean time between failures of a node, such as 1000h. Replaces all failure modes (by default hardware, OS and application) with a single one.",
     },
     mttr: {
-      field: "repair",
+      field: "mttr",
       describe:
         "Time to repair a node, such as 4h. If that is a mean, write '{exponential: 4h}'. Without --mtbf, it applies only to failures that need a technician.",
     },
@@ -209,7 +209,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
       toYaml: heartbeatToYaml,
     },
     "failover-time": {
-      field: "takeover",
+      field: "failover",
       describe:
         "Time from detecting a failure until another node serves, such as 30s. A repaired node takes as long to serve again.",
     },

@@ -46,8 +46,8 @@ export interface RawFailureDomain<Time = DistributionNotation, Crews = number> {
   readonly nodes?: number | undefined;
   readonly inside?: readonly RawFailureDomain<Time, Crews>[] | undefined;
   readonly fails?: boolean | undefined;
-  readonly life?: Time | undefined;
-  readonly repair?: Time | undefined;
+  readonly mtbf?: Time | undefined;
+  readonly mttr?: Time | undefined;
   readonly detection?: Time | undefined;
   readonly restart?: Time | undefined;
   readonly redirect?: Time | undefined;
@@ -81,12 +81,12 @@ const domain: z.ZodType<RawFailureDomain, FailureDomainFields> = z
         .optional()
         .describe("Failure domains nested in this one, such as the zones of a region. Use instead of nodes."),
       fails: z.boolean().optional().describe("Set to false if this domain never fails as a whole. Default: true."),
-      life: timeToFailureSchema
+      mtbf: timeToFailureSchema
         .optional()
         .describe(
           "Mean time between failures of the whole domain, such as 10y, or a distribution. Default: depends on kind.",
         ),
-      repair: distributionSchema
+      mttr: distributionSchema
         .optional()
         .describe("Time until the domain recovers from a failure, such as 4h. Default: depends on kind."),
       detection: distributionSchema
@@ -262,9 +262,9 @@ function resolveDomains(
  * Whether the loss of a place is judged or priced by itself, and a domain has no other failure than that
  * disaster at an assumed rate. It then stays out of the long-run model.
  */
-const isLossJudgedApart = ({ kind = "site", life, fails }: RawFailureDomain, { needs }: Document): boolean =>
+const isLossJudgedApart = ({ kind = "site", mtbf, fails }: RawFailureDomain, { needs }: Document): boolean =>
   ((needs?.survive ?? "none") !== "none" || needs?.countSiteLoss === true) &&
-  (fails === false || (kind === "site" && life === undefined));
+  (fails === false || (kind === "site" && mtbf === undefined));
 
 /** Returns the time from the loss of a whole site until the others take over: its detection, and any decision. */
 function resolveSiteLossDetection(
@@ -293,13 +293,14 @@ function resolveFailure(
   { defaults, repair }: ScenarioSectionDefaultsContext,
 ): DomainFailureTimingSpec {
   const preset = (field: string) => `site.${kind}.${field}`;
-  const resolve = (field: "repair" | "restart") => buildDistribution(domain[field] ?? defaults.law(preset(field)));
+  const resolve = (field: "repair" | "restart", stated: DistributionNotation | undefined) =>
+    buildDistribution(stated ?? defaults.law(preset(field)));
   const hasOwnRepair = defaults.has(preset("repair"));
   return {
-    life: buildLifetimeDistribution(domain.life ?? defaults.life(preset("life"))),
-    repair: hasOwnRepair ? resolve("repair") : repair(domain.repair).repair,
+    life: buildLifetimeDistribution(domain.mtbf ?? defaults.life(preset("life"))),
+    repair: hasOwnRepair ? resolve("repair", domain.mttr) : repair(domain.mttr).repair,
     detection: resolveDetection(),
-    restart: resolve("restart"),
+    restart: resolve("restart", domain.restart),
     redirect,
     destroys: domain.destroys ?? defaults.flag("site.destroys", "operations.siteDestroys"),
   };
@@ -364,7 +365,7 @@ export interface FailureDomainWithYamlPath<Time = DistributionNotation, Crews = 
 
 function checkDomainFields(raw: readonly RawFailureDomain[], path: readonly FieldPathSegment[]): ValidationFinding[] {
   return flattenFailureDomains(raw, path).flatMap(
-    ({ domain: { nodes, inside, fails, life, repair }, path: at }): ValidationFinding[] => {
+    ({ domain: { nodes, inside, fails, mtbf, mttr }, path: at }): ValidationFinding[] => {
       if (nodes !== undefined && inside !== undefined)
         return [
           {
@@ -373,8 +374,8 @@ function checkDomainFields(raw: readonly RawFailureDomain[], path: readonly Fiel
             at: "key",
           },
         ];
-      if (fails === false && (life ?? repair) !== undefined) {
-        const key = life === undefined ? "repair" : "life";
+      if (fails === false && (mtbf ?? mttr) !== undefined) {
+        const key = mtbf === undefined ? "mttr" : "mtbf";
         return [
           { path: [...at, key], message: "has no effect on a domain that never fails (fails: false)", at: "key" },
         ];

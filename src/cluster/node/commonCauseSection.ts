@@ -38,7 +38,7 @@ const schema = strictObjectSchema({
   detection: distributionSchema
     .optional()
     .describe("Time from an event until the affected nodes are declared down. Default: the top-level detection."),
-  repair: distributionSchema
+  mttr: distributionSchema
     .optional()
     .describe("Time to repair a node that an event took down. Default: the top-level mttr."),
   crew: z.boolean().optional().describe("Whether that repair needs a repair crew. Default: true."),
@@ -79,7 +79,7 @@ export const commonCauseSection = defineScenarioSection({
       every: buildLifetimeDistribution(shock.every),
       perNode: perNode < 1 ? perNode : shock.perNode,
       detection: context.detection(shock.detection),
-      ...context.repair(shock.repair),
+      ...context.repair(shock.mttr),
       needsCrew: shock.crew ?? defaults.flag("commonCause.crew", "operations.needsCrew"),
     };
   },

@@ -22,7 +22,7 @@ const schema = strictObjectSchema({
   detection: distributionSchema
     .optional()
     .describe("Time until the cluster detects that this node is down. Default: the top-level detection."),
-  repair: distributionSchema
+  mttr: distributionSchema
     .optional()
     .describe("Time until this node is running again. It does not wait for a repair crew. Default: {operator.repair}."),
 }).describe("Operator errors during repairs, such as pulling the wrong server, part or cable. Default: not modeled.");
@@ -39,7 +39,7 @@ export const operatorErrorSection = defineScenarioSection({
       raw && {
         error: raw.error ?? defaults.fraction("operator.error"),
         detection: detection(raw.detection),
-        repair: buildDistribution(raw.repair ?? defaults.law("operator.repair")),
+        repair: buildDistribution(raw.mttr ?? defaults.law("operator.repair")),
       }
     );
   },

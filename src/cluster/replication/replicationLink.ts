@@ -52,12 +52,12 @@ export const replicationLinkSchema = z
         .enum(KINDS)
         .optional()
         .describe("The type of WAN link, which sets its default MTBF and MTTR. Default: leased."),
-      life: timeToFailureSchema
+      mtbf: timeToFailureSchema
         .optional()
         .describe(
           "Mean time between link failures, or a distribution. Default: {line.leased.life} for leased; for fibre, it depends on distance.",
         ),
-      repair: distributionSchema
+      mttr: distributionSchema
         .optional()
         .describe("Time to repair the link. Default: {line.leased.repair} for leased, {line.fibre.repair} for fibre."),
       used: fractionSchema
@@ -108,8 +108,8 @@ export function resolveReplicationLink(
       : exponential({ mean });
   };
   return {
-    life: given.life === undefined ? defaultLifetime() : buildLifetimeDistribution(given.life),
-    repair: buildDistribution(given.repair ?? defaults.law("replication.line.repair", `line.${kind}.repair`)),
+    life: given.mtbf === undefined ? defaultLifetime() : buildLifetimeDistribution(given.mtbf),
+    repair: buildDistribution(given.mttr ?? defaults.law("replication.line.repair", `line.${kind}.repair`)),
     used:
       readStatedUtilization({ ...replication, line: raw }) ??
       1 /
@@ -135,7 +135,7 @@ export function checkReplicationLink(
   const reject = (key: string, message: string, suggestion?: string): ValidationFinding[] => [
     { path: typeof raw === "string" ? ["replication", "line"] : ["replication", "line", key], message, suggestion },
   ];
-  if (given.kind === "fibre" && given.life === undefined && !replication.distance)
+  if (given.kind === "fibre" && given.mtbf === undefined && !replication.distance)
     return reject(
       "kind",
       "fibre requires replication.distance or an mtbf, because its failure rate depends on its length",
@@ -149,5 +149,5 @@ export function checkReplicationLink(
   const { life, repair, used } = resolveReplicationLink(raw, replication, document, defaults);
   if (used >= 1) return reject("used", "must be below 100%, or the replica cannot catch up after a link outage", "50%");
   if (repair.mean * used < life.mean * (1 - used)) return [];
-  return reject("life", "the link fails so often that the replica never catches up; raise mtbf, or lower mttr or used");
+  return reject("mtbf", "the link fails so often that the replica never catches up; raise mtbf, or lower mttr or used");
 }

@@ -190,7 +190,7 @@ type RawStep = z.output<typeof step>;
 type Document = DataFields & {
   readonly recovery?: RawRecovery | undefined;
   readonly architecture?: string | undefined;
-  readonly takeover?: DistributionNotation | undefined;
+  readonly failover?: DistributionNotation | undefined;
   readonly startTime?: DistributionNotation | undefined;
   readonly standby?: unknown;
   readonly sites?: readonly RawFailureDomain[] | undefined;
@@ -350,7 +350,7 @@ function resolveSteps(document: Document, context: ScenarioSectionDefaultsContex
   );
   const start = document.startTime === undefined ? undefined : buildDistribution(document.startTime);
   const last = steps.findLast(isFailoverStep);
-  const stated = buildDistribution(document.takeover ?? "immediate");
+  const stated = buildDistribution(document.failover ?? "immediate");
   if (last) return steps.map((one) => (one === last ? { ...one, takes: addStartTime(one.takes, { start }) } : one));
   // The usual steps get their last one when the design is built.
   const takes = addStartTime(stated, { start });
@@ -360,8 +360,8 @@ function resolveSteps(document: Document, context: ScenarioSectionDefaultsContex
 const isFailoverStep = ({ name }: Pick<RawStep, "name">): boolean => name === "failover";
 
 /** Gives the scenario's failover time to a failover step that has no time of its own. */
-const withStatedFailover = (steps: readonly RawStep[], { takeover }: Document): RawStep[] =>
-  steps.map((one) => (isFailoverStep(one) ? { ...one, takes: one.takes ?? takeover } : one));
+const withStatedFailover = (steps: readonly RawStep[], { failover }: Document): RawStep[] =>
+  steps.map((one) => (isFailoverStep(one) ? { ...one, takes: one.takes ?? failover } : one));
 
 /** What the defaults of recovery steps depend on. */
 interface StepDefaults {

@@ -106,7 +106,7 @@ const schema = strictObjectSchema({
     .describe(
       "Number of units that can fail at once without data loss, such as 1 for RAID 5 or 2 for three replicas. Default: depends on kind.",
     ),
-  life: timeToFailureSchema
+  mtbf: timeToFailureSchema
     .optional()
     .describe("Mean time between failures of one unit, such as 5y, or a distribution. Default: depends on kind."),
   rebuild: distributionSchema
@@ -132,10 +132,10 @@ const schema = strictObjectSchema({
     .union([
       z.literal("none"),
       strictObjectSchema({
-        life: timeToFailureSchema
+        mtbf: timeToFailureSchema
           .optional()
           .describe("Mean time between failures of the controller or file server, such as 20y."),
-        repair: distributionSchema.optional().describe("Time to repair the controller or file server, such as 4h."),
+        mttr: distributionSchema.optional().describe("Time to repair the controller or file server, such as 4h."),
       }),
     ])
     .optional()
@@ -354,13 +354,13 @@ function resolveStorage(
   const isOnNodes = place?.node !== undefined;
   const preset = (field: string) => `storage.${kind}.${field}`;
   const fieldPath = (field: string) => `storage.${field}`;
-  const headField = (field: "life" | "repair") => (typeof head === "object" ? head[field] : undefined);
+  const headField = (field: "mtbf" | "mttr") => (typeof head === "object" ? head[field] : undefined);
   const hasHead = head === "none" ? false : head !== undefined || defaults.has(preset("head.life"));
   const size = resolveSize(raw, defaults, isOnNodes ? nodes : undefined);
   const spec: SharedStorageSpec = {
     kind,
     ...size,
-    life: buildLifetimeDistribution(raw.life ?? defaults.life(fieldPath("life"), preset("life"))),
+    life: buildLifetimeDistribution(raw.mtbf ?? defaults.life(fieldPath("life"), preset("life"))),
     rebuild: buildDistribution(raw.rebuild ?? defaults.law(fieldPath("rebuild"), preset("rebuild"))),
     rebuilds: raw.rebuilds ?? defaults.crews(fieldPath("rebuilds"), preset("rebuilds")),
     unreadable: raw.unreadable ?? defaults.fraction(fieldPath("unreadable"), preset("unreadable")),
@@ -368,11 +368,9 @@ function resolveStorage(
     head: hasHead
       ? {
           life: buildLifetimeDistribution(
-            headField("life") ?? defaults.life(fieldPath("head.life"), preset("head.life")),
+            headField("mtbf") ?? defaults.life(fieldPath("head.life"), preset("head.life")),
           ),
-          repair: buildDistribution(
-            headField("repair") ?? defaults.law(fieldPath("head.repair"), preset("head.repair")),
-          ),
+          repair: buildDistribution(headField("mttr") ?? defaults.law(fieldPath("head.repair"), preset("head.repair"))),
         }
       : undefined,
     down: resolveUnitOutages(raw, defaults),

@@ -28,7 +28,7 @@ const schema = strictObjectSchema({
   found: distributionSchema
     .optional()
     .describe("Time to identify the slow node and remove it. Default: {training.stragglers.found}."),
-  repair: distributionSchema
+  mttr: distributionSchema
     .optional()
     .describe("Time to repair the slow node after it is removed. Default: the top-level mttr."),
 }).describe(
@@ -49,7 +49,7 @@ export const stragglersSection = defineScenarioSection({
       every: buildLifetimeDistribution(raw.every),
       speed: raw.speed ?? defaults.fraction("stragglers.speed", "training.stragglers.speed"),
       found: buildDistribution(raw.found ?? defaults.law("stragglers.found", "training.stragglers.found")),
-      repair: repair(raw.repair).repair,
+      repair: repair(raw.mttr).repair,
     };
   },
   findings({ stragglers: raw }: Document, { design, listDesigns }): ValidationFinding[] {

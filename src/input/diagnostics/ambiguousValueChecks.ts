@@ -30,7 +30,7 @@ export function findAmbiguousValueWarning(
 /**
  * Keys whose durations are usually days or more. This includes `every`, except for things that repeat within minutes.
  */
-const LONG_TIME = /^(?:life|mtbf|every|horizon|warmup|reorder|work)$/;
+const LONG_TIME = /^(?:mtbf|every|horizon|warmup|reorder|work)$/;
 const REPEATS_OFTEN = /^(?:heartbeat|check|checkpoints|logs|snapshots|batch|backup|experiment)$/;
 
 function isLongTime(path: readonly FieldPathSegment[]): boolean {
@@ -51,7 +51,7 @@ function describeMinutesOrMonths(text: string): string | undefined {
 }
 
 /** Keys that may hold the time between two occurrences. */
-const INTERVAL = /^(?:life|mtbf|every|rate|logs|snapshots|rpo|expect)$/;
+const INTERVAL = /^(?:mtbf|every|rate|logs|snapshots|rpo|expect)$/;
 
 /** Finds a value that is valid by itself but not under its key: `rto: twice daily`, `days: Sun-Thu`. */
 export function findValueUnsuitedToKey(

@@ -1,5 +1,4 @@
 import { foldCaseAndSeparators } from "../document/foldCaseAndSeparators.js";
-import { getPreferredKey } from "../document/synonyms.js";
 import type { FieldPathSegment, ValidationFinding } from "./inputProblem.js";
 import { suggestNames, suggestRelatedNames, withSuggestions } from "./suggestNames.js";
 import { type DocumentVocabulary, MAX_NAMES_WITHOUT_SUGGESTION } from "./undefinedNameCheck.js";
@@ -24,12 +23,10 @@ export function createUnknownKeyFinding(
   if (unsupported) return report(unsupported);
   if (/^\w+=/.test(key) && path.length > 0)
     return report("unknown key; inside {…}, put quotes around a value with a comma");
-  const preferred = allowed.map(getPreferredKey);
-  const known = [...new Set([...preferred, ...allowed])];
-  const equivalent = known.filter((other) => foldCaseAndSeparators(other) === foldCaseAndSeparators(key));
-  const meant = [...equivalent, ...suggestRelatedNames(key, known, related)];
+  const equivalent = allowed.filter((other) => foldCaseAndSeparators(other) === foldCaseAndSeparators(key));
+  const meant = [...equivalent, ...suggestRelatedNames(key, allowed, related)];
   if (meant.length > 0) return report("unknown key", meant);
-  const names = suggestNames(key, known, related);
+  const names = suggestNames(key, allowed, related);
   const elsewhere = findKeyPaths?.(key) ?? [];
   if (isProbablyMisplaced(path, elsewhere)) {
     const dotted = path.length === 0 && DOTTED_PATH.test(elsewhere[0]!) ? [elsewhere[0]!] : [];
@@ -40,7 +37,7 @@ export function createUnknownKeyFinding(
   return report(
     listing
       ? `unknown key (${listing.command} lists all ${listing.noun}s)`
-      : `unknown key; valid keys here are ${preferred.join(", ")}`,
+      : `unknown key; valid keys here are ${allowed.join(", ")}`,
   );
 }
 

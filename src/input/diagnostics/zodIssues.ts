@@ -1,7 +1,6 @@
 import type { z } from "zod";
 import { AMBIGUOUS_THOUSANDS_PATTERN } from "../document/coerceScalar.js";
 import { isShorthandKey } from "../document/quantityFieldSchemas.js";
-import { getPreferredKey } from "../document/synonyms.js";
 import { withIndefiniteArticle } from "../format/wordingHelpers.js";
 import {
   type FieldPathSegment,
@@ -38,15 +37,7 @@ export function zodIssuesToFindings(
   const kept = issues.filter((issue) => issue.code !== "custom" || !misnamed.has(formatIssuePath(issue)));
   return kept
     .slice(0, MAX_REPORTED_INPUT_ERRORS)
-    .flatMap((issue) => describeIssue(issue, [...parentPath, ...getIssuePath(issue)], vocabulary));
-}
-
-/** Returns an issue's path. A missing key has no spelling in the source, so it gets its preferred name. */
-function getIssuePath({ path, input }: Issue): FieldPathSegment[] {
-  const isMissingKey = (i: number) => input === undefined && i === path.length - 1;
-  return path.map((part, i) =>
-    typeof part === "string" && isMissingKey(i) ? getPreferredKey(part) : (part as FieldPathSegment),
-  );
+    .flatMap((issue) => describeIssue(issue, [...parentPath, ...(issue.path as FieldPathSegment[])], vocabulary));
 }
 
 function formatIssuePath(issue: Issue): string {

@@ -39,13 +39,13 @@ function buildFromBlock(spec: DistributionFamilyNotation): Distribution {
   if (spec.empirical !== undefined) return empirical({ values: spec.empirical, isMeasured: true });
   if (spec.mixture !== undefined)
     return mixture({
-      parts: spec.mixture.map(({ weight, law: distribution }) => ({
+      parts: spec.mixture.map(({ weight, distribution }) => ({
         weight,
         distribution: buildDistribution(distribution),
       })),
     });
   if (spec.shifted !== undefined)
-    return shiftDistribution({ by: spec.shifted.by, distribution: buildDistribution(spec.shifted.law) });
+    return shiftDistribution({ by: spec.shifted.by, distribution: buildDistribution(spec.shifted.distribution) });
   if (spec.heartbeat !== undefined) return buildHeartbeatDelay(spec.heartbeat);
   throw new Error("a distribution without a kind passed validation");
 }
@@ -109,13 +109,13 @@ export function describeDistribution(notation: DistributionNotation): string {
     const total = notation.mixture.reduce((sum, { weight }) => sum + weight, 0);
     return notation.mixture
       .map(
-        ({ weight, law: distribution }) =>
+        ({ weight, distribution }) =>
           `${describeDistribution(distribution)} in ${formatPercent(weight / total)} of cases`,
       )
       .join("; ");
   }
   if (notation.shifted !== undefined)
-    return `${formatDuration(notation.shifted.by)} plus ${describeDistribution(notation.shifted.law)}`;
+    return `${formatDuration(notation.shifted.by)} plus ${describeDistribution(notation.shifted.distribution)}`;
   if (notation.hyperexponential?.branches !== undefined)
     return `hyperexponential, ${notation.hyperexponential.branches.length} branches`;
   return [

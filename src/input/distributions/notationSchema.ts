@@ -40,8 +40,8 @@ export interface DistributionFamilyNotation {
     | { mean?: number | undefined; cv?: number | undefined; branches?: { weight: number; mean: number }[] | undefined }
     | undefined;
   empirical?: number[] | undefined;
-  mixture?: { weight: number; law: DistributionNotation }[] | undefined;
-  shifted?: { by: number; law: DistributionNotation } | undefined;
+  mixture?: { weight: number; distribution: DistributionNotation }[] | undefined;
+  shifted?: { by: number; distribution: DistributionNotation } | undefined;
   heartbeat?: { every: number; misses: number } | undefined;
 }
 
@@ -148,14 +148,15 @@ const distributionFamilies = {
     .min(1)
     .describe("Draws from a list of measured durations with equal probability, such as [12s, 15s, 41s]."),
   mixture: z
-    .array(strictObjectSchema({ weight, law: nested }))
+    .array(strictObjectSchema({ weight, distribution: nested }))
     .min(1)
     .describe(
       "Picks one of several distributions by weight, such as [{weight: 9, distribution: 30s}, {weight: 1, distribution: 10min}].",
     ),
-  shifted: strictObjectSchema({ by: durationSchema.describe("The fixed delay, such as 10s."), law: nested }).describe(
-    "A fixed delay plus a distribution, such as {by: 10s, distribution: {exponential: 5s}}.",
-  ),
+  shifted: strictObjectSchema({
+    by: durationSchema.describe("The fixed delay, such as 10s."),
+    distribution: nested,
+  }).describe("A fixed delay plus a distribution, such as {by: 10s, distribution: {exponential: 5s}}."),
   heartbeat: strictObjectSchema({
     every: positiveDurationSchema.describe("Heartbeat interval, such as 1s."),
     misses: positiveIntegerSchema.describe("Number of consecutive missed heartbeats, such as 3."),

@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import { getOrCompute } from "../../kernel/memoize.js";
+import { OLDER_KEYS } from "./olderKeys.js";
 import { findQuantityParser, type QuantityParser } from "./quantityFieldSchemas.js";
 import {
   findEnumValueSynonyms,
@@ -60,6 +61,13 @@ function* flattenSchema(schema: z.core.$ZodType, tag?: string): Generator<Branch
   } else yield { def, discriminator: tag };
 }
 
+/** A platform's `failover: manual` is a choice of words and no time, so it never had the name `takeover`. */
+function mapSpellingsToKeys(shape: AcceptedObjectShape["shape"]): AcceptedObjectShape["keys"] {
+  const isChoice = (key: string): boolean => [...flattenSchema(shape[key]!)].every(({ def }) => def.type === "enum");
+  const spellings = [...mapSpellingsToCanonicalKeys(Object.keys(shape))];
+  return new Map(spellings.filter(([spelling, key]) => !(OLDER_KEYS.get(key) === spelling && isChoice(key))));
+}
+
 function collectForms(branches: readonly Branch[]): AcceptedInputShapes {
   const literals: unknown[] = [];
   const synonyms: SynonymTable = Object.assign({}, ...branches.map(({ def }) => findEnumValueSynonyms(def)));
@@ -80,7 +88,7 @@ function collectForms(branches: readonly Branch[]): AcceptedInputShapes {
     if (def.type === "enum") literals.push(...Object.values(def.entries));
     else if (def.type === "literal") literals.push(...def.values);
     else if (def.type === "object")
-      blocks.push({ shape: def.shape, keys: mapSpellingsToCanonicalKeys(Object.keys(def.shape)), discriminator: tag });
+      blocks.push({ shape: def.shape, keys: mapSpellingsToKeys(def.shape), discriminator: tag });
     else if (def.type === "record") forms.record = def.valueType;
     else if (def.type === "array") forms.list = def.element;
     else if (def.type === "unknown") forms.quantity ??= findQuantityParser(def);

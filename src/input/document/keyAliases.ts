@@ -2,11 +2,12 @@ import type { z } from "zod";
 import { isObject } from "../../kernel/collections.js";
 import { getAcceptedInputShapes } from "./acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
-import { getPreferredKey, isKeySynonym } from "./synonyms.js";
+import { isOlderKey, OLDER_KEYS } from "./olderKeys.js";
+import { isKeySynonym } from "./synonyms.js";
 
 /**
- * Replaces the synonyms in a path with the schema's own keys: `node.failures.os.mtbf` → `node.failures.os.life`. Names
- * that users choose stay, and so does a key that the schema has at that place, such as a platform's `failover`.
+ * Replaces the synonyms in a path with the schema's own keys: `node.failures.os.life` → `node.failures.os.mtbf`. Names
+ * that users choose stay, such as that of a service called `repair`.
  */
 export function resolveSynonymsInPath(schema: z.core.$ZodType, path: readonly string[]): readonly string[] {
   if (!path.some(isKeySynonym)) return path;
@@ -40,36 +41,50 @@ export function stepIntoSchemas(
 export const findSchemasAtPath = (schema: z.core.$ZodType, path: readonly string[]): readonly z.core.$ZodType[] =>
   path.reduce((schemas: readonly z.core.$ZodType[], segment) => stepIntoSchemas(schemas, segment).schemas, [schema]);
 
-/** The `$comment` of a property that has a preferred name begins with this text, and ends with that name. */
+/**
+ * Gives the older keys in a value their current names, and changes nothing else. It is for input that is read without
+ * `normalizeInputSpelling`. A key that is stated under both names stays, so that validation reports it.
+ */
+export function renameOlderKeys(schemas: readonly z.core.$ZodType[], value: unknown): unknown {
+  if (!isObject(value) || schemas.length === 0) return value;
+  // One item may stand for a list.
+  const itemSchemas = schemas.flatMap((schema) => getAcceptedInputShapes(schema).list ?? []);
+  if (Array.isArray(value)) return value.map((item) => renameOlderKeys(itemSchemas, item));
+  const entries = Object.entries(value).map(([key, inner]) => {
+    const step = stepIntoSchemas([...schemas, ...itemSchemas], key);
+    const isRenamed = isOlderKey(key) && !Object.hasOwn(value, step.key);
+    return [isRenamed ? step.key : key, renameOlderKeys(step.schemas, inner)];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The `$comment` of an older name begins with this text, and ends with the current name. */
 const OLDER_NAME_COMMENT = "older name of ";
 
 /**
- * Returns a JSON Schema that accepts each key's preferred name too. The preferred name comes first and has the
- * description; the older name follows with a `$comment`, by which generated docs can skip it.
+ * Returns a JSON Schema that accepts the older name of each key too, so that editors accept stored scenarios. The older name
+ * follows the current one, with a `$comment` by which generated docs can skip it.
  */
-export function addPreferredKeysToJsonSchema<Schema>(schema: Schema): Schema {
-  if (Array.isArray(schema)) return schema.map(addPreferredKeysToJsonSchema) as Schema;
+export function addOlderKeysToJsonSchema<Schema>(schema: Schema): Schema {
+  if (Array.isArray(schema)) return schema.map(addOlderKeysToJsonSchema) as Schema;
   if (!isObject(schema)) return schema;
-  const node = Object.fromEntries(
-    Object.entries(schema).map(([key, value]) => [key, addPreferredKeysToJsonSchema(value)]),
-  );
+  const node = Object.fromEntries(Object.entries(schema).map(([key, value]) => [key, addOlderKeysToJsonSchema(value)]));
   if (node.type !== "object" || !isObject(node.properties)) return node as Schema;
-  const hasPreferredName = (key: string) => getPreferredKey(key) !== key;
   const properties = Object.entries(node.properties).flatMap(([key, field]) => {
-    if (!hasPreferredName(key)) return [[key, field]];
-    const preferred = getPreferredKey(key);
-    const older = { ...field, description: `Older name of ${preferred}.`, $comment: OLDER_NAME_COMMENT + preferred };
+    // A platform's `failover: manual` never had another name.
+    if (!OLDER_KEYS.has(key) || "enum" in field) return [[key, field]];
+    const older = { ...field, description: `Older name of ${key}.`, $comment: OLDER_NAME_COMMENT + key };
     return [
-      [preferred, field],
-      [key, older],
+      [key, field],
+      [OLDER_KEYS.get(key), older],
     ];
   });
   const { required = [], ...rest } = node as { required?: string[] };
   const requireKey = (key: string) => ({ properties: { [key]: true }, required: [key] });
   const eitherName = required
-    .filter(hasPreferredName)
-    .map((key) => ({ if: requireKey(key), else: requireKey(getPreferredKey(key)) }));
-  const oneName = required.filter((key) => !hasPreferredName(key));
+    .filter((key) => OLDER_KEYS.has(key))
+    .map((key) => ({ if: requireKey(OLDER_KEYS.get(key)!), else: requireKey(key) }));
+  const oneName = required.filter((key) => !OLDER_KEYS.has(key));
   return {
     ...rest,
     properties: Object.fromEntries(properties),

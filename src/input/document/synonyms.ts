@@ -4,14 +4,12 @@ import { foldCaseAndSeparators } from "./foldCaseAndSeparators.js";
 /** Synonyms, by canonical word. */
 export type SynonymTable = Readonly<Record<string, readonly string[]>>;
 
-/** Synonyms of keys. Each applies only where its key is allowed. */
+/** Synonyms of keys, which include their older names. Each applies only where its key is allowed. */
 export const KEY_SYNONYMS: SynonymTable = {
-  life: ["MTBF", "MTTF", "mean time between failures", "mean time to failure"],
-  repair: ["MTTR", "mean time to repair"],
-  takeover: ["failover"],
-  law: ["distribution"],
   mtbf: ["life", "MTTF", "mean time between failures", "mean time to failure"],
   mttr: ["repair", "mean time to repair"],
+  failover: ["takeover"],
+  distribution: ["law"],
   architecture: ["arch"],
   nodes: ["node count", "number of nodes"],
   downtimeCost: ["cost of downtime", "outage cost"],
@@ -24,17 +22,6 @@ export const KEY_SYNONYMS: SynonymTable = {
   rate: ["lambda"],
   deterministic: ["constant", "fixed"],
 };
-
-/** The synonyms that messages, docs and the JSON Schema show first. The schema's own keys are their older names. */
-const PREFERRED_KEYS: ReadonlyMap<string, string> = new Map([
-  ["life", "mtbf"],
-  ["repair", "mttr"],
-  ["takeover", "failover"],
-  ["law", "distribution"],
-]);
-
-/** Returns the name of a key that users should see: `mtbf` for `life`, and most keys unchanged. */
-export const getPreferredKey = (key: string): string => PREFERRED_KEYS.get(key) ?? key;
 
 /**
  * Synonyms of values. Each applies only where its value is allowed. Failure modes have none, because any new name

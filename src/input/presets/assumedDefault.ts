@@ -2,7 +2,7 @@ import type { Preset, PresetEvidenceGrade, PresetKind } from "./catalog.js";
 
 /** A default that was used because the scenario does not specify the field. */
 export interface AssumedDefault {
-  /** The scenario field that the default fills: "takeover", "failures.os.life". */
+  /** The field that the default fills, spelled as the ids of presets are: "takeover", "failures.os.life". */
   readonly what: string;
   /** The value, formatted for display. */
   readonly value: string;

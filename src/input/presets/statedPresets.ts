@@ -9,6 +9,7 @@ import { buildLifetimeDistribution } from "../distributions/buildFromNotation.js
 import { distributionSchema, timeToFailureSchema } from "../distributions/notationSchema.js";
 import { foldCaseAndSeparators } from "../document/foldCaseAndSeparators.js";
 import { normalizeInputSpelling } from "../document/normalizeSpelling.js";
+import { toCurrentKey } from "../document/olderKeys.js";
 import {
   distanceSchema,
   durationSchema,
@@ -21,11 +22,10 @@ import {
   repairCrewCountSchema,
   strictObjectSchema,
 } from "../document/quantityFieldSchemas.js";
-import { getPreferredKey } from "../document/synonyms.js";
 import { formatPresetValue, type Preset, type PresetCatalog } from "./catalog.js";
 
 /** Folds an id, so that it matches the same id as results print it: `site.zone.mtbf` for `site.zone.life`. */
-const foldId = (id: string): string => id.split(".").map(getPreferredKey).map(foldCaseAndSeparators).join(".");
+const foldId = (id: string): string => id.split(".").map(toCurrentKey).map(foldCaseAndSeparators).join(".");
 
 const indexIds = memoize(
   ({ presets }: PresetCatalog) => new Map([...presets.keys()].map((id) => [foldId(id), id])),

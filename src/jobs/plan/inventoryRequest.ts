@@ -34,7 +34,7 @@ const OPTIONS_BY_FIELD: Readonly<Record<string, keyof PurchaseOptions>> = {
 const PLATFORMS = "needs.constraints.platforms";
 /** The fields that the sizer and the recovery both take. */
 const SHARED_FIELDS =
-  /^(?:prices|defaults\b|takeover$|startTime$|downtimeCost$|environment$|backup\.(?:every|takes)$|objectives\.(?:rto|rpo|compliance)$)/;
+  /^(?:prices|defaults\b|failover$|startTime$|downtimeCost$|environment$|backup\.(?:every|takes)$|objectives\.(?:rto|rpo|compliance)$)/;
 /** Those that the plan itself reads, or that could change nothing. */
 const OWN_FIELDS = /^needs\.(?:survive|budget|sites\.max|thorough|constraints\.platforms|backup\.(?:every|takes))/;
 const HOST_FIELDS = [PLATFORMS, "platform.name", "objectives.availability"];

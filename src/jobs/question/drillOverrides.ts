@@ -15,7 +15,7 @@ export const PLATFORM_DRILL_FIELDS: Readonly<Record<string, string>> = {
   compliance: "objectives.compliance",
   "rto-at": "objectives.rtoAt",
   seed: "seed",
-  "failover-time": "takeover",
+  "failover-time": "failover",
   "failover-success": "coverage",
   "start-time": "startTime",
   "restart-time": "restartTime",

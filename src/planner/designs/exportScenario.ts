@@ -2,6 +2,7 @@ import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js"
 import { listSeparateSites } from "../../cluster/failureDomains/separateSites.js";
 import { readStatedWritePeak } from "../../cluster/writePattern.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
+import { formatDefaultName } from "../../input/presets/formatDefaultName.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { isLatencyUnknown, p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
@@ -68,7 +69,7 @@ export function exportCandidateScenario(
 const EXPORTED_DEFAULTS: Readonly<
   Record<string, readonly [keyof ScenarioFields] | FieldPath<"backup" | "fencing" | "storage">>
 > = {
-  "safeguards.promotion": ["takeover"],
+  "safeguards.promotion": ["failover"],
   "safeguards.backupSuccess": ["backup", "success"],
   "fencing.success": ["fencing", "success"],
   "storage.restore": ["storage", "restore"],
@@ -82,7 +83,9 @@ function writeOutDefaults(
   let written = document;
   for (const [id, path] of Object.entries(EXPORTED_DEFAULTS)) {
     const { value } = getPreset(catalog, id);
-    const isAssumed = scenario.assumptions.some(({ what, preset }) => preset === id && what === path.join("."));
+    const isAssumed = scenario.assumptions.some(
+      ({ what, preset }) => preset === id && formatDefaultName(what) === path.join("."),
+    );
     if (path.length === 1) {
       if (isAssumed) written = { ...written, [path[0]]: value };
       continue;

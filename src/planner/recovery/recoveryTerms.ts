@@ -64,7 +64,7 @@ export const findRansomwareTarget = (objective: RtoRpoObjective | undefined): nu
 
 /** The fields that a plan for a whole site uses. */
 export const RECOVERY_FIELDS =
-  /^(?:recovery\.|ransomware\b|data(?:Value|LossCost)$|backup\.(?:every|takes|logs|success|dailyChange|retention|reduction|in$|copy|immutable)|prices|defaults\b|takeover$|startTime$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|immutableCopy|dataValue|dataLossCost|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
+  /^(?:recovery\.|ransomware\b|data(?:Value|LossCost)$|backup\.(?:every|takes|logs|success|dailyChange|retention|reduction|in$|copy|immutable)|prices|defaults\b|failover$|startTime$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|immutableCopy|dataValue|dataLossCost|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
 
 /**
  * Resolves the terms of a recovery.

@@ -124,7 +124,7 @@ function editDependencies(services: Services, name: string, rename: (target: str
     const targets = listDependencyNames(dependency).flatMap((target) => rename(target) ?? []);
     if (typeof dependency === "string" || targets.length === 0) return targets;
     if (targets.length > 1) return [{ ...dependency, anyOf: targets }];
-    const { anyOf, takeover: _, failoverSuccess: __, ...single } = dependency;
+    const { anyOf, failover: _, failoverSuccess: __, ...single } = dependency;
     return [{ ...(anyOf ? single : dependency), name: targets[0] }];
   });
   const { recoveryTime: _, ...independent } = service;

@@ -49,7 +49,8 @@ function listWrittenPaths(document: ScenarioFields, patch: StackPatch): Path[] {
 function listLeafPaths(fields: object, path: Path): Path[] {
   return Object.entries(fields).flatMap(([key, value]): Path[] => {
     if (key === "practices") return [value].flat().map((practice) => [...path, key, String(practice)]);
-    if (key === "mtbf") return [[...path, "node", "failures"]];
+    // Only the `mtbf` of a node is shorthand for its failure modes.
+    if (key === "mtbf" && (path.length <= 2 || path.at(-1) === "node")) return [[...path, "node", "failures"]];
     // A platform's name has to be repeated in order to change one of its settings.
     if (key === "name" && path.at(-1) === "platform" && "settings" in fields) return [];
     return isMergeableSection(key, value) ? listLeafPaths(value, [...path, key]) : [[...path, key]];

@@ -9,8 +9,7 @@ export type FieldsByName = Readonly<Record<string, ServiceFields>>;
 export type UpgradeFields = NonNullable<SectionFields<"needs">["upgrades"]>[number];
 
 /**
- * The effect of a change on a stack's scenario document. It is written like a scenario file, with normalized keys
- * (`takeover`, `life`, `repair`).
+ * The effect of a change on a stack's scenario document. It is written like a scenario file, with normalized keys.
  */
 export interface StackPatch {
   /** Merged into existing services. Sections are merged key by key, and an undefined value removes its key. */

@@ -36,7 +36,7 @@ export function listStackPlanCaveats(
   const notCounted = listEnvironmentOutages(scenario).filter(({ isModeled }) => !isModeled);
   const instant = singles
     .map(({ change }) => change)
-    .filter(({ patch: { fallback } }) => fallback && fallback.takeover === undefined);
+    .filter(({ patch: { fallback } }) => fallback && fallback.failover === undefined);
   const free = singles.filter(
     ({ change, outcome }) => change.source === "user" && change.price === undefined && outcome.cost === 0,
   );

@@ -1,6 +1,6 @@
-import { getPreferredKey } from "../../input/document/synonyms.js";
 import { formatSimulatedYears } from "../../input/format/estimates.js";
 import { formatInteger } from "../../input/format/numbers.js";
+import { formatDefaultName } from "../../input/presets/formatDefaultName.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { countDefaults, describeDefaultCounts } from "../../results/assumptionSchemas.js";
 import type { ReportedAssumption, RunResult } from "../../results/runResult.js";
@@ -32,14 +32,14 @@ export function formatGrade(graded: {
   return graded.derived ? "derived" : graded.grade;
 }
 
-/** Matches the keys that do not say what they set, and have no preferred name that does. */
+/** Matches the keys that do not say what they set, and have no other name that does. */
 const UNCLEAR_KEY = /\b(coverage|takeoverFailed|found|mended|latent|beta)$/;
 
 /** The keys of a cause of outages are too long to share a line with their name in words. */
 const LONG_KEY = /^disruption/;
 
 function nameAssumption(what: string): Span[] {
-  const key = code(what.replace(/\w+$/, getPreferredKey));
+  const key = code(formatDefaultName(what));
   if (!UNCLEAR_KEY.test(what)) return [key];
   const name = describeDefaultName(what);
   return LONG_KEY.test(what) ? [{ text: name }, cite(` (${key.text})`)] : [key, { text: ` (${name})` }];

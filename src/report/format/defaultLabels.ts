@@ -1,28 +1,29 @@
 // Describes defaults in words, where results identify them by scenario path and distribution.
 
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
+import { formatDefaultName } from "../../input/presets/formatDefaultName.js";
 import { formatCauseLabel } from "./labels.js";
 
 const NAMES_BY_PATH = new Map(
   Object.entries({
     detection: "failure detection time",
-    takeover: "failover time",
+    failover: "failover time",
     coverage: "failover success rate",
     manualRecovery: "manual recovery time",
-    repair: "hardware repair time (MTTR)",
+    mttr: "hardware repair time (MTTR)",
     takeoverFailed: "retry after a failed failover",
     "rollout.canary.stops": "share of bad releases that the canary stops",
     "recovery.tests.halfLife": "half-life of an untested DR plan",
     crews: "number of technicians",
-    "failures.application.repair": "application restart time",
-    "failures.os.repair": "OS reboot time",
+    "failures.application.mttr": "application restart time",
+    "failures.os.mttr": "OS reboot time",
     "standby.latent": "share of undetected standby failures",
     "standby.factor": "relative failure rate of a standby",
     "standby.test": "time between standby tests",
     "commonCause.beta": "share of correlated failures",
     "commonCause.perNode": "chance that a correlated failure hits a node",
     "operator.error": "operator error rate",
-    "operator.repair": "time to fix an operator error",
+    "operator.mttr": "time to fix an operator error",
     "backup.declare": "time to decide on a restore",
     "declared after": "time to declare a disaster",
     "recovery.declare": "time to declare a disaster",
@@ -79,10 +80,9 @@ const NAMES_BY_PATH = new Map(
 
 const NAMES_BY_LAST_KEY = new Map(
   Object.entries({
-    life: "MTBF",
     mtbf: "MTBF",
     every: "interval",
-    repair: "repair time",
+    mttr: "repair time",
     restart: "restart time",
     reboot: "reboot time",
     detection: "detection time",
@@ -106,13 +106,15 @@ const isOutageInterval = (path: string): boolean => /^disruption.*\.every$/.test
 /** Names a default in words: "failures.os.life" gives "OS MTBF", and "takeover" gives "failover time". */
 export function describeDefaultName(field: string): string {
   const path = field.replace(/^(defaults\.(operations\.)?|node\.(?=failures))/, "");
-  const known = NAMES_BY_PATH.get(path.replace(/^recovery\.[\w-]+(?=\.\w+\.\w+$)/, "recovery.steps"));
+  const known = NAMES_BY_PATH.get(
+    formatDefaultName(path).replace(/^recovery\.[\w-]+(?=\.\w+\.\w+$)/, "recovery.steps"),
+  );
   if (known !== undefined) return known;
   const keys = path.replace(SECTION_PREFIX, "").replace(".takes.", ".").split(".");
   const last = keys.pop()!;
   // The plural labels of causes, such as "rack outages", do not fit before a noun.
   const subjects = keys.map((key) => (/^[A-Z]+$/.test(formatCauseLabel(key)) ? key.toUpperCase() : key));
-  return [...subjects, isOutageInterval(path) ? "outages" : (NAMES_BY_LAST_KEY.get(last) ?? last)]
+  return [...subjects, isOutageInterval(path) ? "outages" : (NAMES_BY_LAST_KEY.get(formatDefaultName(last)) ?? last)]
     .map(camelCaseToWords)
     .join(" ");
 }

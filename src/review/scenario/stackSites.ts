@@ -3,7 +3,8 @@ import { DEFAULT_REGION } from "../../scenario/managed/defaultZones.js";
 import type { ImportedFailureDomain, ImportedPool, ImportedService } from "../model/importedService.js";
 
 /** An entry of `stack.sites`, in scenario notation. */
-interface StackSite extends Pick<ImportedFailureDomain, "name" | "kind" | "repair"> {
+interface StackSite extends Pick<ImportedFailureDomain, "name" | "kind"> {
+  readonly mttr?: string;
   readonly inside?: readonly StackSite[];
 }
 
@@ -34,7 +35,7 @@ export function buildStackSites(placed: readonly Placed[]): StackSite[] {
   const toSite = ({ name, kind, repair }: ImportedFailureDomain): StackSite => ({
     name,
     kind,
-    ...(repair && { repair }),
+    ...(repair && { mttr: repair }),
   });
   if (!placed.some(runsInCloud)) return byName.map(toSite);
   const named = domains.flatMap(({ name, kind, region }) => (kind === "region" ? name : (region ?? [])));

@@ -151,7 +151,7 @@ const buildClusterFields = (service: ImportedService): CommentedYamlField[] =>
             name,
             kind,
             nodes,
-            ...(repair && { repair }),
+            ...(repair && { mttr: repair }),
           })),
         }
       : undefined,

@@ -32,7 +32,7 @@ export function adaptGpuLifetime(
   defaults: PresetDefaultsTracker,
 ): Pick<FailureModeSpec, "life" | "badWeeks"> {
   const isPreset =
-    GPU_SERVER_MODES.includes(name) && (mode.life ?? mode.every) === undefined && life.kind === "exponential";
+    GPU_SERVER_MODES.includes(name) && (mode.mtbf ?? mode.every) === undefined && life.kind === "exponential";
   if (!isPreset) return { life };
   const gpus = countGpusPerServer(raw) || GPUS_PER_SERVER;
   const badWeeks = name === REPAIR_MODE && !mode.parts && !mode.repeats && resolveBadWeeks(defaults);
@@ -55,11 +55,10 @@ export function hasFasterGpuRepairs(spec: ClusterSpec, defaults: PresetDefaultsT
 
 /** Warns if GPU servers have their own failure rates but no repair time, in a document that is not validated yet. */
 export function warnOfOrdinaryRepairs(document: unknown): ValidationFinding[] {
-  const { node, repair, repairContract } = Object(document);
+  const { node, mttr, repairContract } = Object(document);
   const modes = listEntries(node?.failures).map(([name, mode]) => ({ name, ...Object(mode) }));
   const own = modes.find(({ name }) => name === REPAIR_MODE) ?? modes.find(({ name }) => name === "hardware");
-  if (!own?.life || (own.repair ?? repair ?? repairContract) !== undefined || peekGpusPerServer(document) === 0)
-    return [];
+  if (!own?.mtbf || (own.mttr ?? mttr ?? repairContract) !== undefined || peekGpusPerServer(document) === 0) return [];
   const message = say`with its own MTBF, a GPU server is repaired within hours, under an ordinary contract, and has no bad weeks. Measured repairs take days${advice`; give yours with ${flag("--mttr")}`}`;
-  return [{ path: ["node", "failures", own.name, "life"], ...toProblemText(message) }];
+  return [{ path: ["node", "failures", own.name, "mtbf"], ...toProblemText(message) }];
 }

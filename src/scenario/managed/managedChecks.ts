@@ -75,7 +75,7 @@ function explainUselessKey(
   }
   if (key === "node")
     return "does not apply to a managed service, and neither does mtbf; to describe its outages, use availability and outage";
-  if (key !== "takeover")
+  if (key !== "failover")
     return "describes a cluster that you run yourself, and does not apply to a managed service; remove this key, or replace managed with an architecture";
   if (scope === "multi-zone" || (scope === "zonal" && availability === undefined)) return undefined;
   return `has no effect on ${name}${scope === "zonal" ? " with a given availability" : ""}; to describe its outages, use availability and outage`;

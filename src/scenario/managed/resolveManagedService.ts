@@ -48,7 +48,7 @@ export function createManagedServiceResolver(
 ): (raw: RawStackService, sites: FailureDomainList, stack: RawServiceStack["services"]) => ResolvedManagedService {
   const resolved = new Map<string, ResolvedManagedService>();
   return (raw, allSites, stack) => {
-    const { managed, size, nodes, takeover, availability, outage, staffHours } = raw;
+    const { managed, size, nodes, failover, availability, outage, staffHours } = raw;
     const product = MANAGED_PRODUCTS.get(managed!)!;
     const sites = Array.isArray(raw.in) ? findManagedSites(product, nodes, raw.in, allSites) : undefined;
     const sharesIncidents = dependsOnSameProduct(raw, stack, allSites);
@@ -56,7 +56,7 @@ export function createManagedServiceResolver(
       managed,
       size,
       nodes,
-      takeover,
+      failover,
       availability,
       outage,
       staffHours,
@@ -169,11 +169,11 @@ function resolveFailoverTime(
   isAsSold: boolean,
   defaults: PresetDefaultsTracker,
 ): Distribution {
-  if (instances?.isRescheduled) return buildDistribution(raw.takeover ?? defaults.law("managed.containers.restart"));
+  if (instances?.isRescheduled) return buildDistribution(raw.failover ?? defaults.law("managed.containers.restart"));
   const preset = `managed.${raw.managed}.failover`;
   const hasStandby = isAsSold && defaults.has(preset);
   return buildDistribution(
-    raw.takeover ?? (hasStandby ? defaults.law(preset) : defaults.law("repair", "repair.cloud-replace.law")),
+    raw.failover ?? (hasStandby ? defaults.law(preset) : defaults.law("repair", "repair.cloud-replace.law")),
   );
 }
 

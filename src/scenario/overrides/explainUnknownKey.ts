@@ -4,10 +4,10 @@ import { suggestNames } from "../../input/diagnostics/suggestNames.js";
 import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
 import { findSchemasAtPath } from "../../input/document/keyAliases.js";
-import { getPreferredKey } from "../../input/document/synonyms.js";
 import { flag } from "../../input/format/messages/message.js";
 import { toProblemText } from "../../input/format/messages/problemText.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { formatDefaultName } from "../../input/presets/formatDefaultName.js";
 import { minBy } from "../../kernel/collections.js";
 import type { PlatformName } from "../../platforms/registry.js";
 import { PLATFORM_SETTING_SCHEMAS } from "../../platforms/shared/settings/schemasByPlatform.js";
@@ -23,7 +23,6 @@ interface OtherNames {
 
 const MAX_NAME_LENGTH = 80;
 
-const toPreferredPath = (path: string): string => path.split(".").map(getPreferredKey).join(".");
 const isPlainPath = (path: string): boolean => /^[\w.-]+$/.test(path) && !/^(platform|drill)\.settings\./.test(path);
 
 /**
@@ -38,9 +37,9 @@ export function explainUnknownKey(
   const [first = ""] = name.split(".");
   if (platform === null || (platform && suggestNames(first, listSettings(platform)).length > 0)) return undefined;
   const ids = [...catalog.presets.keys()];
-  const known = [...listSchemaPaths().filter(isPlainPath), ...ids, ...ids.map(toPreferredPath)];
+  const known = [...listSchemaPaths().filter(isPlainPath), ...ids, ...ids.map(formatDefaultName)];
   const ofFlag = findFieldOfFlag(name) ?? findFieldOfFlag(`${name}-time`);
-  const typo = ofFlag ? toPreferredPath(ofFlag.replace(/^defaults\.|\\/g, "")) : findTypo(name, known);
+  const typo = ofFlag ? formatDefaultName(ofFlag.replace(/^defaults\.|\\/g, "")) : findTypo(name, known);
   const owner = findPlatformWithSetting(name);
   if (owner && !ofFlag && !isStack) {
     const message = `${quoteValueForMessage(name)} is a platform setting, but no platform is selected`;

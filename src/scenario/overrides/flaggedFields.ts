@@ -10,8 +10,8 @@ export const REMOVED = "\0";
 
 /** By block, the keys that have a flag of their own. A test compares them with the flags of the commands. */
 const FLAGGED_KEYS: Readonly<Record<string, string>> = {
-  "": `architecture nodes gpus zones siteCount regions standby fencing safeguards partitionClients state environment mtbf repair mttr repairContract crews
-    detection takeover failover coverage restartTime startTime stalls scope downtimeCost prices host license horizon warmup seed
+  "": `architecture nodes gpus zones siteCount regions standby fencing safeguards partitionClients state environment mtbf mttr repairContract crews
+    detection failover coverage restartTime startTime stalls scope downtimeCost prices host license horizon warmup seed
     ${REBOOT_TIME_FIELD} ${POWER_PRICE_FIELD}`,
   "service.": "need spares demand capacityPerNode minimum maxUtilization",
   "requests.": "takes",

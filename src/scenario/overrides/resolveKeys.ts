@@ -4,8 +4,9 @@ import type { z } from "zod";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
-import { findSchemasAtPath, stepIntoSchemas } from "../../input/document/keyAliases.js";
+import { findSchemasAtPath, resolveSynonymsInPath, stepIntoSchemas } from "../../input/document/keyAliases.js";
 import { normalizeInputSpelling } from "../../input/document/normalizeSpelling.js";
+import { isOlderKey } from "../../input/document/olderKeys.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { findPresetId } from "../../input/presets/statedPresets.js";
 import { isObject, listEntries } from "../../kernel/collections.js";
@@ -61,7 +62,7 @@ export function resolveOverrideKeys(
     namesPartOfStack(document, key.replace(SET_PREFIX, "")) ||
     (!SET_PREFIX.test(key) &&
       (!key.includes(".") || findSchemasAtPath(scenarioSchema, splitOverridePath(key)).length > 0));
-  let overrides = filterOverrides(given, isPlain);
+  let overrides = renameOlderPaths(filterOverrides(given, isPlain), document);
   const named = Object.entries(given).filter(([key]) => !isPlain(key));
   if (named.length === 0) return { overrides, spellings, problems };
   const platform = findPlatform(document, given);
@@ -90,6 +91,17 @@ export function resolveOverrideKeys(
     spellings.set(full, name);
   }
   return { overrides, spellings, problems };
+}
+
+/** Gives the older keys in paths their current names. A field that is set under both stays, to be reported. */
+function renameOlderPaths(overrides: ScenarioOverrides, document: unknown): ScenarioOverrides {
+  const entries = Object.entries(overrides).map(([path, text]) => {
+    const keys = splitOverridePath(path);
+    if (!keys.some(isOlderKey) || namesPartOfStack(document, path.replace(SET_PREFIX, ""))) return [path, text];
+    const renamed = joinOverridePath(resolveSynonymsInPath(scenarioSchema, keys));
+    return [Object.hasOwn(overrides, renamed) ? path : renamed, text];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** Returns the platform that the overrides or the document name: null if that name is invalid, undefined if there is none. */

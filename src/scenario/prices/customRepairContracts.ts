@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { createUnknownNameFinding } from "../../input/diagnostics/undefinedNameCheck.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
+import { renameOlderKeys } from "../../input/document/keyAliases.js";
 import {
   moneyRateSchema,
   repairCrewCountSchema,
@@ -19,7 +20,7 @@ const customContractSchema = strictObjectSchema({
     .string()
     .optional()
     .describe(`The preset contract that supplies the omitted fields. Default: ${DEFAULT_BASE_CONTRACT}.`),
-  repair: distributionSchema
+  mttr: distributionSchema
     .optional()
     .describe("Repair time from when a technician starts, such as 6h. Default: the base contract's."),
   hours: z
@@ -50,7 +51,7 @@ const catalogCache = new WeakMap<PresetCatalog, Map<string, PresetCatalog>>();
  * reports them.
  */
 export function withCustomRepairContracts(catalog: PresetCatalog, data: unknown): PresetCatalog {
-  const raw = (data as { repairContracts?: unknown } | undefined)?.repairContracts;
+  const raw = renameOlderKeys([customRepairContractsSchema], Object(data).repairContracts);
   if (raw === undefined || !customRepairContractsSchema.safeParse(raw).success) return catalog;
   const cache = getOrCompute(catalogCache, catalog, () => new Map<string, PresetCatalog>());
   const contracts = Object.entries(raw as z.input<typeof customRepairContractsSchema>);
@@ -62,9 +63,9 @@ function withContract(
   { presets }: PresetCatalog,
   [name, contract]: [string, z.input<typeof customContractSchema>],
 ): PresetCatalog {
-  const { repair, per = "node", ...others } = contract;
+  const { mttr, per = "node", ...others } = contract;
   const like = [contract.like, name].find((base) => presets.has(`repair.${base}.law`)) ?? DEFAULT_BASE_CONTRACT;
-  const given: Readonly<Record<string, unknown>> = { ...others, law: repair, working: repair };
+  const given: Readonly<Record<string, unknown>> = { ...others, law: mttr, working: mttr };
   const prefix = `repair.${like}.`;
   const added = [...presets.values()]
     .filter(({ id }) => id.startsWith(prefix))

@@ -163,7 +163,7 @@ const listPriceOverrides = (given: PriceListNameOrOverrides): [string, RawPriceL
 
 /** Checks that alternative price lists are distinct, share one currency, and each supply their own repair times. */
 function checkAlternativeLists(
-  { repair }: RawScenario,
+  { mttr }: RawScenario,
   alternatives: readonly PriceListNameOrOverrides[],
   currency: string,
   catalog: PresetCatalog,
@@ -175,7 +175,7 @@ function checkAlternativeLists(
       return [
         { path, message: `uses the ${names[i]} price list a second time; each entry must have a different base list` },
       ];
-    if (repair !== undefined && i > 0)
+    if (mttr !== undefined && i > 0)
       return [
         {
           path,

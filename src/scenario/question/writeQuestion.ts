@@ -2,7 +2,6 @@ import { Document, isMap, isScalar, isSeq, type Node, visit, type YAMLMap } from
 import type { z } from "zod";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { stepIntoSchemas } from "../../input/document/keyAliases.js";
-import { getPreferredKey } from "../../input/document/synonyms.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { parseYaml } from "../../input/yaml/parseYaml.js";
 import { isObject, listEntries } from "../../kernel/collections.js";
@@ -105,7 +104,7 @@ function applyChanges(
     const pairs = block.items.filter((pair) => isOfKey(String(isScalar(pair.key) ? pair.key.value : pair.key)));
     const [pair] = pairs;
     const isPlain = pairs.length === 1 && !/\.|^mtbf$/.test(String(pair!.key));
-    const value = tidy(now[key], step.schemas, prefix + key);
+    const value = tidy(now[key], prefix + key);
     const inner = isPlain ? findBlock(pair!.value, old[key], now[key]) : undefined;
     if (inner && value !== undefined)
       applyChanges(
@@ -117,8 +116,7 @@ function applyChanges(
     else if (isPlain && value !== undefined) pair!.value = createNode(document, value, pair!.value);
     else {
       block.items = block.items.filter((other) => !pairs.includes(other));
-      if (value !== undefined)
-        block.add(document.createPair(toPreferredKey(key, schemas), createNode(document, value)));
+      if (value !== undefined) block.add(document.createPair(key, createNode(document, value)));
     }
   }
 }
@@ -132,20 +130,14 @@ function findBlock(node: unknown, before: unknown, after: unknown): [YAMLMap, un
     : undefined;
 }
 
-/** Returns the name that users should see, unless it would mean another key at this place. */
-const toPreferredKey = (key: string, schemas: Schemas): string =>
-  stepIntoSchemas(schemas, getPreferredKey(key)).key === key ? getPreferredKey(key) : key;
-
 /** For the blocks that can be written as one value, the key that this value stands for. */
 const SHORT_FORMS: Readonly<Record<string, string>> = { platform: "name", storage: "kind", slo: "target" };
 
-/** Gives a value its preferred keys and its short form. Returns undefined for a block whose keys were all removed. */
-function tidy(value: unknown, schemas: Schemas, path: string): unknown {
-  if (Array.isArray(value)) return value.map((item) => tidy(item, stepIntoSchemas(schemas, "0").schemas, ""));
+/** Gives a value its short form. Returns undefined for a block whose keys were all removed. */
+function tidy(value: unknown, path: string): unknown {
+  if (Array.isArray(value)) return value.map((item) => tidy(item, ""));
   if (!isBlock(value)) return value;
-  const entries = listEntries(value).flatMap(([key, inner]) =>
-    inner === undefined ? [] : [[toPreferredKey(key, schemas), tidy(inner, stepIntoSchemas(schemas, key).schemas, "")]],
-  );
+  const entries = listEntries(value).flatMap(([key, inner]) => (inner === undefined ? [] : [[key, tidy(inner, "")]]));
   if (entries.length === 0) return Object.keys(value).length > 0 ? undefined : path === "fencing" ? true : value;
   return entries.length === 1 && entries[0]![0] === SHORT_FORMS[path] ? entries[0]![1] : Object.fromEntries(entries);
 }

@@ -84,7 +84,7 @@ function checkAlternatives(
     copies === 1
       ? `${quoteValueForMessage(names[0])} has no alternative; list the alternatives under anyOf, or remove this key`
       : `all ${copies} services must be up, so there is none to switch to; set need below ${copies}, or remove this key`;
-  return (["takeover", "failoverSuccess"] as const)
+  return (["failover", "failoverSuccess"] as const)
     .filter((key) => dependency[key] !== undefined)
     .map((key) => ({ path: [...path, key], message: `has no effect, because ${reason}`, at: "key", dependsOn }));
 }

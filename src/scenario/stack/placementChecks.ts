@@ -113,7 +113,7 @@ export function checkSites({ sites = [], services, pools = {} }: RawServiceStack
 /** Checks a site that no cluster is in. A cluster checks its own sites. */
 function checkSiteWithoutCluster(path: readonly FieldPathSegment[], domain: RawFailureDomain): ValidationFinding[] {
   const message = "has no effect on a domain that never fails (fails: false)";
-  return (["life", "repair"] as const)
+  return (["mtbf", "mttr"] as const)
     .filter((key) => domain.fails === false && domain[key] !== undefined)
     .map((key) => ({ path: [...path, key], message, at: "key" }));
 }

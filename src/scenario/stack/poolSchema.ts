@@ -60,20 +60,20 @@ export const poolWorkloadFields = {
 export const POOL_WORKLOAD_KEYS = Object.keys(poolWorkloadFields) as (keyof typeof poolWorkloadFields)[];
 
 /** The keys of a pool that a workload can override, to restart faster or more slowly than the others. */
-export const RECOVERY_KEYS = ["platform", "takeover", "restartTime", "startTime"] as const;
+export const RECOVERY_KEYS = ["platform", "failover", "restartTime", "startTime"] as const;
 
-const { size, mtbf, node, detection, coverage, manualRecovery, takeoverFailed, repair, repairContract, crews } =
+const { size, mtbf, node, detection, coverage, manualRecovery, takeoverFailed, mttr, repairContract, crews } =
   clusterSchemaFields;
 
 /** The keys of a cluster that describe a pool's hosts. */
 const hostFields = {
   ...{ size, mtbf, node, detection },
-  takeover: clusterSchemaFields.takeover.describe(
+  failover: clusterSchemaFields.failover.describe(
     "Time to restart a failed host's workloads on other hosts, such as 3min. Default: the platform's time, or else {operations.takeover}.",
   ),
   restartTime: clusterSchemaFields.restartTime,
   startTime: clusterSchemaFields.startTime,
-  ...{ coverage, manualRecovery, takeoverFailed, repair, repairContract, crews },
+  ...{ coverage, manualRecovery, takeoverFailed, mttr, repairContract, crews },
   platform: platformSectionSchema.optional(),
 };
 

@@ -39,8 +39,8 @@ export function extractHostScenario(raw: RawScenario, name: string, pool: RawPoo
 
 /** Returns a pool with the restart settings of one of its workloads. Platform settings are merged one by one. */
 export function withOwnRecovery(pool: RawPool, service: RawStackService): RawPool {
-  const { platform, takeover = pool.takeover, restartTime = pool.restartTime, startTime = pool.startTime } = service;
-  const timed = { ...pool, takeover, restartTime, startTime };
+  const { platform, failover = pool.failover, restartTime = pool.restartTime, startTime = pool.startTime } = service;
+  const timed = { ...pool, failover, restartTime, startTime };
   if (!platform) return timed;
   const settings = { ...pool.platform?.settings, ...platform.settings };
   return { ...timed, platform: { ...pool.platform, ...platform, settings } as RawPool["platform"] };

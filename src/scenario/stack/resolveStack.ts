@@ -21,6 +21,7 @@ import type {
 } from "../resolvedScenarioTypes.js";
 import type { RawScenario } from "../schema.js";
 import { createPoolResolver, listUnmodeledCoordinators } from "./resolvePools.js";
+import { serializeDefinition } from "./serializeDefinition.js";
 import type { RawServiceDependency, RawServiceStack, RawStackService } from "./stackSchema.js";
 import { extractSitesScenario, listSiteAssumptions } from "./stackSites.js";
 import {
@@ -50,7 +51,7 @@ export function createStackResolver(
   const build = (part: RawScenario): Pick<ClusterService, "scenario" | "definition"> => {
     const unnamed = { ...part, title: undefined, defaults: raw.defaults };
     // Sorting the keys is much slower than writing them, so each text is sorted once.
-    const definition = getOrCompute(definitions, JSON.stringify(unnamed), () => JSON.stringify(unnamed, sortKeys));
+    const definition = getOrCompute(definitions, JSON.stringify(unnamed), () => serializeDefinition(unnamed));
     return { definition, scenario: getOrCompute(built, definition, () => buildScenario(part)) };
   };
   const exposed = new Map<Scenario, Scenario | null>();
@@ -154,12 +155,6 @@ function withLossToSurvive(cluster: RawScenario, { needs }: RawScenario): RawSce
   return survive === "none" ? cluster : { ...cluster, needs: { ...cluster.needs, survive } };
 }
 
-/** A `JSON.stringify` replacer that makes the text independent of the order of keys. */
-const sortKeys = (_: string, value: unknown): unknown =>
-  typeof value === "object" && value !== null && !Array.isArray(value)
-    ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-    : value;
-
 /** Returns null for a service that only combines its dependencies. */
 function resolveExternalService(
   name: string,
@@ -199,10 +194,10 @@ function resolveDependency(
 ): ServiceDependency {
   const of = listDependencyNames(entry).flatMap((name) => indexes.get(name)!);
   const given: Exclude<RawServiceDependency, string> = typeof entry === "string" ? {} : entry;
-  const { anyOf, need = anyOf ? 1 : of.length, hard = true, takesDown = 0, takeover, failoverSuccess } = given;
+  const { anyOf, need = anyOf ? 1 : of.length, hard = true, takesDown = 0, failover: time, failoverSuccess } = given;
   const recoveryTime = given.recoveryTime ?? (hard ? dependent.recoveryTime : undefined);
-  const failover = (takeover ?? failoverSuccess) !== undefined && {
-    time: takeover === undefined ? immediate() : buildDistribution(takeover),
+  const failover = (time ?? failoverSuccess) !== undefined && {
+    time: time === undefined ? immediate() : buildDistribution(time),
     successRate: failoverSuccess ?? 1,
   };
   return { of, need, hard, takesDown, ...(failover && { failover }), ...(recoveryTime && { recoveryTime }) };

@@ -196,7 +196,7 @@ function explainUnmatchedPath(parts: readonly NamedPart[], path: string, all: re
 
 /** The names of flags that stand for a key of a service. */
 const SERVICE_SHORTCUTS: ReadonlyMap<string, Path> = new Map<string, Path>([
-  ["failovertime", ["takeover"]],
+  ["failovertime", ["failover"]],
   ["failoversuccess", ["coverage"]],
   ["witness", ["quorum", "witness"]],
   ...["need", "spares", "demand", "capacityPerNode", "minimum", "maxUtilization"].map(
@@ -207,7 +207,7 @@ const SERVICE_SHORTCUTS: ReadonlyMap<string, Path> = new Map<string, Path>([
 
 /** What the failover keys of a cluster are called in a dependency. */
 const DEPENDENCY_FAILOVER_KEYS: Readonly<Record<string, string>> = {
-  takeover: "takeover",
+  failover: "failover",
   coverage: "failoverSuccess",
 };
 
@@ -230,7 +230,7 @@ function resolveServiceField(service: Block, path: Path): Path | Mistake {
   if (key === undefined || choices.length === 0 || isCluster) return [...field, ...rest];
   if (choices.length === 1) return ["dependsOn", choices[0]!, key, ...rest];
   const message = `is ambiguous, because the service has ${choices.length} dependencies with anyOf; give the number of one, counted from 0`;
-  return { message, suggestion: `dependsOn.${choices[0]}.${key === "takeover" ? "failover" : key}` };
+  return { message, suggestion: `dependsOn.${choices[0]}.${key}` };
 }
 
 /** Resolves the path after `dependsOn`, which may name a dependency instead of giving its index. */

@@ -27,7 +27,7 @@ export const formatTooManyServicesError = (count: number): string =>
 
 /** The keys that describe how traffic moves from a failed service to an interchangeable one. */
 export const dependencyFailoverFields = {
-  takeover: distributionSchema
+  failover: distributionSchema
     .optional()
     .describe(
       "Time to switch from a failed service in anyOf to the next one, such as 15min. The services are used in the order listed. Default: immediate.",

@@ -8,10 +8,10 @@ import type { RawScenario } from "../schema.js";
  * those of a cluster. Kinds of domain without a default repair time take the stack's.
  */
 export function extractSitesScenario(raw: RawScenario, sites: readonly RawFailureDomain[]): RawScenario {
-  const { repair, repairContract, environment } = raw;
+  const { mttr, repairContract, environment } = raw;
   const isRented = environment === "cloud" && repairContract === undefined;
   const prices = raw.prices ?? (isRented ? "cloud" : undefined);
-  return { environment: "none", sites: sites.map(withOneNode), repair, repairContract, prices };
+  return { environment: "none", sites: sites.map(withOneNode), mttr, repairContract, prices };
 }
 
 const withOneNode = (domain: RawFailureDomain): RawFailureDomain =>
@@ -34,11 +34,11 @@ export function listSiteAssumptions(
     const used = own.sites
       .flatMap((site) => listEnclosingDomains(sites, site))
       .flatMap((site) => {
-        const { life, repair } = given[sites.indexOf(site)]!.domain;
+        const { mtbf, mttr } = given[sites.indexOf(site)]!.domain;
         if (!site.fails) return [];
         return [
-          life === undefined ? find(`site.${site.kind}.life`) : undefined,
-          repair === undefined ? (find(`site.${site.kind}.repair`) ?? find("repair")) : undefined,
+          mtbf === undefined ? find(`site.${site.kind}.life`) : undefined,
+          mttr === undefined ? (find(`site.${site.kind}.repair`) ?? find("repair")) : undefined,
         ];
       });
     return [...new Set(used)].flatMap((item) => (item ? [{ ...item, service }] : []));

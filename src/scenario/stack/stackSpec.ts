@@ -16,13 +16,13 @@ import {
 export const STACK_WIDE_CLUSTER_DEFAULT_KEYS = [
   "node",
   "detection",
-  "takeover",
+  "failover",
   "restartTime",
   "startTime",
   "coverage",
   "manualRecovery",
   "takeoverFailed",
-  "repair",
+  "mttr",
   "repairContract",
   "crews",
   "survivorsFailWhileDown",
@@ -59,7 +59,7 @@ const pickClusterFields = (service: object): ClusterFields =>
 export function listOverriddenDefaults(raw: RawScenario, { services, pools = {}, sites }: RawServiceStack): string[] {
   const heirs: object[] = [...Object.values(services).filter(serviceDefinesCluster), ...Object.values(pools)];
   // Managed services, workloads on pools and sites inherit these too.
-  const shared = ["backup", "disruptions", ...(sites ? ["repair", "repairContract"] : [])];
+  const shared = ["backup", "disruptions", ...(sites ? ["mttr", "repairContract"] : [])];
   return STACK_WIDE_CLUSTER_DEFAULT_KEYS.filter(
     (key) => key in raw && !shared.includes(key) && heirs.every((heir) => key in heir),
   );

@@ -95,7 +95,7 @@ export function createValueProbe(findSource: () => ScenarioSource | undefined): 
       // A repair time also implies a price, which must not hide that a platform has replaced the time itself.
       const { repairPrices, platform } = base.scenario;
       const compared =
-        platform && path[0] === "repair" ? { ...other, scenario: { ...other.scenario, repairPrices } } : other;
+        platform && path[0] === "mttr" ? { ...other, scenario: { ...other.scenario, repairPrices } } : other;
       // Such a time is meant for the failure of a server, so an effect on partitions alone is no use of it.
       return leadToSameResult(base, compared, isServerOutageTime(stated));
     });

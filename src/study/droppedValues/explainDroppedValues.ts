@@ -72,7 +72,7 @@ function findReason(key: string, scenario: Scenario): Message | undefined {
   if (key.endsWith("detection") && platform)
     return say`the settings of ${formatPlatformName(platform.name)} determine the detection time${forTerminal(` (see hasim models platforms.${platform.name})`)}`;
   if (key === "fencing.action" || key === "fencing.delay") return "no failover of a server here waits for it";
-  if (key === "repair" && platform)
+  if (key === "mttr" && platform)
     return `${formatPlatformName(platform.name)} brings a server back in its own time. It only selects the price of support`;
   if (key === "failures.os.repair")
     return say`no OS crash takes the default time (${forTerminal("--mtbf", "the stated MTBF")} replaces those crashes)`;
@@ -115,7 +115,7 @@ export function explainDroppedValues(
       field: findCommonPath(same).join("."),
       name: first!,
       ...(others.length > 0 && { qualifier: say`(like ${joinMessages(more.map(nameInput), ", ")})` }),
-      ...(getKey(same[0]) === "repair" && scenario?.platform && { unaffected: "the downtime" }),
+      ...(getKey(same[0]) === "mttr" && scenario?.platform && { unaffected: "the downtime" }),
       isProbed: true,
       value: "",
       reason: explain(same[0]),

@@ -18,7 +18,7 @@ export function describeFixedRepairTime(
   { statedInputs, spec }: Scenario,
   { downtimeByPhase, perService }: ModelMetrics,
 ): ScenarioWarning[] {
-  const stated = statedInputs?.repair;
+  const stated = statedInputs?.mttr;
   if (!stated || !("value" in parseDuration(stated.value)) || spec.crews >= spec.nodes) return [];
   const overlaps = (downtimeByPhase.quorumLost?.mean ?? 0) + (downtimeByPhase.capacityLost?.mean ?? 0);
   // Without redundancy, a service is down for at least as long as one node.

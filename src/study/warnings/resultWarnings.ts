@@ -138,23 +138,22 @@ function warnOfRepairBacklog({ spec }: Scenario): ScenarioWarning[] {
   ];
 }
 
-/** The warning code for a general `detection` or `repair` that every failure mode overrides. */
+/** The warning code for a general `detection` or `mttr` that every failure mode overrides. */
 export const OVERRIDDEN_SETTING_WARNING_CODE = "said-in-vain";
 
 function warnOfUnusedSettings({ general, spec, platform }: Scenario): ScenarioWarning[] {
   const mode = spec.classes[0]?.modes[0]?.name;
   return Object.entries(general).flatMap(([field, isUsed]) => {
     if (isUsed) return [];
-    const key = field === "repair" ? "mttr" : field;
     const instead =
       platform && field === "detection"
         ? say`the settings of ${formatPlatformName(platform.name)} determine the detection time${advice`. Change them with platform.settings${forTerminal(" or --set")}`}`
-        : say`every failure mode has its own value${advice`. Set it per failure mode, as in failures: {${mode}: {${key}: VALUE}}`}`;
+        : say`every failure mode has its own value${advice`. Set it per failure mode, as in failures: {${mode}: {${field}: VALUE}}`}`;
     return [
       {
         code: OVERRIDDEN_SETTING_WARNING_CODE,
         ...toTypedText(
-          say`the top-level ${field === "repair" ? "repair time (mttr)" : field} has no effect, because ${instead}`,
+          say`the top-level ${field === "mttr" ? "repair time (mttr)" : field} has no effect, because ${instead}`,
         ),
         field,
       },

@@ -10,7 +10,6 @@ import {
   unwrapOrThrowInputError,
 } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { getPreferredKey } from "../../input/document/synonyms.js";
 import { resolveClusterOrStackOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
@@ -20,14 +19,10 @@ import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import { listToYaml } from "../../scenario/overrides/flagNotation.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { serializeScenario } from "../../scenario/serializeScenario.js";
 import { SET_PATH_PREFIX } from "../forms/defaultFields.js";
 import { getFencing } from "./diagramModel.js";
-import {
-  parseScenarioOrThrow,
-  parseScenarioUnvalidated,
-  serializeEditedScenario,
-  type UnvalidatedScenarioObject,
-} from "./parseScenarioText.js";
+import { parseScenarioOrThrow, parseScenarioUnvalidated, type UnvalidatedScenarioObject } from "./parseScenarioText.js";
 
 /** A control for one design setting: a list of options, a slider, or a text field in scenario notation. */
 export interface DesignSettingControl {
@@ -123,7 +118,7 @@ export function buildDesignControls(
     choice("safeguards", "Usual safeguards", scenario.hasUsualSafeguards ? "yes" : "no", ["no", "yes"]),
     ...(scenario.hasUsualSafeguards ? [field(WAIVE_FIELD, "Safeguards to waive", "such as backup")] : []),
     { ...field("mtbf", "MTBF of a node", "such as 2y"), value: formatInline(getStatedMtbf(cluster)) },
-    field("takeover", "Failover time"),
+    field("failover", "Failover time"),
     field("restartTime", "Restart time"),
     field("coverage", "Failover success rate"),
     choice(
@@ -153,7 +148,7 @@ export function buildDesignControls(
 /** Returns the MTBF of a cluster whose nodes have one failure mode, which is how `--mtbf` writes it. */
 function getStatedMtbf({ mtbf, node }: UnvalidatedScenarioObject): unknown {
   const modes: UnvalidatedScenarioObject[] = Object.values(node?.failures ?? {});
-  return mtbf ?? (modes.length === 1 ? modes[0]?.life : undefined);
+  return mtbf ?? (modes.length === 1 ? modes[0]?.mtbf : undefined);
 }
 
 /** Writes a value for a text field. Of a distribution that states its mean, that is enough. */
@@ -276,7 +271,7 @@ export function writeOverrides(text: string, overrides: ScenarioOverrides): stri
   const parsed = unwrapOrThrowInputError(parseScenario(text, "", loadPresetCatalog(), overrides));
   resolveClusterOrStackOrThrow(parsed);
   const { expect, ...root } = parsed.document as UnvalidatedScenarioObject;
-  return serializeEditedScenario(root, text);
+  return serializeScenario(root, text);
 }
 
 function setField(block: UnvalidatedScenarioObject, path: string, value: string): void {
@@ -310,7 +305,7 @@ export function applyDesignControlToScenario(
   if (name.startsWith("requests.") && cluster.experiment?.requests) remove(cluster.experiment, name.split("."));
   const dropped: string[] = [];
   for (;;) {
-    const scenario = serializeEditedScenario(root, text);
+    const scenario = serializeScenario(root, text);
     try {
       resolveClusterOrStackOrThrow(parseScenarioOrThrow(scenario));
       return { scenario, dropped };
@@ -326,7 +321,7 @@ export function applyDesignControlToScenario(
           problems.map((problem) => ({ ...problem, file: "Setting not applied:", line: undefined })),
         );
       delete cluster[unsupported];
-      dropped.push(getPreferredKey(unsupported));
+      dropped.push(unsupported);
     }
   }
 }

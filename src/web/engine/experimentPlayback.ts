@@ -32,12 +32,7 @@ import type { DirectOutage } from "./application/directOutages.js";
 import type { DownVerdict } from "./application/permanentOutages.js";
 import { buildDesignControls, type DesignSettingControl, getDetectionTimeout } from "./designControls.js";
 import { buildClusterDiagram, type ClusterDiagram } from "./diagramModel.js";
-import {
-  parseScenarioOrThrow,
-  parseScenarioUnvalidated,
-  serializeEditedScenario,
-  type UnvalidatedScenarioObject,
-} from "./parseScenarioText.js";
+import { parseScenarioOrThrow, parseScenarioUnvalidated, type UnvalidatedScenarioObject } from "./parseScenarioText.js";
 import { showRecoveryPlace } from "./recoveryPlace.js";
 import { describeSiteLoss, hasSecondPlace } from "./siteLossFault.js";
 
@@ -223,7 +218,7 @@ export function buildExperiment(
   const { expect, drill: _, objectives, environment, scope, experiment = {}, ...design } = cluster;
   const { trials, thresholds, steadyState, lasts, faults: own, ...settings } = experiment;
   const faults: readonly ScheduledFault[] = setting.faults?.length ? setting.faults : (own ?? [DEFAULT_FAULT]);
-  const drill = serializeEditedScenario(
+  const drill = serializeScenario(
     {
       ...design,
       ...(design.platform && objectives?.rtoAt && { objectives: { rtoAt: objectives.rtoAt } }),

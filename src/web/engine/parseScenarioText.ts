@@ -3,7 +3,6 @@ import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import type { ParsedValidScenario } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { serializeScenario } from "../../scenario/serializeScenario.js";
 
 /**
  * A scenario, or one of its blocks, as editable plain data with normalized keys. An edited draft is parsed again before
@@ -17,13 +16,6 @@ export const PLAIN_TEXT_STYLE = { color: false, width: 80 };
 
 export const parseScenarioUnvalidated = (text: string): UnvalidatedScenarioObject =>
   JSON.parse(JSON.stringify(parseAndNormalizeScenario(text, "", loadPresetCatalog()).data));
-
-/** Serializes an edited scenario. It keeps `failover:`, which parsing renames, unless the original text has `takeover:`. */
-export function serializeEditedScenario(scenario: UnvalidatedScenarioObject, original: string): string {
-  const name = /\btakeover"?:/.test(original) ? "takeover" : "failover";
-  const entries = Object.entries(scenario).map(([key, value]) => [key === "takeover" ? name : key, value]);
-  return serializeScenario(Object.fromEntries(entries), original);
-}
 
 /**
  * Parses a scenario's text.

@@ -337,7 +337,7 @@ export const FLAGGED_DEFAULTS: readonly Field[] = [
   FAILOVER_TIME,
   { name: "restart-time", label: "Restart time", path: "restartTime" },
   { name: "reboot-time", label: "Reboot time", path: "defaults.failures\\.os\\.repair" },
-  { name: "mttr", label: "Time to repair (MTTR)", path: "repair" },
+  { name: "mttr", label: "Time to repair (MTTR)", path: "mttr" },
   { name: "detection", label: "Time to detect a failure", path: "detection" },
   { name: "write-peak", label: "Peak of writes, times the average", path: "needs.data.writePeak" },
   { name: "failover-success", label: "Failover success rate", path: "coverage" },

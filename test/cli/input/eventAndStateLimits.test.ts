@@ -5,7 +5,7 @@ import { runHasim } from "../runCli.js";
 const server = `
 architecture: single
 nodes: 1
-node: {failures: {loose contact: {life: 10s, repair: 1s}}}
+node: {failures: {loose contact: {mtbf: 10s, mttr: 1s}}}
 `;
 
 it("a scenario with too many events is rejected with a short message, as soon as that can be predicted", async () => {
@@ -19,7 +19,7 @@ it("a scenario with too many events is rejected with a short message, as soon as
 it("a Markov chain that is too large is rejected with a short message, not as an internal error", async () => {
   const servers = {
     "servers.yaml":
-      "architecture: n+1\nnodes: 12\nnode: {failures: {a: {life: 1y, repair: 8h}, b: {life: 2y, repair: 4h}}}\n",
+      "architecture: n+1\nnodes: 12\nnode: {failures: {a: {mtbf: 1y, mttr: 8h}, b: {mtbf: 2y, mttr: 4h}}}\n",
   };
   const { stderr, stdout, code } = await runHasim(["solve", "servers.yaml", "--max-states", "50"], servers);
   expect(stdout).toBe("");

@@ -75,7 +75,7 @@ describe("--mtbf", () => {
   });
 
   test("replaces a scenario's own failure modes, and says so", async () => {
-    const files = { "s.yaml": "architecture: single\nnode: {failures: {os: {life: 30d}}}\n" };
+    const files = { "s.yaml": "architecture: single\nnode: {failures: {os: {mtbf: 30d}}}\n" };
     const { availability, warnings } = await readJson("solve s.yaml --mtbf 1000h --mttr 4h", files);
     expect(availability.mean).toBeCloseTo(1000 / 1004, 12);
     expect(JSON.stringify(warnings)).toContain("replaces the scenario's failure modes (os)");

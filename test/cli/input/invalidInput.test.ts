@@ -14,14 +14,14 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
   [
     "a wrong unit",
     ["run", "s.yaml"],
-    { "s.yaml": `${base}takeover: 2 huors\n` },
-    /^s\.yaml:3:11 takeover: "2 huors" is not a duration.*try "2 hours"/m,
+    { "s.yaml": `${base}failover: 2 huors\n` },
+    /^s\.yaml:3:11 failover: "2 huors" is not a duration.*try "2 hours"/m,
   ],
   [
     "a negative time",
     ["run", "s.yaml"],
-    { "s.yaml": `${base}takeover: -30s\n` },
-    /^s\.yaml:3:11 takeover: "-30s" is negative/m,
+    { "s.yaml": `${base}failover: -30s\n` },
+    /^s\.yaml:3:11 failover: "-30s" is negative/m,
   ],
   ["0 nodes", ["run", "--arch", "n+1", "--nodes", "0"], {}, /^--nodes: 0 is too few for n\+1; try "6"$/m],
   ["n+1 with 1 node", ["run", "--arch", "n+1", "--nodes", "1"], {}, /^--nodes: 1 is too few.*try "2"/m],
@@ -48,7 +48,7 @@ const INVALID_CASES: [what: string, words: string[], files: Record<string, strin
     "an unknown key",
     ["run", "s.yaml"],
     { "s.yaml": `${base}takover: 30s\n` },
-    /^s\.yaml:3:1 takover: unknown key.*try "takeover"/m,
+    /^s\.yaml:3:1 takover: unknown key.*try "failover"/m,
   ],
   ["an unknown architecture", ["run", "--arch", "n+x"], {}, /^--arch: unknown architecture "n\+x"/m],
   [
@@ -150,7 +150,7 @@ describe("invalid input gets a one-sentence error with its location, exit code 2
   }
 
   it.concurrent("reports all problems of a file at once, in source order", async () => {
-    const text = "architecture: n+1\nnodes: 6\ntakeover: -30s\ncoverage: 120%\nfoo: 1\n";
+    const text = "architecture: n+1\nnodes: 6\nfailover: -30s\ncoverage: 120%\nfoo: 1\n";
     const { stderr } = await runHasim(["check", "s.yaml"], { "s.yaml": text });
     expect(stderr.split("\n").map((line) => line.split(":")[1])).toEqual(["3", "4", "5", undefined]);
   });

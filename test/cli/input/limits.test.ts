@@ -6,7 +6,7 @@ import { decodeShareLink, encodeShareLink } from "../../../src/web/shareLink.js"
 import { runHasim } from "../runCli.js";
 
 /** A scenario with one failure per ten million years, which no event limit stops. */
-const RELIABLE = "architecture: n+1\nnodes: 5000\nnode: {failures: {rare: {life: 10000000y, repair: 1h}}}\n";
+const RELIABLE = "architecture: n+1\nnodes: 5000\nnode: {failures: {rare: {mtbf: 10000000y, mttr: 1h}}}\n";
 
 describe("input beyond a limit is rejected before memory is allocated", () => {
   it.each([

@@ -12,7 +12,7 @@ const COMMAND = "sweep scenario.yaml --vary nodes=3..5 --vary mttr=4h,24h";
 const SCENARIO = `architecture: n+1
 nodes: 3
 horizon: 1y
-node: {failures: {hardware: {life: {exponential: 100h}, repair: 10h}}}
+node: {failures: {hardware: {mtbf: {exponential: 100h}, mttr: 10h}}}
 `;
 
 const read = (...path: string[]) => readFileSync(join(...path), "utf8");

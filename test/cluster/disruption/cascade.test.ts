@@ -5,9 +5,9 @@ import { evaluate, expectTightCover } from "./helpers.js";
 const pool = (power: number, more = "") => `architecture: active-active
 nodes: 4
 service: {need: 2}
-node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 20h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000h}, mttr: {exponential: 20h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 crews: 1
 cascade: {power: ${power}}
@@ -43,9 +43,9 @@ describe("cascading overload of the surviving nodes", () => {
 
 describe("a recurring failure", () => {
   const server = (repeats: string, life = "{exponential: 1000h}") => `architecture: single
-node: {failures: {link: {life: ${life}, repair: {exponential: 1h}, crew: false, ${repeats}}}}
+node: {failures: {link: {mtbf: ${life}, mttr: {exponential: 1h}, crew: false, ${repeats}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
   const repeats = "repeats: {probability: 75%, after: {exponential: 2h}}";
@@ -84,9 +84,9 @@ coverage: 100%
     const perHour = share.reduce((sum, now, state) => sum + now * (state % 2 === 1 ? soon : seldom), 0);
     const text = `architecture: active-passive
 nodes: 3
-node: {failures: {link: {life: {exponential: 400h}, repair: {exponential: 1s}, repeats: {probability: 30%, after: {exponential: 50h}}}}}
+node: {failures: {link: {mtbf: {exponential: 400h}, mttr: {exponential: 1s}, repeats: {probability: 30%, after: {exponential: 50h}}}}}
 detection: immediate
-takeover: {exponential: 1s}
+failover: {exponential: 1s}
 coverage: 100%
 `;
     expect(evaluate(text).outagesPerYear.mean! / (8766 * perHour)).toBeCloseTo(1, 4);
@@ -106,7 +106,7 @@ coverage: 100%
   });
 
   it("is rejected for redundant components", () => {
-    const text = `architecture: single\nnode: {failures: {link: {life: 1y, parts: {count: 2}, repeats: {}}}}`;
+    const text = `architecture: single\nnode: {failures: {link: {mtbf: 1y, parts: {count: 2}, repeats: {}}}}`;
     expect(listScenarioProblems(text).join()).toContain("link.repeats: cannot be combined with redundant parts");
   });
 });

@@ -8,9 +8,9 @@ import { evaluate, expectTightCover } from "./helpers.js";
 const pool = (nodes: number, need: number, mode = "", more = "") => `architecture: active-active
 nodes: ${nodes}
 service: {need: ${need}}
-node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}${mode}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000h}, mttr: {exponential: 10h}${mode}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 crews: unlimited
 ${more}`;
@@ -73,9 +73,9 @@ describe("the beta factor: a share of the failures hits all nodes at once", () =
   it("does not affect a cold spare", () => {
     const cold = (beta: number) =>
       evaluate(`architecture: active-passive
-node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: ${beta}%}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000h}, mttr: {exponential: 10h}, beta: ${beta}%}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 standby: cold
 `).unavailability.mean!;
@@ -84,7 +84,7 @@ standby: cold
 
   it("applies only within a node class", () => {
     const kind = (name: string) =>
-      `{name: ${name}, count: 1, failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 10h}, beta: 10%}}}`;
+      `{name: ${name}, count: 1, failures: {hardware: {mtbf: {exponential: 1000h}, mttr: {exponential: 10h}, beta: 10%}}}`;
     const text = pool(2, 1).replace(/node: .*/, `nodeClasses: [${kind("old")}, ${kind("new")}]`);
     expect(evaluate(text).unavailability.mean! / (0.01 / 1.01) ** 2).toBeCloseTo(1, 9);
   });
@@ -93,7 +93,7 @@ standby: cold
 describe("a shock that hits each working node with some probability", () => {
   const [lambda, mu, sigma, p] = [1e-3, 0.1, 1 / 400, 0.3];
   const shock =
-    "commonCause: {every: {exponential: 400h}, perNode: 30%, detection: immediate, repair: {exponential: 10h}}";
+    "commonCause: {every: {exponential: 400h}, perNode: 30%, detection: immediate, mttr: {exponential: 10h}}";
   const rate = (from: number, to: number) => {
     if (to > from) return to === from + 1 ? (5 - from) * mu : 0;
     const lost = from - to;
@@ -121,8 +121,8 @@ describe("a shock that hits each working node with some probability", () => {
 describe("common-cause validation and defaults", () => {
   it.each([
     [
-      "node: {failures: {hardware: {life: {weibull: {mean: 1y, shape: 2}}, beta: 5%}}}",
-      /failures\.hardware\.life: must be exponential/,
+      "node: {failures: {hardware: {mtbf: {weibull: {mean: 1y, shape: 2}}, beta: 5%}}}",
+      /failures\.hardware\.mtbf: must be exponential/,
     ],
     [
       "node: {failures: {disk: {every: {weibull: {mean: 1y, shape: 2}}}}}\ncommonCause: {}",

@@ -10,9 +10,9 @@ function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exac
 }
 
 const corrupted = (design: string, more = "") => `architecture: ${design}
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 corruption: {every: {exponential: 960h}, found: {exponential: 10h}, restore: {exponential: 30h}}
 backup: {every: 24h, takes: 3h}

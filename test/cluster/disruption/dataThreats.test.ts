@@ -14,7 +14,7 @@ const YEAR = 365.25 * DAY;
 
 const PAIR = `architecture: active-passive
 environment: none
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 `;
 
 const attack = (dwell: string, backup: string, more = "") => `${PAIR}

@@ -13,9 +13,9 @@ function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exac
 // On their own, the two disruptions are present 5% and 10% of the time, and are undetected for a fifth and for half of
 // that.
 const stopped = (design: string) => `architecture: ${design}
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 disruptions:
   - {kind: release, every: {exponential: 950h}, found: {exponential: 10h}, mended: {exponential: 40h}}
@@ -78,7 +78,7 @@ describe("service-wide disruptions", () => {
     const release = (more: string) =>
       evaluate(`architecture: active-active
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 1000000000y}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}}}}
 disruptions: [{kind: release, every: {exponential: 1000h}, found: {exponential: 10h}${more}}]`).downtimePerYear.mean! /
       YEAR;
     expect(release(", mended: {exponential: 40h}, rollout: canary, stops: 80%")).toBeCloseTo(50 / (5000 + 50), 7);
@@ -109,9 +109,9 @@ describe("the first year of a cluster of 2000 machines", () => {
 
   it("hits single nodes at the right rate: each of 20 rack failures a year holds our node with probability 3%", () => {
     const { downtimeByOrigin, outagesPerYear } = evaluate(`architecture: single
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 disruptions: [{kind: rack, every: {exponential: 0.05y}, mended: {exponential: 3.5h}}]
 `);

@@ -11,9 +11,9 @@ function evaluate(text: string, method: "exact" | "crude"): RunResult {
 }
 
 const never =
-  "node: {failures: {hardware: {life: 1000000000y, repair: 1h}}}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%";
+  "node: {failures: {hardware: {mtbf: 1000000000y, mttr: 1h}}}\ndetection: immediate\nfailover: immediate\ncoverage: 100%";
 const fails = (life: string, repair: string) =>
-  `life: {exponential: ${life}}, repair: {exponential: ${repair}}, detection: immediate, restart: immediate`;
+  `mtbf: {exponential: ${life}}, mttr: {exponential: ${repair}}, detection: immediate, restart: immediate`;
 
 describe("failure domains", () => {
   it("nest: a server works while its rack, room and power feed all do, each independently", {
@@ -68,9 +68,9 @@ ${["a", "b", "c"].map((name) => `  - {name: ${name}, kind: zone, nodes: ${nodes}
     (destroys) => {
       const text = `architecture: single
 nodes: 1
-node: {failures: {hardware: {life: {exponential: 100h}, repair: {exponential: 20h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 100h}, mttr: {exponential: 20h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
 `;
@@ -105,9 +105,9 @@ sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
     const text = (crews: string) => `architecture: active-active
 nodes: 2
 service: {need: 1}
-node: {failures: {hardware: {life: {exponential: 100h}, repair: {exponential: 50h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 100h}, mttr: {exponential: 50h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 sites: [{name: a, nodes: 1, fails: false${crews}}, {name: b, nodes: 1, fails: false${crews}}]
 `;

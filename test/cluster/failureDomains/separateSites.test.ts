@@ -8,7 +8,7 @@ const NEVER = "{exponential: 1000000000y}";
 const places = (kind: string, nodes: readonly number[], more = "") =>
   `nodes: ${nodes.reduce((a, b) => a + b)}\nsites: [${nodes.map((n, i) => `{name: s${i}, kind: ${kind}, nodes: ${n}, ${more}}`)}]\n`;
 const failing = (life: string) =>
-  `node: {failures: {hardware: {life: ${life}, repair: {exponential: 1h}, detection: 2s}}}\ntakeover: 10s\ncoverage: 100%\n`;
+  `node: {failures: {hardware: {mtbf: ${life}, mttr: {exponential: 1h}, detection: 2s}}}\nfailover: 10s\ncoverage: 100%\n`;
 const solve = (text: string) => evaluateLongRun(text, { method: "exact" });
 
 /** Returns the downtime per loss of the active node or site, if each is lost once in 1,000 years. */
@@ -30,16 +30,16 @@ describe("a cluster in separate sites", () => {
     ["an operator's decision", "", "", 90 + 45 * 60 + 10 + 60],
     ["stated times", "", "detection: 5s, redirect: 0s", 5 + 10],
   ])("takes the site's times after the loss of one: %s", (_, state, stated, seconds) => {
-    const sites = places("region", [1, 1], `life: 1000y, repair: {exponential: 5h}, ${stated}`);
+    const sites = places("region", [1, 1], `mtbf: 1000y, mttr: {exponential: 5h}, ${stated}`);
     const text = `architecture: active-passive\n${state}\n${failing(NEVER)}${sites}`;
     // A region that returns early shortens the outage only after the loss is declared.
     expect(secondsPerLoss(text) / seconds).toBeCloseTo(1, 2);
   });
 
   it("depends on the witness during a short loss of a site, but not for weeks", () => {
-    const witness = "quorum: {policy: majority, witness: {kind: cloud, life: 10d, repair: {exponential: 1h}}}\n";
+    const witness = "quorum: {policy: majority, witness: {kind: cloud, mtbf: 10d, mttr: {exponential: 1h}}}\n";
     const witnessHoursPerYear = (days: number): number => {
-      const sites = places("site", [1, 1], `life: 1y, repair: {exponential: ${days}d}`);
+      const sites = places("site", [1, 1], `mtbf: 1y, mttr: {exponential: ${days}d}`);
       const text = `architecture: active-passive\n${witness}${failing(NEVER)}${sites}`;
       return (
         (evaluateLongRun(text, { method: "crude", replications: 1000 }).downtimeByOrigin.witness?.mean ?? 0) / 3600

@@ -7,15 +7,15 @@ const [A, B, C] = [0.05, 0.1, 0.2];
 const across = (zone: string) => `horizon: 30d
 architecture: active-passive
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
-quorum: {witness: {kind: node, life: {exponential: 1000000000y}, repair: {exponential: 1h}, in: ${zone}}, stop: immediate}
+quorum: {witness: {kind: node, mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}, in: ${zone}}, stop: immediate}
 sites:
-  - {name: a, kind: zone, nodes: 1, life: {exponential: 95h}, repair: {exponential: 5h}, detection: immediate, restart: immediate}
-  - {name: b, kind: zone, nodes: 1, life: {exponential: 90h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}
-  - {name: c, kind: zone, nodes: 0, life: {exponential: 80h}, repair: {exponential: 20h}}
+  - {name: a, kind: zone, nodes: 1, mtbf: {exponential: 95h}, mttr: {exponential: 5h}, detection: immediate, restart: immediate}
+  - {name: b, kind: zone, nodes: 1, mtbf: {exponential: 90h}, mttr: {exponential: 10h}, detection: immediate, restart: immediate}
+  - {name: c, kind: zone, nodes: 0, mtbf: {exponential: 80h}, mttr: {exponential: 20h}}
 `;
 
 function solve(text: string) {

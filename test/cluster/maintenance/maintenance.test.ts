@@ -9,10 +9,10 @@ const HOUR = 3600;
 const hoursAYear = ({ mean }: Estimate): number => mean! / HOUR;
 
 /** Servers that fail as specified, and are patched every 100 h for an hour. */
-const patched = (design: string, hardware = "life: {exponential: 1000000000y}", work = "") => `architecture: ${design}
-node: {failures: {hardware: {${hardware}, repair: {exponential: 10h}}}}
+const patched = (design: string, hardware = "mtbf: {exponential: 1000000000y}", work = "") => `architecture: ${design}
+node: {failures: {hardware: {${hardware}, mttr: {exponential: 10h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 crews: unlimited
 maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 1h}${work}}]
@@ -20,7 +20,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
 
 describe("planned maintenance", () => {
   it("is an outage on a single server, and planned and unplanned downtime add up to the total", () => {
-    const text = patched("single", "life: {exponential: 1000h}");
+    const text = patched("single", "mtbf: {exponential: 1000h}");
     const { downtimePerYear, planned, unplanned, downtimeByPhase, downtimeByOrigin } = evaluate(text);
     // Relative to uptime: 1 h of work per 100 h and 10 h of repair per 1000 h. In one repair of eleven the work becomes
     // due and follows at once.
@@ -54,7 +54,7 @@ describe("planned maintenance", () => {
       evaluate(`architecture: orchestrated
 nodes: 3
 pods: {count: 2, perNode: 2, are: services}
-node: {failures: {hardware: {life: {exponential: 1000000000y}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}}}}
 platform: {name: vsphere}
 maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 1h}${how}}]`);
     expect(machines("").planned.mean).toBe(0);
@@ -67,7 +67,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   it("gotcha 12: a failure while another node is in maintenance is an unplanned outage that the work made possible", () => {
     // Failures are so rare that only the shortest paths to an outage count: the rate times the time that both nodes
     // stay down.
-    const text = patched("active-active\nnodes: 2\nservice: {need: 1}", "life: {exponential: 1000000h}");
+    const text = patched("active-active\nnodes: 2\nservice: {need: 1}", "mtbf: {exponential: 1000000h}");
     const { downtimePerYear, planned, downtimeByOrigin } = evaluate(text);
     const away = 2 / 102;
     const inWork = (away * 1e-6) / (1 / 1 + 1 / 10);
@@ -87,7 +87,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     { tags: ["deep", "rotating"] },
     (design, nodes, moves) => {
       const text = `${patched(design)}nodes: ${nodes}\n`
-        .replace("takeover: immediate", "takeover: 30s")
+        .replace("failover: immediate", "failover: 30s")
         .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
       // A round takes half an hour per node, and the next begins 30 days later.
       const rounds = YEAR / (720 + nodes / 2);
@@ -119,8 +119,8 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     const moves = (design: string, atOnce: number) =>
       evaluate(
         patched(design, undefined, `, atOnce: ${atOnce}`).replace(
-          "takeover: immediate",
-          "takeover: {exponential: 30s}",
+          "failover: immediate",
+          "failover: {exponential: 30s}",
         ),
       );
     // Each of four services moves once per round regardless of `atOnce`; only the round gets shorter.
@@ -133,7 +133,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   });
 
   it("counts an outage for each service, even if one begins as another ends", { tags: "deep" }, () => {
-    const text = patched("n+1\nnodes: 3").replace("takeover: immediate", "takeover: {exponential: 2h}");
+    const text = patched("n+1\nnodes: 3").replace("failover: immediate", "failover: {exponential: 2h}");
     // A round is 100 h, the spare, one active node until both its work and its takeover are done, and the last node.
     const untilBoth = 1 + 2 - 1 / (1 / 1 + 1 / 2);
     // Occasionally the next round is due before the last service is taken over, and waits for that.
@@ -144,9 +144,9 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   });
 
   it("is no more frequent under rare-event simulation, since replications do not all start with a round", () => {
-    const text = `${patched("active-passive\nnodes: 2", "life: {exponential: 100h}")}`
-      .replace("repair: {exponential: 10h}", "repair: 1min")
-      .replace("takeover: immediate", "takeover: 30s")
+    const text = `${patched("active-passive\nnodes: 2", "mtbf: {exponential: 100h}")}`
+      .replace("mttr: {exponential: 10h}", "mttr: 1min")
+      .replace("failover: immediate", "failover: 30s")
       .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
     const seen = evaluate(text, { ...MONTE_CARLO, method: "accelerated" });
     expect(seen.method).toBe("accelerated");
@@ -155,7 +155,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
 
   it("is no longer due on a replaced machine, and continues on the others", { tags: "deep" }, () => {
     // Each launch brings a new node, and the rounds continue on the others.
-    const text = `${patched("active-active\nnodes: 3\nservice: {need: 1}", "life: {exponential: 300h}")}autoscaling: {launch: {exponential: 1h}, capacityError: 0%}\n`;
+    const text = `${patched("active-active\nnodes: 3\nservice: {need: 1}", "mtbf: {exponential: 300h}")}autoscaling: {launch: {exponential: 1h}, capacityError: 0%}\n`;
     const exact = evaluate(text);
     expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, exact.figures.nodesUp!.mean!);
     // In each 100 h plus a round, every node is down for at most an hour. Each also fails once in 300 h of uptime.
@@ -168,8 +168,8 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   }, () => {
     const pods = (budget: string) =>
       patched(`orchestrated\nnodes: 2\npods: {count: 2, perNode: 2, need: 1${budget}}`).replace(
-        "takeover: immediate",
-        "takeover: {exponential: 1h}",
+        "failover: immediate",
+        "failover: {exponential: 1h}",
       );
     // Without a budget, both pods are down for an hour whenever the node that holds them is patched.
     expect(hoursAYear(evaluate(pods("")).planned)).toBeGreaterThan(10);
@@ -182,7 +182,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   });
 
   it("costs one switchover when the service must move, which succeeds because it is supervised", () => {
-    const text = patched("active-passive\nnodes: 2").replace("takeover: immediate", "takeover: {exponential: 1min}");
+    const text = patched("active-passive\nnodes: 2").replace("failover: immediate", "failover: {exponential: 1min}");
     const { planned, unplanned, outagesPerYear } = evaluate(text.replace("100%", "50%"));
     expect(hoursAYear(planned) / outagesPerYear.mean!).toBeCloseTo(1 / 60, 6);
     expect(unplanned.mean).toBeLessThan(1e-3);
@@ -190,7 +190,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
 
   it("reports that failed moves are not modeled, and finds spares with latent failures", () => {
     const [fails, repair] = [1e-7, 10];
-    const pair = `${patched("active-passive\nnodes: 2", "life: {exponential: 10000000h}")}standby: {factor: 1, latent: 100%, test: 1000000y}\n`;
+    const pair = `${patched("active-passive\nnodes: 2", "mtbf: {exponential: 10000000h}")}standby: {factor: 1, latent: 100%, test: 1000000y}\n`;
     // A failed spare is found by the next round or by the takeover that needs it; then both nodes are in repair.
     const unseen = fails / (1 / 100 + fails);
     const inRepair = 2 * fails * repair;
@@ -207,7 +207,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
       evaluate(patched("single", undefined, ", rolling: false") + objective, MONTE_CARLO).rto!.violationsPerYear.high,
     ).toBeLessThan(0.1);
     // Each failure does violate it, once per 1000 h of uptime.
-    const { rto, outagesPerYear } = evaluate(patched("single", "life: {exponential: 1000h}") + objective, MONTE_CARLO);
+    const { rto, outagesPerYear } = evaluate(patched("single", "mtbf: {exponential: 1000h}") + objective, MONTE_CARLO);
     expectCovered(rto!.violationsPerYear, (YEAR / 1020.1) * Math.exp(-1 / 600));
     expect(outagesPerYear.low).toBeGreaterThan(80);
   });
@@ -276,9 +276,9 @@ describe("maintenance of a pair that needs both nodes from 07:00 to 20:00", () =
 
 describe("age replacement", () => {
   const replaced = (life: string, every: string) => `architecture: single
-node: {failures: {disk: {life: ${life}, repair: {exponential: 10h}}}}
+node: {failures: {disk: {mtbf: ${life}, mttr: {exponential: 10h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 maintenance: [{kind: replacement, every: ${every}, takes: {exponential: 1h}, replaces: [disk]}]
 `;
@@ -312,11 +312,11 @@ describe("a redundant component that can be replaced only while its node is down
 node:
   failures:
     disk:
-      life: {exponential: 1000h}
-      repair: {exponential: 10h}
+      mtbf: {exponential: 1000h}
+      mttr: {exponential: 10h}
       parts: {count: 2, need: 1, swap: {exponential: 20h}, nodeDown: {exponential: 1h}}
 detection: immediate
-takeover: ${takeover}
+failover: ${takeover}
 coverage: 100%
 crews: unlimited
 `;

@@ -14,15 +14,15 @@ function evaluate(text: string, options: Partial<SolverRunOptions>) {
  * cut.
  */
 const pair = (life: string, clauses: string) =>
-  `architecture: active-passive\nnodes: 2\nnode: {failures: {hw: {life: ${life}, repair: {exponential: 8h}}}}
-detection: {exponential: 10s}\ntakeover: {exponential: 30s}\ncoverage: 100%
-network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}], link: {life: ${life}, repair: {exponential: 2h}}, resync: {exponential: 10min}}\n${clauses}`;
+  `architecture: active-passive\nnodes: 2\nnode: {failures: {hw: {mtbf: ${life}, mttr: {exponential: 8h}}}}
+detection: {exponential: 10s}\nfailover: {exponential: 30s}\ncoverage: 100%
+network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}], link: {mtbf: ${life}, mttr: {exponential: 2h}}, resync: {exponential: 10min}}\n${clauses}`;
 const covers = ({ low, high }: Estimate, exact: Estimate) => low <= exact.mean! && exact.mean! <= high;
 
 describe("a quorum rule that favors one of two nodes", () => {
   // ffsplit gives the device's vote to the side with the lowest node, so the second node serves only while the link is
   // up.
-  const device = "{algorithm: ffsplit, kind: cloud, life: 100y, repair: {exponential: 1h}}";
+  const device = "{algorithm: ffsplit, kind: cloud, mtbf: 100y, mttr: {exponential: 1h}}";
   const witness = `quorum: {policy: votequorum, device: ${device}, stop: {exponential: 60s}}\n`;
   const text = pair("4y", witness);
   let exact: ReturnType<typeof evaluate>;
@@ -53,7 +53,7 @@ it("rare-event simulation matches the Markov chain on the number and duration of
   tags: "deep",
 }, () => {
   // The link rarely fails, because rare-event simulation leaves frequent events to plain Monte Carlo.
-  const text = pair("1y", "").replace("link: {life: 1y", "link: {life: 300y");
+  const text = pair("1y", "").replace("link: {mtbf: 1y", "link: {mtbf: 300y");
   const exact = evaluate(text, { method: "exact" });
   const rareEvent = evaluate(text, { method: "accelerated", level: 0.999 });
   expect(rareEvent.method).toBe("accelerated");

@@ -77,7 +77,7 @@ const OPTIONS = {
   ],
   device: [
     { window, device: { algorithm: "lms", tieBreaker: "lowest" } },
-    ", device: {algorithm: lms, life: 20h, repair: {exponential: 5h}}",
+    ", device: {algorithm: lms, mtbf: 20h, mttr: {exponential: 5h}}",
   ],
 } as const satisfies Record<string, readonly [VotequorumSpec, string]>;
 type Options = keyof typeof OPTIONS;
@@ -267,11 +267,11 @@ function buildFencing({
 export function draftToScenario(draft: ClusterDraft): string {
   const { racks, links, wires, quorum, fencing, partition, suspicion } = draft;
   const distribution = (mean: number) => (mean === 0 ? "immediate" : `{exponential: ${mean}h}`);
-  const wire = (life: number) => `{life: {exponential: ${life}h}, repair: {exponential: ${wires.repair}h}}`;
+  const wire = (life: number) => `{mtbf: {exponential: ${life}h}, mttr: {exponential: ${wires.repair}h}}`;
   const witness = {
     no: "",
-    apart: ", witness: {life: 20h, repair: {exponential: 5h}}",
-    "in the first rack": ", witness: {life: 20h, repair: {exponential: 5h}, rack: r0}",
+    apart: ", witness: {mtbf: 20h, mttr: {exponential: 5h}}",
+    "in the first rack": ", witness: {mtbf: 20h, mttr: {exponential: 5h}, rack: r0}",
   };
   const stop =
     quorum.policy === "none" ? "" : `, noQuorumPolicy: ${quorum.noQuorumPolicy}, stop: ${distribution(quorum.stop)}`;
@@ -284,9 +284,9 @@ export function draftToScenario(draft: ClusterDraft): string {
     `architecture: ${draft.architecture}`,
     `nodes: ${nodes}`,
     ...(draft.architecture === "n+m" ? [`service: {spares: ${Math.max(1, Math.floor(nodes / 2))}}`] : []),
-    `node: {failures: {hardware: {life: ${draft.life}h, repair: ${distribution(draft.repair)}, recovery: ${draft.inPlace ? "in-place" : "failover"}}}}`,
+    `node: {failures: {hardware: {mtbf: ${draft.life}h, mttr: ${distribution(draft.repair)}, recovery: ${draft.inPlace ? "in-place" : "failover"}}}}`,
     `detection: ${distribution(draft.detection)}`,
-    `takeover: ${distribution(draft.takeover)}`,
+    `failover: ${distribution(draft.takeover)}`,
     `coverage: ${100 * draft.coverage}%`,
     "manualRecovery: {exponential: 1h}",
     "crews: 1",
@@ -300,7 +300,7 @@ export function draftToScenario(draft: ClusterDraft): string {
     `  detection: ${distribution(draft.notice)}`,
     ...(partition
       ? [
-          `  partitions: [{kind: ${partition.kind}${/split|one-way/.test(partition.kind) ? ", nodes: [node-1]" : ""}, life: ${partition.life}h, repair: ${distribution(partition.repair)}}]`,
+          `  partitions: [{kind: ${partition.kind}${/split|one-way/.test(partition.kind) ? ", nodes: [node-1]" : ""}, mtbf: ${partition.life}h, mttr: ${distribution(partition.repair)}}]`,
         ]
       : []),
     ...(suspicion ? [`  # a living node is taken for dead every ${suspicion.until} h, for ${suspicion.heard} h`] : []),

@@ -119,9 +119,9 @@ describe("a cluster in which some nodes are almost always cut off", () => {
 nodes: 25
 quorum: {policy: majority}
 network:
-  nic: {life: 2y, repair: 20d}
-  switch: {life: 1y, repair: 10d}
-  link: {life: 1y, repair: 20d}
+  nic: {mtbf: 2y, mttr: 20d}
+  switch: {mtbf: 1y, mttr: 10d}
+  link: {mtbf: 1y, mttr: 20d}
   racks: [${racks.map((name) => `{name: ${name}, nodes: 5}`)}]
   links: [${racks.slice(1).map((name) => `{between: [a, ${name}]}`)}]`) as ClusterModel;
       const quick = recordPath(model, 1, 5_000);
@@ -145,8 +145,8 @@ nodes: 15
 quorum: {policy: majority}
 network:
   detection: 2d
-  nic: {life: 2y, repair: 5d}
-  link: {life: 1y, repair: 5d}
+  nic: {mtbf: 2y, mttr: 5d}
+  link: {mtbf: 1y, mttr: 5d}
   racks: [{name: a, nodes: 5}, {name: b, nodes: 5}, {name: c, nodes: 5}]`) as ClusterModel;
       const quick = recordPath(model, 1, 1_500);
       const slow = recordPath(

@@ -8,10 +8,10 @@ it("a quorum cluster with immediate failover is down only for lack of quorum, ev
   const text = `
 architecture: quorum
 nodes: 3
-node: {failures: {hardware: {life: {exponential: 300h}, repair: {exponential: 20h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 300h}, mttr: {exponential: 20h}}}}
 standby: {latent: 10%}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
   const exact = solve(text);

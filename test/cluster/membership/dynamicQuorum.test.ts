@@ -10,12 +10,12 @@ import { buildModel, buildQuorumScenario, solveScenario } from "./quorumScenario
 const buildUnrepairedModel = (nodes: number, witness: boolean, detection: string): ClusterModel =>
   buildModel(`architecture: active-passive
 nodes: ${nodes}
-node: {failures: {hardware: {life: 100h, repair: {exponential: 1000000000000h}}}}
+node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 1000000000000h}}}}
 crews: unlimited
 detection: ${detection}
-takeover: immediate
+failover: immediate
 coverage: 100%
-quorum: {policy: dynamic, stop: immediate${witness ? ", witness: {life: {exponential: 1000000000000h}, repair: 1s}" : ""}}
+quorum: {policy: dynamic, stop: immediate${witness ? ", witness: {mtbf: {exponential: 1000000000000h}, mttr: 1s}" : ""}}
 `);
 
 /** Returns the probability of being up after these activities in sequence, starting from the chain's initial state. */
@@ -93,17 +93,17 @@ describe('the cluster model reproduces the table in Microsoft\\\'s "Understandin
 
 describe("dynamic quorum in the long run", () => {
   const dynamic = "quorum: {policy: dynamic, stop: {exponential: 5min}}\n";
-  const witness = "witness: {life: 200h, repair: {exponential: 10h}, rack: r0}";
+  const witness = "witness: {mtbf: 200h, mttr: {exponential: 10h}, rack: r0}";
 
   it("leaves the last vote of a pair with a witness with the survivor, as a hand-built chain of four states does", () => {
     const text = `architecture: active-passive
 nodes: 2
-node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}
+node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 8h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
-quorum: {policy: dynamic, stop: immediate, witness: {life: {exponential: 1000000000000h}, repair: 1s}}
+quorum: {policy: dynamic, stop: immediate, witness: {mtbf: {exponential: 1000000000000h}, mttr: 1s}}
 `;
     // The states are 2 nodes up, 1 (the only member), 0, and only the non-member up, which may not start before the
     // member returns.
@@ -133,8 +133,8 @@ quorum: {policy: dynamic, stop: immediate, witness: {life: {exponential: 1000000
 
   it("does not depend on how its nodes are numbered", () => {
     const named = buildQuorumScenario([3], dynamic).replace(
-      "node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}\n",
-      `nodeClasses:\n${["a", "b", "c"].map((name) => `  - {name: ${name}, count: 1, failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}\n`).join("")}`,
+      "node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 8h}}}}\n",
+      `nodeClasses:\n${["a", "b", "c"].map((name) => `  - {name: ${name}, count: 1, failures: {hardware: {mtbf: 100h, mttr: {exponential: 8h}}}}\n`).join("")}`,
     );
     const [alike, apart] = [solveScenario(buildQuorumScenario([3], dynamic)), solveScenario(named)];
     expect(apart.down! / alike.down!).toBeCloseTo(1, 9);

@@ -15,8 +15,8 @@ import { buildModel, simulateLongRun } from "./longRun.js";
 const YEAR = 8766 * 3600;
 const heartbeats = { every: 1, misses: 3 };
 const scenarioText = (architecture: string, loss: string, extra = "") =>
-  `architecture: ${architecture}\nnode: {failures: {hardware: {life: 1y, repair: 10min, crew: false}}}\n` +
-  `detection: {heartbeat: {every: 1s, misses: 3}}\ntakeover: {exponential: 2s}\ncoverage: 100%\nmanualRecovery: 5s\n` +
+  `architecture: ${architecture}\nnode: {failures: {hardware: {mtbf: 1y, mttr: 10min, crew: false}}}\n` +
+  `detection: {heartbeat: {every: 1s, misses: 3}}\nfailover: {exponential: 2s}\ncoverage: 100%\nmanualRecovery: 5s\n` +
   `network: {loss: ${loss}}\n${extra}`;
 const reliable = "quorum: {policy: majority, stop: 1s}\nfencing: {action: 2s, success: 100%, reboot: 20s}\n";
 
@@ -49,7 +49,7 @@ describe("false suspicion in the long-run model matches individually simulated h
 });
 
 it("a leader is deposed whenever three of its heartbeats in a row are lost, for the duration of an election", () => {
-  const text = scenarioText("quorum\nnodes: 3", "20%").replace("life: 1y", "life: 1000000y");
+  const text = scenarioText("quorum\nnodes: 3", "20%").replace("mtbf: 1y", "mtbf: 1000000y");
   const model = buildModel(text);
   const { mean, error } = simulateLongRun(model, 20_000, 60).of("down");
   // Only the leader matters: one election of 2 s per E[N] + 2 s, with E[N] = (1 − p³)/(q p³) s. A member may also be
@@ -60,7 +60,7 @@ it("a leader is deposed whenever three of its heartbeats in a row are lost, for 
 
 it("the Markov chain treats all times as exponential with the same mean, and matches a simulation that does too", () => {
   const text = scenarioText("active-passive\nnodes: 3", "20%", reliable.replaceAll(/(\d+s)/g, "{exponential: $1}"));
-  const model = buildModel(text.replace("life: 1y", "life: 1000000y"));
+  const model = buildModel(text.replace("mtbf: 1y", "mtbf: 1000000y"));
   const chain = generateMarkovChain(model, { maxStates: 20_000 });
   const pi = solveSteadyState(chain);
   const reward = (name: string) => steadyStateMean(pi, getRewardVector(chain, chain.levelNames.indexOf(name)));
@@ -83,8 +83,8 @@ it("the Markov chain treats all times as exponential with the same mean, and mat
 });
 
 it("rare-event simulation matches the Markov chain for a suspicion once in ten thousand years that causes long downtime", () => {
-  const text = `architecture: active-passive\nnodes: 2\nnode: {failures: {hardware: {life: 100000h, repair: {exponential: 8h}}}}
-crews: 1\ndetection: {heartbeat: {every: 1s, misses: 6}}\ntakeover: immediate\ncoverage: 100%
+  const text = `architecture: active-passive\nnodes: 2\nnode: {failures: {hardware: {mtbf: 100000h, mttr: {exponential: 8h}}}}
+crews: 1\ndetection: {heartbeat: {every: 1s, misses: 6}}\nfailover: immediate\ncoverage: 100%
 network: {loss: 1%, resync: {exponential: 1000h}}\n`;
   const model = buildModel(text);
   const chain = generateMarkovChain(model);
@@ -101,7 +101,7 @@ network: {loss: 1%, resync: {exponential: 1000h}}\n`;
 
 it("rare-event simulation stays unbiased with frequent suspicions", { tags: "deep" }, () => {
   const text = scenarioText("active-passive\nnodes: 2", "1%", "fencing: {action: 2s, success: 100%, reboot: 20s}\n");
-  const model = buildModel(text.replace("repair: 10min", "repair: {exponential: 10h}"));
+  const model = buildModel(text.replace("mttr: 10min", "mttr: {exponential: 10h}"));
   const observation = { warmup: YEAR, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;
   const sample = new ImportanceSamplingRun(model, observation, "a").runUntil({
     replications: 60,

@@ -24,7 +24,7 @@ it("of 10,000 nodes, those serve that are up and have a working NIC", { tags: "d
 nodes: 10000
 service: {need: 9000}
 quorum: {policy: majority}
-network: {nic: {life: {exponential: 199900h}, repair: {exponential: 100h}}, resync: immediate}
+network: {nic: {mtbf: {exponential: 199900h}, mttr: {exponential: 100h}}, resync: immediate}
 ${EXPONENTIAL_SERVERS}`) as ClusterModel;
   const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("1"));
   simulation.reset(0);

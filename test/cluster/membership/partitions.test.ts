@@ -13,8 +13,8 @@ import { buildModel, simulateLongRun } from "./longRun.js";
 
 const HOUR = 3600;
 const distribution = (hours: number) => `{exponential: ${hours}h}`;
-const nodes = `node: {failures: {hardware: {life: 200h, detection: immediate, repair: ${distribution(10)}, crew: false}}}\n`;
-const times = `takeover: ${distribution(0.3)}\ncoverage: 100%\nmanualRecovery: 1h\n`;
+const nodes = `node: {failures: {hardware: {mtbf: 200h, detection: immediate, mttr: ${distribution(10)}, crew: false}}}\n`;
+const times = `failover: ${distribution(0.3)}\ncoverage: 100%\nmanualRecovery: 1h\n`;
 const fencing = `fencing: {action: ${distribution(0.2)}, success: 80%, attempts: 1, confirm: ${distribution(2)}, reboot: ${distribution(0.5)}}\n`;
 const majority = "quorum: {policy: majority, stop: immediate}\n";
 
@@ -22,7 +22,7 @@ const majority = "quorum: {policy: majority, stop: immediate}\n";
 const cluster = (head: string, network: string, extra = "") =>
   `architecture: ${head}\n${nodes}${times}network: {${network}, detection: ${distribution(0.1)}, resync: ${distribution(1)}}\n${extra}`;
 const partition = (kind: PartitionKind, targets = "") =>
-  `partitions: [{kind: ${kind}${targets}, life: {exponential: 50h}, repair: ${distribution(4)}}]`;
+  `partitions: [{kind: ${kind}${targets}, mtbf: {exponential: 50h}, mttr: ${distribution(4)}}]`;
 
 /** Returns the steady-state mean of each reward and downtime cause of the chain. */
 function solveRewards(model: ClusterModel): Map<string, number> {
@@ -33,7 +33,7 @@ function solveRewards(model: ClusterModel): Map<string, number> {
 
 describe("a random partition between two rooms", () => {
   const rooms = "racks: [{name: here, nodes: 2}, {name: there, nodes: 1}]";
-  const never = "link: {life: {exponential: 1000000000y}, repair: immediate}";
+  const never = "link: {mtbf: {exponential: 1000000000y}, mttr: immediate}";
   const cases = [
     ["quorum\nnodes: 3", ""],
     ["active-passive\nnodes: 3", ""],
@@ -47,7 +47,7 @@ describe("a random partition between two rooms", () => {
     { tags: ["deep", "rotating"] },
     (head, policy) => {
       const line = solveRewards(
-        buildModel(cluster(head, `${rooms}, link: {life: {exponential: 50h}, repair: ${distribution(4)}}`, policy)),
+        buildModel(cluster(head, `${rooms}, link: {mtbf: {exponential: 50h}, mttr: ${distribution(4)}}`, policy)),
       );
       // A one-way partition has the same effect, because a group needs communication in both directions.
       for (const [kind, targets] of [
@@ -100,9 +100,9 @@ describe("random partitions of every kind", { tags: "deep" }, () => {
 });
 
 it("rare-event simulation matches the Markov chain for a rare partition", { tags: "deep" }, () => {
-  const rare = `node: {failures: {hardware: {life: 2000h, detection: immediate, repair: ${distribution(4)}, crew: false}}}\n`;
-  const head = `architecture: quorum\nnodes: 3\n${rare}takeover: immediate\ncoverage: 100%\n`;
-  const one = `{kind: one, life: {exponential: 3000h}, repair: ${distribution(4)}}`;
+  const rare = `node: {failures: {hardware: {mtbf: 2000h, detection: immediate, mttr: ${distribution(4)}, crew: false}}}\n`;
+  const head = `architecture: quorum\nnodes: 3\n${rare}failover: immediate\ncoverage: 100%\n`;
+  const one = `{kind: one, mtbf: {exponential: 3000h}, mttr: ${distribution(4)}}`;
   const model = buildModel(`${head}network: {partitions: [${one}], detection: immediate, resync: immediate}\n`);
   const exact = solveRewards(model).get("down")!;
   expect(exact).toBeLessThan(1e-4);

@@ -12,7 +12,7 @@ import { fault, inSites, playFaults, shareSurviving } from "../../study/drill/pl
 const PAIR = "architecture: active-passive\nnodes: 2";
 const on = (name, places, settings = "") =>
   `platform: {name: ${name}, coordinatorsIn: ${places}, settings: {${settings}}}`;
-const CEPH = "storage: {kind: ceph, in: nodes, life: 100000y}";
+const CEPH = "storage: {kind: ceph, in: nodes, mtbf: 100000y}";
 
 async function run(scenario, ...flags) {
   const { stdout, stderr } = await runHasim(["run", "s.yaml", "--json", ...flags], { "s.yaml": scenario });
@@ -120,7 +120,7 @@ describe("votes and copies", () => {
     ["0%", "met"],
     ["50%", "missed"],
   ])("with %s of rebuilds failing, two copies have an RPO of zero %s", async (unreadable, verdict) => {
-    const scenario = `${PAIR}\nmtbf: 1y\nquorum: {witness: node}\nstorage: {kind: ceph, in: nodes, life: 1y, unreadable: ${unreadable}}`;
+    const scenario = `${PAIR}\nmtbf: 1y\nquorum: {witness: node}\nstorage: {kind: ceph, in: nodes, mtbf: 1y, unreadable: ${unreadable}}`;
     expect((await run(scenario, "--rpo", "0s", "--runs", "300")).rpo.verdict).toBe(verdict);
   });
 
@@ -161,7 +161,7 @@ describe("votes and copies", () => {
     [`nodes: 3\n${on("patroni", "nodes")}`, 3 * 0.1 ** 2 * 0.9 + 0.1 ** 3],
     [`nodes: 3\n${on("patroni", "node-3")}`, 0.1],
     [`architecture: active-passive\nnodes: 4\n${CEPH}`, 1 - 0.9 ** 4 - 4 * 0.1 * 0.9 ** 3],
-    [`${PAIR}\nquorum: {witness: {in: node-2, life: 100000y}}`, 0.1],
+    [`${PAIR}\nquorum: {witness: {in: node-2, mtbf: 100000y}}`, 0.1],
   ])("have the binomial downtime in the long run: %s", async (cluster, expected) => {
     const scenario = `${cluster}\nmtbf: 90d\nmttr: {exponential: 10d}\ncrews: unlimited\ncoverage: 100%\nenvironment: none`;
     const solved = await run(scenario, "--method", "exact");

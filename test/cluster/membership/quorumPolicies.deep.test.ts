@@ -9,7 +9,7 @@ describe("a history-dependent quorum policy", () => {
     [
       "dynamic quorum with a witness",
       [1, 2],
-      "{policy: dynamic, stop: immediate, witness: {life: 100h, repair: {exponential: 10h}, rack: r0}}",
+      "{policy: dynamic, stop: immediate, witness: {mtbf: 100h, mttr: {exponential: 10h}, rack: r0}}",
     ],
     ["dynamic quorum of four", [2, 2], "{policy: dynamic, stop: immediate}"],
     [
@@ -26,7 +26,7 @@ describe("a history-dependent quorum policy", () => {
     [
       "a pair with a last-man-standing quorum device",
       [1, 1],
-      "{policy: votequorum, stop: immediate, device: {algorithm: lms, life: 100h, repair: {exponential: 10h}}}",
+      "{policy: votequorum, stop: immediate, device: {algorithm: lms, mtbf: 100h, mttr: {exponential: 10h}}}",
     ],
   ])("gives the same result in simulation and in the Markov chain: %s", { tags: "rotating" }, (_, racks, quorum) => {
     expect(simulationZScore(buildQuorumScenario(racks as number[], `quorum: ${quorum}`))).toBeLessThan(3.5);

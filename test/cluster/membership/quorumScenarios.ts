@@ -15,13 +15,13 @@ export function buildQuorumScenario(racks: readonly number[], extra: string, arc
   const nodes = racks.reduce((sum, n) => sum + n, 0);
   return `architecture: ${architecture}
 nodes: ${nodes}
-node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}
+node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 8h}}}}
 detection: immediate
-takeover: {exponential: 1h}
+failover: {exponential: 1h}
 coverage: 100%
 network:
   racks: [${racks.map((n, i) => `{name: r${i}, nodes: ${n}}`).join(", ")}]
-  link: {life: 60h, repair: {exponential: 5h}}
+  link: {mtbf: 60h, mttr: {exponential: 5h}}
   detection: immediate
   resync: {exponential: 1h}
 ${extra}

@@ -34,7 +34,7 @@ describe("votequorum in a cluster", () => {
   });
 
   it("a tie-breaking quorum device equals a tie-breaking witness", () => {
-    const fields = "life: 200h, repair: {exponential: 10h}, rack: r0";
+    const fields = "mtbf: 200h, mttr: {exponential: 10h}, rack: r0";
     const device = `quorum: {policy: votequorum, stop: {exponential: 5min}, device: {algorithm: ffsplit, ${fields}}}`;
     const witness = `quorum: {policy: majority, stop: {exponential: 5min}, witness: {${fields}, grants: first}}`;
     expectSameSteadyState(buildQuorumScenario([1, 1], device), buildQuorumScenario([1, 1], witness));
@@ -49,10 +49,10 @@ describe("votequorum in a cluster", () => {
   it("two_node waits for all after a full stop, as a hand-built chain does", () => {
     const text = (extra: string) => `architecture: active-passive
 nodes: 2
-node: {failures: {hardware: {life: 100h, repair: {exponential: 8h}}}}
+node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 8h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 quorum: {policy: votequorum, stop: immediate, twoNode: true${extra}}
 `;
@@ -77,8 +77,8 @@ quorum: {policy: votequorum, stop: immediate, twoNode: true${extra}}
     ["lastManStanding: true, lastManStandingWindow: immediate", [3, 2]],
     ["lastManStanding: true, lastManStandingWindow: immediate, autoTieBreaker: highest", [2, 2]],
     ["autoTieBreaker: [node-3, node-1], waitForAll: true", [2, 3]],
-    ["device: {algorithm: ffsplit, life: 50h, repair: {exponential: 10h}}", [2, 2]],
-    ["device: {algorithm: lms, tieBreaker: node-2, life: 50h, repair: {exponential: 10h}, rack: r1}", [1, 2]],
+    ["device: {algorithm: ffsplit, mtbf: 50h, mttr: {exponential: 10h}}", [2, 2]],
+    ["device: {algorithm: lms, tieBreaker: node-2, mtbf: 50h, mttr: {exponential: 10h}, rack: r1}", [1, 2]],
   ])(
     "each group's quorum matches standalone daemons over 3000 events: %s",
     { tags: ["deep", "rotating"] },

@@ -51,7 +51,7 @@ describe("self-fencing by a watchdog", () => {
     const parsed = parseValidScenario(`architecture: active-passive
 nodes: 3
 detection: {heartbeat: {every: 1s, misses: 3}}
-takeover: 5s
+failover: 5s
 coverage: 100%
 manualRecovery: 10min
 quorum: {policy: votequorum, autoTieBreaker: lowest, waitForAll: true}

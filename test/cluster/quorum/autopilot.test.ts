@@ -12,9 +12,9 @@ const HOUR = 3600;
 /** Returns a scenario of servers that fail every 1000 h and are practically never repaired. */
 const servers = (nodes: number, quorum: string, extra = "") => `architecture: quorum
 nodes: ${nodes}
-node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 1e9h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000h}, mttr: {exponential: 1e9h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 crews: unlimited
 quorum: ${quorum}
@@ -42,7 +42,7 @@ describe("servers under Autopilot", () => {
   const zones = ["a", "b", "c"]
     .map(
       (name) =>
-        `{name: ${name}, kind: zone, nodes: 2, life: {exponential: 1000h}, repair: {exponential: 1e9h}, detection: immediate}`,
+        `{name: ${name}, kind: zone, nodes: 2, mtbf: {exponential: 1000h}, mttr: {exponential: 1e9h}, detection: immediate}`,
     )
     .join(", ");
   const inZones = (quorum: string) =>

@@ -11,9 +11,9 @@ const servers = (
 ) => `architecture: ${nodes > 1 ? "active-active" : "single"}
 nodes: ${nodes}
 service: {need: 1}
-node: {failures: {hardware: {life: {exponential: ${life}}, repair: ${repair}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${life}}, mttr: ${repair}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 ${more}
 `;
@@ -51,7 +51,7 @@ describe("gotcha 13: realistic repair", () => {
     const [nodes, disks, software] = [4, 10 / 100, 5 / 50];
     const text = servers(nodes, "100h", "{exponential: 10h}, crews: 1", "crews: 1").replace(
       "hardware:",
-      "os: {life: {exponential: 50h}, repair: {exponential: 5h}, crew: true}, hardware:",
+      "os: {mtbf: {exponential: 50h}, mttr: {exponential: 5h}, crew: true}, hardware:",
     );
     // A closed network of single-server queues has a product-form solution (Gordon and Newell 1967).
     let [whole, down] = [0, 0];
@@ -140,7 +140,7 @@ describe("gotcha 13: realistic repair", () => {
       const text = servers(3, "100h", "{exponential: 10h}", "spareParts: {stock: 1, reorder: {exponential: 30h}}")
         .replace("active-active", design)
         .replace(/service.*\n/, "")
-        .replace("takeover: immediate", "takeover: {exponential: 1h}");
+        .replace("failover: immediate", "failover: {exponential: 1h}");
       const worked = `${text}maintenance: [{kind: patching, every: {exponential: 200h}, takes: {exponential: 2h}}]\n`;
       const [exact, seen] = [evaluate(worked), evaluate(worked, { ...MONTE_CARLO, maxEvents: 1e5 })];
       expectCovered(seen.unavailability, exact.unavailability.mean!);
@@ -177,9 +177,9 @@ describe("gotcha 13: realistic repair", () => {
     const text = (repair: string) => `architecture: single
 repairContract: ${contract}
 workingHours: {}
-node: {failures: {hardware: {life: {exponential: 1000h}${repair}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000h}${repair}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
     const { unavailability, warnings, assumptions } = evaluate(text(""));
@@ -188,7 +188,7 @@ coverage: 100%
     expect(warnings.map(({ code }) => code)).toContain("hours-not-kept");
     expect(assumptions.find(({ what }) => what === "repair.hours")!.value).toBe("around the clock");
     // A repair time given in the scenario keeps to working hours.
-    const own = evaluate(text(`, repair: ${lasts}h`), MONTE_CARLO);
+    const own = evaluate(text(`, mttr: ${lasts}h`), MONTE_CARLO);
     expect(own.unavailability.low).toBeGreaterThan((2 * lasts) / 1000);
     expect(own.warnings.map(({ code }) => code)).not.toContain("hours-not-kept");
   });

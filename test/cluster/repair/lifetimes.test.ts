@@ -8,9 +8,9 @@ const servers = (life: string, nodes: number) => {
   const text = `architecture: active-active
 nodes: ${nodes}
 service: {need: ${nodes}}
-node: {failures: {hardware: {life: ${life}, repair: immediate}}}
+node: {failures: {hardware: {mtbf: ${life}, mttr: immediate}}}
 detection: immediate
-takeover: {exponential: 1min}
+failover: {exponential: 1min}
 coverage: 100%
 crews: unlimited
 horizon: 1y

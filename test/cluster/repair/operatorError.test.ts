@@ -13,12 +13,12 @@ function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exac
 const servers = (design: string, nodes: number, operator: string) => `architecture: ${design}
 nodes: ${nodes}
 service: {need: 1}
-node: {failures: {hardware: {life: {exponential: 100h}, repair: {exponential: 10h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 100h}, mttr: {exponential: 10h}}}}
 crews: 1
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
-operator: {${operator}, repair: {exponential: 2h}}
+operator: {${operator}, mttr: {exponential: 2h}}
 `;
 
 /**
@@ -58,7 +58,7 @@ describe("operator errors", () => {
     for (const design of ["active-passive", "n+1", "quorum"]) {
       const text = servers(design, design === "quorum" ? 3 : 2, "error: 30%")
         .replace(/service.*\n/, "")
-        .replace("takeover: immediate", "takeover: {exponential: 1h}");
+        .replace("failover: immediate", "failover: {exponential: 1h}");
       const exact = evaluate(text);
       const { unavailability } = evaluate(text, { method: "crude", level: 0.999 });
       expect(exact.downtimeByOrigin.operator!.mean! / YEAR).toBeGreaterThan(0);

@@ -5,10 +5,10 @@ import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 const serverInRoom = (roomRepair: string) => `
 architecture: backup-and-restore
 environment: none
-node: {failures: {application: {life: {exponential: 30d}, detection: immediate, repair: 1s, recovery: in-place, crew: false}}}
+node: {failures: {application: {mtbf: {exponential: 30d}, detection: immediate, mttr: 1s, recovery: in-place, crew: false}}}
 detection: immediate
 sites:
-  - {name: room, kind: room, nodes: 1, destroys: true, detection: 10min, life: {exponential: 19y}, repair: {exponential: ${roomRepair}y}}
+  - {name: room, kind: room, nodes: 1, destroys: true, detection: 10min, mtbf: {exponential: 19y}, mttr: {exponential: ${roomRepair}y}}
   - {name: cellar, kind: room, nodes: 0, fails: false}
 backup: {every: 24h, takes: 3h, in: cellar, declare: 1h, provision: 2h, restore: 4h}
 `;

@@ -4,8 +4,8 @@ import { solveRewards } from "../../solvers/solvedRewards.js";
 
 const cluster = (design: string, recovery: string, repair = "10h") => `architecture: ${design}
 nodes: ${design === "quorum" ? 3 : 2}
-node: {failures: {application: {life: {exponential: 200h}, detection: {exponential: 6min}, repair: {exponential: ${repair}}, recovery: ${recovery}}}}
-takeover: {exponential: 30min}
+node: {failures: {application: {mtbf: {exponential: 200h}, detection: {exponential: 6min}, mttr: {exponential: ${repair}}, recovery: ${recovery}}}}
+failover: {exponential: 30min}
 coverage: 90%
 manualRecovery: {exponential: 5h}
 crews: 1

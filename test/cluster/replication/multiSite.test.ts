@@ -10,13 +10,13 @@ const YEAR = 8766 * 3600;
 const [A, B] = [0.05, 0.1];
 const sites = (more = "") => `architecture: multi-site
 nodes: 4
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 sites:
-  - {name: a, nodes: 2, life: {exponential: 95h}, repair: {exponential: 5h}, detection: immediate, restart: immediate}
-  - {name: b, nodes: 2, life: {exponential: 90h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}
+  - {name: a, nodes: 2, mtbf: {exponential: 95h}, mttr: {exponential: 5h}, detection: immediate, restart: immediate}
+  - {name: b, nodes: 2, mtbf: {exponential: 90h}, mttr: {exponential: 10h}, detection: immediate, restart: immediate}
 ${more}`;
 
 function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exact" }): RunResult {
@@ -50,10 +50,10 @@ describe("sites that all serve", () => {
     const pair = (mode: string) => `architecture: ${architecture}
 nodes: 2
 service: {need: 1}
-node: {failures: {hardware: {life: {exponential: 90h}, repair: {exponential: 10h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 90h}, mttr: {exponential: 10h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 sites: [{name: a, nodes: 1, fails: false}, {name: b, nodes: 1, fails: false}]
 ${architecture === "multi-site" ? "" : "recovery: {detect: immediate, declare: immediate, steps: [{name: verify, takes: immediate, success: 100%}], failback: never}"}
@@ -74,9 +74,9 @@ objectives: {rpo: 0s}
     const text = `architecture: multi-site
 nodes: 2
 state: stateless
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 sites:
-  - {name: a, nodes: 1, life: {exponential: 10000h}, repair: {exponential: 10h}, detection: {exponential: 1h}, redirect: {exponential: 2h}, restart: immediate}
+  - {name: a, nodes: 1, mtbf: {exponential: 10000h}, mttr: {exponential: 10h}, detection: {exponential: 1h}, redirect: {exponential: 2h}, restart: immediate}
   - {name: b, nodes: 1, fails: false}
 `;
     // Half of the requests are lost until detection and then, if the site is still down (10 in 11), until clients move

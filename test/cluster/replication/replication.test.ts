@@ -14,10 +14,10 @@ function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exac
 const STEADY = "needs: {data: {writePeak: 1}}";
 const pair = (replication: string, more = "") => `architecture: active-passive
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 100h}, repair: {exponential: 10h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 100h}, mttr: {exponential: 10h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 manualRecovery: {exponential: 5h}
 replication: {${replication}}
@@ -73,7 +73,7 @@ describe("a standby with its own replica", () => {
     tags: "deep",
   }, () => {
     const site = (name: string) =>
-      `{name: ${name}, nodes: 1, destroys: true, life: {exponential: 100h}, repair: {exponential: 10h}, detection: immediate, redirect: 0s, restart: immediate}`;
+      `{name: ${name}, nodes: 1, destroys: true, mtbf: {exponential: 100h}, mttr: {exponential: 10h}, detection: immediate, redirect: 0s, restart: immediate}`;
     const text = `${pair("mode: async").replace("exponential: 100h", "exponential: 1e9h")}\nsites: [${site("a")}, ${site("b")}]`;
     // One is down for 2l/m of the time that both are up, and both for l/2m of that.
     const one = (2 * 10) / 100;

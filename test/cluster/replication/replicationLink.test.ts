@@ -56,12 +56,12 @@ describe("a replica behind a link that is sometimes cut", () => {
 
   const region = (replication: string, more = "") => `architecture: hot-standby
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 sites:
-  - {name: a, nodes: 1, ${more === "" ? "life: {exponential: 900h}, repair: {exponential: 100h}" : "fails: false"}, restart: immediate}
+  - {name: a, nodes: 1, ${more === "" ? "mtbf: {exponential: 900h}, mttr: {exponential: 100h}" : "fails: false"}, restart: immediate}
   - {name: b, nodes: 1, fails: false}
 recovery: {detect: immediate, declare: immediate, steps: [{name: verify, takes: immediate, success: 100%}], failback: {after: immediate, takes: immediate}}
 replication: {${replication}}
@@ -69,7 +69,7 @@ objectives: {rpo: 1h}
 ${more}`;
 
   it("loses the writes since the cut whenever the region is lost during one", () => {
-    const line = "line: {life: {exponential: 990h}, repair: {exponential: 10h}, used: 0%}";
+    const line = "line: {mtbf: {exponential: 990h}, mttr: {exponential: 10h}, used: 0%}";
     const { rpo } = evaluate(region(`mode: async, lag: immediate, ${line}`));
     // The link is cut for one hour in a hundred, and has been for over an hour with probability e^(-1/10).
     expect(rpo!.violationsPerYear.mean! / ((8766 / 1000) * 0.01 * Math.exp(-0.1))).toBeCloseTo(1, 6);
@@ -77,7 +77,7 @@ ${more}`;
   });
 
   it.each(["hot-standby", "multi-site"])("stalls synchronous writes until they continue alone: %s", (design) => {
-    const line = "line: {life: {exponential: 90h}, repair: {exponential: 10h}, used: 50%}";
+    const line = "line: {mtbf: {exponential: 90h}, mttr: {exponential: 10h}, used: 50%}";
     const text = region(`mode: sync, stall: {exponential: 2h}, ${line}`, "seed: x").replace("hot-standby", design);
     const { unavailability, downtimeByOrigin } = evaluate(
       design === "hot-standby" ? text : text.replace(/^recovery: .*$/m, ""),
@@ -102,7 +102,7 @@ ${more}`;
     expect(of("mode: async, line: fibre")).toContain("requires replication.distance");
     expect(of("mode: async, line: copper")).toContain("replication.line");
     expect(of("mode: async, line: {kind: leased, used: 100%}")).toContain("the replica cannot catch up");
-    expect(of("mode: async, line: {life: 1h, repair: 4h}")).toContain("never catches up");
+    expect(of("mode: async, line: {mtbf: 1h, mttr: 4h}")).toContain("never catches up");
     expect(of("mode: async, writes: 1MB/s, link: 4MB/s, burst: 1GB, line: {used: 10%}")).toContain(
       "cannot be combined with writes and link",
     );

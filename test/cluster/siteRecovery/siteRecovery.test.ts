@@ -17,10 +17,10 @@ architecture: warm-standby
 nodes: 2
 state: stateless
 sites:
-  - {name: main, nodes: 1, life: {deterministic: 40d}, repair: {deterministic: 20d}, detection: immediate, restart: immediate}
+  - {name: main, nodes: 1, mtbf: {deterministic: 40d}, mttr: {deterministic: 20d}, detection: immediate, restart: immediate}
   - {name: other, nodes: 1, fails: false}
-node: {failures: {hardware: {life: 1000000y, repair: 1h}}}
-takeover: immediate
+node: {failures: {hardware: {mtbf: 1000000y, mttr: 1h}}}
+failover: immediate
 coverage: 100%
 ${rest}
 recovery:
@@ -164,13 +164,13 @@ describe("data loss in a site recovery", () => {
   it("also occurs on an unplanned failback, at every move, matching a hand-written chain", { tags: "deep" }, () => {
     const text = `architecture: hot-standby
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 sites:
-  - {name: a, nodes: 1, life: {exponential: 100h}, repair: {exponential: 20h}, detection: immediate, restart: immediate}
-  - {name: b, nodes: 1, life: {exponential: 50h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}
+  - {name: a, nodes: 1, mtbf: {exponential: 100h}, mttr: {exponential: 20h}, detection: immediate, restart: immediate}
+  - {name: b, nodes: 1, mtbf: {exponential: 50h}, mttr: {exponential: 10h}, detection: immediate, restart: immediate}
 recovery: {detect: immediate, declare: immediate, steps: [{name: verify, takes: immediate, success: 100%}], failback: never, comeBack: immediate, lag: {exponential: 60s}}
 objectives: {rpo: 60s}
 `;

@@ -10,18 +10,18 @@ function solve(text: string): RunResult {
 const region = (recovery: string, third = "", kind = "region", hardware = "1000000000y") => `architecture: hot-standby
 nodes: 2
 state: stateless
-node: {failures: {hardware: {life: {exponential: ${hardware}}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${hardware}}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 sites:
-  - {name: main, kind: ${kind}, nodes: 1, life: {exponential: 990h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}
+  - {name: main, kind: ${kind}, nodes: 1, mtbf: {exponential: 990h}, mttr: {exponential: 10h}, detection: immediate, restart: immediate}
   - {name: other, nodes: 1, fails: false}
 ${third}
 recovery: {detect: immediate, failback: {after: immediate, takes: immediate}, ${recovery}}
 `;
 const verify = "steps: [{name: verify, takes: immediate, success: 100%}]";
-const witness = "  - {name: third, nodes: 0, life: {exponential: 80h}, repair: {exponential: 20h}}";
+const witness = "  - {name: third, nodes: 0, mtbf: {exponential: 80h}, mttr: {exponential: 20h}}";
 
 describe("a third site with a vote", () => {
   const automatic = `declare: automatic, declareByHand: {exponential: 5h}, ${verify}`;

@@ -13,7 +13,7 @@ import { fault, playFaults, shareSurviving } from "../../study/drill/playFaults.
 import { scriptCluster } from "../failover/scriptedCluster.js";
 
 const HOUR = 3600;
-const CEPH = { kind: "ceph", in: "nodes", life: "100000y" };
+const CEPH = { kind: "ceph", in: "nodes", mtbf: "100000y" };
 const SPREAD = { ...CEPH, zoneAware: true };
 const toDomains = (counts) => counts.map((nodes, i) => ({ name: "abcd"[i], nodes }));
 const inZones = (...counts) => ({
@@ -223,7 +223,7 @@ describe("the copies of a lost node", () => {
     fc.assert(
       fc.property(clusters, (cluster) => {
         const sites = zones.sites.map((zone) => ({ ...zone, mtbf: "9d" }));
-        const storage = { ...CEPH, ...cluster.storage, life: "9d", rebuild: "1h" };
+        const storage = { ...CEPH, ...cluster.storage, mtbf: "9d", rebuild: "1h" };
         const document = { ...cluster, ...zones, sites, storage, mtbf: "5d", mttr: "6h" };
         const model = withInvariantChecks(buildDesignFromScenario(parseValidScenario(toYaml(document))).design.model);
         const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed("copies"));

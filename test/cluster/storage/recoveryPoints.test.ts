@@ -11,15 +11,15 @@ function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exac
   return evaluateLongRun(text, how);
 }
 
-const calm = `node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+const calm = `node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 objectives: {rpo: 1h}
 `;
 /** A disk is lost once in 1000 h and restored in 50 h. A deletion happens once in 960 h and is over after 40 h. */
 const disk =
-  "storage: {kind: raid, units: 1, unreadable: 0%, life: {exponential: 1000h}, rebuild: {exponential: 1h}, restore: {exponential: 50h}}\n";
+  "storage: {kind: raid, units: 1, unreadable: 0%, mtbf: {exponential: 1000h}, rebuild: {exponential: 1h}, restore: {exponential: 50h}}\n";
 const deletion = "corruption: {every: {exponential: 960h}, found: {exponential: 10h}, restore: {exponential: 30h}}\n";
 const pair = `architecture: active-passive\n${calm}`;
 const worst = ({ rpo }: RunResult) => ({
@@ -62,7 +62,7 @@ describe("data lost per incident", () => {
     server = 1,
   ) => `backup: {every: 24h, takes: 3h, declare: immediate, provision: immediate, restore: {exponential: 1h}, ${backup}}
 sites:
-  - {name: A, kind: room, nodes: ${server}, destroys: true, life: {exponential: 900h}, repair: {exponential: 100h}, detection: immediate, restart: immediate}
+  - {name: A, kind: room, nodes: ${server}, destroys: true, mtbf: {exponential: 900h}, mttr: {exponential: 100h}, detection: immediate, restart: immediate}
   - {name: B, kind: room, nodes: 0, fails: false}
 `;
 
@@ -85,10 +85,10 @@ sites:
   });
 
   it("storage destroyed with its room is restored once the room is back, unless it is destroyed again first", () => {
-    const text = `${pair}storage: {kind: raid, units: 1, unreadable: 0%, life: {exponential: 1000000000y}, rebuild: {exponential: 1h}, restore: {exponential: 50h}, in: A}
+    const text = `${pair}storage: {kind: raid, units: 1, unreadable: 0%, mtbf: {exponential: 1000000000y}, rebuild: {exponential: 1h}, restore: {exponential: 50h}, in: A}
 backup: {in: A}
 sites:
-  - {name: A, kind: room, nodes: 0, destroys: true, life: {exponential: 900h}, repair: {exponential: 100h}}
+  - {name: A, kind: room, nodes: 0, destroys: true, mtbf: {exponential: 900h}, mttr: {exponential: 100h}}
   - {name: B, kind: room, nodes: 2, fails: false}
 `;
     const exact = evaluate(text);

@@ -11,9 +11,9 @@ function evaluate(text: string, how: Partial<SolverRunOptions> = { method: "exac
 }
 
 const calm =
-  "node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}\ndetection: immediate\ntakeover: immediate\ncoverage: 100%";
+  "node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}\ndetection: immediate\nfailover: immediate\ncoverage: 100%";
 const disks = (units: number, survives: number, more = "") =>
-  `kind: raid, units: ${units}, survives: ${survives}, life: {exponential: 1000h}, rebuild: {exponential: 20h}, rebuilds: 1, restore: {exponential: 50h}${more}`;
+  `kind: raid, units: ${units}, survives: ${survives}, mtbf: {exponential: 1000h}, rebuild: {exponential: 20h}, rebuilds: 1, restore: {exponential: 50h}${more}`;
 const single = (storage: string, more = "") =>
   `architecture: single\nnodes: 1\n${calm}\nstorage: {${storage}}\n${more}`;
 
@@ -29,7 +29,7 @@ describe("shared storage", () => {
 
   it("is not the only source of data loss: a server rebuilt from its backup loses data too", () => {
     const text = `architecture: backup-and-restore
-node: {failures: {hardware: {life: {exponential: 5000h}, detection: immediate}}}
+node: {failures: {hardware: {mtbf: {exponential: 5000h}, detection: immediate}}}
 backup: {every: 24h, takes: 1h, declare: {exponential: 1h}, provision: {exponential: 1h}, restore: {exponential: 3h}}
 storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
     const perHour = 1 / 5000 + 2 / 1000;
@@ -50,7 +50,7 @@ storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
   });
 
   const heads =
-    "kind: san, units: 1, survives: 0, life: {exponential: 1000000000y}, rebuild: {exponential: 1h}, rebuilds: 1, unreadable: 0%, restore: {exponential: 1h}, head: {life: {exponential: 990h}, repair: {exponential: 10h}}";
+    "kind: san, units: 1, survives: 0, mtbf: {exponential: 1000000000y}, rebuild: {exponential: 1h}, rebuilds: 1, unreadable: 0%, restore: {exponential: 1h}, head: {mtbf: {exponential: 990h}, mttr: {exponential: 10h}}";
 
   it("is unavailable, but not lost, while its head is down", () => {
     const { unavailability, figures } = evaluate(single(heads));
@@ -61,8 +61,8 @@ storage: {${disks(2, 0, ", unreadable: 0%")}}\n`;
   it.each(["active-passive", "n+1", "active-active"])(
     "takes down every service of %s, and the simulation agrees",
     (design) => {
-      const text = `architecture: ${design}\nnodes: 3\nnode: {failures: {hardware: {life: {exponential: 500h}, repair: {exponential: 10h}}}}
-detection: {exponential: 1min}\ntakeover: {exponential: 5min}\ncoverage: 100%\nstorage: {${heads}}\n`;
+      const text = `architecture: ${design}\nnodes: 3\nnode: {failures: {hardware: {mtbf: {exponential: 500h}, mttr: {exponential: 10h}}}}
+detection: {exponential: 1min}\nfailover: {exponential: 5min}\ncoverage: 100%\nstorage: {${heads}}\n`;
       const exact = evaluate(text);
       const crude = evaluate(text, { method: "crude", level: 0.999 });
       for (const key of ["unavailability", "outagesPerYear"] as const) {
@@ -87,7 +87,7 @@ detection: {exponential: 1min}\ntakeover: {exponential: 5min}\ncoverage: 100%\ns
     const text = (domain: string) => `architecture: active-active\nnodes: 2\nservice: {need: 1}\n${calm}
 storage: {${heads.replace("990h", "1000000000y")}, in: ${domain}}
 sites:
-  - {name: a, kind: rack, nodes: 1, life: {exponential: 95h}, repair: {exponential: 5h}, detection: immediate, restart: immediate}
+  - {name: a, kind: rack, nodes: 1, mtbf: {exponential: 95h}, mttr: {exponential: 5h}, detection: immediate, restart: immediate}
   - {name: b, kind: rack, nodes: 1, fails: false}
 `;
     expect(evaluate(text("a")).unavailability.mean!).toBeCloseTo(0.05, 8);

@@ -12,9 +12,9 @@ const HOUR = 3600;
 function resolve(storage: string) {
   const found = buildDesignFromScenario(
     parseValidScenario(`architecture: single
-node: {failures: {hardware: {life: {exponential: 1000000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 storage: {kind: ceph, unreadable: 0%, ${storage}}`),
   );
   if ("validationErrors" in found) throw new Error(JSON.stringify(found.validationErrors));
@@ -36,7 +36,7 @@ interface Times {
 
 const storageYaml = (units: number, survives: number, minimum: number, t: Times): string => {
   const distribution = (hours: number) => `{exponential: ${hours}h}`;
-  return `units: ${units}, survives: ${survives}, minimum: ${minimum}, life: ${distribution(t.life)}, rebuild: ${distribution(t.rebuild)}, restore: ${distribution(t.restore)}, down: {every: ${distribution(t.every)}, lasts: ${distribution(t.lasts)}, out: ${distribution(t.out)}}`;
+  return `units: ${units}, survives: ${survives}, minimum: ${minimum}, mtbf: ${distribution(t.life)}, rebuild: ${distribution(t.rebuild)}, restore: ${distribution(t.restore)}, down: {every: ${distribution(t.every)}, lasts: ${distribution(t.lasts)}, out: ${distribution(t.out)}}`;
 };
 
 /** The number of units that are healthy, lost, down, and down and marked out. */

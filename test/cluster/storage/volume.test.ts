@@ -11,9 +11,9 @@ function evaluate(text: string, how: Partial<SolverRunOptions>): RunResult {
 }
 
 const pair = (more: string) => `architecture: active-passive
-node: {failures: {hardware: {life: {exponential: 1000000h}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000h}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: 30s
+failover: 30s
 coverage: 100%
 ${more}
 `;
@@ -47,7 +47,7 @@ describe("the volume delay of a stateful service", () => {
 
   it("is only the log replay for a restart in place, and nothing without data", () => {
     const text = (more: string) => `architecture: single
-node: {failures: {os: {life: {exponential: 1000h}, repair: {exponential: 100s}, recovery: in-place, crew: false}}}
+node: {failures: {os: {mtbf: {exponential: 1000h}, mttr: {exponential: 100s}, recovery: in-place, crew: false}}}
 detection: immediate
 ${more}`;
     const down = (more: string) => {

@@ -15,9 +15,9 @@ const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
 /** 24 servers, of which one fails per day. It is replaced at once, and the job restarts after 10 min. */
 const daily = (checkpoints: string, more = "") => `architecture: training
 nodes: 24
-node: {failures: {gpu: {life: {exponential: 24d}, repair: immediate, crew: false}}}
+node: {failures: {gpu: {mtbf: {exponential: 24d}, mttr: immediate, crew: false}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: 2y
 checkpoints: {restart: 10min, ${checkpoints}}
@@ -26,11 +26,11 @@ ${more}`;
 /** One server that never fails but slows down. */
 const slowing = (stragglers: string, checkpoints: string) => `architecture: training
 nodes: 1
-node: {failures: {gpu: {life: {exponential: 1000000000y}, repair: immediate, crew: false}}}
-takeover: immediate
+node: {failures: {gpu: {mtbf: {exponential: 1000000000y}, mttr: immediate, crew: false}}}
+failover: immediate
 coverage: 100%
 horizon: 4y
-stragglers: {${stragglers}, repair: immediate}
+stragglers: {${stragglers}, mttr: immediate}
 checkpoints: {${checkpoints}}`;
 
 function expectCovers(result: RunResult, name: string, value: number): void {
@@ -149,7 +149,7 @@ describe("a training job that is interrupted by one failure a day", () => {
   it("gives the same result solved and simulated, with each restart attributed to what stopped the job", () => {
     const text = daily("every: 1h, takes: 5min", "service: {spares: 1}")
       .replace("nodes: 24", "nodes: 4")
-      .replace("repair: immediate", "repair: {exponential: 3d}")
+      .replace("mttr: immediate", "mttr: {exponential: 3d}")
       .replace("restart: 10min", "restart: {exponential: 6h}")
       .replace("horizon: 2y", "horizon: 20y");
     const exact = evaluate(text, { method: "exact" });
@@ -172,9 +172,9 @@ describe("Meta's published clusters", { tags: "deep" }, () => {
     evaluate(
       `architecture: training
 nodes: ${nodes}
-node: {failures: {gpu: {life: {exponential: {rate: 0.0065/d}}, repair: immediate, crew: false}}}
+node: {failures: {gpu: {mtbf: {exponential: {rate: 0.0065/d}}, mttr: immediate, crew: false}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: 30d
 warmup: 1d
@@ -214,14 +214,14 @@ describe("Llama 3, forecast from the first half of its 54 days", () => {
     let odd = 0;
     const halves = Object.entries(COUNTS).map(([kind, n]) => [kind, n % 2 ? (n + (odd++ % 2 ? 1 : -1)) / 2 : n / 2]);
     const modes = halves.map(
-      ([kind, n]) => `${kind}: {life: {exponential: ${(27 * 2048) / Number(n)}d}, repair: immediate}`,
+      ([kind, n]) => `${kind}: {mtbf: {exponential: ${(27 * 2048) / Number(n)}d}, mttr: immediate}`,
     );
     const { mission } = evaluate(
       `architecture: training
 nodes: 2048
 node: {failures: {${modes.join(", ")}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 crews: unlimited
 horizon: 54d

@@ -7,7 +7,7 @@ import { formatCommand, isClusterPlan } from "../questions.js";
 import { checkEach, type Law, type Violation } from "./law.js";
 
 /** The sections in which a plan makes its choices, apart from the architecture and the placement of its nodes. */
-const SECTIONS = ["quorum", "fencing", "storage", "replication", "backup", "recovery", "takeover", "repairContract"];
+const SECTIONS = ["quorum", "fencing", "storage", "replication", "backup", "recovery", "failover", "repairContract"];
 
 /** CI states one value in this many, since each takes a search of its own. */
 const STEP = 16;

@@ -39,7 +39,7 @@ test("either of two unequal sites may be the primary, and equivalent sites give 
   const first = (life: string) =>
     candidates(`
 nodes: 2
-sites: [{name: old, nodes: 1, life: 2y}, {name: new, nodes: 1, life: ${life}}]
+sites: [{name: old, nodes: 1, mtbf: 2y}, {name: new, nodes: 1, mtbf: ${life}}]
 needs: {services: [{kind: stateful}], constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2}}
 `).map(({ scenario }) => scenario.spec.sites?.[0]?.name);
   expect(new Set(first("100y"))).toEqual(new Set(["old", "new"]));

@@ -71,7 +71,7 @@ describe("buying or renting servers", () => {
       "needs: {constraints: {cloud: false}, prices: [own-hardware, cloud]}",
       'needs.prices[1]: "cloud" requires a cloud',
     ],
-    ["needs: {prices: [cloud, own-hardware]}\nrepair: 4h", "needs.prices[1]: has its own repair times"],
+    ["needs: {prices: [cloud, own-hardware]}\nmttr: 4h", "needs.prices[1]: has its own repair times"],
   ])("rejects %s", (text, problem) => {
     expect(listScenarioProblems(text).join("\n")).toContain(problem);
   });

@@ -9,7 +9,7 @@ import { expectRunToMatchPlan, findRecommendation } from "../recommendationHelpe
 import { sizeLoad } from "../sizeLoad.js";
 
 const HOURS = 8766;
-const INSTANT = "state: stateless\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n";
+const INSTANT = "state: stateless\ndetection: immediate\nfailover: immediate\ncoverage: 100%\n";
 
 /** The probabilities that 0, 1, 2… of `nodes` independent nodes are down. */
 function binomial(nodes: number, down: number): number[] {
@@ -40,7 +40,7 @@ describe("spares for a training job", () => {
   const job = (price: string) => `${INSTANT.replace("state: stateless\n", "")}
 architecture: training
 nodes: 16
-node: {failures: {gpu: {life: 400d, repair: {exponential: 100d}, crew: false}}}
+node: {failures: {gpu: {mtbf: 400d, mttr: {exponential: 100d}, crew: false}}}
 checkpoints: {takes: 1s, restart: 1s}
 prices: {like: own-hardware, server: $300k}
 needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [spare-on-shelf]}}`;
@@ -76,7 +76,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
 
 describe("services that share spares", () => {
   const pool = (objectives: string) => `${INSTANT}
-node: {failures: {machine: {life: 90d, repair: {exponential: 10d}, crew: false}}}
+node: {failures: {machine: {mtbf: 90d, mttr: {exponential: 10d}, crew: false}}}
 needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {architectures: [n+m], repairContracts: [four-hour]}}`;
 
   it("get more than two if the availability target requires it", { tags: "rotating" }, () => {
@@ -99,7 +99,7 @@ needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {archite
 describe("workloads are packed onto hosts", () => {
   const hosts = (pods: string, services: string, availability: string) => `architecture: orchestrated
 nodes: 7
-node: {failures: {hardware: {}, os: {life: 5y}}}
+node: {failures: {hardware: {}, os: {mtbf: 5y}}}
 pods: ${pods}
 needs:
   services: [${services}]
@@ -137,7 +137,7 @@ needs:
   services: [{demand: ${nodes}/s, capacityPerNode: 1/s, maxUtilization: 100%}]
   objectives: {availability: 99.9%}
   constraints: {architectures: [active-active], repairContracts: [four-hour]}`;
-  const FREQUENT_FAILURES = "{life: 400d, repair: {exponential: 100d}, crew: false}";
+  const FREQUENT_FAILURES = "{mtbf: 400d, mttr: {exponential: 100d}, crew: false}";
   const sparesNeeded = (need: number) => findFewestSpares((spares) => moreThan(spares, need + spares, 0.2) <= 0.001);
 
   it("more than fifty spares are considered", () => {
@@ -146,7 +146,7 @@ needs:
   });
 
   it("capacity planning tries more than twelve spares", { tags: "rotating" }, () => {
-    const text = tier("{life: 1y, repair: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
+    const text = tier("{mtbf: 1y, mttr: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
     const result = sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in result) throw new Error(JSON.stringify(result.problems));
     expect(findFewestSpares((spares) => moreThan(spares, 3 + spares, 0.5) <= 0.003)).toBe(13);
@@ -155,15 +155,15 @@ needs:
 
   it("continues if the first estimate misses a source of downtime", { tags: "rotating" }, () => {
     // The estimate counts independent node failures. Here common-cause shocks keep a fifth of the nodes down.
-    const shocks = "commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}";
-    const text = tier("{life: 100000y, repair: {exponential: 1h}, crew: false}", 1, shocks);
+    const shocks = "commonCause: {every: 4d, perNode: 1%, mttr: {exponential: 100d}, crew: false}";
+    const text = tier("{mtbf: 100000y, mttr: {exponential: 1h}, crew: false}", 1, shocks);
     expect(Math.max(...listCandidates(text).map(({ nodes }) => nodes))).toBe(3);
     expect(findRecommendation(text)!.nodes).toBe(1 + sparesNeeded(1));
   });
 
   it("a fourth and a fifth zone are considered where they save nodes", () => {
     const zones = `sites: [${[..."abcde"].map((name) => `{name: ${name}, kind: zone}`).join(", ")}]`;
-    const spread = listCandidates(tier("{life: 10y}", 24, zones)).map(({ nodes, settings }) => `${nodes} ${settings}`);
+    const spread = listCandidates(tier("{mtbf: 10y}", 24, zones)).map(({ nodes, settings }) => `${nodes} ${settings}`);
     expect(spread).toEqual(expect.arrayContaining(["36 in 3 zones", "32 in 4 zones", "30 in 5 zones"]));
   });
 

@@ -6,10 +6,10 @@ import { shippedCatalog } from "../../scenario/fixtures.js";
 import { createPlan } from "../planHelpers.js";
 
 /** Nodes that are independently down a fifth of the time. */
-const FREQUENT_FAILURES = `node: {failures: {hardware: {life: 80h, repair: {exponential: 20h}}}}
+const FREQUENT_FAILURES = `node: {failures: {hardware: {mtbf: 80h, mttr: {exponential: 20h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
 

@@ -68,7 +68,7 @@ describe("on preset failure data", () => {
 });
 
 describe("the environment is left out", () => {
-  const own = "node: {failures: {hardware: {life: 1y, repair: 4h, detection: immediate}}}";
+  const own = "node: {failures: {hardware: {mtbf: 1y, mttr: 4h, detection: immediate}}}";
 
   it.each([
     ["with the user's own failure data", own],

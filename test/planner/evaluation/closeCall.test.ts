@@ -6,8 +6,8 @@ import { plan } from "../../../src/api/libraryCommands.js";
 function planFor(downtime: number) {
   const result = plan({
     environment: "none",
-    repair: { exponential: "20h" },
-    node: { failures: { hardware: { life: { weibull: { mean: "3y", shape: 6 } } } } },
+    mttr: { exponential: "20h" },
+    node: { failures: { hardware: { mtbf: { weibull: { mean: "3y", shape: 6 } } } } },
     needs: {
       objectives: { availability: `${(100 * (1 - downtime)).toFixed(8)}%` },
       constraints: { architectures: ["single"], settings: false },
@@ -35,8 +35,8 @@ const recommendForShare = (share: number) =>
   plan({
     environment: "none",
     state: "stateless",
-    repair: { exponential: "20h" },
-    node: { failures: { hardware: { life: { exponential: "1y" } } } },
+    mttr: { exponential: "20h" },
+    node: { failures: { hardware: { mtbf: { exponential: "1y" } } } },
     needs: {
       objectives: { rto: `${(-20 * Math.log(1 - share)).toFixed(3)}h` },
       constraints: { architectures: ["single"], settings: false },

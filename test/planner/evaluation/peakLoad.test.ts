@@ -6,7 +6,7 @@ import { cachedPlan, createPlan } from "../planHelpers.js";
 
 /** Own repair times and one failure mode, so that every candidate is quick to solve. */
 const SMALL =
-  "state: stateless\nrepair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: {exponential: 1y}}}}\n";
+  "state: stateless\nmttr: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {mtbf: {exponential: 1y}}}}\n";
 /** Without headroom, so that overloaded options are evaluated too. */
 const planService = (service: string, more = "") =>
   cachedPlan(`${SMALL}needs: {services: [{maxUtilization: 100%, ${service}}]${more}}`);

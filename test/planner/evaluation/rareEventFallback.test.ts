@@ -9,10 +9,10 @@ import { shippedCatalog } from "../../scenario/fixtures.js";
 const POOL = `state: stateless
 node:
   failures:
-    hardware: {life: {exponential: 600d}, detection: {exponential: 10s}, repair: {exponential: 12h}}
-    os: {life: {exponential: 2000d}, detection: {exponential: 10s}, repair: {exponential: 10min}}
-    application: {life: {exponential: 1000d}, detection: {exponential: 10s}, repair: {exponential: 30s}}
-takeover: {exponential: 30s}
+    hardware: {mtbf: {exponential: 600d}, detection: {exponential: 10s}, mttr: {exponential: 12h}}
+    os: {mtbf: {exponential: 2000d}, detection: {exponential: 10s}, mttr: {exponential: 10min}}
+    application: {mtbf: {exponential: 1000d}, detection: {exponential: 10s}, mttr: {exponential: 30s}}
+failover: {exponential: 30s}
 manualRecovery: {exponential: 1h}
 crews: 2
 needs: {services: [{demand: 4000/s, capacityPerNode: 1500/s, maxUtilization: 100%}], constraints: {architectures: [active-active], maxNodes: 4}}`;

@@ -23,7 +23,7 @@ function findCandidate(text: string, id: string) {
 
 const PAIR = findCandidate("needs: {constraints: {repairContracts: [four-hour]}}", "active-passive/2/four-hour");
 const SINGLE = findCandidate(
-  "state: stateless\ncrews: unlimited\ndetection: 0s\nrepair: {deterministic: 1h}\nnode: {failures: {hardware: {life: 5y}}}\nneeds: {}",
+  "state: stateless\ncrews: unlimited\ndetection: 0s\nmttr: {deterministic: 1h}\nnode: {failures: {hardware: {mtbf: 5y}}}\nneeds: {}",
   "single/1",
 );
 
@@ -33,10 +33,10 @@ const TEN_HOURS = (count: number) =>
     `state: stateless
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
-repair: {deterministic: 10h}
-node: {failures: {hardware: {life: {exponential: 8756h}}}}
+mttr: {deterministic: 10h}
+node: {failures: {hardware: {mtbf: {exponential: 8756h}}}}
 needs: {services: [{kind: stateless, count: ${count}}], downtimeCost: $60/h, constraints: {architectures: [single]}}`,
     count === 1 ? "single/1" : `${count}x-single/1`,
   );

@@ -4,8 +4,8 @@ import { cachedPlan } from "../planHelpers.js";
 /** One stateless server that is repaired in exactly an hour. */
 const server = (rto: string) => `state: stateless
 detection: 0s
-repair: {deterministic: 1h}
-node: {failures: {hardware: {life: 2y}, process: {class: application, life: 2y, repair: {deterministic: 60s}}}}
+mttr: {deterministic: 1h}
+node: {failures: {hardware: {mtbf: 2y}, process: {class: application, mtbf: 2y, mttr: {deterministic: 60s}}}}
 needs: {objectives: {rto: ${rto}}, constraints: {architectures: [single], maxNodes: 1}}`;
 
 test("a plan checks each disruption class against its own RTO", () => {

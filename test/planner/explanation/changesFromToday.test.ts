@@ -10,7 +10,7 @@ import { planResultSchema } from "../../../src/results/planResultSchema.js";
 import { readFirstPage } from "../../report/html/reportHelpers.js";
 import { cachedPlan } from "../planHelpers.js";
 
-const SIMPLE = "state: stateless\nnode: {failures: {hardware: {life: {exponential: 10y}}}}";
+const SIMPLE = "state: stateless\nnode: {failures: {hardware: {mtbf: {exponential: 10y}}}}";
 const PAIRS = "architectures: [active-passive], repairContracts: [next-business-day], maxNodes: 3";
 
 const planPatroni = () =>

@@ -36,8 +36,8 @@ describe("an option's name", () => {
 
 describe("the comparison of strategies", () => {
   const plan = () =>
-    cachedPlan(`node: {failures: {hardware: {life: {exponential: 1y}}}}
-repair: {exponential: 8h}
+    cachedPlan(`node: {failures: {hardware: {mtbf: {exponential: 1y}}}}
+mttr: {exponential: 8h}
 coverage: 100%
 needs: {objectives: {availability: 99%, rto: 15min}, constraints: {maxNodes: 2, settings: false}}`);
 
@@ -61,8 +61,8 @@ needs: {objectives: {availability: 99%, rto: 15min}, constraints: {maxNodes: 2, 
 });
 
 it("the deciding reason names the nearest smaller cluster, not the cheapest one", { tags: "rotating" }, () => {
-  const { recommendation } = cachedPlan(`node: {failures: {hardware: {life: {exponential: 30d}}}}
-repair: {exponential: 24h}
+  const { recommendation } = cachedPlan(`node: {failures: {hardware: {mtbf: {exponential: 30d}}}}
+mttr: {exponential: 24h}
 crews: unlimited
 needs:
   services: [{kind: stateless, demand: 4000/s, capacityPerNode: 1000/s, maxUtilization: 100%}]

@@ -17,8 +17,8 @@ import { shippedCatalog } from "../../scenario/fixtures.js";
 
 const REQUEST = `
 environment: none
-node: {failures: {hardware: {life: {exponential: 10y}}}}
-repair: {exponential: 8h}
+node: {failures: {hardware: {mtbf: {exponential: 10y}}}}
+mttr: {exponential: 8h}
 backup: {}
 needs:
   downtimeCost: $100/min
@@ -32,10 +32,10 @@ nodes: 9
 gpus: 1024
 service: {need: 2}
 state: stateless
-node: {failures: {hardware: {life: 2y}}}
+node: {failures: {hardware: {mtbf: 2y}}}
 nodeClasses: [{name: old, count: 1}]
 detection: 5h
-takeover: 5h
+failover: 5h
 failover: 5h
 restartTime: 5h
 startTime: 5h
@@ -46,9 +46,8 @@ stalls: {lasts: 1h, every: 30d}
 coverage: 10%
 manualRecovery: 9d
 takeoverFailed: waits for a person
-repair: 90d
 repairContract: four-hour
-repairContracts: {gold: {repair: 1h, price: $1/y}}
+repairContracts: {gold: {mttr: 1h, price: $1/y}}
 crews: unlimited
 staffHours: 5000
 size: m5.24xlarge
@@ -68,7 +67,7 @@ partitionClients: majority
 quorum: {policy: majority}
 fencing: {action: 5h}
 safeguards: true
-sites: [{name: house, life: 5y}]
+sites: [{name: house, mtbf: 5y}]
 recovery: {declare: 3d}
 storage: {kind: ceph, units: 3, survives: 2}
 volume: {kind: san, attach: 5h}
@@ -146,7 +145,6 @@ const REFUSALS = {
   service: "2 nodes must be up",
   nodeClasses: "cannot be combined with nodeClasses",
   mtbf: "cannot be combined with node.failures",
-  mttr: 'is another name for "repair"',
   size: "add prices: cloud",
   pods: "does not schedule pods",
   checkpoints: "unless all nodes run a single job",

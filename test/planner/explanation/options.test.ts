@@ -20,7 +20,7 @@ const planFromCurrent = (today: string, needs: string, before = "") =>
   cachedPlan(`${before}\nneeds: {today: {${today}}, ${needs}}`);
 
 /** One failure mode, so that every candidate is quick to solve. */
-const SIMPLE = "state: stateless\nnode: {failures: {hardware: {life: {exponential: 10y}}}}";
+const SIMPLE = "state: stateless\nnode: {failures: {hardware: {mtbf: {exponential: 10y}}}}";
 
 const MINUTE =
   "objectives: {rto: 60s}, constraints: {architectures: [backup-and-restore, active-passive], maxNodes: 3}";
@@ -38,7 +38,7 @@ describe("the smallest change from the current setup", () => {
 
   test("adds only a witness to a pair that can be partitioned", { tags: "deep" }, () => {
     const network =
-      "node: {failures: {hardware: {life: {exponential: 3y}}}}\nnetwork: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}";
+      "node: {failures: {hardware: {mtbf: {exponential: 3y}}}}\nnetwork: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}";
     const result = planFromCurrent(
       "architecture: active-passive, nodes: 2, repairContract: four-hour",
       "objectives: {rto: 5min, rpo: 0s}, constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}",

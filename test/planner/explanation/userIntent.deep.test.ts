@@ -9,8 +9,8 @@ import { cachedPlan } from "../planHelpers.js";
 
 /** Plans for a few designs whose nodes have one failure mode. */
 const planFor = (needs: string, extra = "", designs = "active-passive", nodes = 2) =>
-  cachedPlan(`node: {failures: {hardware: {life: {exponential: 10y}}}}
-repair: {exponential: 8h}
+  cachedPlan(`node: {failures: {hardware: {mtbf: {exponential: 10y}}}}
+mttr: {exponential: 8h}
 ${extra}
 needs: {${needs}, constraints: {architectures: [${designs}], maxNodes: ${nodes}}}`);
 
@@ -74,7 +74,7 @@ describe("a plan's explanations", () => {
   });
 
   it("relaxes two classes of one objective together", () => {
-    const times = "detection: 10s\ntakeover: 20s\ncoverage: 100%\ncorruption: {found: 1h, restore: 1h}";
+    const times = "detection: 10s\nfailover: 20s\ncoverage: 100%\ncorruption: {found: 1h, restore: 1h}";
     const [relaxation] = planFor("objectives: {rto: {node: 1s, corruption: 1s}}", times).obstacle!.relaxations;
     expect(relaxation!.after!.value).toBeCloseTo(30, 0);
     expect(relaxation!.value / 3600).toBeCloseTo(2, 1);
@@ -88,7 +88,7 @@ describe("a plan's explanations", () => {
   });
 
   it("a relaxation does not add a third node for less than 1% of the downtime", () => {
-    const { obstacle } = planFor("objectives: {availability: 99.99999%}", "takeover: 10min", "active-passive", 3);
+    const { obstacle } = planFor("objectives: {availability: 99.99999%}", "failover: 10min", "active-passive", 3);
     expect(obstacle!.relaxations[0]!.to).toBe("active-passive/2");
   });
 

@@ -14,8 +14,8 @@ import {
 } from "./recommendationProperties.js";
 
 const SERVER = `
-repair: {exponential: 8h}
-node: {failures: {hardware: {life: {exponential: 200d}}}}`;
+mttr: {exponential: 8h}
+node: {failures: {hardware: {mtbf: {exponential: 200d}}}}`;
 
 /**
  * Requests for other designs. Some are solved; others are simulated, because their chains are too large or their
@@ -30,8 +30,8 @@ needs:
   "sites, some of which fail often": `${SERVER}
 state: stateless
 sites:
-  - {name: here, kind: zone, nodes: 1, life: 2y, repair: {exponential: 6h}}
-  - {name: there, kind: zone, nodes: 0, life: 6y, repair: {exponential: 2d}}
+  - {name: here, kind: zone, nodes: 1, mtbf: 2y, mttr: {exponential: 6h}}
+  - {name: there, kind: zone, nodes: 0, mtbf: 6y, mttr: {exponential: 2d}}
 needs:
   objectives: {rto: {node: 5min, zone: 1h}}
   constraints: {architectures: [single, active-passive, active-active], maxNodes: 2}`,
@@ -39,8 +39,8 @@ needs:
 architecture: active-passive
 replication: {mode: sync, distance: 800km, writeWithin: 20ms}
 sites:
-  - {name: here, kind: region, nodes: 1, life: 10y, repair: {exponential: 1d}}
-  - {name: there, kind: region, nodes: 1, life: 5y, repair: {exponential: 12h}}
+  - {name: here, kind: region, nodes: 1, mtbf: 10y, mttr: {exponential: 1d}}
+  - {name: there, kind: region, nodes: 1, mtbf: 5y, mttr: {exponential: 12h}}
 needs:
   objectives: {rto: 1h, rpo: 5min}
   constraints: {architectures: [single, active-passive, backup-and-restore], maxNodes: 2}`,
@@ -58,9 +58,9 @@ needs:
 state: stateless
 architecture: active-active
 nodes: 3
-repair: {lognormal: {mean: 9h, sigma: 1}}
-node: {failures: {hardware: {life: {weibull: {shape: 0.7, mean: 100d}}}}}
-sites: [${["a", "b", "c"].map((name, i) => `{name: ${name}, kind: rack, nodes: ${i === 0 ? 3 : 0}, life: ${i + 1}y, repair: {exponential: ${9 - 2 * i}h}}`).join(", ")}]
+mttr: {lognormal: {mean: 9h, sigma: 1}}
+node: {failures: {hardware: {mtbf: {weibull: {shape: 0.7, mean: 100d}}}}}
+sites: [${["a", "b", "c"].map((name, i) => `{name: ${name}, kind: rack, nodes: ${i === 0 ? 3 : 0}, mtbf: ${i + 1}y, mttr: {exponential: ${9 - 2 * i}h}}`).join(", ")}]
 needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: 1000/s, maxUtilization: 100%}]
   objectives: {rto: 10min}

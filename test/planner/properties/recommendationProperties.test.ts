@@ -61,7 +61,7 @@ describe("for any requirements", () => {
 describe("the recommendation is invariant under", () => {
   const RACKS = (names: readonly string[]) => `
 sites:
-${names.map((name, i) => `  - {name: ${name}, kind: rack, nodes: ${i === 0 ? 1 : 0}, life: {exponential: ${name.length}y}, repair: {exponential: 5h}}`).join("\n")}`;
+${names.map((name, i) => `  - {name: ${name}, kind: rack, nodes: ${i === 0 ? 1 : 0}, mtbf: {exponential: ${name.length}y}, mttr: {exponential: 5h}}`).join("\n")}`;
   const input = { life: 300, repair: 8, coverage: 98, perHour: 500, nines: 3 };
   const summarize = (text: string) => {
     const { candidateSet, requirements } = getSelectionProblem(text);

@@ -15,10 +15,10 @@ export const formatSmallRequest = (
   { life, repair, coverage, perHour, nines }: SmallRequest,
   more = "",
 ) => `state: stateless
-repair: {exponential: ${repair}h}
+mttr: {exponential: ${repair}h}
 crews: 1
 coverage: ${coverage}%
-node: {failures: {hardware: {life: {exponential: ${life}d}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${life}d}}}}
 needs:
   objectives: {availability: ${(1 - 10 ** -nines).toFixed(9)}}
   downtimeCost: $${perHour}/h

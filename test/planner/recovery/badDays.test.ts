@@ -21,7 +21,7 @@ const NO_OVERHEAD = {
   "ransomware.contain": "0s",
   "ransomware.rebuildFirstTier": "0s",
   "ransomware.check": "0s",
-  takeover: "0s",
+  failover: "0s",
 };
 const VARIED = { varyDefaults: true };
 
@@ -152,7 +152,7 @@ it("restores a service that outlives its site like any other", () => {
     (architecture) =>
       planSiteRecovery(
         {
-          stack: { services: { db: { architecture, dataSize: "50TB", takeover: "30s" } } },
+          stack: { services: { db: { architecture, dataSize: "50TB", failover: "30s" } } },
           needs: { constraints: { keep: "all" } },
         },
         { ...BOTH, [RTO]: "{corruption: 40d}" },

@@ -52,8 +52,8 @@ it.each([
 });
 
 it("holds no outage of a zone to the RTO for a node", () => {
-  const sites = [{ name: "a", kind: "zone", mtbf: "1y", repair: "3h" }];
-  const db = { architecture: "single", state: "stateless", mtbf: "1y", repair: "1min", in: ["a"] };
+  const sites = [{ name: "a", kind: "zone", mtbf: "1y", mttr: "3h" }];
+  const db = { architecture: "single", state: "stateless", mtbf: "1y", mttr: "1min", in: ["a"] };
   const isMet = (rto) =>
     planStack({ stack: { sites, services: { db } }, ...KEEP }, { "objectives.rto": rto }).today.meetsTargets;
   expect([isMet("{node: 1h}"), isMet("1h")]).toEqual([true, false]);

@@ -18,7 +18,7 @@ it.each([
       "ransomware.rebuildFirstTier": "0s",
       "ransomware.check": "4h",
       "recovery.people": "4",
-      takeover: "0s",
+      failover: "0s",
     });
     const { db, web } = byName(disasterRecovery.ransomware);
     expect([db.recoveryTime / HOUR, web.recoveryTime / HOUR]).toEqual([expect.closeTo(4), expect.closeTo(hours)]);

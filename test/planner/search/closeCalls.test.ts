@@ -13,8 +13,8 @@ const server = (needs, life = "999h") => ({
   environment: "none",
   state: "stateless",
   detection: "immediate",
-  takeover: "immediate",
-  node: { failures: { machine: { life, repair: "1h", crew: false } } },
+  failover: "immediate",
+  node: { failures: { machine: { mtbf: life, mttr: "1h", crew: false } } },
   needs: {
     ...needs,
     constraints: { architectures: ["single", "active-active"], repairContracts: ["four-hour"], maxNodes: 2 },
@@ -67,8 +67,8 @@ test("a design whose parts age is simulated, and the plan says why", () => {
 test("a limit on nodes is named as the obstacle if only a much larger cluster survives common causes", () => {
   const { obstacle } = plan(`environment: none
 state: stateless
-commonCause: {every: 4d, perNode: 1%, repair: {exponential: 100d}, crew: false}
-node: {failures: {machine: {life: 100000y, repair: 1h, crew: false}}}
+commonCause: {every: 4d, perNode: 1%, mttr: {exponential: 100d}, crew: false}
+node: {failures: {machine: {mtbf: 100000y, mttr: 1h, crew: false}}}
 needs:
   objectives: {availability: 99.9%}
   constraints: {architectures: [active-active], repairContracts: [four-hour], maxNodes: 3}`);

@@ -15,8 +15,8 @@ function recommendAt(request: SmallRequest, { input, value }: BreakEvenPoint, fa
   const text = formatSmallRequest(request, SAME_PRICE);
   const changed =
     input === "repairTime"
-      ? text.replace(/^repair: .*/m, `repair: ${length}`)
-      : text.replace(/life: \{.*?\}/, `life: ${length}`);
+      ? text.replace(/^mttr: .*/m, `mttr: ${length}`)
+      : text.replace(/mtbf: \{.*?\}/, `mtbf: ${length}`);
   return chooseCandidate(changed).recommendation?.candidate.id ?? null;
 }
 

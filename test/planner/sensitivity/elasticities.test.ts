@@ -8,11 +8,11 @@ import { cachedPlan } from "../planHelpers.js";
 /** Plans a pair with an MTBF of `life` hours, where `failing` percent of failovers fail. */
 const pair = (life: number, failing = 10) =>
   cachedPlan(`state: stateless
-node: {failures: {hardware: {life: {exponential: ${life}h}, detection: {exponential: 30s}}}}
-takeover: {exponential: 60s}
+node: {failures: {hardware: {mtbf: {exponential: ${life}h}, detection: {exponential: 30s}}}}
+failover: {exponential: 60s}
 manualRecovery: {exponential: 2h}
 coverage: ${100 - failing}%
-repair: {exponential: 24h}
+mttr: {exponential: 24h}
 crews: 1
 needs: {constraints: {architectures: [active-passive], maxNodes: 2}}`);
 

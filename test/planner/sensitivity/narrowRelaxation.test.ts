@@ -6,8 +6,8 @@ import { cachedPlan, chooseCandidate } from "../planHelpers.js";
 /** One stateless server that is repaired in exactly an hour, and whose process restarts in a minute. */
 const SERVER = `state: stateless
 detection: 0s
-repair: {deterministic: 1h}
-node: {failures: {hardware: {life: 2y}, process: {class: application, life: 2y, repair: {deterministic: 60s}}}}
+mttr: {deterministic: 1h}
+node: {failures: {hardware: {mtbf: 2y}, process: {class: application, mtbf: 2y, mttr: {deterministic: 60s}}}}
 needs: {constraints: {architectures: [single], maxNodes: 1}}`;
 
 /** Returns the nearest way out of a question, after checking that a plan with its flags chooses what it says. */

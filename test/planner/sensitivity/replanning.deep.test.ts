@@ -13,9 +13,9 @@ const requests: Readonly<Record<string, string>> = {
   "one minute, with a downtime cost":
     "needs: {objectives: {rto: 60s}, downtimeCost: $200/min, constraints: {repairContracts: [next-business-day, four-hour], architectures: [backup-and-restore, active-passive], maxNodes: 2}}",
   "two days, with a very low downtime cost":
-    "repair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\nneeds: {objectives: {rto: 48h, rpo: 26h}, downtimeCost: $20/h, constraints: {architectures: [backup-and-restore, active-passive]}}",
+    "mttr: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {mtbf: 1y}}}\nneeds: {objectives: {rto: 48h, rpo: 26h}, downtimeCost: $20/h, constraints: {architectures: [backup-and-restore, active-passive]}}",
   "five services, two minutes":
-    "coverage: 99.5%\nrepair: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {life: 1y}}}\nneeds: {services: [{count: 5}], objectives: {rto: 2min}, constraints: {architectures: [backup-and-restore, n+1], maxNodes: 6}}",
+    "coverage: 99.5%\nmttr: {exponential: 8h}\ncrews: 1\nnode: {failures: {hardware: {mtbf: 1y}}}\nneeds: {services: [{count: 5}], objectives: {rto: 2min}, constraints: {architectures: [backup-and-restore, n+1], maxNodes: 6}}",
 };
 
 /** Plans again with the input of a break-even point set to `value`. */
@@ -54,7 +54,7 @@ describe.each(Object.entries(requests))("%s", (_, text) => {
 
 test("prints a low price to within 1%, in the period that the request used", () => {
   const plan = cachedPlan(
-    "repair: {exponential: 48h}\ncrews: 1\nnode: {failures: {hardware: {life: 10d}}}\nneeds: {downtimeCost: $2000/h, constraints: {architectures: [single, active-passive], maxNodes: 2}}",
+    "mttr: {exponential: 48h}\ncrews: 1\nnode: {failures: {hardware: {mtbf: 10d}}}\nneeds: {downtimeCost: $2000/h, constraints: {architectures: [single, active-passive], maxNodes: 2}}",
   );
   const flip = plan.recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
   const [, amount = ""] = /\$([\d,.]+) an hour/.exec(flip?.text ?? "") ?? [];
@@ -82,11 +82,11 @@ test.each([
     // The second server costs $9560 a year more and saves an hour per failure: $109,000 an hour, or a thousand times as
     // much.
     const { recommendation } = cachedPlan(`state: stateless
-node: {failures: {hardware: {life: {exponential: ${life}}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${life}}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
-repair: {exponential: 1h}
+mttr: {exponential: 1h}
 crews: unlimited
 needs: {constraints: {architectures: [single, active-passive], maxNodes: 2}}`);
     const inputs = recommendation!.wouldChangeIf.map(({ input }) => input);

@@ -62,7 +62,7 @@ describe("the changes proposed for a cluster of a stack", () => {
       replication: { mode: "sync" },
       quorum: { witness: { kind: "cloud" } },
       backup: { every: "24h" },
-      node: { failures: { hardware: { life: "2y" } } },
+      node: { failures: { hardware: { mtbf: "2y" } } },
     });
     expect(labels().join()).not.toContain("active-active");
   });
@@ -153,7 +153,7 @@ describe("the other changes proposed for a stack", () => {
   it("size a pool from N+1 up, and add replicas only to a service that has them", () => {
     const { labels } = propose({
       stack: {
-        pools: { hosts: { hosts: 4, memory: "100GB", repair: "4h" } },
+        pools: { hosts: { hosts: 4, memory: "100GB", mttr: "4h" } },
         services: {
           vm: { pool: "hosts", count: 4, memory: "50GB" },
           web: { pool: "hosts", replicas: 2, memory: "25GB" },

@@ -39,7 +39,7 @@ describe("the layered layout", () => {
 describe("the picture of a system", () => {
   const result = stack(`
 stack:
-  sites: [{name: cellar, kind: site, life: 999h, repair: 1h}]
+  sites: [{name: cellar, kind: site, mtbf: 999h, mttr: 1h}]
   services:
     web: {availability: 99.7%, outage: 1h, in: [cellar], dependsOn: [{name: a-very-long-name-for-the-search-index, hard: false}]}
     a-very-long-name-for-the-search-index: {availability: 99%, outage: 1h}

@@ -8,11 +8,11 @@ pods:
 node:
   failures:
     hardware:
-      life:
+      mtbf:
         exponential: 4300h
       detection:
         exponential: 0.17h
-      repair:
+      mttr:
         exponential: 0.5h
       crew: true
       parts:
@@ -21,7 +21,7 @@ node:
           exponential: 15h
 detection:
   exponential: 0.076h
-takeover:
+failover:
   exponential: 0.0057h
 coverage: 100%
 manualRecovery:

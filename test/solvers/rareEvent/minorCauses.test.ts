@@ -15,10 +15,10 @@ const PAIR = `architecture: active-passive
 nodes: 2
 node:
   failures:
-    application: {life: {exponential: 500h}, detection: {exponential: 36s}, repair: {exponential: 3min}, recovery: in-place}
-    hardware: {life: {exponential: 100000h}, detection: {exponential: 36s}, repair: {exponential: 24h}}
+    application: {mtbf: {exponential: 500h}, detection: {exponential: 36s}, mttr: {exponential: 3min}, recovery: in-place}
+    hardware: {mtbf: {exponential: 100000h}, detection: {exponential: 36s}, mttr: {exponential: 24h}}
 detection: {exponential: 36s}
-takeover: {exponential: 36s}
+failover: {exponential: 36s}
 coverage: 95%
 manualRecovery: {exponential: 1h}
 `;
@@ -27,9 +27,9 @@ manualRecovery: {exponential: 1h}
 const TWO_SPARES = `architecture: n+m
 nodes: 4
 service: {spares: 2}
-node: {failures: {hardware: {life: {exponential: 2600h}, repair: {exponential: 1.3h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 2600h}, mttr: {exponential: 1.3h}}}}
 detection: {exponential: 6min}
-takeover: {exponential: 1min}
+failover: {exponential: 1min}
 coverage: 80%
 manualRecovery: {exponential: 46min}
 `;

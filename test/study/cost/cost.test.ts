@@ -29,7 +29,7 @@ function priceDesign(text: string) {
 
 describe("infrastructure cost", () => {
   it("a pair pays for a backup if its only site can be destroyed", () => {
-    const site = (destroys) => `{name: a, kind: site, nodes: 2, life: 20y, repair: 3d, destroys: ${destroys}}`;
+    const site = (destroys) => `{name: a, kind: site, nodes: 2, mtbf: 20y, mttr: 3d, destroys: ${destroys}}`;
     const backup = (destroys) =>
       priceDesign(`{architecture: active-passive, sites: [${site(destroys)}]}`).line("backupStorage");
     expect([backup(false), backup(true)]).toEqual([0, 0.5 * 280]);
@@ -221,8 +221,8 @@ describe("a downtime cost that escalates", () => {
   // e^(-t/4h).
   const failing = (architecture: string, repair: string, takeover: string) =>
     `architecture: ${architecture}
-node: {failures: {hardware: {life: {exponential: 996h}, detection: immediate, repair: ${repair}}}}
-takeover: ${takeover}
+node: {failures: {hardware: {mtbf: {exponential: 996h}, detection: immediate, mttr: ${repair}}}}
+failover: ${takeover}
 coverage: 100%
 crews: unlimited
 state: stateless

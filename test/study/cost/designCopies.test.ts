@@ -19,8 +19,8 @@ const EXACT = { ...DEFAULT_RUN_OPTIONS, method: "exact" as const };
 const independent = (architecture: string, nodes: number, more = "") => `
 architecture: ${architecture}
 nodes: ${nodes}
-node: {failures: {hardware: {life: {exponential: 300h}, repair: {exponential: 20h}, detection: immediate}}}
-takeover: immediate
+node: {failures: {hardware: {mtbf: {exponential: 300h}, mttr: {exponential: 20h}, detection: immediate}}}
+failover: immediate
 coverage: 100%
 crews: unlimited
 ${more}`;

@@ -13,7 +13,7 @@ it.each([3, 5])(
       state: "stateless",
       nodes,
       service: { demand: "100/s", capacityPerNode: "100/s" },
-      node: { failures: { crash: { life: "0.5y", repair: { exponential: "10min" }, crew: false } } },
+      node: { failures: { crash: { mtbf: "0.5y", mttr: { exponential: "10min" }, crew: false } } },
       detection: { exponential: "90s" },
       coverage: "100%",
     };

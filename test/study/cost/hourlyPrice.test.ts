@@ -17,13 +17,13 @@ function expectWithin({ low, high, mean }: Estimate, value: number): void {
 
 /** One server that fails about eight times a year. A repair takes one working hour. */
 const SERVER = `state: stateless
-node: {failures: {incident: {life: 8/y}}}
+node: {failures: {incident: {mtbf: 8/y}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 workingHours: {days: 5, hours: 8h, holidays: 0}
 repairContracts:
-  office: {repair: 1h, hours: working hours, price: $0/y}
-  oncall: {repair: 75min, hours: around the clock, price: $50000/y, per: cluster}
+  office: {mttr: 1h, hours: working hours, price: $0/y}
+  oncall: {mttr: 75min, hours: around the clock, price: $50000/y, per: cluster}
 `;
 const office = (cost: string) => `${SERVER}architecture: single\nrepairContract: office\ndowntimeCost: ${cost}`;
 const BUSY = "{flat: $1/min, busy: {costs: $38/min, hours: 8, days: 5}}";
@@ -106,9 +106,9 @@ describe("where the nodes needed vary with demand", () => {
   const pattern = `pattern: {hours: [${Array.from({ length: 24 }, (_, hour) => (hour >= 16 && hour < 22 ? "100%" : "20%"))}]}`;
   const pair = (cost: string) => `architecture: active-active
 nodes: 2
-node: {failures: {hardware: {life: 990h, repair: {exponential: 10h}, crew: false}}}
+node: {failures: {hardware: {mtbf: 990h, mttr: {exponential: 10h}, crew: false}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 service: {demand: 150/s, capacityPerNode: 100/s}
 ${pattern}
@@ -128,7 +128,7 @@ downtimeCost: ${cost}`;
   it("maintenance in quiet hours is priced at their rate", () => {
     const patched = (quiet: boolean) =>
       solve(`architecture: single
-node: {failures: {hardware: {life: 100000y, repair: 1s}}}
+node: {failures: {hardware: {mtbf: 100000y, mttr: 1s}}}
 service: {demand: 50/s, capacityPerNode: 100/s}
 ${pattern}
 maintenance: [{kind: patching, every: 30d, takes: 1h, quiet: ${quiet}}]

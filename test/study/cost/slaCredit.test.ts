@@ -44,8 +44,8 @@ function probabilityDownMoreThan(x: number, hours: number): number {
 
 const CREDIT = "slaCredit: {fee: $40k/month, below: {99.99%: 10%, 99%: 30%, 95%: 100%}}";
 const SINGLE = `architecture: single
-node: {failures: {hardware: {life: {exponential: ${LIFE}h}, detection: immediate, repair: {exponential: ${REPAIR}h}}}}
-takeover: immediate
+node: {failures: {hardware: {mtbf: {exponential: ${LIFE}h}, detection: immediate, mttr: {exponential: ${REPAIR}h}}}}
+failover: immediate
 coverage: 100%
 crews: unlimited
 state: stateless

@@ -14,8 +14,8 @@ function runExperiment(text: string): ChaosExperimentResult {
   return simulateChaosExperiment(parsed, resolved.design, parsed.experiment);
 }
 
-const pair = "architecture: active-passive\nnodes: 2\ncoverage: 100%\ntakeover: 5s\ndetection: 3s\n";
-const pool = "architecture: active-active\nnodes: 4\ntakeover: 5s\ndetection: 3s\nservice: {need: 1}\n";
+const pair = "architecture: active-passive\nnodes: 2\ncoverage: 100%\nfailover: 5s\ndetection: 3s\n";
+const pool = "architecture: active-active\nnodes: 4\nfailover: 5s\ndetection: 3s\nservice: {need: 1}\n";
 const experiment = (faults: string, more = "") => `experiment: {faults: [${faults}], lasts: 10min${more}}\n`;
 
 describe("a chaos experiment", () => {
@@ -78,7 +78,7 @@ describe("a chaos experiment", () => {
   });
 
   it("repairs a fault without `for` as the scenario specifies", () => {
-    const text = `${pair}crews: 1\nnode: {failures: {hardware: {life: 5y, repair: 90s}}}\n`;
+    const text = `${pair}crews: 1\nnode: {failures: {hardware: {mtbf: 5y, mttr: 90s}}}\n`;
     const { timeline } = runExperiment(text + experiment("{at: 1min, kind: shutdown, target: primary}"));
     expect(timeline.find(({ what }) => what === "back")).toMatchObject({ at: 153, subject: "node-1" });
   });
@@ -256,7 +256,7 @@ describe("properties of experiments", () => {
   it("after any faults, every node recovers and all metrics are in range", { tags: ["deep", "rotating"] }, () => {
     fc.assert(
       fc.property(cases, ({ design, faults, seed }) => {
-        const text = `architecture: ${design}\ntakeover: 5s\ncoverage: 100%\nseed: ${seed}\nservice: {demand: 40/s, capacityPerNode: 50/s}\nexperiment: {faults: [${faults}], lasts: 10min}\n`;
+        const text = `architecture: ${design}\nfailover: 5s\ncoverage: 100%\nseed: ${seed}\nservice: {demand: 40/s, capacityPerNode: 50/s}\nexperiment: {faults: [${faults}], lasts: 10min}\n`;
         const result = runExperiment(text);
         expect(result.notRecovered).toBe(0);
         expect(result.errorRate.mean).toBeGreaterThanOrEqual(0);
@@ -323,7 +323,7 @@ describe("partitions", () => {
     });
     fc.assert(
       fc.property(cases, ({ nodes, faults, seed }) => {
-        const head = `architecture: active-passive\nnodes: ${nodes}\nseed: ${seed}\ncoverage: 100%\ntakeover: 5s\ndetection: 3s\n`;
+        const head = `architecture: active-passive\nnodes: ${nodes}\nseed: ${seed}\ncoverage: 100%\nfailover: 5s\ndetection: 3s\n`;
         const safe = "quorum: majority\nfencing: {action: 2s, success: 100%}\n";
         const text = `${head}${safe}experiment: {faults: [${faults}], lasts: 5min}\n`;
         expect(runExperiment(text).splitBrainSeconds, text).toBe(0);

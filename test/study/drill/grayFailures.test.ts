@@ -154,7 +154,7 @@ describe("data loss in a partition", () => {
   });
 
   it("counts toward the RPO of a long run", () => {
-    const network = { partitions: [{ kind: "one", life: "30d", repair: "1h" }] };
+    const network = { partitions: [{ kind: "one", mtbf: "30d", mttr: "1h" }] };
     const document = {
       ...pair("patroni"),
       network,

@@ -10,7 +10,7 @@ import { parseValidScenario } from "../../scenario/fixtures.js";
  */
 function detections(network: string, misses: number) {
   const read = parseValidScenario(
-    "architecture: active-passive\nnodes: 3\nquorum: majority\ntakeover: 5s\n" +
+    "architecture: active-passive\nnodes: 3\nquorum: majority\nfailover: 5s\n" +
       `detection: {heartbeat: {every: 1s, misses: ${misses}}}\nnetwork: {${network}}\n` +
       "experiment: {faults: [{at: 97s, kind: shutdown, target: node-3}], trials: 400, lasts: 2min}\n",
   );

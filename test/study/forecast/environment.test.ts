@@ -7,8 +7,8 @@ import { YEAR } from "../../../src/input/units/timeConstants.js";
 const MINUTE = 60;
 const QUICK = { method: "crude", replications: 4, mttfEvents: 1 } as const;
 /** A node that fails once a year for exactly an hour on average, which the solver handles at once. */
-const NODE = { failures: { crash: { life: "1y", repair: { exponential: "1h" }, crew: false } } };
-const SIMPLE = { node: NODE, detection: "immediate", takeover: "immediate", coverage: "100%" };
+const NODE = { failures: { crash: { mtbf: "1y", mttr: { exponential: "1h" }, crew: false } } };
+const SIMPLE = { node: NODE, detection: "immediate", failover: "immediate", coverage: "100%" };
 const SINGLE = { architecture: "single", ...SIMPLE };
 const ZONES = ["a", "b", "c"].map((name) => ({ name, kind: "zone", nodes: 1 }));
 

@@ -7,8 +7,8 @@ import { readExampleFile } from "../../review/importHelpers.js";
 
 const OUTAGES = readExampleFile("outages.csv");
 const node = (repair: string) =>
-  `node: {failures: {any: {life: 50d, repair: {exponential: ${repair}}, detection: immediate}}}`;
-const server = (repair = "5min") => `architecture: single\ntakeover: immediate\n${node(repair)}\n`;
+  `node: {failures: {any: {mtbf: 50d, mttr: {exponential: ${repair}}, detection: immediate}}}`;
+const server = (repair = "5min") => `architecture: single\nfailover: immediate\n${node(repair)}\n`;
 const run = (text: string, scenario = server(), history = OUTAGES) =>
   runHasim(text.split(" "), { "s.yaml": scenario, "h.csv": history });
 const compareHistory = async (scenario: string, history?: string) =>

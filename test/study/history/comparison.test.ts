@@ -7,8 +7,8 @@ const [HOUR, YEAR] = [3600, 8766 * 3600];
 const START = 1_704_067_200;
 const SERVER = `architecture: single
 state: stateless
-takeover: immediate
-node: {failures: {any: {life: 50d, repair: {exponential: 5min}, detection: immediate}}}
+failover: immediate
+node: {failures: {any: {mtbf: 50d, mttr: {exponential: 5min}, detection: immediate}}}
 `;
 const EXACT = { method: "exact" } as const;
 

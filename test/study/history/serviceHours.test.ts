@@ -102,8 +102,8 @@ describe("fit with service hours", () => {
 
 describe("a scenario with service hours", () => {
   const scenario = `architecture: single
-takeover: immediate
-node: {failures: {any: {life: 10d, repair: {exponential: 1h}, detection: immediate}}}
+failover: immediate
+node: {failures: {any: {mtbf: 10d, mttr: {exponential: 1h}, detection: immediate}}}
 objectives: {hours: 08:00-18:00, days: 5}`;
   const compare = async (history: string) => {
     const argv = "solve s.yaml --history h.csv --since 2024-01-01 --until 2024-01-28 --json".split(" ");

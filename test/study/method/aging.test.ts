@@ -9,9 +9,9 @@ import { parseValidScenario } from "../../scenario/fixtures.js";
  */
 const server = (horizon: string) => `
 architecture: single
-node: {failures: {disk: {life: {weibull: {mean: 5y, shape: 3}}, repair: {exponential: 10h}}}}
+node: {failures: {disk: {mtbf: {weibull: {mean: 5y, shape: 3}}, mttr: {exponential: 10h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: ${horizon}
 `;
@@ -79,8 +79,8 @@ it("the warm-up is short if a common cause moves the service, even though no nod
   const { spec } = parseValidScenario(`architecture: orchestrated
 nodes: 3
 pods: {count: 1, perNode: 4, need: 1}
-node: {failures: {hw: {life: {exponential: 1000000y}, repair: 8h}}}
-commonCause: {every: 1000h, repair: 10h}`);
+node: {failures: {hw: {mtbf: {exponential: 1000000y}, mttr: 8h}}}
+commonCause: {every: 1000h, mttr: 10h}`);
   expect(computeDefaultWarmup(spec) / 3600).toBeLessThan(10_000);
 });
 
@@ -89,7 +89,7 @@ it("a limit on the warm-up for placement leaves the time that repairs and aging 
     const { spec } = parseValidScenario(`architecture: orchestrated
 nodes: 3
 pods: {count: 1, perNode: 4, need: 1}
-node: {failures: {hw: {life: ${life}, repair: 8h}}}`);
+node: {failures: {hw: {mtbf: ${life}, mttr: 8h}}}`);
     return computeDefaultWarmup(spec, limit) / 3600;
   };
   expect(warmupHours("10000h")).toBeCloseTo(3 * 10_000);

@@ -72,7 +72,7 @@ function evaluate(text: string, options: Partial<SolverRunOptions> = {}) {
 }
 
 const servers = (architecture: string, nodes: number, life: string, repair: string, more = "") =>
-  `architecture: ${architecture}\nnodes: ${nodes}\nnode: {failures: {hardware: {life: ${life}, repair: ${repair}}}}\ncrews: unlimited\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n${more}`;
+  `architecture: ${architecture}\nnodes: ${nodes}\nnode: {failures: {hardware: {mtbf: ${life}, mttr: ${repair}}}}\ncrews: unlimited\ndetection: immediate\nfailover: immediate\ncoverage: 100%\n${more}`;
 const LOGNORMAL = "{lognormal: {mean: 1h, sigma: 1}}";
 const threeOfFive = servers("active-active", 5, "{weibull: {mean: 8760h, shape: 2}}", LOGNORMAL, "service: {need: 3}");
 const pair = servers("active-passive", 2, "100h", "{exponential: 2h}");
@@ -147,7 +147,7 @@ describe("--method auto", () => {
   it("distrusts a rare-event run in which a rare fault that cannot be biased hardly occurred", {
     tags: "rotating",
   }, () => {
-    const shocks = "commonCause: {every: {uniform: [1y, 20000y]}, repair: {exponential: 2000h}}\n";
+    const shocks = "commonCause: {every: {uniform: [1y, 20000y]}, mttr: {exponential: 2000h}}\n";
     const seldom = evaluate(servers("active-passive", 2, "1000h", "{exponential: 8h}", shocks), {
       method: "accelerated",
       maxEvents: 100_000,

@@ -28,9 +28,9 @@ function shared(nodes: number, need: number, life: string, repair: string, crews
   return `architecture: active-active
 nodes: ${nodes}
 service: {need: ${need}}
-node: {failures: {hardware: {life: {exponential: ${life}}, detection: immediate, repair: {exponential: ${repair}}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${life}}, detection: immediate, mttr: {exponential: ${repair}}}}}
 crews: ${crews}
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
 }
@@ -38,8 +38,8 @@ coverage: 100%
 function hosted(architecture: string, nodes: number, life: string, repair: string): string {
   return `architecture: ${architecture}
 nodes: ${nodes}
-node: {failures: {hardware: {life: {exponential: ${life}}, detection: {exponential: 1min}, repair: {exponential: ${repair}}}}}
-takeover: {exponential: 2min}
+node: {failures: {hardware: {mtbf: {exponential: ${life}}, detection: {exponential: 1min}, mttr: {exponential: ${repair}}}}}
+failover: {exponential: 2min}
 coverage: 90%
 manualRecovery: {exponential: 1h}
 `;

@@ -3,12 +3,12 @@ import { compare } from "../../../src/index.js";
 
 const pair = `architecture: active-passive
 nodes: 2
-node: {failures: {hardware: {life: 1y, repair: 1h}}}
+node: {failures: {hardware: {mtbf: 1y, mttr: 1h}}}
 detection: immediate
-takeover: 1min
+failover: 1min
 coverage: 100%
 `;
-const inZones = `${pair}sites: [{name: a, kind: zone, nodes: 1, life: 100000y}, {name: b, kind: zone, nodes: 1, fails: false}]\n`;
+const inZones = `${pair}sites: [{name: a, kind: zone, nodes: 1, mtbf: 100000y}, {name: b, kind: zone, nodes: 1, fails: false}]\n`;
 
 it("designs with different warm-ups are still compared over the same years", () => {
   const { results, differences } = compare([pair, inZones], {}, { method: "crude", replications: 100 });

@@ -20,9 +20,9 @@ function expectKnown({ low, high }: Estimate, value: number): void {
 }
 
 const server = (life: string, repair: string) => `architecture: single
-node: {failures: {hardware: {life: ${life}, repair: ${repair}}}}
+node: {failures: {hardware: {mtbf: ${life}, mttr: ${repair}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
 const NEVER_FAILS = server("{exponential: 1000000y}", "1h");
@@ -60,11 +60,11 @@ it("a pair in two zones, one of which never fails, mostly serves from that one",
 nodes: 2
 standby: cold
 sites:
-  - {name: a, kind: zone, nodes: 1, life: 1y, repair: 1h, detection: immediate, restart: 0s}
+  - {name: a, kind: zone, nodes: 1, mtbf: 1y, mttr: 1h, detection: immediate, restart: 0s}
   - {name: b, kind: zone, nodes: 1, fails: false}
-node: {failures: {hardware: {life: 10y, repair: 1h}}}
+node: {failures: {hardware: {mtbf: 10y, mttr: 1h}}}
 detection: immediate
-takeover: 1min
+failover: 1min
 coverage: 100%
 `;
   // The service leaves a 1.1 times a year and b 0.1 times, so it is in a for a twelfth of the time.
@@ -76,9 +76,9 @@ it("three pods on three nodes with room for two each soon end up on two nodes", 
 nodes: 3
 pods: {count: 3, perNode: 2, need: 3}
 state: stateless
-node: {failures: {hardware: {life: 5y, repair: 1h}}}
+node: {failures: {hardware: {mtbf: 5y, mttr: 1h}}}
 detection: immediate
-takeover: 6min
+failover: 6min
 coverage: 100%
 `;
   const { outagesPerYear } = simulated(pods);

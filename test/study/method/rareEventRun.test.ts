@@ -8,7 +8,7 @@ import { ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js
 const THREE_OF_FOUR = `
 architecture: active-active
 nodes: 4
-node: {failures: {hardware: {life: 2000h, repair: {exponential: 4h}}}}
+node: {failures: {hardware: {mtbf: 2000h, mttr: {exponential: 4h}}}}
 service: {need: 3}
 crews: unlimited`;
 

@@ -14,10 +14,10 @@ crews: unlimited
 standby: {factor: 1, latent: 0}
 node:
   failures:
-    hw: {life: {exponential: 5y}, repair: 50h}
-    app: {life: {exponential: 0.2y}, repair: 3s, recovery: in-place, crew: false}
+    hw: {mtbf: {exponential: 5y}, mttr: 50h}
+    app: {mtbf: {exponential: 0.2y}, mttr: 3s, recovery: in-place, crew: false}
 detection: immediate
-takeover: 1s
+failover: 1s
 coverage: 100%
 `;
 const YEAR = 8766 * 3600;
@@ -68,8 +68,8 @@ describe("outages that are too rare to be observed early but make up most of the
 architecture: active-active
 state: stateless
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 10y}, repair: 8h}}}
-commonCause: {every: 2000y, repair: 7d}
+node: {failures: {hardware: {mtbf: {exponential: 10y}, mttr: 8h}}}
+commonCause: {every: 2000y, mttr: 7d}
 maintenance: [{kind: standstill, every: 91d, takes: 2h}]
 `;
     const short = simulate(text, {}, { method: "crude", replications: 60 });
@@ -81,10 +81,10 @@ maintenance: [{kind: standstill, every: 91d, takes: 2h}]
     const text = `architecture: orchestrated
 nodes: 2
 pods: {count: 2, perNode: 2, need: 1}
-node: {failures: {hw: {life: {exponential: 8000h}, repair: {exponential: 5h}}}}
+node: {failures: {hw: {mtbf: {exponential: 8000h}, mttr: {exponential: 5h}}}}
 crews: 1
 detection: {exponential: 10min}
-takeover: {exponential: 20min}
+failover: {exponential: 20min}
 coverage: 90%
 manualRecovery: {exponential: 2h}`;
     // Both pods soon end up on one node for good. Only a few replications still have them apart, so that state is

@@ -10,7 +10,7 @@ test("if neither outage nor degradation was observed, the bound on time below fu
     "nodes: 4",
     "service: {need: 1}",
     "horizon: 1y",
-    "node: {failures: {hardware: {life: 9000y, repair: 6h, detection: 3s}}}",
+    "node: {failures: {hardware: {mtbf: 9000y, mttr: 6h, detection: 3s}}}",
   ].join("\n");
   const resolved = buildDesignFromScenario(parseValidScenario(quiet));
   if ("validationErrors" in resolved) throw new Error("does not fit");

@@ -23,14 +23,14 @@ function runScenario(text: string, options = {}) {
   });
 }
 
-const quick = "detection: immediate\ntakeover: immediate\ncoverage: 100%\n";
+const quick = "detection: immediate\nfailover: immediate\ncoverage: 100%\n";
 
 /** One server with two failure modes. */
 const server = (life: string, objectives: string, process = "5d") => `architecture: single
 node:
   failures:
-    board: {life: {exponential: ${life}}, repair: {exponential: 1h}}
-    process: {class: application, life: {exponential: ${process}}, repair: {exponential: 10s}}
+    board: {mtbf: {exponential: ${life}}, mttr: {exponential: 1h}}
+    process: {class: application, mtbf: {exponential: ${process}}, mttr: {exponential: 10s}}
 ${quick}horizon: 100y
 objectives: ${objectives}
 `;
@@ -68,7 +68,7 @@ describe("an objective is judged per disruption", () => {
     const pool = `architecture: active-active
 nodes: 3
 service: {need: 2}
-node: {failures: {board: {life: {exponential: 100h}, repair: {exponential: 10h}}}}
+node: {failures: {board: {mtbf: {exponential: 100h}, mttr: {exponential: 10h}}}}
 crews: 3
 ${quick}objectives: {rto: 1h}
 `;
@@ -89,7 +89,7 @@ ${quick}objectives: {rto: 1h}
   it("a nightly backup misses an RPO of one hour, however rarely it is needed", () => {
     const rebuilt = (rpo: string) =>
       runScenario(`architecture: backup-and-restore
-node: {failures: {board: {life: {exponential: 50y}, repair: {exponential: 1h}}}}
+node: {failures: {board: {mtbf: {exponential: 50y}, mttr: {exponential: 1h}}}}
 backup: {every: 24h, takes: 1h}
 objectives: {rpo: ${rpo}}
 `).rpo!.verdict;
@@ -100,7 +100,7 @@ objectives: {rpo: ${rpo}}
     ["separate services", "architecture: n+1\nnodes: 4"],
     [
       "nodes that share a service, in a rack",
-      "architecture: active-active\nnodes: 2\nservice: {need: 1}\nsites: [{name: a, kind: rack, nodes: 2, life: {exponential: 1000h}, repair: {exponential: 5h}}]",
+      "architecture: active-active\nnodes: 2\nservice: {need: 1}\nsites: [{name: a, kind: rack, nodes: 2, mtbf: {exponential: 1000h}, mttr: {exponential: 5h}}]",
     ],
     [
       "with planned maintenance",

@@ -10,8 +10,8 @@ import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Each node is down for 1 h after 99 h, independently of the others. */
 const NODES =
-  "node: {failures: {hardware: {life: 99h, repair: {exponential: 1h}, detection: immediate}}}\ncrews: unlimited\n" +
-  "takeover: immediate\ncoverage: 100%\nstate: stateless\n";
+  "node: {failures: {hardware: {mtbf: 99h, mttr: {exponential: 1h}, detection: immediate}}}\ncrews: unlimited\n" +
+  "failover: immediate\ncoverage: 100%\nstate: stateless\n";
 /** Two nodes carry the demand, and one is enough to be up. */
 const LOAD = "demand: 3000/s, capacityPerNode: 1500/s, minimum: 50%";
 const DOWN = 0.01;

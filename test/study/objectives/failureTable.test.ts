@@ -9,7 +9,7 @@ const listVerdicts = ({ failureTable }) =>
   Object.fromEntries(failureTable.map(({ cause, verdict }) => [cause, verdict]));
 const findRow = ({ failureTable }, name) => failureTable.find(({ cause, subject }) => (subject ?? cause) === name);
 
-const ARRAY = "storage: {kind: san, head: {life: 50y, repair: {exponential: 4h}}}";
+const ARRAY = "storage: {kind: san, head: {mtbf: 50y, mttr: {exponential: 4h}}}";
 
 it("frequent failovers do not hide a rare failure of the array", () => {
   const result = run(ARRAY, "{rto: 2m}");
@@ -20,9 +20,9 @@ it("frequent failovers do not hide a rare failure of the array", () => {
 });
 
 it.each([
-  "storage: {kind: san, head: {life: 1y, repair: 30s}, units: 2, survives: 0, life: 40y, restore: 48h}",
-  "sites: [{name: p, kind: power, life: 20y, repair: 10h, inside: [{name: a, kind: rack, nodes: 1, life: 0.5y, repair: 10m}, {name: b, kind: rack, nodes: 1, life: 0.5y, repair: 10m}]}]",
-  "nodes: 3\nquorum: {policy: majority}\nnetwork: {switch: {life: 5y, repair: 6h}, nic: {life: 30d, repair: 1m}}",
+  "storage: {kind: san, head: {mtbf: 1y, mttr: 30s}, units: 2, survives: 0, mtbf: 40y, restore: 48h}",
+  "sites: [{name: p, kind: power, mtbf: 20y, mttr: 10h, inside: [{name: a, kind: rack, nodes: 1, mtbf: 0.5y, mttr: 10m}, {name: b, kind: rack, nodes: 1, mtbf: 0.5y, mttr: 10m}]}]",
+  "nodes: 3\nquorum: {policy: majority}\nnetwork: {switch: {mtbf: 5y, mttr: 6h}, nic: {mtbf: 30d, mttr: 1m}}",
 ])("short faults of the same cause do not hide a total outage: %s", (text) => {
   const { rto, failureTable } = run(text, "{rto: 5m}");
   expect(rto.verdict).toBe("missed");
@@ -42,7 +42,7 @@ it("a target for storage that the design lacks is inconclusive", () =>
   expect(run("", "{rto: {node: 2m, storage: 1h}}").rto.verdict).toBe("undecided"));
 
 it("the second disk of a mirror counts with the servers", () =>
-  expect(listVerdicts(run("storage: {kind: raid, life: 1y, rebuild: 2d}", "{rto: 2m}"))).toEqual({
+  expect(listVerdicts(run("storage: {kind: raid, mtbf: 1y, rebuild: 2d}", "{rto: 2m}"))).toEqual({
     node: "met",
     storage: "met",
   }));
@@ -51,7 +51,7 @@ it.each([
   [1, "missed"],
   [2, "met"],
 ])("with %i switches, the network's row is %s", (rings, verdict) =>
-  expect(listVerdicts(run(`network: {rings: ${rings}, switch: {life: 20y, repair: 20d}}`, "{rto: 2m}")).network).toBe(
+  expect(listVerdicts(run(`network: {rings: ${rings}, switch: {mtbf: 20y, mttr: 20d}}`, "{rto: 2m}")).network).toBe(
     verdict,
   ),
 );

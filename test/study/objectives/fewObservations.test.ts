@@ -23,8 +23,8 @@ const repeatDrills = (count: number): string[] => Array.from({ length: count }, 
 const twoRegions = (drills: readonly string[], objectives = "{rto: {region: 2h}}", success = "100%"): string => `
 architecture: hot-standby
 nodes: 2
-sites: [{name: A, kind: region, nodes: 1, life: 2y, repair: 8h}, {name: B, kind: region, nodes: 1, fails: false}]
-node: {failures: {hardware: {life: 1000000y, repair: 1h}}}
+sites: [{name: A, kind: region, nodes: 1, mtbf: 2y, mttr: 8h}, {name: B, kind: region, nodes: 1, fails: false}]
+node: {failures: {hardware: {mtbf: 1000000y, mttr: 1h}}}
 recovery: {detect: 0s, declare: 0s, steps: [{name: failover, takes: {empirical: [${drills}]}, success: ${success}}], manual: 4h}
 horizon: 100y
 objectives: ${objectives}
@@ -59,7 +59,7 @@ describe("an RTO judged from drill results", () => {
   }, () => {
     const constraints = "{architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}";
     const result = plan(
-      `${twoRegions(DRILLS).replace("fails: false", "life: 2y, repair: 8h")}needs: {constraints: ${constraints}}`,
+      `${twoRegions(DRILLS).replace("fails: false", "mtbf: 2y, mttr: 8h")}needs: {constraints: ${constraints}}`,
     );
     expect(result.recommendation).toBeNull();
     const text = formatPlanDetails(result, PLAIN_TEXT_STYLE).replaceAll(/\s+/g, " ");
@@ -77,14 +77,14 @@ describe("an RTO judged from drill results", () => {
 
 describe("other verdicts that rest on few measurements", () => {
   const pair = (fields: string, repair = "8h"): string => `architecture: active-passive
-node: {failures: {hardware: {life: 1y, repair: ${repair}}}}
+node: {failures: {hardware: {mtbf: 1y, mttr: ${repair}}}}
 coverage: 100%
 horizon: 100y
 ${fields}`;
 
   it("measured failover times leave a node RTO inconclusive; measured repair times, which nobody waits for, do not", () => {
-    const failovers = run(pair("takeover: {empirical: [20s, 25s, 30s]}\nobjectives: {rto: 60s}"));
-    const repairs = run(pair("takeover: 30s\nobjectives: {rto: 60s}", "{empirical: [2h, 5h, 9h]}"));
+    const failovers = run(pair("failover: {empirical: [20s, 25s, 30s]}\nobjectives: {rto: 60s}"));
+    const repairs = run(pair("failover: 30s\nobjectives: {rto: 60s}", "{empirical: [2h, 5h, 9h]}"));
     expect([failovers.rto!.verdict, repairs.rto!.verdict]).toEqual(["undecided", "met"]);
   });
 
@@ -96,7 +96,7 @@ ${fields}`;
   it("three repair times establish an availability only with a margin for the error of their mean", () => {
     const server = (target: string) =>
       run(`architecture: single
-node: {failures: {hardware: {life: 1y, repair: {empirical: [2h, 6h, 10h]}}}}
+node: {failures: {hardware: {mtbf: 1y, mttr: {empirical: [2h, 6h, 10h]}}}}
 horizon: 100y
 objectives: {availability: ${target}}`).objectives[0]!;
     // 6 h a year is 99.93%; Student's t allows a mean of 6 + 2.92 × 4 / √3 = 12.7 h, or 99.855%.

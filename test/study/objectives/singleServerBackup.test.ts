@@ -26,7 +26,7 @@ describe("a backup counts as a copy, also for a single server", () => {
   });
 
   it("a lost disk loses at most its age, and at most as often as the server needs repair", () => {
-    const server = "architecture: single\nnode: {failures: {board: {life: {exponential: 1000h}, repair: 1h}}}\n";
+    const server = "architecture: single\nnode: {failures: {board: {mtbf: {exponential: 1000h}, mttr: 1h}}}\n";
     expect(solveScenario(`${server}${BACKUP}objectives: {rpo: 30h}`).rpo).toMatchObject({
       verdict: "met",
       yearWithout: { low: 1 },

@@ -20,10 +20,10 @@ function runScenario(text: string, options: Partial<SolverRunOptions> = {}): Run
 const server = (objectives: string) => `architecture: single
 node:
   failures:
-    process: {class: application, life: {exponential: 300h}, repair: {exponential: 1h}}
-    board: {life: {exponential: 1200h}, repair: {exponential: 20h}}
+    process: {class: application, mtbf: {exponential: 300h}, mttr: {exponential: 1h}}
+    board: {mtbf: {exponential: 1200h}, mttr: {exponential: 20h}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 horizon: 20y
 objectives: ${objectives}
@@ -82,7 +82,7 @@ describe("an RTO per disruption class", () => {
 const DESIGNS = {
   "two regions, storage and a bad release": `architecture: active-passive
 nodes: 2
-sites: [{name: a, kind: region, nodes: 1, life: 1y}, {name: b, kind: rack, nodes: 1, life: 1y}]
+sites: [{name: a, kind: region, nodes: 1, mtbf: 1y}, {name: b, kind: rack, nodes: 1, mtbf: 1y}]
 storage: {kind: san, in: a}
 disruptions: [{kind: release}]
 corruption: {every: 1y}`,
@@ -92,10 +92,10 @@ nodes: 3
 network: {racks: [{name: r1, nodes: 2}, {name: r2, nodes: 1}], links: [{between: [r1, r2]}]}`,
   "a region that takes over": `architecture: warm-standby
 nodes: 4
-sites: [{name: a, kind: region, nodes: 2, life: 1y}, {name: b, kind: region, nodes: 2, life: 1y}]`,
+sites: [{name: a, kind: region, nodes: 2, mtbf: 1y}, {name: b, kind: region, nodes: 2, mtbf: 1y}]`,
   "regions that all serve": `architecture: multi-site
 nodes: 4
-sites: [{name: a, kind: region, nodes: 2, life: 1y}, {name: b, kind: region, nodes: 2, life: 1y}]
+sites: [{name: a, kind: region, nodes: 2, mtbf: 1y}, {name: b, kind: region, nodes: 2, mtbf: 1y}]
 replication: {mode: sync}`,
 };
 
@@ -119,8 +119,8 @@ describe("disruption classes", () => {
 
   it("are distinguished when two failures have the same name", () => {
     const text = `architecture: single
-node: {failures: {power: {life: 300h, repair: 1h}}}
-sites: [{name: hall, kind: power, nodes: 1, life: 300h, repair: 5h}]
+node: {failures: {power: {mtbf: 300h, mttr: 1h}}}
+sites: [{name: hall, kind: power, nodes: 1, mtbf: 300h, mttr: 5h}]
 horizon: 20y
 objectives: {rto: {node: 1min, zone: 1min}}`;
     const { rto, downtimeByOrigin, downtimePerYear } = runScenario(text);
@@ -133,9 +133,9 @@ objectives: {rto: {node: 1min, zone: 1min}}`;
 describe("an RPO per disruption class", () => {
   const pair = (rpo: string) => `architecture: active-passive
 nodes: 2
-node: {failures: {hardware: {life: {exponential: 1000h}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000h}, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 corruption: {every: {exponential: 960h}, found: {exponential: 10h}, restore: {exponential: 30h}}
 backup: {every: 24h, takes: 3h}
@@ -152,7 +152,7 @@ objectives: {rpo: ${rpo}}
 
   it("uses the backup when shared storage fails, both per class and overall", () => {
     const disk =
-      "storage: {kind: raid, units: 1, survives: 0, life: {exponential: 990h}, restore: {exponential: 10h}, head: none}\n";
+      "storage: {kind: raid, units: 1, survives: 0, mtbf: {exponential: 990h}, restore: {exponential: 10h}, head: none}\n";
     const shared = (rpo: string) =>
       runScenario(`${pair(rpo).replace(/corruption: \{every.*\n/, "")}${disk}`, { method: "exact" }).rpo!;
     const halfTheLosses = HOURS_A_YEAR / 1000 / 2;

@@ -8,10 +8,10 @@ nodes: 2
 state: stateless
 node:
   failures:
-    hardware: {life: {exponential: 1000000h}, repair: {exponential: 1000h}}
-    os: {life: {exponential: 500h}, repair: 65min}
+    hardware: {mtbf: {exponential: 1000000h}, mttr: {exponential: 1000h}}
+    os: {mtbf: {exponential: 500h}, mttr: 65min}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 objectives: {rto: 1h}
 horizon: 10y
@@ -35,9 +35,9 @@ it("rare-event simulation and plain Monte Carlo agree on the probability of a vi
 
 it("an outage that lasts centuries violates the RTO in each of those years, not only in the first", () => {
   const text = `architecture: single
-node: {failures: {hardware: {life: {exponential: 1y}, repair: {exponential: 300y}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1y}, mttr: {exponential: 300y}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 objectives: {rto: 1h}
 `;
@@ -51,9 +51,9 @@ it("the Markov solver shows that any RTO is met if outages are rare enough, with
   const solved = (life: string, state = "stateful") => {
     const text = `architecture: single
 state: ${state}
-node: {failures: {hardware: {life: {exponential: ${life}}, repair: {exponential: 9h}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${life}}, mttr: {exponential: 9h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 objectives: {rto: 1h, compliance: {years: 90%}}
 `;

@@ -12,7 +12,7 @@ import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.
 import { simulatePlatformClients } from "../../platforms/shared/clients/clientIncidents.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 
-const ONE_MODE = "node: {failures: {application: {life: 30d, repair: 1h, crew: false, recovery: failover}}}";
+const ONE_MODE = "node: {failures: {application: {mtbf: 30d, mttr: 1h, crew: false, recovery: failover}}}";
 
 function toQuery(text: string) {
   const read = parseScenario(text, "x.yaml", loadPresetCatalog());
@@ -123,7 +123,7 @@ describe("applying a platform", () => {
   });
 
   it("keeps a mode that it does not model, and notes that", () => {
-    const modes = "node: {failures: {hardware: {}, nic: {life: 20y}}}";
+    const modes = "node: {failures: {hardware: {}, nic: {mtbf: 20y}}}";
     const { scenario: read } = toQuery(`architecture: active-passive\nplatform: {name: keepalived}\n${modes}`);
     expect(findMode(read, "nic").incidents).toBeUndefined();
     expect(read.platform?.notes?.join("\n")).toContain(

@@ -44,9 +44,9 @@ describe("gotcha 1: recovery of a pod whose node is lost, from presets alone:", 
   it.each(["statefulset", "volume"])(
     "%s: the pod moves only when its node returns or an operator declares it gone",
     (workload) => {
-      const untilBack = simulated(pod(workload, "manualRecovery: 1000h\nrepair: 5h\ntakeover: 20s\n"));
+      const untilBack = simulated(pod(workload, "manualRecovery: 1000h\nmttr: 5h\nfailover: 20s\n"));
       expect(untilBack.outageDuration!.p50.mean).toBeCloseTo(5 * 3600 + 47.5 + 20, -1);
-      const untilOperator = simulated(pod(workload, "manualRecovery: 1h\nrepair: 5h\ntakeover: 20s\n"));
+      const untilOperator = simulated(pod(workload, "manualRecovery: 1h\nmttr: 5h\nfailover: 20s\n"));
       expect(untilOperator.outageDuration!.p50.mean).toBeCloseTo(3600 + 47.5 + 20, -1);
       // Other nodes are on standby, so the wait is for the operator, and for capacity only if a second node is lost.
       const { downtimeByPhase: phases, downtimePerYear: down } = untilOperator;
@@ -56,9 +56,9 @@ describe("gotcha 1: recovery of a pod whose node is lost, from presets alone:", 
 });
 
 describe("evictions that stop when half of four nodes are lost", () => {
-  const failures = "{hardware: {life: {exponential: 100h}, detection: {exponential: 1h}, repair: {exponential: 20h}}}";
+  const failures = "{hardware: {mtbf: {exponential: 100h}, detection: {exponential: 1h}, mttr: {exponential: 20h}}}";
   const distributions =
-    "service: {spares: 2}\ntakeover: {exponential: 1h}\nmanualRecovery: {exponential: 5h}\ncrews: 1\n";
+    "service: {spares: 2}\nfailover: {exponential: 1h}\nmanualRecovery: {exponential: 5h}\ncrews: 1\n";
   const alike = `architecture: n+m\nnodes: 4\nnode: {failures: ${failures}}\n${distributions}`;
   const apart = [1, 2, 3, 4].map((node) => `{name: n${node}, count: 1, failures: ${failures}}`).join(", ");
 
@@ -79,13 +79,13 @@ describe("evictions that stop when half of four nodes are lost", () => {
 
 describe("nodes that are lost together", () => {
   // Ten pods on ten nodes, with room for them elsewhere. Some nodes lose power at once; none fails by itself.
-  const lost = "life: {exponential: 1000h}, repair: 100h, detection: immediate, restart: immediate";
+  const lost = "mtbf: {exponential: 1000h}, mttr: 100h, detection: immediate, restart: immediate";
   const cluster = (sites: string) => `architecture: orchestrated
 nodes: 14
 pods: {count: 10, perNode: 2, need: 1, are: services}
-node: {failures: {hardware: {life: {exponential: 1000000y}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000y}}}}
 sites: [${sites}]
-takeover: 60s
+failover: 60s
 coverage: 100%
 horizon: 1000h
 warmup: 0h`;
@@ -133,7 +133,7 @@ warmup: 0h
 objectives: {rtoAt: server}
 platform: {name: kubernetes, settings: {startFrom: 10s, startTo: 30s}}
 ${more}`;
-  const never = "node: {failures: {hardware: {life: {exponential: 1000000000h}}}}";
+  const never = "node: {failures: {hardware: {mtbf: {exponential: 1000000000h}}}}";
   const within = ({ outageDuration: duration }: RunResult, min: number, max: number) => {
     expect(duration!.count).toBeGreaterThan(100);
     expect(duration!.p5.low).toBeGreaterThanOrEqual(min);
@@ -141,20 +141,20 @@ ${more}`;
   };
 
   it("and restart there if it returns sooner", () => {
-    const reboot = "node: {failures: {os: {life: {exponential: 5000h}, repair: 2min, crew: false}}}";
+    const reboot = "node: {failures: {os: {mtbf: {exponential: 5000h}, mttr: 2min, crew: false}}}";
     within(simulated(cluster(`pods: {count: 1, perNode: 4, need: 1}\n${reboot}`)), 40 + 120 + 10, 55 + 120 + 30);
   });
 
   it("whether there is room elsewhere or a new node must be launched for pending pods", () => {
     const failing =
-      "node: {failures: {hardware: {life: {exponential: 100000h}}}}\nautoscaling: {launch: 3min, capacityError: 0%}";
+      "node: {failures: {hardware: {mtbf: {exponential: 100000h}}}}\nautoscaling: {launch: 3min, capacityError: 0%}";
     const pods = (perNode: number) => simulated(cluster(`pods: {count: 6, perNode: ${perNode}, need: 6}\n${failing}`));
     within(pods(4), 40 + 300 + 10, 55 + 300 + 30);
     within(pods(2), 40 + 300 + 180 + 10, 55 + 300 + 180 + 30);
   });
 
   it("counted from when a node is ready again after all were lost, so the first one back does not get every pod at once", () => {
-    const shock = "commonCause: {every: {exponential: 5000h}, repair: 2h}\ncrews: 1";
+    const shock = "commonCause: {every: {exponential: 5000h}, mttr: 2h}\ncrews: 1";
     // The horizon is short enough that it hardly ever happens twice, so each node has one pod.
     const lost = (need: number) =>
       simulated(

@@ -6,7 +6,7 @@ import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 const NODES = `architecture: orchestrated
 nodes: 3
 pods: {count: 1, perNode: 4, need: 1}
-node: {failures: {hardware: {life: {exponential: 1000000000h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 1000000000h}}}}
 coverage: 100%
 detection: 1s
 manualRecovery: 1h
@@ -14,12 +14,12 @@ objectives: {rtoAt: server}
 horizon: 5y
 warmup: 0h
 `;
-const zone = (name: string) => `{name: ${name}, kind: zone, nodes: 1, life: {exponential: 1000h}, repair: 10h}`;
+const zone = (name: string) => `{name: ${name}, kind: zone, nodes: 1, mtbf: {exponential: 1000h}, mttr: 10h}`;
 
 /** Causes that take a node down silently. */
 const CAUSES = {
   "its zone": `sites: [${["a", "b", "c"].map(zone).join(", ")}]`,
-  "a common cause": "commonCause: {every: {exponential: 10h}, perNode: 1%, repair: 10h}",
+  "a common cause": "commonCause: {every: {exponential: 10h}, perNode: 1%, mttr: 10h}",
   "a disruption": "disruptions: [{kind: power, every: {exponential: 10h}, perNode: 1%, mended: 10h}]",
 };
 
@@ -62,7 +62,7 @@ it("planned work moves a node's workload the way the platform does", { tags: "de
   expectMedian({ ...moved, outageDuration: duration }, 20);
   expect(duration!.max).toBeLessThanOrEqual(30);
   // Redis Cluster has no graceful stop.
-  expect(evaluate(`${NODES}${work}\ntakeover: 1s\nplatform: {name: redis-cluster}`).outageDuration!.max).toBe(1);
+  expect(evaluate(`${NODES}${work}\nfailover: 1s\nplatform: {name: redis-cluster}`).outageDuration!.max).toBe(1);
   // vSphere migrates machines live.
   expect(evaluate(`${NODES}${work}\nplatform: {name: vsphere}`).outageDuration).toBeNull();
 });
@@ -71,8 +71,8 @@ it("an Auto Scaling group launches new nodes as autoscaling: specifies, whatever
   const text = (mode: string) => `architecture: active-active
 nodes: 2
 coverage: 100%
-takeover: immediate
-node: {failures: {${mode}: {life: {exponential: 1000h}}}}
+failover: immediate
+node: {failures: {${mode}: {mtbf: {exponential: 1000h}}}}
 platform: {name: aws-alb}
 autoscaling: {launch: 2h, capacityError: 50%, retry: 10h}`;
   // Half of the launches are refused and then retried every 10 h: 2 h + ½ · 10 h / ½, after 30 to 60 s and 5 s of

@@ -8,7 +8,7 @@ import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
 const WEEK = 7 * 86_400;
-const PAIR = "architecture: active-passive\nnode: {failures: {os: {life: 1000000y}}}\nhorizon: 10y";
+const PAIR = "architecture: active-passive\nnode: {failures: {os: {mtbf: 1000000y}}}\nhorizon: 10y";
 
 /**
  * Checks the mean downtime per stall within four standard errors, over about 20,900 stalls with a coefficient of
@@ -34,7 +34,7 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
 
   it.each([2, 10, 30])("of exponential length, without a platform and with a timeout of %i s", (timeout) => {
     const taken = Math.exp(-timeout / 5);
-    const text = `${PAIR}\nstalls: {lasts: {exponential: 5s}, every: 7d}\ndetection: ${timeout}s\ntakeover: 30s\ncoverage: 100%`;
+    const text = `${PAIR}\nstalls: {lasts: {exponential: 5s}, every: 7d}\ndetection: ${timeout}s\nfailover: 30s\ncoverage: 100%`;
     expectCostOfAStall(text, 5 * (1 - taken) + 30 * taken);
     const late = applyPlatformFailoverTiming(parseValidScenario(text)).spec.classes[0]!.modes.at(-1)!;
     expect(WEEK / late.life.mean / taken).toBeCloseTo(1, 2);

@@ -59,7 +59,7 @@ describe("the range of the downtime", () => {
 
   it("narrows as values are stated, and is absent once all are", () => {
     const stated = [
-      "node: {failures: {box: {mtbf: 1y, repair: 1h}}}",
+      "node: {failures: {box: {mtbf: 1y, mttr: 1h}}}",
       "failover: 30s, detection: 3s, coverage: 100%, standby: {latent: 0%}",
     ];
     const [none, some, all] = ["", "failover: 30s, coverage: 100%", stated.join(", ")].map(

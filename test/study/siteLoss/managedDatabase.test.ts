@@ -14,7 +14,7 @@ const FIXED_STEPS = {
   "recovery.steps.promote.success": "100%",
   "recovery.steps.redirect.takes": "1m",
 };
-const FIXED = { ...IN_CLOUD, takeover: "30s", defaults: FIXED_STEPS };
+const FIXED = { ...IN_CLOUD, failover: "30s", defaults: FIXED_STEPS };
 const DECISION = { detect: "90s", declare: "0s" };
 
 describe.each(["rds", "aurora"])("the remote replica of %s", (platform) => {
@@ -56,7 +56,7 @@ describe("the recovery of a managed database", () => {
   it("has the percentile of its lognormal promotion by default", () => {
     // 5% fail and take hours, so the 90th percentile is the 0.9 / 0.95 quantile of the others, at z = 1.62.
     const promotion = 5 * MINUTE * Math.exp(0.5 * 1.62 - 0.5 ** 2 / 2);
-    const { recoveryTime } = assessLoss({ ...IN_CLOUD, takeover: "30s", platform: "aurora", recovery: warm });
+    const { recoveryTime } = assessLoss({ ...IN_CLOUD, failover: "30s", platform: "aurora", recovery: warm });
     expect(recoveryTime! / (3 * MINUTE + promotion)).toBeCloseTo(1, 1);
   });
 

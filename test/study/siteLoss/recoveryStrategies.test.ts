@@ -6,7 +6,7 @@ import { listScenarioProblems } from "../../scenario/fixtures.js";
 import { runDrill } from "../drill/siteLossHelpers.js";
 import { assessLoss, listDrillViolations } from "./siteLossHelpers.js";
 
-const PAIR = { architecture: "active-passive", takeover: "30s", needs: { survive: "site" } };
+const PAIR = { architecture: "active-passive", failover: "30s", needs: { survive: "site" } };
 const INSTANT = { detect: "0s", declare: "0s" };
 
 describe("the time of a recovery", () => {

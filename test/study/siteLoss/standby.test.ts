@@ -38,7 +38,7 @@ const FIXED_RECOVERY = {
   steps: [{ name: "scaleUp", takes: "90min", success: "100%" }],
   failback: { after: "1d", takes: "10min" },
 };
-const FIXED = { environment: "none", takeover: "0s", detection: "immediate" };
+const FIXED = { environment: "none", failover: "0s", detection: "immediate" };
 const withFailure = (failure) => ({ ...FIXED, node: { failures: { hardware: { mtbf: "20y", ...failure } } } });
 const NOTATIONS = [
   ["a strategy", { architecture: "single", recovery: { ...FIXED_RECOVERY, strategy: "pilot-light" } }],
@@ -93,7 +93,7 @@ test.each([
 ])(
   "a described site that is out for %s (destroyed: %s) is left after two hours at most",
   (repair, destroys, minutes) => {
-    const site = { name: "main", kind: "site", nodes: 1, mtbf: "10y", repair, restart: "0s", destroys };
+    const site = { name: "main", kind: "site", nodes: 1, mtbf: "10y", mttr: repair, restart: "0s", destroys };
     const { sites } = build({ ...NOTATIONS[0][1], ...FIXED, sites: [site] }).scenario.spec;
     expect(sites[0].fails.repair.mean / MINUTE).toBeCloseTo(minutes, 6);
   },

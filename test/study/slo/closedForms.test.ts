@@ -14,9 +14,9 @@ const servers = (life: string, repair: object, slo: object, more: object = {}) =
   environment: "none",
   state: "stateless",
   detection: "immediate",
-  takeover: "immediate",
+  failover: "immediate",
   coverage: "100%",
-  node: { failures: { hardware: { life: { exponential: life }, repair } } },
+  node: { failures: { hardware: { mtbf: { exponential: life }, mttr: repair } } },
   slo,
   ...more,
 });

@@ -13,9 +13,9 @@ const QUICK = ["--max-events", "4000", "--precision", "30%"];
 const SERVER = `architecture: single
 state: stateless
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
-node: {failures: {hardware: {life: 60d, repair: {deterministic: 1h}}}}
+node: {failures: {hardware: {mtbf: 60d, mttr: {deterministic: 1h}}}}
 `;
 const files = { "s.yaml": SERVER, "sloth.yml": readExampleFile("sloth.yml") };
 
@@ -149,7 +149,7 @@ test("a sweep over deploys shows how often a team may release", { tags: "rotatin
   // Every deploy that fails misses the SLO, so 5% of windows are reached at 5.2 deploys a month.
   const scenario = `architecture: single
 environment: none
-node: {failures: {hardware: {life: 1000y}}}
+node: {failures: {hardware: {mtbf: 1000y}}}
 changes: {failureRate: 1%, rollback: {deterministic: 1h}}
 slo: 99.9%
 `;

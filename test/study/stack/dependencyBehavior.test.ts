@@ -109,7 +109,7 @@ describe("a recovery time", () => {
   });
 
   it("does not follow a failover that takes no time", () => {
-    const cluster = `{architecture: active-passive, nodes: 2, detection: immediate, takeover: immediate, coverage: 100%,
+    const cluster = `{architecture: active-passive, nodes: 2, detection: immediate, failover: immediate, coverage: 100%,
       node: {failures: {hardware: {mtbf: 1000h, mttr: {exponential: 1h}}}}}`;
     const outages = (keys: string) =>
       solve(parse(`\n    web: {dependsOn: [db]${keys}}\n    db: ${cluster}`)).outagesPerYear.mean!;

@@ -102,7 +102,7 @@ describe("a failover", () => {
   });
 
   it("does not shorten the brief outages of a cluster", () => {
-    const modes = `{crash: {life: {exponential: 100h}, detection: immediate, recovery: in-place, repair: 10s}, hardware: {life: {exponential: 10000h}, detection: immediate, repair: 10h}}`;
+    const modes = `{crash: {mtbf: {exponential: 100h}, detection: immediate, recovery: in-place, mttr: 10s}, hardware: {mtbf: {exponential: 10000h}, detection: immediate, mttr: 10h}}`;
     const text = stack(
       `a: {architecture: single, node: {failures: ${modes}}}, b: {availability: 100%}, front: {dependsOn: [{anyOf: [a, b], failover: 10min}]}`,
     );
@@ -128,7 +128,7 @@ describe("a failover", () => {
 
 describe("external services in sites", () => {
   const site = (name: string, kind: string, life: number) =>
-    `name: ${name}, kind: ${kind}, life: {exponential: ${life}h}, repair: {exponential: 10h}`;
+    `name: ${name}, kind: ${kind}, mtbf: {exponential: ${life}h}, mttr: {exponential: 10h}`;
   const sites = `  sites: [{${site("r", "region", 9990)}, inside: [{${site("a", "zone", 990)}}, {${site("b", "zone", 990)}}]}]`;
 
   it("go down with a site once, however many are in it", () => {
@@ -166,7 +166,7 @@ function generateStack(seed: number): string {
     if (s < 2) keys.push(s === 0 ? "in: [a, b]" : pick("in: [a]", "in: [b]"));
     return `s${s}: {${keys.filter((key) => key !== "").join(", ")}}`;
   });
-  const sites = ["a", "b"].map((name) => `{name: ${name}, life: {exponential: 2000h}, repair: {exponential: 4h}}`);
+  const sites = ["a", "b"].map((name) => `{name: ${name}, mtbf: {exponential: 2000h}, mttr: {exponential: 4h}}`);
   return stack(services.join(", "), `  sites: [${sites}]\nobjectives: {rto: 90min, compliance: 50%}`);
 }
 
@@ -201,7 +201,7 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])("the fault tree agrees with a simulation of ra
 });
 
 it("the estimate for clusters in shared zones agrees with their simulation", { tags: ["deep", "rotating"] }, () => {
-  const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, life: {exponential: 2000h}, repair: 10h}`);
+  const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, mtbf: {exponential: 2000h}, mttr: 10h}`);
   const query = parseStackQuery(
     stack(
       `web: {architecture: active-active, nodes: 3, in: [a, b, c], dependsOn: [db], recoveryTime: 5min}, db: {architecture: active-passive, in: {a: 1, b: 1}}`,

@@ -60,7 +60,7 @@ describe("identical services", () => {
     const placed = (needs: string) => `{${PAIR}, in: [a, b], dependsOn: [${needs}]}`;
     const query = parseServices(
       [`web1: ${placed("db1")}`, `web2: ${placed("db2")}`, `db1: ${placed("")}`, `db2: ${placed("")}`],
-      `  sites: [{name: a, kind: zone, life: ${life}}, {name: b, kind: zone, life: ${life}}]`,
+      `  sites: [{name: a, kind: zone, mtbf: ${life}}, {name: b, kind: zone, mtbf: ${life}}]`,
     );
     const { web1, web2, db1, db2 } = evaluateStack(query, QUICK).services;
     expect({ ...web2, dependsOn: [] }).toEqual({ ...web1, dependsOn: [] });

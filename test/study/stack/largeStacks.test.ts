@@ -28,7 +28,7 @@ describe("a thousand services", { tags: "deep" }, () => {
   it("of which a hundred share a room count its outage once", { tags: "rotating" }, () => {
     const own = (s: number) => (s % 10 === 0 ? "architecture: single, in: [a]" : "availability: 99.999%, outage: 5h");
     const room =
-      "name: a, kind: room, life: {exponential: 4950h}, repair: {exponential: 50h}, detection: immediate, restart: immediate";
+      "name: a, kind: room, mtbf: {exponential: 4950h}, mttr: {exponential: 50h}, detection: immediate, restart: immediate";
     const text = `${stackScenario(1000, DEPENDENCY_SHAPES.chain, own)}  sites: [{${room}}]\n${EXPONENTIAL_SERVERS.replace("9990h", "999990h")}`;
     const { availability, method } = evaluateStack(parseStackQuery(text), {
       ...DEFAULT_RUN_OPTIONS,

@@ -6,13 +6,13 @@ import { parseStackQuery } from "./parseStack.js";
 
 /** A shop and its database, each on its own server in one room. */
 const room = parseStackQuery(`
-node: {failures: {hardware: {life: {exponential: 2000h}, repair: {exponential: 5h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 2000h}, mttr: {exponential: 5h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 stack:
-  sites: [{name: room, kind: zone, life: {exponential: 4000h}, repair: {exponential: 10h}, detection: immediate, restart: immediate}]
+  sites: [{name: room, kind: zone, mtbf: {exponential: 4000h}, mttr: {exponential: 10h}, detection: immediate, restart: immediate}]
   services:
     shop: {architecture: single, in: [room], dependsOn: [database]}
     database: {architecture: single, in: [room]}`);

@@ -7,13 +7,13 @@ import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 import { parseStackQuery } from "./parseStack.js";
 
 const COMMON = `
-node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 5h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 100000000y}, mttr: {exponential: 5h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%`;
 const fails = (life: string, repair: string) =>
-  `life: {exponential: ${life}}, repair: {exponential: ${repair}}, detection: immediate, restart: immediate`;
+  `mtbf: {exponential: ${life}}, mttr: {exponential: ${repair}}, detection: immediate, restart: immediate`;
 const places = (inHosts: string) => `
   - {name: zone, kind: zone, ${fails("4000h", "10h")}, inside: [
       {name: host 1, kind: host, ${fails("2000h", "20h")}${inHosts}},
@@ -48,8 +48,8 @@ it.each(["four-hour", "next-business-day"])(
   "a host fails and is repaired like a server that is itself a node: %s",
   (contract) => {
     const server = (what: string) =>
-      solve(`architecture: single\nrepairContract: ${contract}\ntakeover: 1s\ncoverage: 100%\n${what}`);
-    const onHost = server(`node: {failures: {app: {life: 100000000y, repair: 1min}}}
+      solve(`architecture: single\nrepairContract: ${contract}\nfailover: 1s\ncoverage: 100%\n${what}`);
+    const onHost = server(`node: {failures: {app: {mtbf: 100000000y, mttr: 1min}}}
 sites: [{name: host, kind: host, nodes: 1, restart: 1s}]`);
     const asServer = server("node: {failures: {hardware: {}}}");
     expect(onHost.outagesPerYear.mean! / asServer.outagesPerYear.mean!).toBeCloseTo(1, 2);

@@ -15,15 +15,15 @@ import { parseStackQuery } from "./parseStack.js";
 
 const HOUR = 3600;
 const zone = (name: string, life: string) =>
-  `{name: ${name}, kind: zone, life: {exponential: ${life}}, repair: {exponential: 10h}, detection: immediate, restart: immediate}`;
+  `{name: ${name}, kind: zone, mtbf: {exponential: ${life}}, mttr: {exponential: 10h}, detection: immediate, restart: immediate}`;
 
 /** Two services on servers with the given lifetime, in zones that take both down at once. */
 const inZones = (zones: readonly string[], server: string, service: string, more = "") =>
   parseStackQuery(`
-node: {failures: {hardware: {life: {exponential: ${server}}, repair: {exponential: 5h}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${server}}, mttr: {exponential: 5h}}}}
 crews: unlimited
 detection: immediate
-takeover: {exponential: 6min}
+failover: {exponential: 6min}
 coverage: 100%
 horizon: 1y
 stack:

@@ -9,16 +9,16 @@ import { parseStackQuery } from "./parseStack.js";
 
 /** Servers that never fail, in rooms that do. A room is down for the share q of the time. */
 const query = parseStackQuery(`
-node: {failures: {hardware: {life: {exponential: 100000000y}, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 100000000y}, mttr: {exponential: 1h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 stack:
   usersSee: [shop, till]
   sites:
-    - {name: cellar, kind: room, life: {exponential: 980h}, repair: {exponential: 20h}, detection: immediate, restart: immediate}
-    - {name: attic, kind: room, life: {exponential: 980h}, repair: {exponential: 20h}, detection: immediate, restart: immediate}
+    - {name: cellar, kind: room, mtbf: {exponential: 980h}, mttr: {exponential: 20h}, detection: immediate, restart: immediate}
+    - {name: attic, kind: room, mtbf: {exponential: 980h}, mttr: {exponential: 20h}, detection: immediate, restart: immediate}
   services:
     shop: {dependsOn: [{anyOf: [old, new]}, sign-in]}
     old: {architecture: single, in: [cellar]}
@@ -65,7 +65,7 @@ it("a service that is down ten hours a year with its room gets no warning about 
   tags: "deep",
 }, () => {
   const inRooms = (rooms: string, spread: string) =>
-    parseStackQuery(`repair: {lognormal: {mean: 6h, sigma: 0.6}}
+    parseStackQuery(`mttr: {lognormal: {mean: 6h, sigma: 0.6}}
 crews: 1
 stack:
   sites: [${rooms}]

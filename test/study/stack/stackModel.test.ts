@@ -9,9 +9,9 @@ import { parseValidScenario } from "../../scenario/fixtures.js";
 import { parseStackQuery } from "./parseStack.js";
 
 const SERVERS = [
-  "node: {failures: {hardware: {life: 100h, repair: {exponential: 5h}}}}",
+  "node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 5h}}}}",
   "detection: immediate",
-  "takeover: {exponential: 1h}",
+  "failover: {exponential: 1h}",
   "coverage: 100%",
   "horizon: 1y",
 ].join("\n");
@@ -57,14 +57,14 @@ describe("combining services gives the same result as solving them as one chain"
 
 describe("services in one site fail with it", () => {
   const common = `
-node: {failures: {hardware: {life: 100h, repair: {exponential: 5h}}}}
+node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 5h}}}}
 crews: unlimited
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 `;
   const site = (nodes: string) =>
-    `{name: room, life: 300h, repair: {exponential: 20h}, detection: immediate, restart: {exponential: 2h}${nodes}}`;
+    `{name: room, mtbf: 300h, mttr: {exponential: 20h}, detection: immediate, restart: {exponential: 2h}${nodes}}`;
   const twoApart = (dependsOn: string) =>
     parseStackQuery(`${common}
 stack:

@@ -16,7 +16,7 @@ const FAILBACK = 10 * MINUTE;
 /** A server that runs at its place of recovery after exactly this many hours, and one more minute to start. */
 const moveIn = (hours: number) => ({
   architecture: "single",
-  takeover: "1min",
+  failover: "1min",
   recovery: {
     strategy: "pilot-light",
     detect: "0s",

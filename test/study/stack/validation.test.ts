@@ -27,7 +27,7 @@ const INVALID_STACKS: Readonly<Record<string, readonly [text: string, said: read
   "an empty service": [services("a: {}", PAIR), [/stack\.services\.a: is empty; give it an architecture/]],
   "a typo in a service, along with errors in its other fields": [
     services("web: {architecture: n+1, nodes: 3, takover: 3s, service: {need: 7}}", "x: {dependsOn: [web]}"),
-    [/web\.takover: unknown key; try "takeover"/, /web\.service\.need: 7 nodes must be up, but there are only 3/],
+    [/web\.takover: unknown key; try "failover"/, /web\.service\.need: 7 nodes must be up, but there are only 3/],
   ],
   "single-cluster fields next to the stack": [
     `${services(PAIR)}\narchitecture: single\nobjectives: {rto: 5min, rtoFrom: declaration}`,

@@ -9,8 +9,8 @@ const files = {
   "x.yaml": [
     "architecture: active-active",
     "service: {need: 1}",
-    "node: {failures: {hardware: {life: {exponential: 100h}, repair: {exponential: 5h}, detection: immediate}}}",
-    "takeover: immediate",
+    "node: {failures: {hardware: {mtbf: {exponential: 100h}, mttr: {exponential: 5h}, detection: immediate}}}",
+    "failover: immediate",
   ].join("\n"),
 };
 

@@ -27,13 +27,13 @@ function trace(
 }
 
 const beats = "{heartbeat: {every: 1s, misses: 3}}";
-const pair = `architecture: active-passive\nnodes: 2\ncoverage: 100%\ntakeover: 5s\ndetection: ${beats}\n`;
-const spares = `architecture: n+1\nnodes: 4\ncoverage: 100%\ntakeover: 5s\ndetection: ${beats}\n`;
-const pool = `architecture: active-active\nnodes: 3\nservice: {need: 2}\ntakeover: 5s\ndetection: ${beats}\n`;
-const hardware = "node: {failures: {hardware: {life: 5y, repair: 4min}}}\n";
-const steady = "node: {failures: {hardware: {life: 1000y, repair: 4h}}}\n";
+const pair = `architecture: active-passive\nnodes: 2\ncoverage: 100%\nfailover: 5s\ndetection: ${beats}\n`;
+const spares = `architecture: n+1\nnodes: 4\ncoverage: 100%\nfailover: 5s\ndetection: ${beats}\n`;
+const pool = `architecture: active-active\nnodes: 3\nservice: {need: 2}\nfailover: 5s\ndetection: ${beats}\n`;
+const hardware = "node: {failures: {hardware: {mtbf: 5y, mttr: 4min}}}\n";
+const steady = "node: {failures: {hardware: {mtbf: 1000y, mttr: 4h}}}\n";
 const kubernetes = (workload: string) =>
-  `architecture: active-passive\nnodes: 3\ncoverage: 100%\nplatform: {name: kubernetes, settings: {workload: ${workload}}}\nnode: {failures: {hardware: {}}}\nrepair: {lognormal: {mean: 6h, sigma: 0.6}}\n`;
+  `architecture: active-passive\nnodes: 3\ncoverage: 100%\nplatform: {name: kubernetes, settings: {workload: ${workload}}}\nnode: {failures: {hardware: {}}}\nmttr: {lognormal: {mean: 6h, sigma: 0.6}}\n`;
 const inject = (faults: string, more = "") => `experiment: {faults: [${faults}]${more}}\n`;
 
 /**
@@ -91,12 +91,12 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
   [
     "both power supplies fail one after the other",
-    `${pair}node: {failures: {psu: {every: 300d, repair: 4h, parts: {count: 2, swap: 24h}}}}\n`,
+    `${pair}node: {failures: {psu: {every: 300d, mttr: 4h, parts: {count: 2, swap: 24h}}}}\n`,
     { outage: 1 },
   ],
   [
     "a common cause takes both nodes",
-    `${pair}crews: 1\n${hardware}commonCause: {every: 5y, repair: 30min}\n`,
+    `${pair}crews: 1\n${hardware}commonCause: {every: 5y, mttr: 30min}\n`,
     { origin: "commonCause" },
   ],
   [
@@ -137,21 +137,21 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
   [
     "five nodes on a ring, each with a majority",
-    `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: 3s\n${inject("{at: 10s, kind: partition, target: majorities-ring, for: 1min}")}`,
+    `architecture: quorum\nnodes: 5\ncoverage: 100%\nfailover: 2s\ndetection: 3s\n${inject("{at: 10s, kind: partition, target: majorities-ring, for: 1min}")}`,
   ],
   [
     "a firewall lets one direction through",
-    `${pair.replace("2", "3")}${steady}quorum: {policy: majority, stop: 1s}\nnetwork: {partitions: [{kind: one-way, nodes: [node-1], life: 30d, repair: 20min}]}\n`,
+    `${pair.replace("2", "3")}${steady}quorum: {policy: majority, stop: 1s}\nnetwork: {partitions: [{kind: one-way, nodes: [node-1], mtbf: 30d, mttr: 20min}]}\n`,
     { origin: "partition" },
   ],
   [
     "a random bridge partition",
-    `architecture: active-active\nnodes: 5\nservice: {need: 4}\ndetection: ${beats}\n${steady}quorum: {policy: majority, stop: 1s}\nnetwork: {partitions: [{kind: bridge, life: 30d, repair: 20min}]}\n`,
+    `architecture: active-active\nnodes: 5\nservice: {need: 4}\ndetection: ${beats}\n${steady}quorum: {policy: majority, stop: 1s}\nnetwork: {partitions: [{kind: bridge, mtbf: 30d, mttr: 20min}]}\n`,
     { origin: "partition" },
   ],
   [
     "a random ring partition",
-    `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: ${beats}\n${steady}network: {partitions: [{kind: ring, life: 30d, repair: 20min}]}\n`,
+    `architecture: quorum\nnodes: 5\ncoverage: 100%\nfailover: 2s\ndetection: ${beats}\n${steady}network: {partitions: [{kind: ring, mtbf: 30d, mttr: 20min}]}\n`,
     { origin: "partition" },
   ],
   [
@@ -161,7 +161,7 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
   [
     "a healthy node is falsely suspected without fencing",
-    `${pair.replace("takeover: 5s", "takeover: 500ms")}${steady}network: {loss: {share: 1%, burst: 3}, resync: 1min}\n`,
+    `${pair.replace("failover: 5s", "failover: 500ms")}${steady}network: {loss: {share: 1%, burst: 3}, resync: 1min}\n`,
     { origin: "falseSuspicion" },
   ],
   [
@@ -170,7 +170,7 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
   [
     "an injected bridge partition",
-    `architecture: quorum\nnodes: 5\ncoverage: 100%\ntakeover: 2s\ndetection: 3s\n${inject("{at: 10s, kind: partition, shape: bridge, target: node-3, for: 1min}")}`,
+    `architecture: quorum\nnodes: 5\ncoverage: 100%\nfailover: 2s\ndetection: 3s\n${inject("{at: 10s, kind: partition, shape: bridge, target: node-3, for: 1min}")}`,
   ],
   [
     "a server is rebuilt from its backup",
@@ -178,7 +178,7 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
   ],
   [
     "a crash that two restarts do not fix",
-    `${pair}node: {failures: {application: {life: 30d, repair: 30min, crew: false, recovery: {restart: 10s, tries: 2, helps: 0%}}}}\n`,
+    `${pair}node: {failures: {application: {mtbf: 30d, mttr: 30min, crew: false, recovery: {restart: 10s, tries: 2, helps: 0%}}}}\n`,
   ],
   [
     "a pair is patched, the standby first",

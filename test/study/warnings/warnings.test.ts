@@ -12,11 +12,11 @@ import { parseValidScenario } from "../../scenario/fixtures.js";
 function listQuorumWarnings(nodes: number, quorum: string): string[] {
   const read = parseValidScenario(`architecture: active-passive
 nodes: ${nodes}
-node: {failures: {hardware: {life: 100h, repair: {exponential: 1h}}}}
+node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 1h}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
-network: {racks: [{name: a, nodes: ${nodes - 1}}, {name: b, nodes: 1}], link: {life: 100h, repair: {exponential: 1h}}, resync: 1h}
+network: {racks: [{name: a, nodes: ${nodes - 1}}, {name: b, nodes: 1}], link: {mtbf: 100h, mttr: {exponential: 1h}}, resync: 1h}
 ${quorum}
 `);
   const resolved = buildDesignFromScenario(read);
@@ -68,9 +68,9 @@ describe("a detection or repair time given for all failure modes", () => {
   const code = "said-in-vain";
   const crashes = "architecture: single\nnode: {failures: {application: {}}}\n";
   it.each([
-    ["has no effect where the only one has its own", `${crashes}detection: 20s\nrepair: 3h`, [code, code]],
-    ["has one where some have not", "architecture: single\ndetection: 20s\nrepair: 3h", []],
-    ["has one on something else that happens", `${crashes}repair: 3h\ncommonCause: {every: 1y}`, []],
+    ["has no effect where the only one has its own", `${crashes}detection: 20s\nmttr: 3h`, [code, code]],
+    ["has one where some have not", "architecture: single\ndetection: 20s\nmttr: 3h", []],
+    ["has one on something else that happens", `${crashes}mttr: 3h\ncommonCause: {every: 1y}`, []],
     ["is not meant for a platform", "architecture: n+1\nplatform: {name: keepalived}\ndetection: 20s", [code]],
   ])("%s", (_, text, codes) =>
     expect(listWarningCodes(text, exactEstimate(1e-3)).filter((one) => one === code)).toEqual(codes),
@@ -152,7 +152,7 @@ describe("repair crews that cannot keep up", () => {
   const fleet = (more: string, repair = "2d") => `architecture: n+m
 nodes: 365
 service: {spares: 5}
-node: {failures: {hardware: {life: {exponential: 365d}, repair: ${repair}}}}
+node: {failures: {hardware: {mtbf: {exponential: 365d}, mttr: ${repair}}}}
 ${more}`;
   it.each([
     ["one where two are always at work", "crews: 1", "2d", true],
@@ -203,7 +203,7 @@ it("merges failure modes with the same slow detection into one warning", () => {
 
 it.each([
   // 60 s minus a failover of 30 s leaves three heartbeats of 10 s.
-  ["detection: 2min, takeover: 30s, objectives: {rto: 60s}", "{every: 10s, misses: 3}"],
+  ["detection: 2min, failover: 30s, objectives: {rto: 60s}", "{every: 10s, misses: 3}"],
   // Detection takes three advertisement intervals and part of another: up to 18 s at 5 s, and 14.4 s at 4 s.
   [
     "platform: {name: keepalived, settings: {advert: 10s}}, objectives: {rto: 15s, rtoAt: server}",

@@ -20,7 +20,7 @@ function expectCovers({ low, high }: Estimate, value: number, width = 0.3): void
   expect((high - low) / value).toBeLessThan(width);
 }
 
-const BASE = "detection: immediate\ntakeover: immediate\ncoverage: 100%\ncrews: unlimited";
+const BASE = "detection: immediate\nfailover: immediate\ncoverage: 100%\ncrews: unlimited";
 const formatShares = (shares: readonly number[]) => `[${shares.map((share) => `${100 * share}%`).join(", ")}]`;
 
 /**
@@ -32,7 +32,7 @@ function pool(nodes: number, life: number, repair: number, service: string, more
   const choose = (k: number): number => (k === 0 ? 1 : (choose(k - 1) * (nodes - k + 1)) / k);
   return {
     text: `architecture: active-active\nnodes: ${nodes}\nservice: {${service}}\n${BASE}\n${more}
-node: {failures: {hardware: {life: {exponential: ${life}h}, repair: {exponential: ${repair}h}}}}`,
+node: {failures: {hardware: {mtbf: {exponential: ${life}h}, mttr: {exponential: ${repair}h}}}}`,
     working: (k: number) => choose(k) * (1 - q) ** k * q ** (nodes - k),
     q,
   };
@@ -132,14 +132,14 @@ describe("a demand that changes by hour and month", () => {
 describe("simulation and exact solution agree on an hourly demand", () => {
   const hours = Array.from({ length: 24 }, (_, hour) => (hour < 8 ? 0.3 : hour < 20 ? 1 : 0.65));
   const distributions = `pattern: {hours: ${formatShares(hours)}}
-node: {failures: {hardware: {life: {exponential: 300h}, repair: {exponential: 20h}}}}
+node: {failures: {hardware: {mtbf: {exponential: 300h}, mttr: {exponential: 20h}}}}
 detection: {exponential: 1h}
-takeover: {exponential: 30min}
+failover: {exponential: 30min}
 manualRecovery: {exponential: 4h}
 coverage: 90%
 crews: 1`;
   const places = (kind: string) =>
-    `sites: [{name: east, kind: ${kind}, nodes: 2, life: {exponential: 2000h}, repair: {exponential: 30h}}, {name: west, kind: ${kind}, nodes: 2}]`;
+    `sites: [{name: east, kind: ${kind}, nodes: 2, mtbf: {exponential: 2000h}, mttr: {exponential: 30h}}, {name: west, kind: ${kind}, nodes: 2}]`;
 
   it.each([
     ["active-active", "nodes: 4\nservice: {demand: 400/s, capacityPerNode: 100/s, minimum: 80%}"],

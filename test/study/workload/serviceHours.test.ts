@@ -8,7 +8,7 @@ import { listScenarioProblems } from "../../scenario/fixtures.js";
 const HOUR = 3600;
 
 const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
-  evaluateLongRun(`architecture: single\ndetection: immediate\ntakeover: immediate\ncoverage: 100%\n${text}`, {
+  evaluateLongRun(`architecture: single\ndetection: immediate\nfailover: immediate\ncoverage: 100%\n${text}`, {
     method: "crude",
     replications: 40,
     ...how,
@@ -40,7 +40,7 @@ describe("availability in service hours", () => {
 
   it("equals the overall availability if failures and repairs are independent of the hour", () => {
     const { figures, unavailability, objectives } = evaluate(
-      "node: {failures: {board: {life: {exponential: 990h}, repair: 10h}}}\nobjectives: {availability: 99.5%, hours: 08:00-20:00, days: 5}",
+      "node: {failures: {board: {mtbf: {exponential: 990h}, mttr: 10h}}}\nobjectives: {availability: 99.5%, hours: 08:00-20:00, days: 5}",
       { method: "exact" },
     );
     expect(unavailability.mean).toBeCloseTo(0.01, 9);
@@ -51,7 +51,7 @@ describe("availability in service hours", () => {
 
   it("loses just the working time of each repair if crews work the same hours", { tags: "deep" }, () => {
     const { figures, outagesPerYear, downtimePerYear } = evaluate(`horizon: 100y
-node: {failures: {board: {life: {exponential: 1000h}, repair: 6h}}}
+node: {failures: {board: {mtbf: {exponential: 1000h}, mttr: 6h}}}
 workingHours: {days: 5, hours: 8h, holidays: 0}
 objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
     expect(figures.downtimeInHours!.mean! / outagesPerYear.mean! / HOUR).toBeCloseTo(6, 1);
@@ -61,7 +61,7 @@ objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
 
   it("is unknown without a simulation if crews have working hours", { tags: "deep" }, () => {
     const { figures, objectives } = evaluate(
-      "workingHours: {}\nrepair: 6h\nobjectives: {availability: 99%, hours: 22:00-06:00}",
+      "workingHours: {}\nmttr: 6h\nobjectives: {availability: 99%, hours: 22:00-06:00}",
       { method: "exact" },
     );
     expect(figures.availabilityInHours!.mean).toBeNull();

@@ -20,9 +20,9 @@ function expectCovers(result: RunResult, name: string, value: number, width = 0.
 }
 
 const server = (life: string, repair: string, more: string) => `architecture: single
-node: {failures: {hardware: {life: {exponential: ${life}}, repair: ${repair}}}}
+node: {failures: {hardware: {mtbf: {exponential: ${life}}, mttr: ${repair}}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 ${more}`;
 
@@ -128,9 +128,9 @@ describe("requests that queue for the serving nodes", () => {
   const pool = (more = "") => `architecture: active-active
 nodes: 4
 service: {demand: 250/s, capacityPerNode: 100/s, minimum: 50%}
-node: {failures: {gpu: {life: {exponential: 10d}, repair: {exponential: 1d}, crew: false}}}
+node: {failures: {gpu: {mtbf: {exponential: 10d}, mttr: {exponential: 1d}, crew: false}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 requests: {takes: 10ms${more}}`;
 
@@ -184,9 +184,9 @@ describe("requests to a node whose failure is undetected", () => {
   const pool = `architecture: active-active
 nodes: 4
 service: {demand: 250/s, capacityPerNode: 100/s, minimum: 50%}
-node: {failures: {gpu: {life: {exponential: 100h}, repair: {exponential: 4h}, crew: false}}}
+node: {failures: {gpu: {mtbf: {exponential: 100h}, mttr: {exponential: 4h}, crew: false}}}
 detection: {exponential: 1h}
-takeover: immediate
+failover: immediate
 coverage: 100%
 requests: {takes: 10ms, p99: 100ms}`;
   const [up, inRepair] = [100 / 105, 4 / 105];
@@ -287,9 +287,9 @@ describe("a demand that changes over day and year", () => {
     const pool = `architecture: active-active
 nodes: 4
 service: {demand: 250/s, capacityPerNode: 100/s, minimum: 50%}
-node: {failures: {gpu: {life: {exponential: 10d}, repair: {exponential: 1d}, crew: false}}}
+node: {failures: {gpu: {mtbf: {exponential: 10d}, mttr: {exponential: 1d}, crew: false}}}
 detection: immediate
-takeover: immediate
+failover: immediate
 coverage: 100%
 requests: {takes: 10ms, p99: 60ms}
 ${hours(every((h) => (h < 6 ? 1 : 0.4)))}`;

@@ -5,6 +5,7 @@ import { withClusterStorage } from "../../../jobs/question/clusterStorage.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
 import { type AnyPlanResult, parseSavedPlan } from "../../../planner/request/savedPlan.js";
+import { renameOlderScenarioKeys } from "../../../scenario/renameOlderScenarioKeys.js";
 import { readOverridesWithHost } from "../../flags/hostFlag.js";
 import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../../flags/planRequirementFlags.js";
 import { readScenarioOverrides } from "../../flags/scenarioFlags.js";
@@ -39,6 +40,7 @@ export function readSavedPlan(file: string): AnyPlanResult {
       `holds a plan of format ${plan.newer}, which a later hasim wrote`,
       "hasim plan --save plan.json",
     );
-  if (plan) return restoreOptionVerdicts(plan);
+  // `--diff` compares the inputs key by key.
+  if (plan) return restoreOptionVerdicts({ ...plan, asked: renameOlderScenarioKeys(plan.asked) });
   throw createInputError(file, "holds no plan", "hasim plan --save plan.json");
 }

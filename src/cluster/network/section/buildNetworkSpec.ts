@@ -13,7 +13,7 @@ import { buildFalseSuspicionSpec, buildHeartbeatLatency } from "./buildDetection
 import type { RawNetwork } from "./networkSchema.js";
 import { resolvePartitionSides } from "./partitionValidation.js";
 
-type RawElement = { life?: DistributionNotation | undefined; repair?: DistributionNotation | undefined };
+type RawElement = { mtbf?: DistributionNotation | undefined; mttr?: DistributionNotation | undefined };
 
 /**
  * Builds the network spec of a validated scenario with defaults filled in, or returns undefined if it has no network.
@@ -73,9 +73,9 @@ function buildLinks(
 ): InterRackLinkSpec[] {
   const raw: NonNullable<RawNetwork["links"]> =
     network.links ?? names.flatMap((a, i) => names.slice(i + 1).map((b) => ({ between: [a, b] })));
-  return raw.map(({ between, paths, life, repair }) => ({
+  return raw.map(({ between, paths, mtbf, mttr }) => ({
     ...buildNetworkElementSpec(
-      { life: life ?? network.link?.life, repair: repair ?? network.link?.repair },
+      { mtbf: mtbf ?? network.link?.mtbf, mttr: mttr ?? network.link?.mttr },
       "link",
       defaults,
     ),
@@ -89,14 +89,14 @@ function buildLinks(
  * its kind.
  */
 export function buildNetworkElementSpec(
-  { life, repair }: RawElement,
+  { mtbf, mttr }: RawElement,
   kind: string,
   defaults: PresetDefaultsTracker,
   section = "network",
 ): NetworkElementFailureSpec {
   const name = `${section}.${kind}`;
   return {
-    life: buildLifetimeDistribution(life ?? defaults.life(`${name}.life`)),
-    repair: buildDistribution(repair ?? defaults.law(`${name}.repair`)),
+    life: buildLifetimeDistribution(mtbf ?? defaults.life(`${name}.life`)),
+    repair: buildDistribution(mttr ?? defaults.law(`${name}.repair`)),
   };
 }

@@ -12,12 +12,12 @@ import { PARTITION_KINDS } from "../partitionKindsAndSides.js";
 
 /** Schema fields for the failure and repair times of a network element or a witness. */
 export const networkFailureSchemaFields = {
-  life: timeToFailureSchema
+  mtbf: timeToFailureSchema
     .optional()
     .describe(
       "Mean time between failures, such as 1y, or a distribution. Default: the preset for this type of component.",
     ),
-  repair: distributionSchema
+  mttr: distributionSchema
     .optional()
     .describe("Time to repair, such as 4h, or a distribution. Default: the preset for this type of component."),
 };
@@ -105,12 +105,12 @@ const partition = strictObjectSchema({
     .optional()
     .describe("Like racks, but lists nodes, such as [node-1, node-2]. Default for bridge: the middle node."),
   clients: partitionClientsSchema,
-  life: timeToFailureSchema
+  mtbf: timeToFailureSchema
     .optional()
     .describe(
       "Mean time from the end of one such partition to the start of the next, or a distribution. Default: {network.partition.life}.",
     ),
-  repair: distributionSchema.optional().describe("How long the partition lasts. Default: {network.partition.repair}."),
+  mttr: distributionSchema.optional().describe("How long the partition lasts. Default: {network.partition.repair}."),
 });
 
 /** Schema of the `network:` section: the topology and how it fails. */

@@ -100,8 +100,8 @@ function buildVotequorum(raw: RawQuorumBlock, defaults: PresetDefaultsTracker): 
 function deviceAsWitness(raw: RawDevice, nodes: number) {
   const device = toDeviceBlock(raw);
   if (device === undefined) return undefined;
-  const { algorithm, kind, life, repair, rack } = device;
-  return { kind, life, repair, rack, in: device.in, votes: algorithm === "ffsplit" ? 1 : Math.max(1, nodes - 1) };
+  const { algorithm, kind, mtbf, mttr, rack } = device;
+  return { kind, mtbf, mttr, rack, in: device.in, votes: algorithm === "ffsplit" ? 1 : Math.max(1, nodes - 1) };
 }
 
 const toDeviceBlock = (raw: RawDevice) => (typeof raw === "string" ? { algorithm: raw } : raw);

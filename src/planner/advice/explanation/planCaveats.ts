@@ -72,7 +72,7 @@ export function listPlanCaveats(
   return [
     ...notes,
     ...listFallbackNotes(assessments),
-    ...(document.repair !== undefined && assessments.some(({ candidate }) => candidate.repairContract)
+    ...(document.mttr !== undefined && assessments.some(({ candidate }) => candidate.repairContract)
       ? ["The scenario sets the MTTR, so repairs take equally long under every repair contract."]
       : []),
     ...(services > 1 ? ["Downtime and targets are per service. Costs are for all services together."] : []),

@@ -7,7 +7,7 @@ import { flattenToValuesByPath } from "../flattenToValuesByPath.js";
 
 /** Matches the path of a failure rate. Heartbeats and health checks have an `every` too, but under `detection`. */
 const FAILURE_RATE =
-  /^(stack\.((services|pools)\..+\.)?)?(node|nodeClasses|sites|network|storage|commonCause|disruptions|corruption)\b(?!.*\.(detection|heartbeat)\b).*\.(life|every)\b/;
+  /^(stack\.((services|pools)\..+\.)?)?(node|nodeClasses|sites|network|storage|commonCause|disruptions|corruption)\b(?!.*\.(detection|heartbeat)\b).*\.(mtbf|every)\b/;
 
 /** Whether a request specifies any failure rate, or describes every service of a stack by its availability. */
 function hasOwnFailureData(document: ScenarioFields): boolean {

@@ -86,7 +86,7 @@ function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate):
   const { entry, context, today } = service;
   // If today's storage is not modeled, modeling it would count against the change. The same goes for a faster failover.
   const countsStorage = service.stack.today.scenario.environment.scope !== "cluster";
-  const { storage, takeover, sites, ...changes } = candidate.changes;
+  const { storage, failover, sites, ...changes } = candidate.changes;
   const { need, pods, spares } = candidate.scenario.spec;
   const load = {
     ...context.document.service,
@@ -96,7 +96,7 @@ function selectRelevantChanges(service: ServiceAlone, candidate: PlanCandidate):
   return {
     ...changes,
     ...(countsStorage && storage !== undefined && { storage }),
-    ...(today.nodes === 1 && takeover !== undefined && { takeover }),
+    ...(today.nodes === 1 && failover !== undefined && { failover }),
     ...(Object.values(load).some((value) => value !== undefined) && { service: load }),
     ...(sites !== undefined &&
       (entry.in === undefined ? { sites } : { in: formatPlacement(entry.in, listOccupiedDomains({ sites })) })),

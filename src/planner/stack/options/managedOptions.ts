@@ -9,7 +9,9 @@ import type { ServiceOption } from "./serviceOption.js";
 export function listManagedOptions(entry: ServiceFields): ServiceOption[] {
   if ((entry.availability ?? entry.price) !== undefined) return [];
   // What the scenario says about this product's instances and outages does not carry over either.
-  const dropped = ["nodes", "takeover", "outage"].filter((key) => key in entry).map((key) => [key, undefined]);
+  const dropped = (["nodes", "failover", "outage"] satisfies (keyof ServiceFields)[])
+    .filter((key) => key in entry)
+    .map((key) => [key, undefined]);
   return listManagedAlternatives(String(entry.managed)).map((managed) => ({
     label: `move to ${MANAGED_PRODUCTS.get(managed)!.title}`,
     fields: { managed, ...Object.fromEntries(dropped) },

@@ -79,7 +79,7 @@ const ON_SHARED_HOST = { price: { value: "$0/y", origin: "it runs on the Docker 
 export const SWARM_RESTART = { value: { detection: "5s" }, origin: "Swarm's default restart delay" };
 
 const MANUAL_RESTART = createAssumedValue(
-  { repair: { lognormal: { mean: "90min", sigma: 0.6 } } },
+  { mttr: { lognormal: { mean: "90min", sigma: 0.6 } } },
   "an operator takes 90m on average to start a container that has no restart policy",
 );
 

@@ -69,7 +69,7 @@ function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): I
     fields: {
       nodes,
       detection: down && { value: { uniform }, origin: "delay_loop plus the connect_timeout of each retry", at },
-      takeover: down && { value: "immediate", origin: "the other servers are already active" },
+      failover: down && { value: "immediate", origin: "the other servers are already active" },
       // While any unchecked server is dead some requests fail, which counts as downtime.
       "service.need": down ? undefined : nodes,
     },

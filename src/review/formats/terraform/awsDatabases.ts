@@ -184,7 +184,7 @@ function readReplicationGroup(
           at: automatic.at!,
           text: `${name} does not promote a replica automatically when the primary fails.`,
           ...createFix(resource, { automatic_failover_enabled: true }),
-          effect: { metric: "downtime", fixed: { fields: { takeover: undefined } } },
+          effect: { metric: "downtime", fixed: { fields: { failover: undefined } } },
         }),
     ],
   };

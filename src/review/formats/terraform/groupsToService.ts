@@ -175,7 +175,7 @@ const INSTANCE_FAILURES: ImportedValueWithOrigin = {
 const CONTAINER_FAILURES: ImportedValueWithOrigin = {
   ...createAssumedValue(undefined, "a container whose host fails is replaced as quickly as a managed one"),
   readPresets(catalog) {
-    const replaced = { repair: getPreset(catalog, "managed.containers.restart").value, crew: false };
+    const replaced = { mttr: getPreset(catalog, "managed.containers.restart").value, crew: false };
     return { hardware: replaced, os: replaced, application: {} };
   },
 };

@@ -38,7 +38,7 @@ export function buildManagedForm(
       managed: { value: name, origin: label, at: nodes.at },
       nodes: isFolded ? { ...instances, value: max } : instances,
       size: size?.value === undefined ? undefined : isFolded ? multiplySize(size, instances.value / max) : size,
-      takeover: takeover ?? (isFolded && nodes.value > 1 ? SAME_ZONE_FAILOVER : undefined),
+      failover: takeover ?? (isFolded && nodes.value > 1 ? SAME_ZONE_FAILOVER : undefined),
       prices: CLOUD_VM_SCENARIO_FIELDS.prices,
     },
     domains: spansZones ? placeInRegion(region) : placeInZones(zones, region),

@@ -2,10 +2,11 @@ import { formatNodeName } from "../../../cluster/trace/traceEvent.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { MINUTE } from "../../../input/units/timeConstants.js";
 import { range } from "../../../kernel/collections.js";
+import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import { prepareChaosExperiment } from "../../../study/drill/prepareExperiment.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault } from "../../shareLink.js";
 import { buildExperiment, type ExperimentPlayback, simulateExperimentPlayback } from "../experimentPlayback.js";
-import { parseScenarioOrThrow, parseScenarioUnvalidated, serializeEditedScenario } from "../parseScenarioText.js";
+import { parseScenarioOrThrow, parseScenarioUnvalidated } from "../parseScenarioText.js";
 import { describeSiteLoss, FAULT_AT, FAULT_SECONDS } from "../siteLossFault.js";
 import type { ComparedCluster } from "./compare.js";
 
@@ -39,7 +40,7 @@ function playMedianTrial(text: string, fault: ScheduledFault): ExperimentPlaybac
   const fields = parseScenarioUnvalidated(text);
   const play = (seed: number, recoverySeconds: number) =>
     simulateExperimentPlayback(
-      { scenario: serializeEditedScenario({ ...fields, seed }, text), faults: [fault] },
+      { scenario: serializeScenario({ ...fields, seed }, text), faults: [fault] },
       fault.for ? Math.ceil(FAULT_AT + recoverySeconds + AFTERMATH_SECONDS) : undefined,
     )!;
   const first = play(1, 0);
@@ -66,10 +67,7 @@ function addHealthyCopies(play: ExperimentPlayback, { copies = 1 }: ComparedClus
 /** Sets up a typical trial of a design: the loss of its site if its targets cover that, and otherwise that of a server. */
 export function setUpFailure({ name, scenario }: ComparedCluster): PlaybackScenarioAndFaults {
   const fault = parseScenarioOrThrow(scenario).scenario.objectives.lostPlaces?.length ? "site" : "server";
-  const titled = serializeEditedScenario(
-    { title: `Recommended: ${name}`, ...parseScenarioUnvalidated(scenario) },
-    scenario,
-  );
+  const titled = serializeScenario({ title: `Recommended: ${name}`, ...parseScenarioUnvalidated(scenario) }, scenario);
   // Single requests take too long to simulate for days, so such a design keeps the usual, brief fault.
   if (simulateExperimentPlayback({ scenario })!.result.overload) return { scenario: titled };
   return playMedianTrial(titled, describeFault(scenario, fault)).setting;

@@ -194,7 +194,7 @@ it("Gauss–Seidel stops when only the rounding noise of thousands of states is 
   const job = {
     architecture: "training",
     nodes: 19,
-    node: { failures: { gpu: { life: { exponential: "250d" }, repair: { exponential: "6h" }, crew: false } } },
+    node: { failures: { gpu: { mtbf: { exponential: "250d" }, mttr: { exponential: "6h" }, crew: false } } },
     service: { spares: 1 },
     checkpoints: { every: "optimal" },
     repairContract: "four-hour",
