@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from "vega-lite";
-import { upgradeStoredResult } from "../jobs/upgradeStoredResult.js";
+import { migrateResult } from "../jobs/migration/migrateResult.js";
 import { getChartAndReportBuilders } from "../report/chartAndReportBuilders.js";
 import { type ChartsByName, createOutageHistoryCharts } from "../report/charts/chartsByCommand.js";
 import { renderChartSvg } from "../report/charts/style/svg.js";
@@ -35,7 +35,7 @@ export function charts(result: ChartableResult): Readonly<Record<string, Chart>>
 
 function createCharts(result: ChartableResult): ChartsByName {
   const kind = identifyResult(result);
-  if (kind !== undefined) return getChartAndReportBuilders<ChartableResult>(kind).charts(upgradeStoredResult(result));
+  if (kind !== undefined) return getChartAndReportBuilders<ChartableResult>(kind).charts(migrateResult(kind, result));
   if ("months" in Object(result)) return createOutageHistoryCharts(result as OutageHistoryFitResult);
   throw createArgumentError("result", "has no charts; pass the result of a function such as simulate or compare");
 }

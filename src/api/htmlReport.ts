@@ -1,6 +1,6 @@
 import { escapeControlCharsDeep } from "../input/diagnostics/escapeControlChars.js";
+import { migrateResult } from "../jobs/migration/migrateResult.js";
 import { parseReportHeading } from "../jobs/requests/reportHeading.js";
-import { upgradeStoredResult } from "../jobs/upgradeStoredResult.js";
 import { getChartAndReportBuilders } from "../report/chartAndReportBuilders.js";
 import { preformatted } from "../report/format/document.js";
 import { appendix, type ReportHeading } from "../report/html/reportDocument.js";
@@ -30,7 +30,7 @@ export async function report(
     );
   const checked = throwAsScenarioError(() => parseReportHeading(heading ?? {}, "heading."));
   const builders = getChartAndReportBuilders<ReportableResult>(kind);
-  const escaped = escapeControlCharsDeep(upgradeStoredResult(result));
+  const escaped = escapeControlCharsDeep(migrateResult(kind, result));
   const { appendices, ...document } = builders.report(escaped, escapeControlCharsDeep(checked));
   const lines = scenario === undefined ? [] : escapeControlCharsDeep(toScenarioText(scenario).trimEnd().split("\n"));
   const input = appendix("Scenario", lines.length > 0 ? [preformatted(() => lines)] : []);

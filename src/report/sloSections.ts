@@ -202,7 +202,10 @@ const CSV_METRICS = ["missProbability", "promisable", "longOutageProbability"] a
 /** Lists the SLO columns of a sweep's CSV, named by their JSON paths. Returns none if there is no SLO. */
 export function listSweepSloCsvColumns({
   points,
-}: SweepResult): (readonly [name: string, cell: (result: Pick<RunResult, "slo"> | null) => number | null])[] {
+}: Pick<SweepResult, "points">): (readonly [
+  name: string,
+  cell: (result: Pick<RunResult, "slo"> | null) => number | null,
+])[] {
   const slos = points.flatMap(({ result }) => result?.slo ?? []);
   if (slos.length === 0) return [];
   const listSide = (prefix: string, select: (slo?: SloResult) => SloMetrics | undefined) =>

@@ -57,8 +57,8 @@ export interface Assessment extends InferReadonlySchemaType<typeof assessmentSch
 export type AssessedTarget = Assessment["targets"][number];
 export type TargetVerdict = AssessedTarget["verdict"];
 
-/** The key `assessment` of a result. Every result has it, except one that an earlier release stored. */
-export const assessmentField = assessmentSchema.exactOptional() as unknown as typeof assessmentSchema;
+/** The key `assessment` of a sizing. One from before 0.4.0 lacks it, and holds too little for a migration to derive it. */
+export const sizingAssessmentField = assessmentSchema.exactOptional() as unknown as typeof assessmentSchema;
 
 /** Returns the worst verdict on these targets in a scope; undefined if there are none. */
 export const findWorstVerdict = (
@@ -93,15 +93,11 @@ export function sumAnnualCost({
   return shiftEstimate(losses ?? exactEstimate(0), infrastructure + (dataLoss ?? 0) + (siteLoss ?? 0));
 }
 
-/** The keys `scope` and `assessment` of a plan. Every plan has them, except one that an earlier release saved. */
-const planFields = {
+/** The keys `scope` and `assessment` of a plan. */
+export const planAssessmentFields = {
   scope: scope.describe("The scope in which the options are judged and priced."),
   assessment: assessmentSchema.nullable().describe("Of the recommendation. Null if there is none."),
 };
-export const planAssessmentFields = {
-  scope: planFields.scope.exactOptional(),
-  assessment: planFields.assessment.exactOptional(),
-} as unknown as typeof planFields;
 
 /** Converts between an assessment's verdicts and those of the released keys, which say "undecided". */
 export const toTargetVerdict = (verdict: ObjectiveVerdict): TargetVerdict =>

@@ -32,14 +32,11 @@ const defaultCountsSchema = z.object({
 export interface DefaultCounts extends InferReadonlySchemaType<typeof defaultCountsSchema> {}
 
 /** The key `defaultCounts` of every result that lists its assumptions, or that consists of such results. */
-export const defaultCountsField = defaultCountsSchema
-  .exactOptional()
-  .describe("How many of the default quantities are estimates, as the text states it. Absent before 0.5.0.");
+export const defaultCountsField = defaultCountsSchema.describe(
+  "How many of the default quantities are estimates, as the text states it.",
+);
 
-/**
- * Counts the distinct quantities among some defaults, and the estimates among those. Results stored before 0.5.0 do not
- * mark their choices, so all their defaults count.
- */
+/** Counts the distinct quantities among some defaults, and the estimates among those. A default without a kind counts too. */
 export function countDefaults(assumptions: readonly Assumption[]): DefaultCounts {
   const quantities = assumptions.filter(({ kind }) => kind !== "choice");
   const grades = [...new Map(quantities.map(({ what, source, grade }) => [`${what} ${source}`, grade])).values()];

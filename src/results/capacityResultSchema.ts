@@ -6,7 +6,7 @@ import {
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
 import { messagesField } from "../metrics/messageSchemas.js";
-import { assessmentField } from "./assessmentSchema.js";
+import { sizingAssessmentField } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { budgetField } from "./budgetSchema.js";
 import { columnsField, purchaseSchema } from "./purchaseSchema.js";
@@ -31,7 +31,7 @@ export const capacityPlanResultSchema = z.object({
   unavailability: estimateSchema.describe(
     "At the last step and in the scope that decides, simulated or solved, without patching.",
   ),
-  assessment: assessmentField.describe("Of purchase.hosts nodes at today's load, with patching."),
+  assessment: sizingAssessmentField.describe("Of purchase.hosts nodes at today's load, with patching."),
   solver: runResultSchema.shape.solver.describe(
     "The solver that gave the downtime in assessment. The queue of a fleet counts as markov.",
   ),

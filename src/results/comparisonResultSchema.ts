@@ -32,7 +32,6 @@ const recoverySchema = z.object({
     .describe("What a failed server does, as in the first row of drill --fault all. Absent before 0.8.0."),
   serverDataLoss: numberSchema
     .nullable()
-    .exactOptional()
     .describe("The seconds of writes that are lost with a server and its disks. Null if all data is."),
   disasterRecovery: disasterRecoverySchema.exactOptional(),
   dataLoss: numberSchema

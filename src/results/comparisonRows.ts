@@ -63,7 +63,7 @@ export function createCostGetter(designs: readonly ComparedDesign[]): ((design: 
 export const areDowntimesPriced = (designs: readonly ComparedDesign[]): boolean =>
   designs.every(({ purchase }) => purchase.cost.total);
 
-/** Whether the row for a failed server says that the service carries on in full. A result from before 0.8.0 has no such row. */
+/** Whether the row for a failed server says that the service carries on in full. Without that row, the architecture decides. */
 export const survivesServer = (design: ComparedDesign): boolean => {
   const outcome = design.purchase.recovery?.serverOutcome;
   return outcome === undefined ? hasFailover(design) : isSurvived(outcome) && outcome !== "degrades";
@@ -98,7 +98,7 @@ export function listFailingDesigns(designs: readonly ComparedDesign[]): Compared
   return failing.length === designs.length ? failing : failing.filter(({ purchase }) => !purchase.suggested);
 }
 
-/** Returns the time of "A server fails". A training job, or a result of an earlier release, has only that of a drill. */
+/** Returns the time of "A server fails". Where none was measured, as for a training job, it is that of a drill. */
 export const getServerRecoveryTime = ({ serverFailure, failoverTime }: DesignRecovery): number | null =>
   serverFailure ? serverFailure.recoveryTime : failoverTime;
 

@@ -28,7 +28,7 @@ export function toRecoveryPlan(plan: PlanWithRecovery, read: readonly string[]):
     notes,
     ...(messages && { messages }),
     assumptions: assumptions.map((one) => assumptionSchema.parse(one)),
-    ...(defaultCounts && { defaultCounts }),
+    defaultCounts,
   };
 }
 
@@ -42,9 +42,9 @@ export function toStackPlan({
   return localChanges && overall && { ...shared, ...localChanges, overall };
 }
 
-/** Returns the half of an inventory's plan that covers a failed host, if it has one. */
+/** Returns the half of an inventory's plan that covers a failed host, if it has one. Its warnings stay with the plan. */
 export const selectHosts = ({ hosts, purchase, total }: RecoveryPlanResult): InventoryCapacityResult | undefined =>
-  hosts && { ...hosts, ...(purchase && { purchase }), total: total! };
+  hosts && { ...hosts, ...(purchase && { purchase }), total: total!, warnings: [] };
 
 /** Adds the plan for an inventory to the `stack-plan` of the same machines. Its recovery and its verdict replace those of the stack. */
 export function addPlannedHosts(

@@ -46,7 +46,6 @@ export const measuredDrillSchema = z
     ),
     predictedTimeline: z
       .array(z.object({ from: numberSchema, to: numberSchema, errorRate: band, latencyMean: band.nullable() }))
-      .exactOptional()
       .describe("For periods as long as those of timeline, the median of the trials and the range of 95% of them."),
     notes: z.array(stringSchema),
   })

@@ -44,7 +44,7 @@ const MEANING = "What the user must do for the figures and verdicts to hold. Lat
 /** The key `obligations` of a purchase. */
 export const purchaseObligationsField = z.array(purchaseObligation).exactOptional().describe(MEANING);
 /** The key `obligations` of the recovery of a whole site. */
-export const recoveryObligationsField = z.array(recoveryObligation).exactOptional().describe(MEANING);
+export const recoveryObligationsField = z.array(recoveryObligation).describe(MEANING);
 
 /** Something that the user must do for the verdicts on a purchase to hold. An answer always prints it. */
 export type PurchaseObligation = InferReadonlySchemaType<typeof purchaseObligation>;

@@ -6,6 +6,9 @@ import { candidateName } from "./candidateNameSchema.js";
 export const HA_DR_CHOICES = ["neither", "dr", "ha", "both"] as const;
 export type HaDrChoice = (typeof HA_DR_CHOICES)[number];
 
+/** The choice that each strategy stands for, where nothing says what a lost site does. */
+export const CHOICE_OF_STRATEGY = { none: "neither", dr: "dr", ha: "ha", "ha+dr": "both" } as const;
+
 export const haDrChoiceSchema = z
   .enum(HA_DR_CHOICES)
   .describe("HA is a node that takes over by itself. DR is a second place, where the service outlives its site.");
@@ -51,7 +54,7 @@ const priceRange = z.object({
 });
 export type PriceRange = InferReadonlySchemaType<typeof priceRange>;
 
-/** What could turn the choice between HA and DR. A plan that an earlier release saved has none of these. */
+/** What could turn the choice between HA and DR. */
 export const choiceTurnFields = {
   nextStep: nextStep.exactOptional(),
   siteLossTurn: siteLossTurn.exactOptional(),

@@ -72,14 +72,11 @@ export const uncoveredDisruptionSchema = z.object({
       downtimePerYear: numberSchema.describe("Its mean downtime, in seconds per year."),
       total: numberSchema.describe("Its total annual cost, with downtime and data loss if they have a price."),
       rto: numberSchema.nullable().describe("The RTO that it meets, in seconds. Null without an RTO."),
-      title: stringSchema.exactOptional().describe("Its name in a table of options."),
-      strategy: z.enum(["none", "dr", "ha", "ha+dr"]).exactOptional(),
+      title: stringSchema.describe("Its name in a table of options."),
+      strategy: z.enum(["none", "dr", "ha", "ha+dr"]),
       ...optionRecoveryFields,
       verdict: optionVerdictField,
-      verdicts: z
-        .record(stringSchema, verdictSchema.nullable())
-        .exactOptional()
-        .describe("By objective, with that loss."),
+      verdicts: z.record(stringSchema, verdictSchema.nullable()).describe("By objective, with that loss."),
       takesForGranted: z.array(stringSchema).describe("The conditions on which it relies."),
       messages: messagesField,
     })

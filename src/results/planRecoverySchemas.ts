@@ -6,10 +6,10 @@ import { serverFailureSchema } from "./serverFailureSchema.js";
 
 const verdict = verdictSchema.nullable().describe("On the RTO and RPO together; null if neither covers it.");
 
-/** The key `verdict` of an option. `upgradeStoredResult` adds it to a plan that an earlier release saved. */
-export const optionVerdictField = verdictSchema
-  .exactOptional()
-  .describe("On all targets together. It is undecided for a close call, and if a requirement was not checked.");
+/** The key `verdict` of an option. */
+export const optionVerdictField = verdictSchema.describe(
+  "On all targets together. It is undecided for a close call, and if a requirement was not checked.",
+);
 
 const missReason = stringSchema.exactOptional().describe("Why the verdict is missed, as a clause.");
 
@@ -38,7 +38,7 @@ const optionRecoveries = z.object({
     .describe("What happens when the site is lost."),
 });
 
-/** Both halves of an option. A plan that an earlier release saved has neither. */
+/** Both halves of an option. A training job has neither. */
 export const optionRecoveryFields = {
   serverFailure: optionRecoveries.shape.serverFailure.exactOptional(),
   disasterRecovery: optionRecoveries.shape.disasterRecovery.exactOptional(),

@@ -54,7 +54,7 @@ const designRisk = z
 const winningDesign = z.object({
   ...candidateSummary,
   strategy,
-  choice: haDrChoiceSchema.exactOptional(),
+  choice: haDrChoiceSchema,
   recovery: disasterRecoverySchema.shape.strategy
     .exactOptional()
     .describe("How it comes back from the loss that the targets cover or the total counts."),

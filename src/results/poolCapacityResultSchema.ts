@@ -6,7 +6,7 @@ import {
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
 import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
-import { assessmentField } from "./assessmentSchema.js";
+import { sizingAssessmentField } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { budgetField } from "./budgetSchema.js";
 import { outOfReachField } from "./inventoryCapacityResultSchema.js";
@@ -87,7 +87,7 @@ export const poolCapacityResultSchema = z.object({
   columns: columnsField,
   purchase: purchaseSchema.exactOptional().describe("That of the pool, if the stack has only one."),
   outOfReach: outOfReachField,
-  assessment: assessmentField.describe("Of the stack with the recommended size of each pool."),
+  assessment: sizingAssessmentField.describe("Of the stack with the recommended size of each pool."),
   warnings: stackResultSchema.shape.warnings,
   notes: stringListSchema.describe("How the pools are modeled, and what is left out."),
   assumptions: stackResultSchema.shape.assumptions,

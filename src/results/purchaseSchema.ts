@@ -144,9 +144,7 @@ export const purchaseSchema = z
       })
       .exactOptional()
       .describe("Only if some VMs or pods must not share a host. They stay apart after a loss too."),
-    hostsForGrowth: numberSchema
-      .exactOptional()
-      .describe("The part of them for the growth until a later order could arrive."),
+    hostsForGrowth: numberSchema.describe("The part of them for the growth until a later order could arrive."),
     hostsToRebuild: numberSchema
       .exactOptional()
       .describe("The fewest hosts whose storage is redundant again after losing one."),

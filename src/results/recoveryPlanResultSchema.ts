@@ -81,9 +81,7 @@ const runbookStep = z.object({
   start: seconds.describe("The mean time from the loss until its restore begins or, without one, until it is started."),
   loaded: seconds.nullable().describe("Until its restore ends. Null without one."),
   end: seconds.describe("Until it is back."),
-  priority: numberSchema
-    .exactOptional()
-    .describe("Its row in the runbook for people, which starts at 1 with the most urgent tier. Absent before 0.7.0."),
+  priority: numberSchema.describe("Its row in the runbook for people, which starts at 1 with the most urgent tier."),
 });
 
 const event = z.enum(["site", "ransomware"]);
@@ -173,10 +171,7 @@ const omittedCost = z.enum(["licenses", "rent", "hardware"]);
 /** The schema of `disasterRecovery` in the plan for an inventory or a stack. */
 export const siteRecoverySchema = z
   .object({
-    survive: z
-      .array(event)
-      .exactOptional()
-      .describe("What the targets cover. Without site, nothing is bought for its loss."),
+    survive: z.array(event).describe("What the targets cover. Without site, nothing is bought for its loss."),
     lostPlace: z.enum(LOST_PLACES),
     place: z.enum(RECOVERY_PLACES),
     systemKind: z.enum(["VM", "service"]),

@@ -16,7 +16,7 @@ import { METRIC_SCHEMAS } from "../metrics/metricRegistry.js";
 import { failureTableSchema } from "../objectives/failures/failureTable.js";
 import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objectives/objectiveResultSchemas.js";
 import { downtimeTermsField, serverStepsField } from "./arithmeticSchemas.js";
-import { assessmentField } from "./assessmentSchema.js";
+import { assessmentSchema } from "./assessmentSchema.js";
 import { assumptionSchema, defaultCountsField } from "./assumptionSchemas.js";
 import { dataThreatsSchema } from "./dataThreatSchemas.js";
 import { disasterRecoverySchema, siteLossCostField } from "./disasterRecoverySchema.js";
@@ -204,7 +204,7 @@ export const runResultSchema = z
       ),
     whatMattersMost: whatMattersMostSchema.exactOptional(),
     cost,
-    assessment: assessmentField,
+    assessment: assessmentSchema,
     forecast: productionDowntimeForecastSchema
       .exactOptional()
       .describe("The production forecast. Absent with environment: none."),

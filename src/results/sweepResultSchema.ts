@@ -59,7 +59,7 @@ export interface SweepResult<Result extends ClusterOrStackResult = ClusterOrStac
   /** Every combination of values. The last parameter changes fastest. */
   readonly points: readonly SweepPoint<Result>[];
   /** How many of the default quantities of all points are estimates. */
-  readonly defaultCounts?: DefaultCounts;
+  readonly defaultCounts: DefaultCounts;
 }
 /** A swept parameter: its name and its values, both as the user wrote them. */
 export type SweepAxis = ClusterSweep["vary"][number];

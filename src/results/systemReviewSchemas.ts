@@ -87,22 +87,19 @@ export const endToEndReviewSchema = z
       .nullable()
       .describe("Seconds per year for which any entry point is down. Null if it cannot be estimated."),
     downtimeRange: downtimeRangeSchema.exactOptional(),
-    questions: z.array(questionSchema).exactOptional().describe("All open questions, the most downtime first."),
+    questions: z.array(questionSchema).describe("All open questions, the most downtime first."),
     whyNotEstimated: stringSchema.nullable(),
     costPerYear: numberSchema.nullable().describe("The estimated infrastructure cost of all modeled services."),
     staffCostPerYear: numberSchema.nullable().describe("The part of costPerYear that is staff time."),
     downtimeCostPerYear: numberSchema.nullable().describe("Null unless hasim.yaml gives a downtimeCost."),
     currency: stringSchema,
     targets: z.array(targetCheckSchema),
-    down: stringListSchema.exactOptional().describe("The needed services that cannot work as the files describe them."),
-    unknown: stringListSchema
-      .exactOptional()
-      .describe(
-        "The files, and the needed and unconfirmed services, that could not be evaluated. No target is then met.",
-      ),
+    down: stringListSchema.describe("The needed services that cannot work as the files describe them."),
+    unknown: stringListSchema.describe(
+      "The files, and the needed and unconfirmed services, that could not be evaluated. No target is then met.",
+    ),
     unreadSettings: z
       .array(z.object({ service: stringSchema, key: stringSchema, ...location }))
-      .exactOptional()
       .describe("The settings of needed and unconfirmed services that may reduce their redundancy, and are not read."),
     hasOnlyStores: z.boolean().exactOptional().describe("Whether all entry points are stores without an application."),
     entryPoints: z.array(z.object({ name: stringSchema, ...evidence, basis, downtimePerYear: downtime.nullable() })),

@@ -13,14 +13,14 @@ export const DOUBTFUL_INPUT_CODE = "check-input";
 /** The code of the note that an answer also holds for the most demanding reading of its tables. */
 export const HELD_DOUBT_CODE = "assumed-reading";
 
-/** Selects the warnings of a result that make it inconclusive. A result that an earlier release stored may have none. */
+/** Selects the warnings of a result that make it inconclusive. */
 export const listUncheckedRequirements = <Warning extends ScenarioWarning>({
-  warnings = [],
+  warnings,
 }: {
-  readonly warnings?: readonly Warning[] | undefined;
+  readonly warnings: readonly Warning[];
 }): Warning[] => warnings.filter(({ code }) => code === UNCHECKED_REQUIREMENT_CODE);
 
-/** The key `warnings` of advice that had none before 0.5.0. Every result has it, except one that was stored earlier. */
-export const unusedInputWarningsField = runResultSchema.shape.warnings
-  .describe("The inputs that have no effect. With the code requirement-not-checked, the result is inconclusive.")
-  .exactOptional();
+/** The key `warnings` of a plan or a sizing. */
+export const unusedInputWarningsField = runResultSchema.shape.warnings.describe(
+  "The inputs that have no effect. With the code requirement-not-checked, the result is inconclusive.",
+);

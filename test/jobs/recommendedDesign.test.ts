@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { charts, compare } from "../../src/index.js";
 import { toText } from "../../src/input/format/messages/message.js";
-import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
+import { migrateResult } from "../../src/jobs/migration/migrateResult.js";
 import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { buildDesignTable } from "../../src/report/comparison/summaryText.js";
 import { buildComparisonReport } from "../../src/report/html/comparisonReport.js";
@@ -91,12 +91,12 @@ describe("the recommended design", () => {
       .split("\n");
     const stored = lines.map((line) => JSON.parse(line)[1]).find(({ unit }) => unit?.services === 5);
     expect(stored).not.toHaveProperty("recommended");
-    expect(upgradeStoredResult(stored)).toMatchObject({ ...stored, recommended: "n+1" });
+    expect(migrateResult("comparison", stored)).toMatchObject({ ...stored, recommended: "n+1" });
     expect(charts(stored).overview.title.text[0]).toContain("Take n+1:");
   });
 
   it("is added to a comparison that was stored without one", () => {
     const { recommended: _, ...stored } = { ...tie, purchases: tie.purchases.map(({ name: _, ...rest }) => rest) };
-    expect(upgradeStoredResult(stored)).toEqual(tie);
+    expect(migrateResult("comparison", stored)).toEqual(tie);
   });
 });

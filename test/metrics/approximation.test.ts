@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { solve, stack } from "../../src/index.js";
-import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
+import { migrateResult } from "../../src/jobs/migration/migrateResult.js";
 
 const server = (mttr: unknown) => ({
   architecture: "single",
@@ -31,6 +31,6 @@ describe("the approximation of a Markov chain", () => {
 
   it("is restored in a result that was stored without it", () => {
     const { approximation, ...stored } = solve(FIXED);
-    expect(upgradeStoredResult(stored).approximation).toEqual(approximation);
+    expect(migrateResult("result", stored).approximation).toEqual(approximation);
   });
 });

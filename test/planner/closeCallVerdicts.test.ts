@@ -1,6 +1,6 @@
 // A single server with exponential repairs of 20h is back within -20h · ln(1 - share) in that share of its failures.
 import { expect, it } from "vitest";
-import { restoreOptionVerdicts } from "../../src/jobs/plan/restoreOptionVerdicts.js";
+import { migrateResult } from "../../src/jobs/migration/migrateResult.js";
 import { summarizePlanJob } from "../../src/jobs/plan.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { readStoredPlan } from "../report/storedPlans.js";
@@ -41,7 +41,7 @@ it("a dearer option that is sure to meet the targets wins against a close call",
 it("a plan that was stored without verdicts gets them, and its close call is no pass", () => {
   const stored = readStoredPlan("pair");
   const restore = (recommendation) =>
-    restoreOptionVerdicts({
+    migrateResult("plan", {
       ...stored,
       recommendation,
       candidates: [

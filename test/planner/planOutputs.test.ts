@@ -3,8 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { check, simulate } from "../../src/index.js";
-import { restoreOptionVerdicts } from "../../src/jobs/plan/restoreOptionVerdicts.js";
-import { parseSavedPlan } from "../../src/planner/request/savedPlan.js";
+import { parseSavedPlan } from "../../src/jobs/plan/savedPlan.js";
 import { formatPlanDiff } from "../../src/report/plan/planDiffText.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import { formatJson } from "../../src/results/json.js";
@@ -90,7 +89,7 @@ describe.each(["0.1.0", "0.2.0"])("a plan saved by %s", (release) => {
   it("shows no change in the recommendation, although the wording is new", { tags: "deep" }, () => {
     const read = (name: string) =>
       readFileSync(new URL(`../released/${release}/files/${name}`, import.meta.url), "utf8");
-    const before = restoreOptionVerdicts(parseSavedPlan(read("plan.json")) as PlanResult);
+    const before = parseSavedPlan(read("plan.json")) as PlanResult;
     const after = cachedPlan(JSON.stringify(before.asked));
     expect(after.recommendation?.candidate.id).toBe(before.recommendation?.candidate.id);
     const text = formatPlanDiff(before, after, style);

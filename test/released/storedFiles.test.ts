@@ -3,9 +3,9 @@ import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { charts, draw, report } from "../../src/index.js";
+import { migrateResult } from "../../src/jobs/migration/migrateResult.js";
+import { parseSavedPlan } from "../../src/jobs/plan/savedPlan.js";
 import { getOrCompute } from "../../src/kernel/memoize.js";
-import { parseSavedPlan } from "../../src/planner/request/savedPlan.js";
 import { parseDrillHistory } from "../../src/report/drill/auditHistoryAndJunitRecords.js";
 import { configReviewSchema, importResultSchema } from "../../src/results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../src/results/json.js";
@@ -15,7 +15,7 @@ import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayb
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { listTypes } from "./listTypes.js";
-import { fingerprintFiles, RELEASES, readFiles, readLines, SHARDED_COMMANDS } from "./releaseFolders.mjs";
+import { fingerprintFiles, RELEASES, readFiles, SHARDED_COMMANDS } from "./releaseFolders.mjs";
 
 const releases = RELEASES.filter((name) => existsSync(join(import.meta.dirname, name, "keep")));
 
@@ -55,7 +55,7 @@ describe.each(releases)("files that %s stored", (release) => {
   );
 
   it.each(listStored("recovery-plan.json"))("%s opens with all its content", (name) => {
-    expect(recoveryPlanResultSchema.parse(parse(name))).toMatchObject(parse(name));
+    expect(recoveryPlanResultSchema.parse(migrateResult("recoveryPlan", parse(name)))).toMatchObject(parse(name));
   });
 
   it.each([
@@ -130,25 +130,6 @@ describe.each(releases)("files that %s stored", (release) => {
     expect(parseScenario(stored.scenario, name, loadPresetCatalog())).not.toHaveProperty("problems");
   });
 
-  // ../results/upgradeStoredResult.test.ts opens those of the releases before assessments.
-  const results = readLines(join(folder, "results.jsonl")).map((line) => JSON.parse(line));
-  const newResults = results.filter(([, result]) => isFirstStoredBy(release, JSON.stringify(result)));
-  const plans = listStored("plan.json", "map-plan.json", "stack-plan.json", "recovery-plan.json").map((name) => [
-    name,
-    parse(name),
-  ]);
-  it.each("assessment" in results[0][1] ? [...newResults, ...plans] : [])(
-    "the result of %s opens as a report and as charts",
-    async (_, result) => {
-      const [main] = Object.values(charts(result));
-      expect(main).toBeDefined();
-      const page = await report(result);
-      // Every report but that of a pool draws its charts.
-      expect("pools" in result ? (await draw(main)).svg : page).toContain("<svg");
-      expect(page).not.toMatch(/\b(undefined|NaN)\b/);
-    },
-  );
-
   it.each([
     ...listStored("import.json").map((name) => [name, "import patroni.yml --json"]),
     ...listStored("fit.json").map((name) => [name, "fit outages.csv --json"]),
@@ -163,7 +144,7 @@ describe.each(releases)("files that %s stored", (release) => {
 
   it("a saved check opens with all its content, and --diff finds its services and findings again", async () => {
     const { review } = parse("check.json");
-    expect(configReviewSchema.parse(review)).toMatchObject(review);
+    expect(configReviewSchema.parse(migrateResult("review", review))).toMatchObject(review);
     const { moved } = JSON.parse((await run("check patroni.yml --rto 30s --diff check.json --json")).stdout);
     expect(moved.filter((line: string) => /^(New|Changed|Resolved|Removed) /.test(line))).toEqual([]);
     const withoutRto = JSON.parse((await run("check patroni.yml --diff check.json --json")).stdout);
@@ -172,7 +153,7 @@ describe.each(releases)("files that %s stored", (release) => {
 
   it.each(listStored("repository-check.json"))("%s opens with all its content, and is a baseline", async (name) => {
     const { review } = parse(name);
-    expect(configReviewSchema.parse(review)).toMatchObject(review);
+    expect(configReviewSchema.parse(migrateResult("review", review))).toMatchObject(review);
     const cwd = createTempFolder();
     cpSync(join(folder, "files/repository"), join(cwd, "repository"), { recursive: true });
     const { moved } = JSON.parse((await run(`check repository --diff ${name} --json`, cwd)).stdout);

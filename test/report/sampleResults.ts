@@ -1,4 +1,4 @@
-import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
+import { migrateResult } from "../../src/jobs/migration/migrateResult.js";
 import {
   complementEstimate,
   exactEstimate,
@@ -12,10 +12,10 @@ import type { DurationQuantiles, Estimate, RunResult } from "../../src/results/r
 
 const YEAR = 8766 * 3600;
 
-/** Gives a made-up result the assessment that follows from its figures, in place of any that it has. */
-export function withAssessment(figures: Omit<RunResult, "assessment">): RunResult {
-  const { assessment: _stale, ...stored } = figures as RunResult;
-  return upgradeStoredResult(stored as RunResult);
+/** Gives a made-up result the assessment and the counts of defaults that follow from its figures, in place of any that it has. */
+export function withAssessment(figures: Omit<RunResult, "assessment" | "defaultCounts">): RunResult {
+  const { assessment: _stale, defaultCounts: _staleCounts, ...stored } = figures as RunResult;
+  return migrateResult("result", stored as RunResult);
 }
 
 /** Creates an estimate with a 95% confidence interval of ± `relative` times the mean. */

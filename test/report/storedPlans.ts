@@ -4,7 +4,6 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { plan, planStack } from "../../src/index.js";
-import { upgradeStoredResult } from "../../src/jobs/upgradeStoredResult.js";
 import { cachedPlan } from "../planner/planHelpers.js";
 
 const readDecision = (name: string) => readFileSync(`scenarios/decisions/${name}.yaml`, "utf8");
@@ -46,4 +45,4 @@ export const getStoredPlanPath = (name: StoredPlanName): string =>
 
 /** Reads a plan in the format of `--json`. */
 export const readStoredPlan = <Name extends StoredPlanName>(name: Name): ReturnType<(typeof PLAN_SOURCES)[Name]> =>
-  upgradeStoredResult(JSON.parse(readFileSync(getStoredPlanPath(name), "utf8")));
+  JSON.parse(readFileSync(getStoredPlanPath(name), "utf8"));

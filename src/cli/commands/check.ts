@@ -2,6 +2,7 @@ import type { Argv } from "yargs";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { createInputError, extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { migrateResult } from "../../jobs/migration/migrateResult.js";
 import { checkStackPlanRequest } from "../../jobs/plan/checkStackPlanRequest.js";
 import { type Flags, parseSetFlagOverrides } from "../../jobs/question/flagValues.js";
 import { resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
@@ -197,9 +198,11 @@ const findUnusedFlags = (flags: Flags): Problem[] =>
  */
 function readSavedReview(file: string): Baseline {
   const text = readInputText(file);
-  const saved = undefinedIfThrows(() =>
-    checkCommandResultSchema.pick({ release: true, review: true }).parse(JSON.parse(text)),
-  );
+  const saved = undefinedIfThrows(() => {
+    const { release, review } = JSON.parse(text);
+    const migrated = { ...(release !== undefined && { release }), review: migrateResult("review", review) };
+    return checkCommandResultSchema.pick({ release: true, review: true }).parse(migrated);
+  });
   if (saved?.review) return { ...saved.review, release: saved.release };
   throw createInputError(file, "is not a baseline; create one with hasim check --save");
 }

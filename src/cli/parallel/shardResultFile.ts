@@ -2,16 +2,14 @@ import { z } from "zod";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { getBuildId, sha256Hex } from "../../parallel/serializedTask.js";
-import {
-  FILE_FORMAT_VERSION_HISTORY,
-  getVersionedFormatName,
-  upgradeToCurrentFormat,
-} from "../../results/formatVersions.js";
+import { findUnreadableVersion, getVersionedFormatName } from "../../results/formatVersions.js";
 import { MAX_SHARDS } from "../flags/shardFlags.js";
 import { decodeTextFile, readInputBytes } from "../inputFiles.js";
 
 /** The size limit of a shard file, which must fit into one string. */
 export const MAX_SHARD_FILE_BYTES = 400 * 1024 * 1024;
+
+const FIRST_RELEASE_WITH_SHARDS = "0.2.0";
 
 const shardFileSchema = z.object({
   /** The build that wrote the file: "0.2.0+3f2a9c1b04de". */
@@ -64,9 +62,8 @@ export function readShardFile(file: string): ShardResultFile | undefined {
   const text = undefinedIfThrows(() => decodeTextFile(bytes, file)) ?? new TextDecoder().decode(bytes);
   if (!SHARD_FILE_PATTERN.test(text)) return undefined;
   const { sha256, ...document } = undefinedIfThrows(() => JSON.parse(text)) ?? {};
-  const upgrade = upgradeToCurrentFormat(document, FILE_FORMAT_VERSION_HISTORY.part);
-  if ("newer" in upgrade)
-    throw createInputError(file, `uses shard format ${upgrade.newer}, which needs a newer version of hasim`);
+  const newer = findUnreadableVersion("part", document);
+  if (newer) throw createInputError(file, `uses shard format ${newer}, which needs a newer version of hasim`);
   const isIntact = undefinedIfThrows(() => sha256 === sha256Hex(toCanonicalJson(document)));
   if (isIntact && document.build !== getBuildId() && !isEarlierRelease(String(document.build)))
     throw createInputError(
@@ -83,9 +80,7 @@ export function readShardFile(file: string): ShardResultFile | undefined {
  * may not be.
  */
 function isEarlierRelease(other: string): boolean {
-  return (
-    compareVersions(other, FILE_FORMAT_VERSION_HISTORY.part[0]!.since) >= 0 && compareVersions(other, getBuildId()) < 0
-  );
+  return compareVersions(other, FIRST_RELEASE_WITH_SHARDS) >= 0 && compareVersions(other, getBuildId()) < 0;
 }
 
 /** Compares two versions, with or without a build hash, by their three numbers. Returns NaN if one is not a version. */

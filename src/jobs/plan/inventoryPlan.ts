@@ -31,7 +31,7 @@ export function planForFailedHost(inputs: PlanInputs, inventory: Inventory): Pic
   const stated = listStatedInputs({}, request.ofRecovery);
   const reason = say`it applies only with ${flag("--survive", "site")}`;
   const unused = findUnusedInputs(stated, Object.fromEntries(Object.keys(stated).map((field) => [field, reason])));
-  const warnings = [...hosts.result.warnings!, ...warnOfUnusedInputs(unused)];
+  const warnings = [...hosts.result.warnings, ...warnOfUnusedInputs(unused)];
   return {
     document: hosts.document,
     result: { ...hosts.result, warnings, total: totalPlan(hosts, undefined, request.budget) },
@@ -156,7 +156,7 @@ function combine(
   recovery: RecoveryPlanResult,
   { budget }: InventoryRequest,
 ): ReturnType<typeof planForDisaster> {
-  const { purchase, warnings = [], columns: _, ...hosts } = planned.result;
+  const { purchase, warnings, columns: _, ...hosts } = planned.result;
   const result = {
     ...recovery,
     failureTable: [...hosts.failureTable!, ...recovery.failureTable!],

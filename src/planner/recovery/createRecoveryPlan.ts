@@ -152,7 +152,7 @@ function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
     ...listDefaultPrices(purchases, currency),
     ...(place === "second-site" ? site.assumptions : []),
   ];
-  const recovery: SiteRecovery = {
+  const recovery: Omit<SiteRecovery, "obligations"> = {
     survive: terms.survive,
     lostPlace: terms.lostPlace,
     place,

@@ -13,7 +13,7 @@ import { REPLACED_INPUT_WARNING_CODE } from "../../study/warnings/ambiguousInput
 const MAX_STRETCHED_ROUND_TRIP = 0.005;
 
 /** Whether the hosts of an inventory span both sites. */
-export const isStretched = ({ systemKind, tiers }: SiteRecovery): boolean =>
+export const isStretched = ({ systemKind, tiers }: Pick<SiteRecovery, "systemKind" | "tiers">): boolean =>
   systemKind === "VM" && tiers[0]!.strategy === "stretched";
 
 const listNames = (tiers: readonly RecoveredTier[]): string[] => tiers.map(({ name }) => name);
@@ -22,8 +22,8 @@ const listNames = (tiers: readonly RecoveredTier[]): string[] => tiers.map(({ na
  * Lists what the user must do for the recovery from a lost site to take the times of its plan.
  * @param ownedHosts those at the place of recovery.
  */
-export function listRecoveryObligations(plan: SiteRecovery, ownedHosts = 0): RecoveryObligation[] {
-  const { survive = ["site"], purchases, hosts, storageBytes, tiers, fastDecisionTime } = plan;
+export function listRecoveryObligations(plan: Omit<SiteRecovery, "obligations">, ownedHosts = 0): RecoveryObligation[] {
+  const { survive, purchases, hosts, storageBytes, tiers, fastDecisionTime } = plan;
   const { bitsPerSecond } = plan.link;
   if (!survive.includes("site")) return [];
   // The purchase of a stretched cluster has its hosts and its witness.

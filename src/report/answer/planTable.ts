@@ -14,7 +14,6 @@ import {
   type ComparisonRow,
   findReference,
   formatOptionDowntime,
-  isDecidedByRecovery,
   listComparisonRows,
   listCostColumns,
   selectMainRows,
@@ -37,11 +36,8 @@ const listOtherTargets = (plan: PlanSummary) =>
       !["availability", ...(listRecoveryColumns(plan).length > 0 ? ["rto", "rpo"] : [])].includes(objective),
   );
 
-/** Whether the table has a column for a lost site. A plan from before 0.8.0 has it if a target covers that, or if there is room. */
-export function showsSiteLoss(plan: PlanSummary): boolean {
-  const [, site] = listRecoveryColumns(plan);
-  return site !== undefined && (listChoiceRows(plan).length > 0 || site.target !== "" || isDecidedByRecovery(plan));
-}
+/** Whether the table has a column for a lost site. That of a job has none. */
+export const showsSiteLoss = (plan: PlanSummary): boolean => listRecoveryColumns(plan).length > 0;
 
 /** Lists a row for each choice and one for today's setup, or else the main options. */
 function selectRows(plan: PlanSummary): ComparisonRow[] {

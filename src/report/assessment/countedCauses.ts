@@ -63,6 +63,6 @@ export const describeResultCauses = (results: readonly ForecastableResult[]): st
     nameOwnFailures(results),
   );
 
-/** Says what the downtime of a plan counts. It has no assessment if it recommends nothing, or if 0.4.0 stored it. */
+/** Says what the downtime of a plan counts. Without an assessment, it names the scope. */
 export const describePlanCauses = ({ scope, assessment }: PlanAssessment, own?: string): string | undefined =>
-  assessment ? describeCountedCauses([assessment], own) : scope && describeScope([], scope, own);
+  assessment ? describeCountedCauses([assessment], own) : describeScope([], scope, own);

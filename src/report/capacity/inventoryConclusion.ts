@@ -71,7 +71,7 @@ const PURPOSES: Partial<Record<PurchasePlan["basis"], string>> = {
 
 /** Says what to buy now, what the hosts are for, and which resource is the limit. */
 function describePurchase(purchase: PurchasePlan, ofBudget: string | undefined): Message[] {
-  const { hosts, minimumHosts, hostsForGrowth = 0, ownedHosts, utilization, zoneLossUtilization, basis } = purchase;
+  const { hosts, minimumHosts, hostsForGrowth, ownedHosts, utilization, zoneLossUtilization, basis } = purchase;
   const [design] = purchase.designs ?? [];
   const toRebuild = hostsForGrowth > 0 ? 0 : hosts - (design?.withoutRebuild?.hosts ?? hosts);
   const spare = hosts - hostsForGrowth - minimumHosts - toRebuild;

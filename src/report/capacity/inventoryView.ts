@@ -33,7 +33,7 @@ import { buildPlannedHostsTable, describeAssumedHost } from "./totalText.js";
 
 /** Returns the view of the hosts for an inventory, from `capacity` or from `plan`. */
 export function viewInventory(result: InventoryCapacityResult): PurchaseView {
-  const { purchase, total, density, assessment, outOfReach, rules, warnings = [] } = result;
+  const { purchase, total, density, assessment, outOfReach, rules, warnings } = result;
   const read = result.read.filter((sentence) => !warnings.some(({ text }) => text === sentence));
   const notes = restoreMessages(result, result.notes);
   const ruleNote = rules.length > 0 && say`Sized with ${joinMessagesWithAnd(restoreMessages(result, rules))}.`;

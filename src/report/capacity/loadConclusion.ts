@@ -30,7 +30,6 @@ export const isQuotedPurchase = (purchase: PurchasePlan | undefined): boolean =>
 /** Says how many nodes to buy or rent now, and for how much. */
 function describeOrder({ purchase, steps, assessment, availability }: CapacityPlanResult): string {
   const nodes = formatCountWithNoun(purchase?.hosts ?? steps[0]!.nodes, "node");
-  // A result of an earlier release has no assessment.
   if (!assessment) return `You need ${nodes} for ${formatPercent(availability)}.`;
   const { currency } = purchase ?? assessment;
   const target = findAvailabilityTarget(assessment);
@@ -70,7 +69,7 @@ function explainUnreachableTarget({ outOfReach, assessment, availability, steps 
   ];
 }
 
-/** Returns the size that a plan recommends. A result of an earlier release has only its steps. */
+/** Returns the size that a plan recommends: that of its purchase, or else of its first step. */
 export const countNodes = ({ purchase, steps }: Pick<CapacityPlanResult, "purchase" | "steps">): number =>
   purchase?.hosts ?? steps[0]!.nodes;
 

@@ -40,9 +40,9 @@ import { buildNearbySizesTable, buildQuotesTable, buildSizesSection, type SizeCo
 import { buildTable, formatUtilization } from "./purchaseText.js";
 import type { PurchaseView } from "./purchaseView.js";
 
-/** Returns the view of the nodes for a load. A result of an earlier release has no purchase and no assessment. */
+/** Returns the view of the nodes for a load. Without a purchase and an assessment, it shows the steps alone. */
 export function viewLoad(result: CapacityPlanResult): PurchaseView {
-  const { purchase, assessment, outOfReach, zoneLoss, spread, warnings = [] } = result;
+  const { purchase, assessment, outOfReach, zoneLoss, spread, warnings } = result;
   const notes = restoreMessages(
     result,
     result.notes.filter((note) => !warnings.some(({ text }) => text === note)),
@@ -157,7 +157,7 @@ function describeCapacityCost({ architecture, assessment, purchase }: CapacityPl
   return `The ${architecture} cluster costs ${formatMoneyAmount(infrastructureCost, currency)} a year${total}.`;
 }
 
-/** Says what growth means if no later order does. A result of an earlier release has only its steps. */
+/** Says what growth means if no later order does. Without a purchase, it names the last step. */
 function describeGrowth({ purchase, steps, horizon }: CapacityPlanResult): string | undefined {
   if (purchase) return describeLastingOrder(purchase);
   return steps[1] && `You need ${formatInteger(steps.at(-1)!.nodes)} within ${formatInterval(horizon)}.`;

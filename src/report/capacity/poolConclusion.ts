@@ -55,7 +55,7 @@ const RULES: Partial<Record<PurchasePlan["basis"], Message>> = {
 
 /** Says why a pool is larger than a size with a lower total cost. */
 function explainCostlierSize(pool: PoolSizing, cheaper: PoolSize): Message[] {
-  const { basis, hostsForGrowth = 0 } = pool.purchase;
+  const { basis, hostsForGrowth } = pool.purchase;
   const size = getRecommendedSize(pool);
   const best = nameSize(size);
   const rule =

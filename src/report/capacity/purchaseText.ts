@@ -75,7 +75,7 @@ export function formatPurchaseHeadline(purchase: PurchasePlan, extras = ""): str
 }
 
 /** Names the hosts of the first order that growth needs, as the end of a list. */
-export const describeHostsForGrowth = ({ hostsForGrowth = 0, isRented }: PurchasePlan): string | false =>
+export const describeHostsForGrowth = ({ hostsForGrowth, isRented }: PurchasePlan): string | false =>
   hostsForGrowth > 0 &&
   `${hostsForGrowth} ${hostsForGrowth === 1 ? "covers" : "cover"} the growth ${isRented ? "of the next month" : "until a later order could arrive"}`;
 
@@ -107,7 +107,7 @@ export function listHostResources({
 
 /** Says what decides the number of spares, what a new host has, and how full each resource is. */
 export function describeNewHosts(purchase: PurchasePlan): string {
-  const { hosts, hostsForGrowth = 0, hostsToRebuild, ownedHosts, basis, utilization, host } = purchase;
+  const { hosts, hostsForGrowth, hostsToRebuild, ownedHosts, basis, utilization, host } = purchase;
   const resources = host ? listHostResources(host) : [];
   const shares = Object.entries(utilization)
     .sort(([, a], [, b]) => b - a)

@@ -17,7 +17,7 @@ function isEvident({ name, lostPlace }: ObjectiveRow, { purchase }: ComparedDesi
   if (name === "availability") return true;
   if (!recovery || !shown.server) return false;
   if (lostPlace) return shown.site && lostPlace === recovery.disasterRecovery?.lostPlace;
-  const { serverDataLoss = 0 } = recovery;
+  const { serverDataLoss } = recovery;
   if (name === "rto" || name === "rto node")
     return showsMiss(getServerRecoveryTime(recovery), limits?.failoverTime ?? null);
   return name === "rpo" && showsMiss(serverDataLoss, limits?.dataLoss ?? null);

@@ -18,11 +18,11 @@ export const formatServerTime = ({ purchase, source }: ComparedDesign): string =
 
 /** Formats the writes that a failed server loses. */
 export function formatServerDataLoss({ purchase, source }: ComparedDesign): string {
-  const { serverDataLoss = 0 } = purchase.recovery!;
+  const { serverDataLoss } = purchase.recovery!;
   return formatWorstDataLoss(serverDataLoss, findLimits(source, "node").rpo);
 }
 
-/** Formats the time after a lost site. A result from before 0.5.0 has only the time of a failover between sites. */
+/** Formats the time after a lost site. Without `disasterRecovery`, that is the time of a failover between sites. */
 export function formatSiteTime({ purchase, source }: ComparedDesign): string {
   const { disasterRecovery: site, siteFailoverTime } = purchase.recovery!;
   return formatFailoverTime(site ? site.recoveryTime : siteFailoverTime, findLimits(source, site?.lostPlace).rto);

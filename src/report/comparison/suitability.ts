@@ -46,7 +46,7 @@ function describeNeed(traits: ArchitectureTraits): string {
 const orAllData = (loss: number | null): number => loss ?? Number.POSITIVE_INFINITY;
 
 /** Returns the most that a design loses with a server or with its site. */
-const findUsualDataLoss = ({ serverDataLoss = 0, disasterRecovery }: DesignRecovery): number =>
+const findUsualDataLoss = ({ serverDataLoss, disasterRecovery }: DesignRecovery): number =>
   Math.max(orAllData(serverDataLoss), disasterRecovery ? orAllData(disasterRecovery.dataLoss) : 0);
 
 function findWorstDataLoss(recovery: DesignRecovery): number | null {
@@ -69,7 +69,6 @@ export function listRecoveryColumnsOfDesigns(
   const recoveries = designs.flatMap(({ purchase }) => purchase.recovery ?? []);
   if (recoveries.length < designs.length) return [];
   const places = unique(recoveries.map(({ disasterRecovery }) => disasterRecovery?.lostPlace ?? "site"));
-  // A result that an earlier release stored has only the time of a failover between sites.
   const formatSiteLoss = ({ purchase, source }: ComparedDesign): string => {
     const { disasterRecovery: site, siteFailoverTime } = purchase.recovery!;
     return site
@@ -77,7 +76,8 @@ export function listRecoveryColumnsOfDesigns(
       : formatFailoverTime(siteFailoverTime);
   };
   const formatServerLoss = ({ purchase: { recovery }, source }: ComparedDesign): string => {
-    const [recoveryTime, { serverDataLoss: dataLoss = 0 }] = [getServerRecoveryTime(recovery!), recovery!];
+    const recoveryTime = getServerRecoveryTime(recovery!);
+    const dataLoss = recovery!.serverDataLoss;
     const limits = findLimits(source, "node");
     return dataLoss === null
       ? `${formatFailoverTime(recoveryTime, limits.rto)}, no backup`

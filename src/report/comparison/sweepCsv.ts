@@ -25,7 +25,7 @@ const CSV_METRICS: Readonly<Record<string, (result: ComparableResult) => Estimat
  * have the impact of each of its services.
  */
 export function formatSweepCsv({ vary, points }: SweepResult): string {
-  const sloColumns = listSweepSloCsvColumns({ vary, points });
+  const sloColumns = listSweepSloCsvColumns({ points });
   const names = Object.keys(CSV_METRICS);
   const results = points.map(({ at, result }) => ({ at, result: result && toComparableResult(result) }));
   const services = unique(results.flatMap(({ result }) => Object.keys(result?.services ?? {})));

@@ -35,8 +35,7 @@ const SERVER_TIME: Term = {
 
 const LOST_WRITES: Term = {
   measure: (design) => {
-    const { serverDataLoss = 0 } = getRecovery(design);
-    return serverDataLoss;
+    return getRecovery(design).serverDataLoss;
   },
   describe: (design, choice) =>
     getRecovery(design).serverDataLoss === 0

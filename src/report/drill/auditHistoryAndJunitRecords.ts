@@ -8,11 +8,7 @@ import {
   getDrillVerdict,
   type PlatformDrillResult,
 } from "../../results/drillResult.js";
-import {
-  FILE_FORMAT_VERSION_HISTORY,
-  getVersionedFormatName,
-  upgradeToCurrentFormat,
-} from "../../results/formatVersions.js";
+import { findUnreadableVersion, getVersionedFormatName } from "../../results/formatVersions.js";
 import { toPublicJson } from "../../results/json.js";
 import type { MeasuredComparison } from "../../results/measuredDrillSchema.js";
 import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
@@ -138,19 +134,17 @@ interface DrillHistory {
   readonly invalid?: { readonly line: number; readonly newer?: string } | undefined;
 }
 
-/** Parses a drill history in JSON Lines format, written by this or an earlier version. */
+/** Parses a drill history in JSON Lines format, whichever release wrote it. */
 export function parseDrillHistory(text: string): DrillHistory {
   const entries: DrillHistoryEntry[] = [];
   let invalid: DrillHistory["invalid"];
   for (const [i, line] of text.split("\n").entries()) {
     if (line.trim() === "") continue;
-    const upgrade = upgradeToCurrentFormat(
-      anyObject.safeParse(undefinedIfThrows(() => JSON.parse(line))).data ?? {},
-      FILE_FORMAT_VERSION_HISTORY.history,
-    );
-    const entry = "newer" in upgrade ? undefined : historyEntrySchema.safeParse(upgrade.document).data;
+    const document = anyObject.safeParse(undefinedIfThrows(() => JSON.parse(line))).data ?? {};
+    const newer = findUnreadableVersion("history", document);
+    const entry = newer ? undefined : historyEntrySchema.safeParse(document).data;
     if (entry) entries.push(entry);
-    else invalid ??= { line: i + 1, ...("newer" in upgrade && { newer: upgrade.newer }) };
+    else invalid ??= { line: i + 1, ...(newer && { newer }) };
   }
   return { entries, invalid };
 }

@@ -42,7 +42,8 @@ const nameRest = (label: string, total: number, lines: readonly BillLine[]): Bil
 };
 
 export function explainClusterPlan({ recommendation, currency, assessment }: PlanSummary): Section[] {
-  if (!recommendation || !assessment) return [[paragraph("No design is recommended, so there is no bill to explain.")]];
+  if (!recommendation) return [[paragraph("No design is recommended, so there is no bill to explain.")]];
+  if (!assessment) return [[paragraph("The plan does not hold the terms of its annual cost.")]];
   const { serverSteps, disasterRecovery: recovery, purchases } = recommendation;
   const { annualCost, infrastructureCost } = assessment;
   const money = (amount: number): string => formatMoneyAmount(Math.round(amount), currency);

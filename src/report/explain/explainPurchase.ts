@@ -56,7 +56,7 @@ function buildCount(purchase: PurchasePlan, title: string): Section {
   const {
     needs = [],
     hosts,
-    hostsForGrowth = 0,
+    hostsForGrowth,
     ownedHosts,
     orders: [order],
     currency,

@@ -3,9 +3,9 @@ import { type Message, say } from "../../input/format/messages/message.js";
 import { listUncheckedRequirements, UNCHECKED_REQUIREMENT_CODE } from "../../results/unusedInputWarnings.js";
 import { paragraph, type Section, warning } from "./document.js";
 
-/** Advice with its warnings. What an earlier release stored may have none. */
+/** Advice with its warnings. */
 interface Advice {
-  readonly warnings?: readonly ScenarioWarning[] | undefined;
+  readonly warnings: readonly ScenarioWarning[];
 }
 
 /** Says, in a sentence each, which requirements some advice has not checked. They come before its verdict. */
@@ -17,5 +17,5 @@ export const buildUncheckedRequirementsSection = (advice: Advice): Section =>
   listUncheckedRequirements(advice).map(({ text }) => paragraph([warning("Inconclusive:"), ` ${text}.`]));
 
 /** Lists the warnings that those sentences leave. */
-export const listOtherWarnings = ({ warnings = [] }: Advice): ScenarioWarning[] =>
+export const listOtherWarnings = ({ warnings }: Advice): ScenarioWarning[] =>
   warnings.filter(({ code }) => code !== UNCHECKED_REQUIREMENT_CODE);

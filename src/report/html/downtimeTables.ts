@@ -38,7 +38,7 @@ const nameNarrowTargets = (assessments: readonly Assessment[]): string =>
     ),
   );
 
-/** Builds a row for each scope; empty if the scopes are equal, or if an earlier release stored the result. */
+/** Builds a row for each scope; empty if the scopes are equal, or if there is no assessment. */
 export function buildDowntimeSection(
   assessment: Assessment | null | undefined,
   { title, own, decides, range }: DowntimeLabels,

@@ -3,7 +3,6 @@ import { toSentence } from "../../planner/judgment/sentences.js";
 import type { ChangedPart, ChangedSetting } from "../../results/changesFromTodaySchema.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import { type Inline, paragraph, type Section, strong, table, titledSection } from "../format/document.js";
-import { readAssumptions } from "./currentSetupText.js";
 
 const TITLE = "Changes from today";
 
@@ -27,7 +26,7 @@ function listRows(plan: PlanResult): (readonly [label: string, text: string])[] 
   if (!recommendation?.changesFromToday) return [];
   const { settings, worse, ...parts } = recommendation.changesFromToday;
   // The lists compare with the current setup's figures, which include safeguards that nobody stated.
-  const { assumedSafeguards } = readAssumptions(plan);
+  const assumedSafeguards = plan.currentSetup?.assumedSafeguards ?? [];
   const needed = (recommendation.safeguards?.included ?? []).filter(({ text }) => assumedSafeguards.includes(text));
   const added = [...parts.added, ...needed.map(({ name, text }) => ({ key: name, text }))];
   const removed = parts.removed.filter(({ text }) => !assumedSafeguards.includes(text));

@@ -3,8 +3,7 @@
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import { type DesignFeature, isPlacement } from "../../planner/designs/choices/designFeature.js";
 import { getFeatures } from "../../planner/designs/settingLabels.js";
-import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
-import type { HaDrChoice } from "../../results/planChoiceSchemas.js";
+import { CHOICE_OF_STRATEGY, type HaDrChoice } from "../../results/planChoiceSchemas.js";
 import type { CandidateIdentity, ComparedOption } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 
@@ -18,17 +17,11 @@ export const CHOICE_NAMES: Readonly<Record<HaDrChoice, string>> = {
 /** The repair contract that the name of a design leaves out. */
 export const USUAL_CONTRACT = "next-business-day";
 
-/** Returns the choice of an option. A plan from before 0.8.0 has only its strategy, in which zones within one site count as DR. */
-export function getChoice({
-  choice,
-  strategy,
-  disasterRecovery,
-}: Pick<ComparedOption, "choice" | "strategy"> & { readonly disasterRecovery?: DisasterRecovery }): HaDrChoice {
-  const isInOneSite = disasterRecovery?.place === "new-hardware";
-  return choice ?? ({ none: "neither", dr: "dr", ha: "ha", "ha+dr": isInOneSite ? "ha" : "both" } as const)[strategy];
-}
+/** Returns the choice of an option. That of a job follows from its strategy. */
+export const getChoice = ({ choice, strategy }: Pick<ComparedOption, "choice" | "strategy">): HaDrChoice =>
+  choice ?? CHOICE_OF_STRATEGY[strategy];
 
-/** Lists the best design of each choice. It is empty for a job, and for a plan from before 0.8.0. */
+/** Lists the best design of each choice. It is empty if the plan compares no choices, as for a job. */
 export const listChoiceRows = ({ comparison }: PlanSummary): { choice: HaDrChoice; option: ComparedOption }[] =>
   (comparison?.choices ?? []).map(({ choice, id }) => ({
     choice,

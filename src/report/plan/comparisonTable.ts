@@ -12,7 +12,6 @@ import { type Inline, muted, paragraph, type Section, table } from "../format/do
 import { capitalize, formatWholePercent } from "../format/labels.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { shortenSetting } from "./choiceRows.js";
-import { readAssumptions } from "./currentSetupText.js";
 import { findTodayId, findTwoSiteOption, type JudgedOption, type NamedOption } from "./evaluatedOptions.js";
 import {
   formatDowntimeCost,
@@ -62,7 +61,7 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
     comparison?.rows.map((option) => ({ ...option, name: name(option) })),
     fitsColumns && twoSites,
   );
-  const additions = readAssumptions(plan).assumedSafeguards.length > 0 ? ", with safeguards added" : "";
+  const additions = plan.currentSetup?.assumedSafeguards.length ? ", with safeguards added" : "";
   return named.map(({ name, ...option }) => ({
     option,
     name: option.id === today ? `Today: ${name}${additions}` : capitalize(name),
@@ -179,13 +178,6 @@ export function listVerdictColumns(plan: PlanResult): OptionColumn<JudgedOption>
     ...halves,
   ];
 }
-
-/** Whether a plan's only targets are an RTO and an RPO, so that its yearly downtime decides nothing. */
-export const isDecidedByRecovery = ({ comparison }: PlanSummary): boolean =>
-  comparison?.recoveryTargets !== undefined &&
-  !comparison.rows.some(isDowntimePriced) &&
-  comparison.targets.length > 0 &&
-  comparison.targets.every(({ objective }) => objective === "rto" || objective === "rpo" || objective === "budget");
 
 /** Builds the table of the main alternatives, with both halves of each and a column for each other target. */
 export function buildComparisonSection(plan: PlanResult): Section {

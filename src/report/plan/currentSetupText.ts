@@ -21,7 +21,7 @@ const VERBS: Readonly<Record<ObjectiveVerdict, string>> = {
 export function describeCurrentSetup(plan: PlanSummary, isBrief: boolean): string[] {
   const today = findToday(plan);
   if (!today) return plan.todayUnfit === null ? [] : [`The current setup cannot run the workload: ${plan.todayUnfit}.`];
-  const current = readAssumptions(plan);
+  const current = plan.currentSetup!;
   const { slowerContract } = current;
   const contract = today.repairContract && describeRepairContract(today.repairContract);
   const gap = describeGapInSafeguards(plan);
@@ -38,7 +38,8 @@ export function describeCurrentSetup(plan: PlanSummary, isBrief: boolean): strin
 
 /** Names what the figures of the current setup assume; undefined if the user has stated it all. */
 export function describeTodaysAssumptions(plan: PlanSummary): string | undefined {
-  const { assumedSafeguards, isContractAssumed } = readAssumptions(plan);
+  if (!plan.currentSetup) return undefined;
+  const { assumedSafeguards, isContractAssumed } = plan.currentSetup;
   const contract = findToday(plan)?.repairContract;
   const assumed = flattenAndDropFalsy<string>(
     describeGapInSafeguards(plan) ? "these" : assumedSafeguards,
@@ -49,25 +50,16 @@ export function describeTodaysAssumptions(plan: PlanSummary): string | undefined
 
 /** Says what to add, if the current setup meets the requirements only with the safeguards that its figures assume. */
 export function describeGapInSafeguards(plan: PlanSummary): string | undefined {
-  const [today, current] = [findToday(plan), readAssumptions(plan)];
-  if (today?.verdict !== "met" || current.verdict === "met" || current.assumedSafeguards.length === 0) return undefined;
+  const today = findToday(plan);
+  if (today?.verdict !== "met") return undefined;
+  const current = plan.currentSetup!;
+  if (current.verdict === "met" || current.assumedSafeguards.length === 0) return undefined;
   return `${describeVerdict(today, current)} Add ${joinWithAnd(current.assumedSafeguards)}.`;
 }
 
-type Assumptions = Omit<CurrentSetup, "lowestCost" | "lowestCostWithDowntime">;
-
-/** A plan from before 0.8.0 has not judged the current setup without the safeguards that it added. */
-export function readAssumptions(plan: PlanSummary): Assumptions {
-  if (plan.currentSetup) return plan.currentSetup;
-  const included = findToday(plan)?.safeguards?.included ?? [];
-  const assumedSafeguards = included.flatMap(({ added, text }) => (added ? text : []));
-  const verdict = assumedSafeguards.length > 0 ? "undecided" : "met";
-  return { verdict, why: [], assumedSafeguards, isContractAssumed: false, slowerContract: null };
-}
-
-function describeVerdict(today: OfferedOptionSummary, { verdict, why, assumedSafeguards }: Assumptions): string {
+function describeVerdict(today: OfferedOptionSummary, { verdict, why, assumedSafeguards }: CurrentSetup): string {
   if (today.verdict !== "met")
-    return `The current setup ${VERBS[today.verdict ?? "undecided"]} the requirements. ${toSentence(today.why[0] ?? "")}`;
+    return `The current setup ${VERBS[today.verdict]} the requirements. ${toSentence(today.why[0] ?? "")}`;
   if (verdict !== "met")
     return `As stated, the current setup ${VERBS[verdict]} the requirements${why[0] ? `: ${why[0]}` : ""}.`;
   return today.is.includes("cheapest")

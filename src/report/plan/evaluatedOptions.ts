@@ -1,5 +1,4 @@
 import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { formatDuration } from "../../input/units/duration.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
@@ -53,9 +52,8 @@ export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
   if (!gap?.design || rows.some(({ id }) => id === gap.design!.id)) return undefined;
   // Its marks would claim what an inconclusive plan has not shown.
   if (listUncheckedRequirements(plan).length > 0) return undefined;
-  const { id, name, infrastructure, total, downtimePerYear, rto, serverFailure, disasterRecovery } = gap.design;
-  const { verdict = "undecided", verdicts = {} } = gap.design;
-  const within = gap.extraCostPerYear === null && rto !== null ? ` within ${formatDuration(rto)}` : "";
+  const { id, infrastructure, total, downtimePerYear, serverFailure, disasterRecovery } = gap.design;
+  const { title, strategy, verdict, verdicts } = gap.design;
   const figures: OptionFigures = plan.candidates.find((candidate) => candidate.id === id) ?? {
     id,
     infrastructure,
@@ -68,8 +66,8 @@ export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
   return {
     ...figures,
     ...(serverFailure && disasterRecovery && { serverFailure, disasterRecovery }),
-    name: gap.design.title ?? `${name.replace(/^an? /, "")}, covers ${gap.label}${within}`,
-    strategy: gap.design.strategy ?? "ha+dr",
+    name: title,
+    strategy,
     isBestOfStrategy: true,
     isBaselineOnly: false,
     verdict,

@@ -89,7 +89,7 @@ export function explainOtherMisses(
 
 /**
  * Lists the columns for a failed server and for a lost site, which hold the verdicts on the RTO and RPO. There are none
- * for a job, or in a plan that an earlier release saved.
+ * if the options do not describe these two failures, as for a job.
  * @param isBrief true for narrow columns, which leave out the lost data where no target covers it.
  */
 export function listRecoveryColumns(
@@ -159,7 +159,6 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
 export function nameCountedLoss({ comparison }: PlanSummary): string | undefined {
   const { lostPlace, yearsBetweenLosses: years } =
     comparison?.rows.find((row) => row.siteLossCost)?.disasterRecovery ?? {};
-  // A plan that an earlier release saved does not have the rate.
   return lostPlace && `a lost ${lostPlace} ${years === undefined ? "at a default rate" : formatOnceIn(years)}`;
 }
 

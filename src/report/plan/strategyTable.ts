@@ -131,7 +131,7 @@ export function buildAvoidedLossSection(plan: PlanResult, rows: readonly Strateg
     heading(baseline ? "What each choice avoids and costs" : "What each choice costs"),
     table(
       rows.map((row, i) => [
-        describeRow(row, i, VERDICT_REMARKS[row.option.verdict ?? "met"]),
+        describeRow(row, i, VERDICT_REMARKS[row.option.verdict]),
         ...columns.map(({ cell }) => cell(row.option)),
       ]),
       {

@@ -7,7 +7,6 @@ import { formatDuration, formatInterval } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
-import { listRecoveryObligations } from "../../planner/recovery/recoveryObligations.js";
 import type { RecoveryObligation } from "../../results/obligationSchema.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { formatGibibytes } from "../capacity/inventoryText.js";
@@ -72,9 +71,9 @@ function describeObligation(obligation: RecoveryObligation, plan: SiteRecovery, 
   }
 }
 
-/** Words the obligations of a recovery, a sentence for each. A plan of an earlier release has not stored them. */
+/** Words the obligations of a recovery, a sentence for each. */
 export function describeRecoveryObligations(plan: SiteRecovery): string[] {
-  const { obligations = listRecoveryObligations(plan) } = plan;
+  const { obligations } = plan;
   return obligations.map((one) =>
     describeObligation(one, plan, obligations.filter(({ kind }) => kind === one.kind).length === 1),
   );

@@ -29,9 +29,8 @@ export const formatTierData = ({ systemKind }: SiteRecovery, bytes: number): str
 
 export const countAllSystems = ({ tiers }: SiteRecovery): number => sumBy(tiers, ({ systems }) => systems);
 
-/** Whether the targets of a plan cover an event. A stored plan that does not say is for the site. */
-export const covers = ({ survive = ["site"] }: SiteRecovery, event: "site" | "ransomware"): boolean =>
-  survive.includes(event);
+/** Whether the targets of a plan cover an event. */
+export const covers = ({ survive }: SiteRecovery, event: "site" | "ransomware"): boolean => survive.includes(event);
 
 /** Returns the recovery from ransomware if the targets cover it. */
 export const getCoveredRansomware = (plan: SiteRecovery): SiteRecovery["ransomware"] =>
@@ -50,7 +49,7 @@ type OrderedStep = SiteRecovery["runbook"][number] & { readonly order: number };
 
 /** Lists the runbook of each event that the targets cover, with its most urgent tier first. */
 export const listRunbooks = ({
-  survive = ["site"],
+  survive,
   runbook,
   ransomware,
 }: SiteRecovery): { event: string; runbook: OrderedStep[] }[] =>
@@ -58,7 +57,7 @@ export const listRunbooks = ({
     event,
     runbook: (event === "site" ? runbook : ransomware!.runbook!)
       .map((step, i): OrderedStep => ({ ...step, order: i + 1 }))
-      .sort((a, b) => (a.priority ?? 0) - (b.priority ?? 0)),
+      .sort((a, b) => a.priority - b.priority),
   }));
 
 /** Gives the rate at which a plan's restores run, with what limits it or is added to it. */

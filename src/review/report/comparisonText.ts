@@ -251,7 +251,7 @@ const formatRangeChanges = ({ downtimeRange: range }: RevisionComparison): (stri
 function listQuestionsOnChange({ endToEnd }: ConfigReview, comparison: RevisionComparison): OpenQuestion[] {
   const single = formatDowntimeChange(subtract(comparison.downtimePerYear));
   const isSettled = formatRangeChanges(comparison).every((change) => change === single);
-  return endToEnd!.questions!.filter(
+  return endToEnd!.questions.filter(
     ({ service, assumedAvailability }) =>
       comparison.changedQuestions!.includes(service) && (!isSettled || assumedAvailability !== null),
   );

@@ -246,7 +246,7 @@ function drawTree(body: readonly TreeRow[], column: string, width: number, isDet
 
 /** Lists in a sentence what the downtime leaves out, if anything, with the services grouped by the reason. */
 function describeUncounted(endToEnd: EndToEndReview, isDetailed: boolean): string | undefined {
-  const { services, dependencies, backgroundWork, otherUses, questions = [], unmodeled } = endToEnd;
+  const { services, dependencies, backgroundWork, otherUses, questions, unmodeled } = endToEnd;
   const needed = new Set([...services.filter(({ isNeeded }) => isNeeded), ...unmodeled].map(({ name }) => name));
   const optional = new Set(dependencies.flatMap(({ from, to, hard }) => (needed.has(from) && !hard ? to : [])));
   const workers = new Set(backgroundWork.map(({ name }) => name));

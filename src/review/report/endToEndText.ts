@@ -46,7 +46,7 @@ export const isDowntimeKnown = (endToEnd: EndToEndReview): boolean =>
 export function describeEndToEnd(endToEnd: EndToEndReview, scope: DowntimeScope, isDetailed: boolean): string {
   const { downtimePerYear, whyNotEstimated, unmodeled, entryPoints } = endToEnd;
   if (downtimePerYear === null) return `End-to-end downtime is unknown: ${whyNotEstimated}.`;
-  const { downtimeRange: range = { low: downtimePerYear, high: downtimePerYear }, questions = [] } = endToEnd;
+  const { downtimeRange: range = { low: downtimePerYear, high: downtimePerYear }, questions } = endToEnd;
   const outside = questions.filter(({ isOutside }) => isOutside).length;
   const omitted = flattenAndDropFalsy<string>(
     unmodeled.length > 0 &&
@@ -119,7 +119,7 @@ const listUnreadFiles = ({ repository }: ConfigReview): readonly UnreadFile[] =>
 
 /** Names the first thing that could hide a single point of failure, if there is any. */
 function describeUnknownPart(review: ConfigReview, isDetailed: boolean): string | undefined {
-  const { clustersWithoutWorkloads, gaps, unknown = [], unreadSettings = [], services } = review.endToEnd!;
+  const { clustersWithoutWorkloads, gaps, unknown, unreadSettings, services } = review.endToEnd!;
   const [setting] = unreadSettings;
   const files = listUnreadFiles(review).map(({ file }) => file);
   const unmodeled = unknown.filter((part) => !files.includes(part) && !services.some(({ name }) => name === part));
@@ -141,7 +141,7 @@ const describeNeed = (names: readonly string[], endToEnd: EndToEndReview): strin
 /** Lists the single points of failure. It says that there is none only if everything that users may need was modeled. */
 function describeSinglePoints(review: ConfigReview, isDetailed: boolean): string {
   const { singlePoints, singlePointSites: sites = [], unconfirmedSinglePoints: possible = [], down } = review.endToEnd!;
-  if (down?.length) return `unknown, because ${formatNames(down, isDetailed)} ${down[1] ? "are" : "is"} down`;
+  if (down.length) return `unknown, because ${formatNames(down, isDetailed)} ${down[1] ? "are" : "is"} down`;
   const gap = describeUnknownPart(review, isDetailed);
   const join = (names: readonly string[]): string =>
     names.length > 10 ? formatNames(names, isDetailed) : names.join(", ");
@@ -233,8 +233,8 @@ export function buildEndToEndFacts(review: ConfigReview, isDetailed: boolean): S
       ),
       ...row(
         "Down",
-        Boolean(endToEnd.down?.length) &&
-          warning(`${formatNames(endToEnd.down!, isDetailed)} (${describeNeed(endToEnd.down!, endToEnd)})`),
+        Boolean(endToEnd.down.length) &&
+          warning(`${formatNames(endToEnd.down, isDetailed)} (${describeNeed(endToEnd.down, endToEnd)})`),
       ),
       ...row(
         "Availability",

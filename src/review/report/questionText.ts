@@ -24,7 +24,7 @@ export function formatRange(range: DowntimeRange, format = formatSeconds): strin
 }
 
 /** Whether it is still open, for each of these services, whether users need it. */
-export const areUnconfirmed = (names: readonly string[], { services, questions = [] }: EndToEndReview): boolean =>
+export const areUnconfirmed = (names: readonly string[], { services, questions }: EndToEndReview): boolean =>
   names.every(
     (name) =>
       questions.some(({ service }) => service === name) ||
@@ -50,7 +50,7 @@ function describeHowToAnswer({ repository, files }: ConfigReview, count: number)
 }
 
 /** Lists the questions whose answers would change the figure as it is printed, or that it cannot include. */
-export function listMaterialQuestions({ questions = [], downtimeRange }: EndToEndReview): OpenQuestion[] {
+export function listMaterialQuestions({ questions, downtimeRange }: EndToEndReview): OpenQuestion[] {
   const isOpen = downtimeRange !== undefined && isWide(downtimeRange);
   return questions.filter(
     ({ downtimePerYear: stake, assumedAvailability }) =>

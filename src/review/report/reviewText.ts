@@ -42,7 +42,7 @@ export const nameConfigFiles = ({ files }: ConfigImportSummary): string =>
 function describeFindingCount(review: ConfigReview): string {
   const { findings, repository, endToEnd } = review;
   const isIncomplete =
-    endToEnd?.gaps.length || (repository && (endToEnd?.unknown?.length || endToEnd?.singlePoints.length));
+    endToEnd?.gaps.length || (repository && (endToEnd?.unknown.length || endToEnd?.singlePoints.length));
   if (findings.length === 0 && isIncomplete)
     return `No findings in ${nameConfigFiles(review)}, but not everything could be evaluated.`;
   const isGrouped = repository && groupAlikeFindings(findings).length < findings.length;

@@ -110,7 +110,7 @@ function compareWithBase(
     ...lost.map(({ service }) => service),
     ...system.unmodeled.filter(isScaledToZero).map(({ name }) => name),
   ].filter((name) => needed.has(name) && baseSystem.services.some((old) => old.name === name));
-  const lostServices = unique([...gone, ...cutOff, ...after.down!.filter((name) => !before.down!.includes(name))]);
+  const lostServices = unique([...gone, ...cutOff, ...after.down.filter((name) => !before.down.includes(name))]);
   // Advice on how to spread replicas is not resolved by removing all of them, or all but one.
   const reduced = new Set(
     [...lost, ...newFindings.filter(({ code }) => findRule(code)?.isAboutCount)].map(({ service }) => service),
@@ -145,7 +145,7 @@ function compareWithBase(
     (getOldVerdict(target) === "missed" || (getOldVerdict(target) === target.verdict && !hasNewQuestion(target))) &&
     lostServices.length === 0 &&
     !isInDoubt &&
-    after.unknown!.every((name) => before.unknown!.includes(name));
+    after.unknown.every((name) => before.unknown.includes(name));
   const changes = attributeChanges(old, now, reviewer.estimateSystem, oldNames);
   const comparison: RevisionComparison = {
     base: base.name,
@@ -153,7 +153,7 @@ function compareWithBase(
     unreadable,
     downtimePerYear: { before: before.downtimePerYear, after: after.downtimePerYear },
     downtimeRange: { before: before.downtimeRange ?? null, after: after.downtimeRange ?? null },
-    changedQuestions: listChangedQuestions(before.questions!, after.questions!),
+    changedQuestions: listChangedQuestions(before.questions, after.questions),
     costPerYear: { before: estimateCost(old), after: estimateCost(now) },
     downtimeCostPerYear: { before: before.downtimeCostPerYear, after: after.downtimeCostPerYear },
     changes,

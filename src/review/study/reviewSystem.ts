@@ -99,7 +99,7 @@ export function createSystemReviewer(
     const endToEnd = open && reviewEndToEnd(targeted, estimateSystem, open);
     const markIfConditional = (finding: ConfigReviewFinding): ConfigReviewFinding =>
       open?.needs.get(finding.service)?.status === "unconfirmed" ? { ...finding, isConditional: true } : finding;
-    const isInDoubt = endToEnd?.unknown?.length || endToEnd?.targets.some(({ verdict }) => verdict === "inconclusive");
+    const isInDoubt = endToEnd?.unknown.length || endToEnd?.targets.some(({ verdict }) => verdict === "inconclusive");
     const assessment = assess(targeted, endToEnd);
     const unreadable = (summary.repository?.unreadable ?? []).map(reportUnreadableFile);
     const databases = new Set(

@@ -15,6 +15,7 @@ export function buildExampleMap(...rows: readonly string[]): DecisionMap {
       repairContract: null,
       settings: null,
       strategy: i === 0 ? "none" : "ha",
+      choice: i === 0 ? "neither" : "ha",
       infrastructure: 1000 * (i + 1),
     })),
     cells,

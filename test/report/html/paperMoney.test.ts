@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
 import { plan as computePlan, report, ScenarioError } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { migrateResult } from "../../../src/jobs/migration/migrateResult.js";
 import { buildPlanAnswer, formatPlanAnswer } from "../../../src/report/answer/planAnswer.js";
 import { toPlainText } from "../../../src/report/format/document.js";
 import { buildCostSection, findCostGroup } from "../../../src/report/plan/costGroups.js";
@@ -89,7 +90,8 @@ describe("a plan that must survive a lost site", () => {
   });
 
   it("leads with the avoided loss, which less the extra cost is the saving", () => {
-    const [{ figures }] = buildPlanReport({ ...plan, currentSetup: undefined }).firstPage;
+    // With one price for the current setup, the saving is no lower bound.
+    const [{ figures }] = buildPlanReport(migrateResult("plan", { ...plan, currentSetup: undefined })).firstPage;
     const [avoided, cost, saving] = figures;
     expect(avoided.label).toBe("Loss avoided");
     expect(toNumber(avoided.value) - toNumber(cost.note)).toBe(toNumber(saving.value));

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { formatMoneyAmount, formatRoughMoney } from "../../../src/input/format/numbers.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { migrateResult } from "../../../src/jobs/migration/migrateResult.js";
 import { unique } from "../../../src/kernel/collections.js";
 import { createPlanCharts } from "../../../src/report/charts/chartsByCommand.js";
 import { listReturnFigures } from "../../../src/report/plan/businessCase.js";
@@ -65,7 +66,7 @@ describe("the first page of a plan's report", () => {
     const saved = JSON.parse(JSON.stringify(readStoredPlan("lost-site")), (key, value) =>
       ["choice", "choices", "nextStep", "siteLossTurn"].includes(key) ? undefined : value,
     );
-    expect(await readFirstPage(buildPlanReport(saved))).toMatch(
+    expect(await readFirstPage(buildPlanReport(migrateResult("plan", saved)))).toMatch(
       /A\. Today .*Disaster recovery \(DR\) .*Both \(recommended\)/,
     );
   });

@@ -3,6 +3,7 @@
 import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
 import { catchInputProblems, createInputError, InputError } from "../../../input/diagnostics/inputError.js";
 import { formatInteger } from "../../../input/format/numbers.js";
+import { isStackPlan, serializePlan } from "../../../jobs/plan/savedPlan.js";
 import { planJob, type SitePlanOutcome } from "../../../jobs/plan.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import {
@@ -16,7 +17,6 @@ import {
 import type { QuestionTables } from "../../../jobs/question/questionTables.js";
 import { sumBy } from "../../../kernel/collections.js";
 import { lazily } from "../../../kernel/memoize.js";
-import { isStackPlan, serializePlan } from "../../../planner/request/savedPlan.js";
 import { formatPurchaseAnswer } from "../../../report/answer/purchaseAnswer.js";
 import { formatRecoveryAnswer } from "../../../report/answer/recoveryAnswer.js";
 import { formatPurchaseDetails } from "../../../report/capacity/purchaseDetails.js";

@@ -7,12 +7,12 @@ import {
   unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
 import { addPurchaseToPlan } from "../../../jobs/orderJobServers.js";
+import { type AnyPlanResult, isStackPlan, serializePlan } from "../../../jobs/plan/savedPlan.js";
 import { planJob, summarizePlanJob } from "../../../jobs/plan.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import { chooseScenarioPlan, readPlanInputs } from "../../../jobs/question/planInputs.js";
 import type { QuestionTables } from "../../../jobs/question/questionTables.js";
 import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
-import { type AnyPlanResult, isStackPlan, serializePlan } from "../../../planner/request/savedPlan.js";
 import { formatPlanAnswer, stagePlanAnswer } from "../../../report/answer/planAnswer.js";
 import { formatStackPlanAnswer } from "../../../report/answer/stackPlanAnswer.js";
 import type { TerminalStyle } from "../../../report/format/renderDocument.js";

@@ -1,10 +1,9 @@
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import { createInputError } from "../../../input/diagnostics/inputError.js";
-import { restoreOptionVerdicts } from "../../../jobs/plan/restoreOptionVerdicts.js";
+import { type AnyPlanResult, parseSavedPlan } from "../../../jobs/plan/savedPlan.js";
 import { withClusterStorage } from "../../../jobs/question/clusterStorage.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
-import { type AnyPlanResult, parseSavedPlan } from "../../../planner/request/savedPlan.js";
 import { renameOlderScenarioKeys } from "../../../scenario/renameOlderScenarioKeys.js";
 import { readOverridesWithHost } from "../../flags/hostFlag.js";
 import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../../flags/planRequirementFlags.js";
@@ -41,6 +40,6 @@ export function readSavedPlan(file: string): AnyPlanResult {
       "hasim plan --save plan.json",
     );
   // `--diff` compares the inputs key by key.
-  if (plan) return restoreOptionVerdicts({ ...plan, asked: renameOlderScenarioKeys(plan.asked) });
+  if (plan) return { ...plan, asked: renameOlderScenarioKeys(plan.asked) };
   throw createInputError(file, "holds no plan", "hasim plan --save plan.json");
 }

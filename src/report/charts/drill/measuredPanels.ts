@@ -1,4 +1,3 @@
-import type { RequestOutcomeRateInterval } from "../../../results/drillResult.js";
 import type { MeasuredDrill } from "../../../results/measuredDrillSchema.js";
 import { CHART_COLORS } from "../style/theme.js";
 import { createCategoryStyleEncoding, createVegaLiteLayer } from "../vegaLitePrimitives.js";
@@ -9,28 +8,14 @@ const PANEL_HEIGHT = 120;
 
 type Metric = "errorRate" | "latencyMean";
 
-/**
- * Creates the panels that draw the errors and the latency of a real drill over the predicted median and band. A result
- * of 0.4.0 has only the first trial.
- */
-export function createMeasuredPanels(
-  requests: readonly RequestOutcomeRateInterval[],
-  { timeline, predictedTimeline }: MeasuredDrill,
-  window: TimelinePanelLayout,
-) {
-  const predicted =
-    predictedTimeline?.map(({ from, to, errorRate, latencyMean }) => ({
-      from,
-      to,
-      errorRate: errorRate.median,
-      latencyMean: latencyMean?.median ?? null,
-    })) ??
-    requests.map(({ from, to, offered, failed, latency }) => ({
-      from,
-      to,
-      errorRate: failed / offered,
-      latencyMean: latency?.mean ?? null,
-    }));
+/** Creates the panels that draw the errors and the latency of a real drill over the predicted median and band. */
+export function createMeasuredPanels({ timeline, predictedTimeline }: MeasuredDrill, window: TimelinePanelLayout) {
+  const predicted = predictedTimeline.map(({ from, to, errorRate, latencyMean }) => ({
+    from,
+    to,
+    errorRate: errorRate.median,
+    latencyMean: latencyMean?.median ?? null,
+  }));
   const toSteps = ({ from, to }: { from: number; to: number }, values: object) =>
     [from, to].map((at, order) => ({
       at: at / window.unit.seconds,
@@ -43,7 +28,7 @@ export function createMeasuredPanels(
     ),
   );
   const listBand = (metric: Metric) =>
-    (predictedTimeline ?? []).flatMap((period) => {
+    predictedTimeline.flatMap((period) => {
       const [at, until] = [period.from / window.unit.seconds, period.to / window.unit.seconds];
       return period[metric] ? [{ at, until, [metric]: period[metric].low, high: period[metric].high }] : [];
     });

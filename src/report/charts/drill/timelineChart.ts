@@ -87,14 +87,12 @@ export function createDrillTimelineChart(result: ChaosExperimentResult): Chart {
   const hasLatency = requests.some(({ latency }) => latency !== null);
   const panels = [
     lanesPanel(lanes, window),
-    ...(measured
-      ? createMeasuredPanels(requests, measured, window)
-      : [createRequestOutcomePanel(requests, window, !hasLatency)]),
+    ...(measured ? createMeasuredPanels(measured, window) : [createRequestOutcomePanel(requests, window, !hasLatency)]),
     ...(hasLatency && !measured ? [createLatencyPanel(requests, window)] : []),
   ];
   const title = createChartTitle(
     measured ? describeMeasuredErrors(measured) : describeOutcome(result, splitBrains.length > 0),
-    (result.trials?.count ?? 1) > 1 && (measured?.predictedTimeline ? "Nodes as in the first trial" : "First trial"),
+    (result.trials?.count ?? 1) > 1 && (measured ? "Nodes as in the first trial" : "First trial"),
     result.overload && !result.trials && "First run",
     experiment.faults.length > 0 && `Injected: ${describeFaults(experiment.faults)}`,
     getScenarioTitle(scenario),

@@ -5,7 +5,7 @@ import { formatFeature, formatRepairContract, getFeatures } from "../../../plann
 import { getPracticeLabel } from "../../../planner/request/environment/operatingPractices.js";
 import type { HaDrChoice } from "../../../results/planChoiceSchemas.js";
 import type { WinningDesign } from "../../../results/planResultSchema.js";
-import { CHOICE_NAMES, getChoice } from "../../plan/choiceRows.js";
+import { CHOICE_NAMES } from "../../plan/choiceRows.js";
 
 /** The choice of a design, and its name in two parts. */
 export interface DesignOutline {
@@ -30,6 +30,6 @@ export function outlineDesign<Design extends WinningDesign>(design: Design): Des
     design.repairContract !== null && formatRepairContract(design.repairContract),
     design.practices?.map(getPracticeLabel),
   );
-  const choice = getChoice(design);
+  const { choice } = design;
   return { ...design, choice, choiceName: CHOICE_NAMES[choice], outline, details };
 }

@@ -3,14 +3,13 @@ import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../../input/units/duration.js";
 import { includesDr } from "../../../planner/designs/haDrChoice.js";
 import type { DecisionMap } from "../../../results/planResultSchema.js";
-import { getChoice } from "../../plan/choiceRows.js";
 
 /** Says where on a map HA and DR win. Each condition holds in all of its cells that have a recommendation. */
 export function describeMapFinding(map: DecisionMap, currency: string): string {
   const { designs, rpos } = map;
   if (designs.length === 0) return "No RTO on this map lets an option meet your other requirements";
   if (rpos) return describeWhereRestoreWins(map, rpos);
-  const choices = designs.map(getChoice);
+  const choices = designs.map(({ choice }) => choice);
   const hasHa = choices.map((choice) => choice === "ha" || choice === "both");
   const hasDr = choices.map(includesDr);
   return flattenAndDropFalsy(

@@ -1,12 +1,9 @@
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
-import {
-  FILE_FORMAT_VERSION_HISTORY,
-  getVersionedFormatName,
-  upgradeToCurrentFormat,
-} from "../../results/formatVersions.js";
+import { findUnreadableVersion, getVersionedFormatName } from "../../results/formatVersions.js";
 import { formatJson } from "../../results/json.js";
 import { type PlanResult, planResultSchema } from "../../results/planResultSchema.js";
 import { type StackPlanResult, stackPlanResultSchema } from "../../results/stackPlanResultSchema.js";
+import { migrateResult } from "../migration/migrateResult.js";
 
 /** The result of `plan`, for a single cluster or for a stack. */
 export type AnyPlanResult = PlanResult | StackPlanResult;
@@ -22,16 +19,16 @@ export const serializePlan = (plan: AnyPlanResult): string =>
   formatJson({ ...plan, format: getVersionedFormatName(getFormat(plan)) });
 
 /**
- * Parses a plan saved by this or an earlier version. Returns the format version if a later release wrote it, and
+ * Parses a saved plan, and migrates it to the current format. Returns the format version if a later release wrote it, and
  * undefined if the text is not a plan.
  */
 export function parseSavedPlan(text: string): AnyPlanResult | { readonly newer: string } | undefined {
   return undefinedIfThrows(() => {
     const stored = JSON.parse(text, reviveInfinity) as Record<string, unknown>;
     const format = getFormat(stored);
-    const upgrade = upgradeToCurrentFormat(stored, FILE_FORMAT_VERSION_HISTORY[format]);
-    if ("newer" in upgrade) return upgrade;
-    const plan = upgrade.document;
+    const newer = findUnreadableVersion(format, stored);
+    if (newer) return { newer };
+    const plan = migrateResult(format === "plan" ? "plan" : "stackPlan", stored);
     return SCHEMAS[format].safeParse(JSON.parse(formatJson(plan))).success
       ? (plan as unknown as AnyPlanResult)
       : undefined;

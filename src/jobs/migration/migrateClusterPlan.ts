@@ -1,0 +1,109 @@
+import { formatDuration } from "../../input/units/duration.js";
+import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
+import { combineVerdicts } from "../../objectives/verdict.js";
+import { doubtOption } from "../../planner/advice/explanation/unusedPlanInputs.js";
+import type { CurrentSetup } from "../../results/currentSetupSchema.js";
+import { CHOICE_OF_STRATEGY } from "../../results/planChoiceSchemas.js";
+import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
+import type {
+  CandidateResult,
+  ComparedOption,
+  DecisionMap,
+  OfferedPlanOption,
+  PlanResult,
+} from "../../results/planResultSchema.js";
+import { addDefaultCounts, fillIn } from "./storedKeys.js";
+
+/** Migrates the plan for a cluster. Before 0.8.0, its options had no verdict on all targets together, and no choice. */
+export function migrateClusterPlan(stored: PlanResult): PlanResult {
+  // Before 0.4.0, a plan had no assessment, and counted either all causes or only the cluster.
+  const scope = stored.environment?.isIncluded ? "production" : "cluster";
+  const plan = addDefaultCounts(fillIn(stored, { scope, assessment: null, warnings: [] }));
+  const { recommendation, obstacle, comparison, notCovered, map } = plan;
+  const options = plan.options.map((option) => judgeCandidate(option, plan));
+  const today = options.find(({ is }) => is.includes("today"));
+  return {
+    ...plan,
+    recommendation: recommendation && fillIn(recommendation, { takesForGranted: [] }),
+    obstacle: obstacle && fillIn(obstacle, { searchEnd: null }),
+    candidates: plan.candidates.map((candidate) => judgeCandidate(candidate, plan)),
+    options,
+    ...(today && { currentSetup: plan.currentSetup ?? describeCurrentSetup(today) }),
+    ...(comparison && {
+      comparison: { ...comparison, rows: comparison.rows.map((row) => addChoice(judgeRow(row, plan))) },
+    }),
+    ...(notCovered && { notCovered: notCovered.map((gap) => migrateGap(gap, plan)) }),
+    ...(map && { map: addMapChoices(map) }),
+  };
+}
+
+/** Gives an option without a verdict this one, unless a requirement of the plan was not checked. */
+const addVerdict = <Option extends { readonly verdict: ObjectiveVerdict }>(
+  option: Option,
+  verdict: ObjectiveVerdict,
+  plan: PlanResult,
+): Option => (option.verdict ? option : doubtOption({ ...option, verdict }, plan));
+
+/** A plan recommends a close call only if no option is sure to meet the targets. */
+const getVerdictOfFeasible = ({ recommendation }: PlanResult): ObjectiveVerdict =>
+  recommendation?.closeCall?.verdict ?? "met";
+
+function judgeCandidate<Option extends CandidateResult>(option: Option, plan: PlanResult): Option {
+  if (option.feasible) return addVerdict(option, getVerdictOfFeasible(plan), plan);
+  return addVerdict(option, option.unclear ? "undecided" : "missed", plan);
+}
+
+function judgeRow<Row extends Pick<ComparedOption, "verdict" | "verdicts">>(row: Row, plan: PlanResult): Row {
+  const verdicts = Object.values(row.verdicts).map((verdict) => verdict ?? "undecided");
+  return addVerdict(row, combineVerdicts(verdicts), plan);
+}
+
+/** Names the choice of an option that says what a lost site does. Its strategy counts zones within one site as DR. */
+function addChoice(row: ComparedOption): ComparedOption {
+  const { strategy, disasterRecovery } = row;
+  if (!disasterRecovery) return row;
+  const isInOneSite = strategy === "ha+dr" && disasterRecovery.place === "new-hardware";
+  return fillIn(row, { choice: isInOneSite ? "ha" : CHOICE_OF_STRATEGY[strategy] });
+}
+
+const addMapChoices = (map: DecisionMap): DecisionMap => ({
+  ...map,
+  designs: map.designs.map((design) => fillIn(design, { choice: CHOICE_OF_STRATEGY[design.strategy] })),
+});
+
+/** Completes the design that would cover a lost place. It was chosen to meet every target, whatever the budget, and with a longer RTO if necessary. */
+function migrateGap(gap: UncoveredDisruption, plan: PlanResult): UncoveredDisruption {
+  const { design, label, extraCostPerYear } = gap;
+  if (!design) return gap;
+  const needsLongerRto = extraCostPerYear === null;
+  const judge = (objective: string): ObjectiveVerdict | null => {
+    if (objective === "budget") return null;
+    return objective === "rto" && needsLongerRto ? "missed" : getVerdictOfFeasible(plan);
+  };
+  const targets = plan.comparison?.targets ?? [];
+  const within = needsLongerRto && design.rto !== null ? ` within ${formatDuration(design.rto)}` : "";
+  const completed = fillIn(design, {
+    title: `${design.name.replace(/^an? /, "")}, covers ${label}${within}`,
+    strategy: "ha+dr",
+    verdicts: Object.fromEntries(targets.map(({ objective }) => [objective, judge(objective)])),
+  });
+  return { ...gap, design: judgeRow(completed, plan) };
+}
+
+/**
+ * Describes the current setup from its option. Before 0.8.0, a plan judged and priced it only with the safeguards that it
+ * added. So the setup as stated is inconclusive if there are any, and that one price is the lowest that the plan knows.
+ */
+function describeCurrentSetup(today: OfferedPlanOption): CurrentSetup {
+  const { verdict, safeguards, infrastructure, outageCost, total, siteLossCost = 0 } = today;
+  const assumedSafeguards = (safeguards?.included ?? []).flatMap(({ added, text }) => (added ? text : []));
+  return {
+    verdict: verdict === "met" && assumedSafeguards.length > 0 ? "undecided" : verdict,
+    why: verdict === "met" ? [] : today.why,
+    assumedSafeguards,
+    isContractAssumed: false,
+    slowerContract: null,
+    lowestCost: infrastructure,
+    lowestCostWithDowntime: outageCost && total.mean !== null ? total.mean - siteLossCost : null,
+  };
+}

@@ -1,0 +1,69 @@
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
+import type { Assessment } from "../../results/assessmentSchema.js";
+import { sumAnnualCost, toTargetVerdict } from "../../results/assessmentSchema.js";
+import type { ClusterOrStackResult } from "../../results/comparableResult.js";
+import type { RunResult } from "../../results/runResult.js";
+import type { DowntimeScope } from "../../scenario/environment/scope.js";
+import { getScopeOfCause, isWithinScope, mapScopes } from "../../scenario/environment/scope.js";
+import { addDefaultCounts, fillIn } from "./storedKeys.js";
+
+/** Migrates the result of a cluster or of a stack. It has had an assessment since 0.4.0. */
+export function migrateRun(stored: ClusterOrStackResult): ClusterOrStackResult {
+  const result = "perService" in stored ? addApproximation(stored) : stored;
+  return {
+    ...addDefaultCounts(fillIn(result, { longestInTenYears: null })),
+    assessment: stored.assessment ?? restoreAssessment(stored),
+  };
+}
+
+/** Before 0.6.0, only the notes of a cluster's result said which distributions were approximated, in these words. */
+function addApproximation(result: RunResult): RunResult {
+  const replaced = result.notes.filter((note) => note.startsWith("Approximation: "));
+  if (replaced.length === 0) return result;
+  const areExponential = replaced.every((note) => note.includes(" by exponential "));
+  return fillIn(result, { approximation: { distributions: replaced.length, areExponential } });
+}
+
+/** Restores an assessment from a production forecast. Verdicts in scopes that the result did not judge are inconclusive. */
+function restoreAssessment(result: ClusterOrStackResult): Assessment {
+  const { forecast, objectives, cost } = result;
+  const { mean, low, high } = ("perService" in result ? result.perService : result).downtimePerYear;
+  const scope = forecast?.isModeled ? "production" : "cluster";
+  const causes = (forecast?.causes ?? [])
+    .filter(({ cause }) => cause !== "cluster")
+    .map(({ cause, downtimePerYear }) => ({ cause, scope: getScopeOfCause(cause), downtimePerYear }));
+  const downtimePerYear = mapScopes((of) => {
+    if (!forecast || of === scope) return mean ?? 0;
+    const added = causes.filter((cause) => isWithinScope(cause.scope, of));
+    return forecast.clusterDowntimePerYear + sumBy(added, (cause) => cause.downtimePerYear);
+  });
+  return {
+    scope,
+    environment: forecast?.environment ?? "none",
+    downtimePerYear,
+    intervals: mapScopes((of) =>
+      !forecast || of === scope
+        ? { low, high: Math.min(YEAR, high ?? YEAR) }
+        : { low: downtimePerYear[of], high: downtimePerYear[of] },
+    ),
+    causes,
+    annualCost: sumAnnualCost(cost)?.mean ?? cost.infrastructure,
+    infrastructureCost: cost.infrastructure,
+    currency: cost.currency,
+    targets: objectives.map((row) => {
+      const verdict = toTargetVerdict(row.verdict);
+      const service = "service" in row ? row.service : undefined;
+      const isAtRisk = forecast?.atRisk.some((risk) => risk.name === row.name && risk.service === service) ?? false;
+      const isKnown = (of: DowntimeScope): boolean =>
+        !forecast || of === scope || (verdict === "met" ? !isAtRisk : isWithinScope(scope, of));
+      return {
+        ...row,
+        verdict,
+        verdicts: mapScopes((of) =>
+          isKnown(of) ? verdict : isAtRisk && of === "production" ? "missed" : "inconclusive",
+        ),
+      };
+    }),
+  };
+}
