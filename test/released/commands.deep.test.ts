@@ -43,12 +43,16 @@ const commandsOnStoredFiles = keepDistinct(
   ({ exit, schema, typed, words, folder }) => JSON.stringify([exit, schema, typed, fingerprintFiles(folder, words)]),
 );
 
-it.each(commandsOnStoredFiles)("on the files of $release: hasim $typed", async (command) => {
-  const cwd = createTempFolder();
-  cpSync(join(command.folder, "files"), cwd, { recursive: true });
-  await expectRecordedOutcome(command, cwd);
-});
+it.each(commandsOnStoredFiles.map((command) => [command.release, command.typed, command] as const))(
+  "on the files of %s: hasim %s",
+  async (_release, _typed, command) => {
+    const cwd = createTempFolder();
+    cpSync(join(command.folder, "files"), cwd, { recursive: true });
+    await expectRecordedOutcome(command, cwd);
+  },
+);
 
-it.each(readCommands(INTERFACE_FOLDER))("as in the latest release: hasim $typed", (command) =>
-  expectRecordedOutcome(command, createTempFolder()),
+it.each(readCommands(INTERFACE_FOLDER).map((command) => [command.typed, command] as const))(
+  "as in the latest release: hasim %s",
+  (_typed, command) => expectRecordedOutcome(command, createTempFolder()),
 );

@@ -3,10 +3,14 @@ import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
+import { readSavedPlan } from "../../src/cli/commands/planning/planInputs.js";
+import { detectTerminalStyle } from "../../src/cli/terminal/terminalStyle.js";
 import { migrateResult } from "../../src/jobs/migration/migrateResult.js";
 import { parseSavedPlan } from "../../src/jobs/plan/savedPlan.js";
 import { getOrCompute } from "../../src/kernel/memoize.js";
 import { parseDrillHistory } from "../../src/report/drill/auditHistoryAndJunitRecords.js";
+import { formatPlanDiff } from "../../src/report/plan/planDiffText.js";
+import { formatStackPlanDiff } from "../../src/report/stackPlan/stackPlanText.js";
 import { configReviewSchema, importResultSchema } from "../../src/results/configImportAndReviewSchemas.js";
 import { formatJson } from "../../src/results/json.js";
 import { recoveryPlanResultSchema } from "../../src/results/recoveryPlanResultSchema.js";
@@ -58,13 +62,19 @@ describe.each(releases)("files that %s stored", (release) => {
     expect(recoveryPlanResultSchema.parse(migrateResult("recoveryPlan", parse(name)))).toMatchObject(parse(name));
   });
 
+  // Planning takes seconds, so today's plan is made once. The lines of commands.txt test the flag --diff itself.
   it.each([
-    ["plan.json", "plan plan.yaml"],
-    ...listStored("stack-plan.json").map((name) => [name, "plan upgrades.yaml"]),
-  ])("--diff %s blames the release, and not the inputs", { tags: "deep" }, async (name, command) => {
-    const { code, stdout, stderr } = await run(`${command} --diff ${name}`);
+    { name: "plan.json", command: "plan plan.yaml", formatDiff: formatPlanDiff },
+    ...listStored("stack-plan.json").map((name) => ({
+      name,
+      command: "plan upgrades.yaml",
+      formatDiff: formatStackPlanDiff,
+    })),
+  ])("the difference from $name blames the release, and not the inputs", async ({ name, command, formatDiff }) => {
+    const { code, stdout, stderr } = await runOnce(`${command} --json`);
     expect(code, stderr).toBe(0);
-    const text = stdout.replace(/\s+/g, " ");
+    const stored = readSavedPlan(join(folder, "files", name));
+    const text = formatDiff(stored, JSON.parse(stdout), detectTerminalStyle()).replace(/\s+/g, " ");
     expect(text).toMatch(new RegExp(` ${savedBy}\\. The model changed .* The inputs have not changed\\.`));
   });
 
