@@ -19,7 +19,7 @@ const report = process.env.TEST_REPORT;
 const prerequisites = detectPrerequisites();
 const tags = [
   { name: "deep", description: "slow: runs in `npm run test:deep` and in CI, not in `npm test`" },
-  { name: "rotating", description: "deep and expensive: CI runs one such test in four" },
+  { name: "release", description: "deep, and too slow for CI: runs in `npm run test:release`" },
   ...prerequisites.map(defineTag),
 ];
 
@@ -67,7 +67,9 @@ const signsOfDeepTests = [
   ...sources.filter(({ text }) => text.includes('"deep"')).map(({ file }) => `/${basename(file, ".ts")}.js"`),
 ];
 const quickFiles = listTestFiles((text) => !isTagged(text) && !signsOfDeepTests.some((sign) => text.includes(sign)));
+const releaseFiles = listTestFiles((text) => text.includes("// @module-tag release\n"));
 const isDeepRun = process.argv.includes("--tags-filter=deep");
+const otherFiles = isDeepRun ? [...quickFiles, ...releaseFiles] : [];
 
 /**
  * These check which tasks are computed and where, so they need empty caches. All other files share a process, which
@@ -85,12 +87,10 @@ class LongestFirstSequencer extends BaseSequencer {
   }
 }
 
-const setupFiles = ["test/setupRotation.ts"];
-
 // Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
 const inSharedProcess = {
   isolate: false,
-  setupFiles: [...setupFiles, "test/setup.ts"],
+  setupFiles: "test/setup.ts",
   testTimeout: 120_000,
   hookTimeout: 120_000,
 };
@@ -104,14 +104,15 @@ export default defineConfig(({ mode }) => ({
     globalSetup: "test/globalSetup.ts",
     sequence: { sequencer: LongestFirstSequencer },
     projects: [
+      { name: "fast", include: ["test/**/*.test.ts"], exclude: [...taggedFiles, ...otherFiles], ...inSharedProcess },
       {
-        name: "fast",
-        include: ["test/**/*.test.ts"],
-        exclude: [...taggedFiles, ...(isDeepRun ? quickFiles : [])],
+        name: "deep",
+        include: taggedFiles,
+        exclude: [isolatedFiles, ...otherFiles],
         ...inSharedProcess,
+        testTimeout: 300_000,
       },
-      { name: "deep", include: taggedFiles, exclude: [isolatedFiles], ...inSharedProcess, testTimeout: 300_000 },
-      { name: "isolated", include: [isolatedFiles], setupFiles, testTimeout: 300_000 },
+      { name: "isolated", include: [isolatedFiles], exclude: otherFiles, testTimeout: 300_000 },
     ].map((project) => ({ mode, plugins: [built], test: { server, tags, execArgv, ...project } })),
     reporters: report ? [...reporters, ["json", { outputFile: report }]] : reporters,
   },

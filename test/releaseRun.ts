@@ -1,5 +1,3 @@
-import { ROTATION } from "./rotation.js";
-
 /** True in `npm run test:release`, which adds the repetitions that CI has no time for. */
 export const isReleaseRun = import.meta.env.MODE === "release";
 
@@ -9,6 +7,6 @@ export const selectSeeds = <Seed>(...seeds: Seed[]): Seed[] => (isReleaseRun ? s
 /** Returns how many generated cases to check. With a fixed seed, the usual cases are the first of those before a release. */
 export const selectCount = (usual: number, beforeRelease: number): number => (isReleaseRun ? beforeRelease : usual);
 
-/** Returns every `step`th case of a property, or all of them before a release. The sample moves with `offset` and with rotation.txt, and is never empty. */
+/** Returns every `step`th case of a property, or all of them before a release. The sample moves with `offset`, and is never empty. */
 export const sampleCases = <Case>(step: number, cases: readonly Case[], offset = 0): Case[] =>
-  cases.filter((_, i) => isReleaseRun || i % step === (offset + ROTATION) % Math.min(step, cases.length));
+  cases.filter((_, i) => isReleaseRun || i % step === offset % Math.min(step, cases.length));

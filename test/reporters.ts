@@ -2,12 +2,12 @@ import type { RunnerTask } from "vitest";
 import { MinimalReporter, type Reporter, type TestCase, type TestModule } from "vitest/node";
 import type { Prerequisite } from "./prerequisites.js";
 
-/** Returns false for a test that Vitest calls skipped only because it belongs to the other group or to another part, or because `-t` does not name it. */
+/** Returns false for a test that Vitest calls skipped only because it belongs to another group, or because `-t` does not name it. */
 function isInThisRun(test: TestCase): boolean {
-  const excludingFilter = test.tags.includes("deep") ? "!deep" : "deep";
+  const excludingFilters = test.tags.includes("deep") ? test.tags.map((tag) => `!${tag}`) : ["deep"];
   const { tagsFilter, testNamePattern } = test.project.globalConfig;
   if (testNamePattern && !testNamePattern.test(test.fullName.replaceAll(" > ", " "))) return false;
-  return !tagsFilter?.includes(excludingFilter) && !test.meta().isInOtherPart;
+  return !excludingFilters.some((filter) => tagsFilter?.includes(filter));
 }
 
 type SummaryArguments = Parameters<MinimalReporter["reportTestSummary"]>;

@@ -85,13 +85,13 @@ describe("ask gives the command's answer", { timeout: 120_000 }, () => {
     ["capacity load.csv --capacity-per-node 500/s --rto 5m", "capacity"],
     [`capacity export --cluster prod ${HOST} --storage san --array-price $45k`, "inventoryCapacity"],
     [`capacity odd.csv --columns cores=Size ${HOST} --downtime-cost $900/h`, "inventoryCapacity"],
-  ])("for %s", { tags: ["deep", "rotating"] }, expectSameAnswerWhenSaved);
+  ])("for %s", { tags: ["deep", "release"] }, expectSameAnswerWhenSaved);
 
   it.each([
     ["q.yaml", "title: Training\ngpus: 64\n"],
     ["q.json", '{"title": "Training", "gpus": 64}'],
     ["scenario", "gpus: 64\n"],
-  ])("for a training job in %s, which capacity passes on", { tags: ["deep", "rotating"] }, async (file, question) => {
+  ])("for a training job in %s, which capacity passes on", { tags: ["deep", "release"] }, async (file, question) => {
     const command = await runHasim(["capacity", file, "--json"], { [file]: question });
     const { result } = await ask("capacity", question);
     expect(result).toHaveProperty("purchase");

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { toPlanRequest, unwrapOrThrowScenarioError } from "../../src/api/argumentValidation.js";
 import { evaluatePlan, type PlanChanges, plan, ScenarioError } from "../../src/index.js";

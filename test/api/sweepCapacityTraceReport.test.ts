@@ -44,7 +44,7 @@ describe("a function returns the JSON of its command", () => {
     ["capacity pool.yaml", () => capacity(POOL)],
     ["trace pair.yaml --outage 2", () => trace(PAIR, {}, { outage: 2 })],
     ["trace a.yaml --service db", () => trace(SHOPS[0], {}, { service: "db" })],
-  ])("%s", { tags: "rotating" }, async (command, call) => {
+  ])("%s", { tags: "release" }, async (command, call) => {
     const { stdout } = await runHasim([...command.split(" "), "--json"], files);
     expect(`${JSON.stringify(call(), null, 2)}\n`).toBe(stdout);
   });
@@ -75,7 +75,7 @@ it("lists the end-to-end figures of stacks as rows", () => {
 });
 
 describe("report", () => {
-  it("renders each kind of result", { tags: "rotating" }, async () => {
+  it("renders each kind of result", { tags: "release" }, async () => {
     const kinds = [
       [solve(PAIR), "Availability report"],
       [stack(SHOPS[0], {}, EXACT), "End-to-end availability"],
@@ -97,7 +97,7 @@ describe("report", () => {
   });
 });
 
-it("gives the same results on worker threads", { tags: "rotating" }, async () => {
+it("gives the same results on worker threads", { tags: "release" }, async () => {
   const [compute, vary] = [{ workers: 1 }, { "db.mttr": ["1h", "8h"] }];
   expect(await library.sweepAsync(SHOPS[0], vary, {}, EXACT, compute)).toEqual(sweep(SHOPS[0], vary, {}, EXACT));
   expect(await library.compareStacksAsync(SHOPS, {}, EXACT, compute)).toEqual(compareStacks(SHOPS, {}, EXACT));

@@ -387,7 +387,7 @@ describe("properties that do not hold under every policy", () => {
     [named("n+1"), neither],
     [named("n+m"), neither],
     [named("active-passive"), { quorum: "majority with witness", fencing: false } as const],
-  ])("%o may have two writers under %o", { tags: "rotating" }, (architecture, policy) => {
+  ])("%o may have two writers under %o", { tags: "release" }, (architecture, policy) => {
     expect(
       checkProperty({ ...property("there are never two writers"), clusters: 12 }, { architecture, policy }),
     ).toContain(false);

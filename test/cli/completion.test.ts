@@ -49,7 +49,7 @@ test.each([
   expect(process.env.SHELL).toBe(login);
 });
 
-test("the script completes commands, flags and values in bash", { tags: ["deep", "bash", "rotating"] }, () => {
+test("the script completes commands, flags and values in bash", { tags: ["deep", "bash", "release"] }, () => {
   const folder = createTempFolder();
   const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));
   writeFileSync(join(folder, "hasim"), `#!/bin/sh\nexec "${process.execPath}" "${entry}" "$@"\n`, { mode: 0o755 });

@@ -164,7 +164,7 @@ describe("hasim drill", () => {
     expect(ridden).toMatchObject({ unharmed: 1000, settingChanges: [], serviceDown: { max: 0 } });
   });
 
-  it.concurrent("run also warns about changed settings", { tags: "rotating" }, async () => {
+  it.concurrent("run also warns about changed settings", { tags: "release" }, async () => {
     const args = ["run", "--arch", "active-passive", "--platform", "patroni", "--set", "ttl=1s", "--runs", "20"];
     const [text, json] = await Promise.all([runHasim(args), runHasim([...args, "--json"])]);
     expect(text.stdout).toMatch(/Warning: Patroni: ttl is adjusted from 1s to 20s/);
@@ -175,7 +175,7 @@ describe("hasim drill", () => {
     ).toEqual(["loopWait", "retryTimeout", "ttl"]);
   });
 
-  it.concurrent("models lists a platform's settings with their sources", { tags: "rotating" }, async () => {
+  it.concurrent("models lists a platform's settings with their sources", { tags: "release" }, async () => {
     const { stdout } = await runHasim(["models", "platforms.etcd", "--json"]);
     const ids = JSON.parse(stdout).map(({ id }: { id: string }) => id);
     const { rules } = JSON.parse(stdout).find(({ id }: { id: string }) => id === "platforms.etcd.election");
@@ -193,7 +193,7 @@ describe("hasim drill", () => {
 });
 
 describe("hasim verify on drills", () => {
-  it.concurrent.each(["measured", "drills"])("passes scenarios/%s", { tags: "rotating" }, async (name) => {
+  it.concurrent.each(["measured", "drills"])("passes scenarios/%s", { tags: "release" }, async (name) => {
     const { code, stdout, stderr } = await runHasim(["verify", ...listScenarios(name), "--json"]);
     const misses = JSON.parse(stdout).files.flatMap(
       ({ file, checks }: { file: string; checks: { verdict: string }[] }) =>
@@ -203,7 +203,7 @@ describe("hasim verify on drills", () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   });
 
-  it.concurrent("fails a wrong expected value", { tags: "rotating" }, async () => {
+  it.concurrent("fails a wrong expected value", { tags: "release" }, async () => {
     const text =
       "drill: {platform: keepalived, fault: stop, trials: 50}\nexpect: [{figure: timeToRecover.p50, between: [1s, 2s]}]\n";
     const { code, stdout } = await runHasim(["verify", "s.yaml"], { "s.yaml": text });

@@ -1,11 +1,13 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/results/runResult.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
-import { runHasim } from "./runCli.js";
+import { includeVariedDefaults, runHasim } from "./runCli.js";
+
+includeVariedDefaults();
 
 const AGING = "architecture: single\nnodes: 1\nnode: {failures: {hardware: {mtbf: {weibull: {mean: 1y, shape: 2}}}}}";
 const FILES = {

@@ -134,6 +134,6 @@ it("every registered command has an end-to-end test here", () =>
 const QUICK_COMMANDS = ["run", "compare", "plan", "capacity", "drill"];
 
 for (const [name, use] of Object.entries(USES)) {
-  const tags = QUICK_COMMANDS.includes(name) ? [] : ["deep", "rotating", ...(name === "work" ? ["redis"] : [])];
+  const tags = QUICK_COMMANDS.includes(name) ? [] : ["deep", "release", ...(name === "work" ? ["redis"] : [])];
   it(`hasim ${name} works end to end`, { tags }, use);
 }

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 
 import { describe, expect, test } from "vitest";
 import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";

@@ -58,7 +58,7 @@ test("each command is in one group", () =>
 
 test.each(COMMAND_NAMES)(
   "the help of %s has its common flags, and --help-all has every flag",
-  { tags: "rotating" },
+  { tags: "release" },
   async (name) => {
     vi.stubEnv("COLUMNS", "60");
     const [short, all] = [(await hasim(`${name} --help`)).stdout, (await hasim(`${name} --help-all`)).stdout];
@@ -121,7 +121,7 @@ describe("the examples", () => {
   const runnable = examples.filter((line) => !/hasim (init|mcp)|--queue/.test(line));
   const isQuick = (line: string) => /hasim (nines|models|completion|export|import)/.test(line);
   test.each(runnable.filter(isQuick))("%s runs", expectToRun);
-  test.each(runnable.filter((line) => !isQuick(line)))("%s runs", { tags: "rotating" }, expectToRun);
+  test.each(runnable.filter((line) => !isQuick(line)))("%s runs", { tags: "release" }, expectToRun);
 });
 
 describe("unknown names", () => {
@@ -149,7 +149,7 @@ describe("unknown names", () => {
       "run single --racks 3 --debug",
       '--racks: unknown flag for hasim run; try "--zones" or "--regions"\n--debug: unknown flag for hasim run; try "--details"',
     ],
-  ])("hasim %s", { tags: "rotating" }, async (line, message) =>
+  ])("hasim %s", { tags: "release" }, async (line, message) =>
     expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }),
   );
 

@@ -25,7 +25,7 @@ function createFakeUser(answers: Readonly<Record<string, string>>) {
 }
 
 describe("the interview for a scenario", () => {
-  it("writes each answer with a comment, and the result can be planned", { tags: "rotating" }, async () => {
+  it("writes each answer with a comment, and the result can be planned", { tags: "release" }, async () => {
     const { asker: prompter, complaints: validationErrors } = createFakeUser({
       "RTO (maximum": "48h",
       "Cost of downtime": "$20/h",
@@ -79,7 +79,7 @@ describe("the interview for a scenario", () => {
     expect(check(text)).toEqual([]);
   });
 
-  it("produces a design that can be simulated", { tags: "rotating" }, async () => {
+  it("produces a design that can be simulated", { tags: "release" }, async () => {
     const { asker: prompter } = createFakeUser({
       "want to do": "run",
       "Which architecture": "n+1",
@@ -143,7 +143,7 @@ describe("the interview for a scenario", () => {
     expect(rejected.join("\n")).toBe("");
   });
 
-  it("reaches a recommendation with every value that it suggests", { tags: "rotating" }, async () => {
+  it("reaches a recommendation with every value that it suggests", { tags: "release" }, async () => {
     const { text } = await runScenarioWizard({
       choose: async (_, options) => options[0]!.value,
       input: async (question) => /, such as (.+) \[/.exec(question)![1]!,

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { execFile, execFileSync } from "node:child_process";
 import {
   chmodSync,

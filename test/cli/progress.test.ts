@@ -4,7 +4,9 @@ import { clearProgressLine, createElapsedLine, createProgressLine } from "../../
 import { ask } from "../../src/index.js";
 import { withStepListener } from "../../src/kernel/tasks/workSteps.js";
 import { computeAfresh } from "../taskCache.js";
-import { runHasim } from "./runCli.js";
+import { includeVariedDefaults, runHasim } from "./runCli.js";
+
+includeVariedDefaults();
 
 /** Creates a progress line with a fake terminal and a manual clock. */
 function setUp(isTTY: boolean) {

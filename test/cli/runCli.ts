@@ -42,12 +42,15 @@ export const runHasim: CliRunner = (args, files = {}, folder = createTempFolder(
   return run;
 };
 
-/** Makes `run` and `solve` in `runHasim` skip their tries of other defaults, for a file or suite that does not read the outcome. */
-export function skipVariedDefaults(): void {
+// Trying other plausible defaults takes most of the time of `run` and `solve`, and few tests read the outcome.
+RUN_JOB_OPTIONS.varyDefaults = false;
+
+/** Makes `run` and `solve` in `runHasim` try other plausible defaults, as they do for users, in a file or a suite. */
+export function includeVariedDefaults(): void {
   beforeAll(() => {
-    RUN_JOB_OPTIONS.varyDefaults = false;
+    RUN_JOB_OPTIONS.varyDefaults = true;
     return () => {
-      RUN_JOB_OPTIONS.varyDefaults = true;
+      RUN_JOB_OPTIONS.varyDefaults = false;
     };
   });
 }

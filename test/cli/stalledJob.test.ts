@@ -1,9 +1,7 @@
 import { expect, test } from "vitest";
 import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
 import { cannotAdvance } from "../../src/study/workload/gpuJob.js";
-import { runHasim, skipVariedDefaults } from "./runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "./runCli.js";
 
 const countCrews = (scenario: object): number => parseScenarioWithDesign(scenario, {}).scenario.spec.crews;
 

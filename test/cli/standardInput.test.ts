@@ -11,7 +11,7 @@ it.concurrent.each([
   ["run - --runs 2 --json", "active-passive"],
   ["compare - /dev/stdin --runs 2 --json", "active-passive"],
   ["drill - --json", "etcd"],
-])("hasim %s reads a scenario from standard input", { tags: "rotating" }, async (args, pattern) => {
+])("hasim %s reads a scenario from standard input", { tags: "release" }, async (args, pattern) => {
   const scenario = args.startsWith("drill") ? "drill: {platform: etcd, fault: kill}" : "architecture: active-passive";
   const shell = `echo '${scenario}' | "${process.execPath}" "${entry}" ${args}`;
   const { stdout, stderr } = await promisify(execFile)("sh", ["-c", shell], { maxBuffer: 1 << 26 });

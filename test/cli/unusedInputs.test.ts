@@ -1,9 +1,7 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, test } from "vitest";
-import { runHasim, skipVariedDefaults } from "./runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "./runCli.js";
 
 const FILES = {
   "stack.yaml":

@@ -27,7 +27,7 @@ const SCREENS: [command: string, counts: number[]][] = [
   [`plan ${FLEET} --rto 4h`, [89, 42, 3, 1200, 1_930_000]],
 ];
 
-it.each(SCREENS)("%s does the work that its screen needs", { tags: "rotating" }, async (command, expected) => {
+it.each(SCREENS)("%s does the work that its screen needs", { tags: "release" }, async (command, expected) => {
   const script = join(import.meta.dirname, "countWork.mjs");
   const counts = JSON.parse((await promisify(execFile)(process.execPath, [script, ...command.split(" ")])).stdout);
   for (const [i, name] of COUNTS.entries()) {

@@ -1,7 +1,6 @@
 // @module-tag deep
 // The whole corpus. `npm run advice` runs this file, and rewrites the store.
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { skipVariedDefaults } from "../cli/runCli.js";
 import { type AnsweredSystem, answerSystem } from "./answerSystem.js";
 import { type Change, listChanges, summarizeChanges } from "./changes.js";
 import { describeAnswers } from "./figures.js";
@@ -9,8 +8,6 @@ import { formatViolation } from "./laws/law.js";
 import { LAWS } from "./laws/laws.js";
 import { formatStore, locateStore, readStore } from "./store.js";
 import { SYSTEMS } from "./systems.js";
-
-skipVariedDefaults();
 
 const changes: Change[] = [];
 

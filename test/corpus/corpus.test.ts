@@ -2,7 +2,6 @@
 import { readdirSync, statSync } from "node:fs";
 import { expect, it } from "vitest";
 import { sumBy } from "../../src/kernel/collections.js";
-import { skipVariedDefaults } from "../cli/runCli.js";
 import { createPlanner } from "./answerPlan.js";
 import { answerQuestion } from "./answerSystem.js";
 import { listChanges, summarizeChanges } from "./changes.js";
@@ -10,8 +9,6 @@ import { describeAnswers } from "./figures.js";
 import { listRoundQuestions, nameQuestion } from "./questions.js";
 import { locateStore, readStore, STORE_FOLDER } from "./store.js";
 import { SYSTEMS } from "./systems.js";
-
-skipVariedDefaults();
 
 const planner = createPlanner();
 

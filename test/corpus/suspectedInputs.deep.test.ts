@@ -6,13 +6,10 @@ import ts from "typescript";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { isRequirement } from "../../src/study/unusedInputs/findUnusedInputs.js";
-import { skipVariedDefaults } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
 import { REPOSITORY, runCommand } from "./answerSystem.js";
 import { formatViolation } from "./laws/law.js";
 import { compareWithChangedInput, listNoEffectWarnings, type Reply } from "./laws/unusedInput.js";
-
-skipVariedDefaults();
 
 const { abbreviations, files, reasons, refuted } = parse(
   readFileSync(join(import.meta.dirname, "suspectedInputs.yaml"), "utf8"),

@@ -104,7 +104,7 @@ describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warn
     ["nines 99.9% --downtime-cost $5/m", "$5/month"],
     ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1.500h", "1500h"],
     ["sweep --arch active-passive --vary coverage=0,50%,100% --method exact", "0.50%,100%"],
-  ])("hasim %s shows the warning once", { tags: "rotating" }, async (command, other) => {
+  ])("hasim %s shows the warning once", { tags: "release" }, async (command, other) => {
     const { code, stdout, stderr } = await runHasim(command.split(" "), files);
     expect(code, stderr).toBe(0);
     expect((stdout + stderr).split("ambiguous-input")).toHaveLength(2);

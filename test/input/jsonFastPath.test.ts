@@ -34,7 +34,7 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-it("the JSON fast path gives the same result as the YAML parser", { tags: "rotating" }, () => {
+it("the JSON fast path gives the same result as the YAML parser", { tags: "release" }, () => {
   fc.assert(
     fc.property(fc.dictionary(words, value, { minKeys: 1, maxKeys: 4 }), (block) => {
       const text = JSON.stringify(block);

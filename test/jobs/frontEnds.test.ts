@@ -1,8 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { selectCount } from "../releaseRun.js";
 import { type Answers, QUESTIONS } from "./frontEnds.js";
+
+includeVariedDefaults();
 
 /** Converts a result to JSON. The commands for runs and comparisons do not print the id and the range of each default. */
 const toJson = (result: object) =>
@@ -30,7 +32,7 @@ const QUICK_QUESTIONS = ["size an inventory"];
 describe("the command, the library and the page give the same result", () => {
   for (const [name, { inputs, ask }] of Object.entries(QUESTIONS))
     it(`when they ${name}`, {
-      tags: QUICK_QUESTIONS.includes(name) ? [] : ["deep", "rotating"],
+      tags: QUICK_QUESTIONS.includes(name) ? [] : ["deep", "release"],
       timeout: 600_000,
     }, async () => {
       const agree = fc.asyncProperty(inputs, async (input) => {
@@ -39,7 +41,7 @@ describe("the command, the library and the page give the same result", () => {
       await fc.assert(agree, { seed: 6, numRuns: selectCount(3, 15), unbiased: true, endOnFailure: true });
     });
 
-  it("for a stated SLO", { tags: ["deep", "rotating"] }, async () => {
+  it("for a stated SLO", { tags: ["deep", "release"] }, async () => {
     const answers = await QUESTIONS["run a cluster"].ask("{title: shop, architecture: single, slo: {target: 99%}}");
     expect((await expectAgreement(answers)).slo.errorBudget).toBeCloseTo(0.01 * 30 * 86_400);
     expect(answers.page.tables).toContain("99%");

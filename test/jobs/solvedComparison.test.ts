@@ -78,11 +78,11 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
   const DESIGNS = "--arch single,backup-and-restore --mtbf 30d";
   const listSolvers = ({ results }) => results.map(({ solver }) => solver);
 
-  it.each(others)("prints the screen that its JSON gives: %s", { tags: "rotating" }, async (flags) => {
+  it.each(others)("prints the screen that its JSON gives: %s", { tags: "release" }, async (flags) => {
     await expectScreenOfJson(flags);
   });
 
-  it("does so too if a design is simulated, or has a Markov chain", { tags: "rotating" }, async () => {
+  it("does so too if a design is simulated, or has a Markov chain", { tags: "release" }, async () => {
     const files = {
       "solved.yaml": "architecture: active-passive\nmtbf: 30d",
       "credits.yaml": "architecture: single\nmtbf: 30d\nslaCredit: {fee: $40k/month, below: {99.99%: 10%}}",
@@ -96,7 +96,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     expect(result.results[2].rto.kept.mean).toBeCloseTo(1 - Math.exp(-4), 2);
   });
 
-  it("draws the charts of its whole result", { tags: "rotating" }, async () => {
+  it("draws the charts of its whole result", { tags: "release" }, async () => {
     const form = { arch: "single,active-passive,warm-standby", mtbf: "30d", "downtime-cost": "$2000/h" };
     const [short, whole] = (["charts", "all"] as const).map((extent) => answerComparison(form, undefined, extent));
     expect(charts(short.source.result)).toEqual(charts(whole.source.result));
@@ -125,7 +125,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     }
   });
 
-  it("agrees with a simulation", { tags: "rotating" }, () => {
+  it("agrees with a simulation", { tags: "release" }, () => {
     const designs = ["single", "active-passive", "active-active"].map((architecture) => ({
       architecture,
       mtbf: "30d",
@@ -145,11 +145,11 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     "--max-events 50000",
     "--warmup 1d",
     "--rto 1h --compliance 99.9%",
-  ])("gives way to a simulation with %s", { tags: "rotating" }, async (flags) => {
+  ])("gives way to a simulation with %s", { tags: "release" }, async (flags) => {
     expect(listSolvers(await readJson(`${DESIGNS} ${flags}`))).toEqual(["monte-carlo", "monte-carlo"]);
   });
 
-  it("ranks pools whose downtime is too small for episodes to resolve", { tags: "rotating" }, async () => {
+  it("ranks pools whose downtime is too small for episodes to resolve", { tags: "release" }, async () => {
     const { results, differences } = await readJson("--arch active-active --state stateless --need 2 --nodes 3,4");
     expect(results[1].solver).toBe("rare-event");
     expect(differences[0].downtimePerYear.high).toBeLessThan(0);

@@ -40,17 +40,17 @@ function expectSameScreen(request) {
 const PAIR = { architectures: ["single", "active-passive"], maxNodes: 2 };
 
 describe("the screen from a plan's summary is that from its whole result", () => {
-  it("for a small question", { tags: ["deep", "rotating"] }, () => {
+  it("for a small question", { tags: ["deep", "release"] }, () => {
     expectSameScreen(
       toRequest({ state: "stateless", needs: { objectives: { rto: { node: "2m" } }, constraints: PAIR } }),
     );
   });
 
-  it.each(samplePlanCommands(selectCount(8, 80)))("for %s", { tags: ["deep", "rotating"] }, async (command) => {
+  it.each(samplePlanCommands(selectCount(8, 80)))("for %s", { tags: ["deep", "release"] }, async (command) => {
     expectSameScreen(await readPlanCommand(command));
   });
 
-  it("with a row that covers the site, and an assumed size of data", { tags: ["deep", "rotating"] }, () => {
+  it("with a row that covers the site, and an assumed size of data", { tags: ["deep", "release"] }, () => {
     const { notCovered, recommendation } = expectSameScreen(
       toRequest({ needs: { objectives: { rto: "4h", rpo: "1h" } } }),
     );
@@ -58,7 +58,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
     expect(recommendation.disasterRecovery.dataSizeBreakEvens).not.toHaveLength(0);
   });
 
-  it("with a current setup, a budget and a growing demand", { tags: ["deep", "rotating"] }, () => {
+  it("with a current setup, a budget and a growing demand", { tags: ["deep", "release"] }, () => {
     const services = [{ demand: "700/s", capacityPerNode: "1000/s", growth: "20%" }];
     const needs = {
       services,
@@ -70,7 +70,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
     expect(expectSameScreen(toRequest({ state: "stateless", needs })).recommendation.growing).toBeTruthy();
   });
 
-  it("on the page", { tags: ["deep", "rotating"] }, () => {
+  it("on the page", { tags: ["deep", "release"] }, () => {
     const question = { form: { rto: "5m", "downtime-cost": "$8000/h" } };
     const [opening, { caveats }] = [answerService(question), findServiceCaveats(question)];
     const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), SERVICE_FIELDS);
@@ -81,7 +81,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
 });
 
 it("prints its table before a later step fails, and then says that the answer is incomplete", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, async () => {
   vi.spyOn(ClusterProbe.prototype, "compareCompliance").mockImplementation(() => {
     throw new Error("a fault");

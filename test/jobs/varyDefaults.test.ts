@@ -4,7 +4,7 @@ import { solve, solveAsync } from "../../src/index.js";
 const SERVER = { architecture: "single" };
 
 describe("the library varies the defaults", () => {
-  it("only on request, and changes no other figure", { tags: ["deep", "rotating"] }, () => {
+  it("only on request, and changes no other figure", { tags: ["deep", "release"] }, () => {
     const varied = solve(SERVER, {}, { varyDefaults: true });
     expect(varied.inputUncertainty).not.toBeNull();
     expect(varied.defaultsThatMatter).not.toEqual([]);
@@ -17,7 +17,7 @@ describe("the library varies the defaults", () => {
     });
   });
 
-  it("on worker threads too", { tags: ["deep", "rotating"] }, async () => {
+  it("on worker threads too", { tags: ["deep", "release"] }, async () => {
     const options = { varyDefaults: true };
     expect(await solveAsync(SERVER, {}, options, { workers: 1 })).toEqual(solve(SERVER, {}, options));
   });

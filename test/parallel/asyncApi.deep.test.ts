@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import * as hasim from "../../src/index.js";

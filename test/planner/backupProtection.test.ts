@@ -86,7 +86,7 @@ describe("a plan that buys an immutable copy", { tags: "deep" }, () => {
 });
 
 it("a plan names the RPO that is attainable if ransomware defeats the one requested", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, () => {
   const { recommendation, obstacle, backupProtection } = cachedPlan(request("objectives: {rpo: 24h}"));
   expect(recommendation).toBeNull();

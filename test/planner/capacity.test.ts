@@ -83,7 +83,7 @@ describe("capacity formulas", () => {
 });
 
 describe("capacity planning for a growing demand", () => {
-  it("adds the next node when the demand has doubled, and not before", { tags: ["deep", "rotating"] }, () => {
+  it("adds the next node when the demand has doubled, and not before", { tags: ["deep", "release"] }, () => {
     const result = sizeLoad(buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%"), { zones: 3 });
     if ("problems" in result) throw new Error(result.problems[0]!.message);
     expect(result.steps.map(({ need }) => need)).toEqual([1, 2]);
@@ -98,7 +98,7 @@ describe("capacity planning for a growing demand", () => {
     expect(validate(JSON.parse(JSON.stringify(result))), JSON.stringify(validate.errors)).toBe(true);
   });
 
-  it("sizes for the busiest hour regardless of queueing, and says so", { tags: ["deep", "rotating"] }, () => {
+  it("sizes for the busiest hour regardless of queueing, and says so", { tags: ["deep", "release"] }, () => {
     const plain = buildRequest("");
     const text = plain.text
       .replace("services: [{maxUtilization: 100%, }], ", "")
@@ -114,7 +114,7 @@ describe("capacity planning for a growing demand", () => {
   });
 
   it("estimates the time short of capacity after a zone outage, with the range of the presets", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const { text, ...rest } = buildRequest("demand: 4000/s, capacityPerNode: 2000/s");
     const result = sizeLoad({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
@@ -128,7 +128,7 @@ describe("capacity planning for a growing demand", () => {
     expect(shortPerYear.refused.high / 3600).toBeCloseTo(18, 9);
   });
 
-  it("agrees with a plan's purchase schedule", { tags: ["deep", "rotating"] }, () => {
+  it("agrees with a plan's purchase schedule", { tags: ["deep", "release"] }, () => {
     const { text, ...rest } = buildRequest("kind: stateless, demand: 500/s, capacityPerNode: 1000/s, growth: 100%");
     const input = text
       .replace("horizon: 2y", "horizon: 3y, constraints: {architectures: [active-active]}")
@@ -160,7 +160,7 @@ describe("capacity planning for a growing demand", () => {
     ["active-passive", [2, 4], 99.9, 0.01],
     ["quorum", [3, 6], 99.99, 0.02],
     ["single", [1, 2], 99, 1e-9],
-  ])("adds nodes for each shard in %s", { tags: ["deep", "rotating"] }, (architecture, nodes, availability, within) => {
+  ])("adds nodes for each shard in %s", { tags: ["deep", "release"] }, (architecture, nodes, availability, within) => {
     const input = buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%");
     const text = `architecture: ${architecture}
 coverage: 100%
@@ -190,14 +190,14 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
     );
   });
 
-  it("names the objectives that it ignores", { tags: ["deep", "rotating"] }, async () => {
+  it("names the objectives that it ignores", { tags: ["deep", "release"] }, async () => {
     const { stdout } = await runHasim(["capacity", ...LOAD, "--rto", "5min", "--rpo", "0s"]);
     expect(stdout).toMatch(
       /based on availability alone\.\s+Use\s+hasim\s+plan\s+to\s+include\s+the\s+RTO,\s+the\s+RPO/,
     );
   });
 
-  it("shows steps as dates", { tags: ["deep", "rotating"] }, async () => {
+  it("shows steps as dates", { tags: ["deep", "release"] }, async () => {
     const load = ["--demand", "2000/s", "--capacity-per-node", "2500/s", "--availability", "99%"];
     const growth = ["--growth", "100%", "--horizon", "1.5y", "--from", "2027-01-01"];
     const { code, stdout, stderr } = await runHasim(["capacity", ...load, ...growth]);
@@ -206,7 +206,7 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
     expect(stdout.replaceAll(/\s+/g, " ")).toContain("Another 1 covers the growth until a later order could arrive");
   });
 
-  it("says how many nodes carry the load, and why there are more", { tags: ["deep", "rotating"] }, async () => {
+  it("says how many nodes carry the load, and why there are more", { tags: ["deep", "release"] }, async () => {
     const load = ["--demand", "4000/s", "--capacity-per-node", "500/s", "--availability", "99.99%"];
     const text = (await runHasim(["capacity", ...load])).stdout.replaceAll(/\s+/g, " ");
     expect(text).toContain(

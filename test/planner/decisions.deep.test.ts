@@ -45,7 +45,7 @@ function planInFull(text: string) {
 }
 
 describe("a shipped decision is as expected and safe to build, and running its scenario gives the plan's downtime and cost", () => {
-  it.each(clusterPlans)("%s", { tags: "rotating" }, (name) => {
+  it.each(clusterPlans)("%s", { tags: "release" }, (name) => {
     const text = readText(name);
     const recommended = verifyPlan(text);
     if (recommended) expectRunToMatchPlan(recommended);

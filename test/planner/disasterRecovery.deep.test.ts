@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, test } from "vitest";
 import { DAY, HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";

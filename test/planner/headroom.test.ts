@@ -44,19 +44,19 @@ describe("with only a demand and a capacity per node", () => {
     [200, { maxUtilization: "50%" }, 9],
   ])(
     "capacity and plan keep the survivors of %i/s within the limit (%j): %i nodes",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (demand, more, nodes) => {
       expect(countNodes(loadOf(demand, more))).toBe(nodes);
       expect(Math.min(...listCandidates(loadOf(demand, more)).map((candidate) => candidate.nodes))).toBe(nodes);
     },
   );
 
-  it("the survivors of a zone are within the limit too", { tags: ["deep", "rotating"] }, () =>
+  it("the survivors of a zone are within the limit too", { tags: ["deep", "release"] }, () =>
     expect(countNodes(loadOf(200), {}, { zones: 3 })).toBe(8),
   );
 
   it("100% and a stated need keep no headroom, but still a spare unless it is waived", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     expect(countNodes(loadOf(200, { maxUtilization: "100%" }))).toBe(5);
     // Patching four nodes takes 0.56% of the time, so only a lax target does without a spare.
@@ -92,19 +92,19 @@ describe("with requests", () => {
   });
 
   it("run fails a cluster that a lost node would collapse, unless it sheds load", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const result = solveCluster(5, loadOf(200), { requests: RETRIES });
     expect([listMissed(result), listLoadWarnings(result)]).toEqual([["overload"], ["collapse"]]);
     expect(listMissed(solveCluster(5, loadOf(200), { requests: { ...RETRIES, queueLimit: 25 } }))).toEqual([]);
   });
 
-  it("200/s on nodes of 50/s takes 6 nodes, or 5 with a queue limit", { tags: ["deep", "rotating"] }, () => {
+  it("200/s on nodes of 50/s takes 6 nodes, or 5 with a queue limit", { tags: ["deep", "release"] }, () => {
     expect(countNodes(loadOf(200), { requests: RETRIES })).toBe(6);
     expect(countNodes(loadOf(200), { requests: { ...RETRIES, queueLimit: 25 } })).toBe(5);
   });
 
-  it("no recommended size collapses in its own drill", { tags: ["deep", "rotating"] }, async () => {
+  it("no recommended size collapses in its own drill", { tags: ["deep", "release"] }, async () => {
     const policy = fc.constantFrom({}, { retryBudget: "10%" }, { timeout: "1s" }, { queueLimit: 25 });
     const property = fc.asyncProperty(fc.integer({ min: 30, max: 240 }), policy, async (demand, more) => {
       const requests = { ...RETRIES, ...more };

@@ -33,7 +33,7 @@ test.each([
   expect(problems).toEqual([expect.stringMatching(message)]);
 });
 
-test("a plan on SQL Server warns until its license has a price", { tags: ["deep", "rotating"] }, async () => {
+test("a plan on SQL Server warns until its license has a price", { tags: ["deep", "release"] }, async () => {
   const plan = async (...more: string[]) => {
     const flags = ["--platforms", "sql-server", "--rto", "15m", "--arch", "active-passive", "--nodes", "2", "--json"];
     const { warnings, recommendation, assessment } = JSON.parse((await runHasim(["plan", ...flags, ...more])).stdout);

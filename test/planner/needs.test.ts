@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, test } from "vitest";
 import type { BreakEvenPoint, PlanResult } from "../../src/results/planResultSchema.js";
 import { cachedPlan, chooseCandidate, describeRecommendation, type PlanChoice } from "./planHelpers.js";

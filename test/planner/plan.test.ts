@@ -20,7 +20,7 @@ describe("the recommendations of the essay", () => {
     );
   });
 
-  test("an RTO of 60 s gets a pair", { tags: ["deep", "rotating"] }, () => {
+  test("an RTO of 60 s gets a pair", { tags: ["deep", "release"] }, () => {
     const result = cachedPlan(`failover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
     expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
     expect(result.candidates.find(({ architecture }) => architecture === "backup-and-restore")).toMatchObject({
@@ -37,7 +37,7 @@ describe("the recommendations of the essay", () => {
   });
 
   test("an RTO of 48 h still gets a pair at $5000 a minute, and the reasons say that cost decides", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const result = cachedPlan(needs("objectives: {rto: 48h}", "downtimeCost: $5000/min"));
     expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
@@ -59,7 +59,7 @@ describe("break-even points", () => {
   const base = needs("objectives: {rto: 48h}", "downtimeCost: $20/h");
 
   test("the recommendation holds just below the break-even downtime cost and changes just above it", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const flip = cachedPlan(base).recommendation?.wouldChangeIf.find(({ input }) => input === "downtimeCost");
     expect(flip?.to).toBe("active-passive/2/next-business-day");
@@ -73,7 +73,7 @@ describe("break-even points", () => {
 
 describe("infeasible plans", () => {
   test("names an unattainable RTO as the obstacle, and the suggested RTO is feasible", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const text = needs("objectives: {rto: 5s}");
     const result = cachedPlan(text);
@@ -146,7 +146,7 @@ describe("infeasible plans", () => {
 });
 
 describe("candidates", () => {
-  test("a load that needs three nodes gets a load-sharing design", { tags: ["deep", "rotating"] }, () => {
+  test("a load that needs three nodes gets a load-sharing design", { tags: ["deep", "release"] }, () => {
     const load = "services: [{kind: stateless, demand: 3600/s, capacityPerNode: 1500/s}]";
     const result = cachedPlan(
       `needs: {${load}, objectives: {availability: 99.99%}, constraints: {repairContracts: [next-business-day]}}`,
@@ -175,7 +175,7 @@ describe("candidates", () => {
   });
 
   test("considers active-active for a stateful service only if the constraints name it", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const result = cachedPlan(
       "needs: {constraints: {architectures: [active-active, active-passive], repairContracts: [four-hour]}}",
@@ -235,7 +235,7 @@ describe("the interface", () => {
   });
 });
 
-describe("a question with a second site gets an answer", { tags: ["deep", "rotating"] }, () => {
+describe("a question with a second site gets an answer", { tags: ["deep", "release"] }, () => {
   test("that says that it covers the loss of a site", () => {
     const objectives = { rto: "4h", rpo: "15min", availability: "99.9%" };
     const result = plan({ needs: { objectives, sites: { max: 2 } } });

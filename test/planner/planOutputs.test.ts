@@ -41,7 +41,7 @@ describe("the recommendation as a scenario", () => {
     ["zones in a rack that fails", decision("rack-outage-second-rack")],
     ["a service with its load", WEB],
     ["data that is copied back", FROM_BACKUP],
-  ])("reproduces the plan's metrics: %s", { tags: "rotating" }, (_, text) => {
+  ])("reproduces the plan's metrics: %s", { tags: "release" }, (_, text) => {
     const planned = cachedPlan(text);
     const exported = formatRecommendedScenario(planned)!;
     expect(check(exported)).toEqual([]);

@@ -21,7 +21,7 @@ describe("the capacity of a pool", () => {
   it.each([
     [1, 1],
     [3, 2],
-  ])("with repairs of %i days is N+%i for 120 VMs", { tags: ["deep", "rotating"] }, (days, spares) => {
+  ])("with repairs of %i days is N+%i for 120 VMs", { tags: ["deep", "release"] }, (days, spares) => {
     const result = size(readFileSync(`scenarios/decisions/vm-pool-repair-${days}d.yaml`, "utf8"));
     const [pool] = poolCapacityResultSchema.parse(result).pools;
     expect(pool).toMatchObject({ minimumHosts: 9, recommendation: { spares, basis: "cost" } });

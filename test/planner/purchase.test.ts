@@ -163,7 +163,7 @@ describe("a purchase for an inventory", () => {
     expect(count({}, { owned: "count=1,memory=512GB" })).toEqual([4, "memory", 3]);
   });
 
-  it("writes a scenario for which run gives the same spares and downtime", { tags: ["deep", "rotating"] }, () => {
+  it("writes a scenario for which run gives the same spares and downtime", { tags: ["deep", "release"] }, () => {
     const cluster = { hosts: [size(16, 128), size(16, 128), size(32, 256)], workloads: [vms(14, 2, 32)] };
     for (const spares of [0, 1]) {
       const { purchase, document } = plan(cluster, { spares }, { mtbf: "1y", mttr: "2d" });
@@ -179,7 +179,7 @@ describe("a purchase for an inventory", () => {
     }
   });
 
-  it("never has fewer hosts for a stricter target", { tags: ["deep", "rotating"] }, () => {
+  it("never has fewer hosts for a stricter target", { tags: ["deep", "release"] }, () => {
     const overrides = { mtbf: "1y", mttr: "1d" };
     const counts = ["99%", "99.99%", "99.999%", "99.9995%", "99.99999%"].map(
       (target) => plan(VMWARE, HOST, { ...overrides, "objectives.availability": target }).purchase.hosts,
@@ -290,7 +290,7 @@ describe("other units and prices", () => {
     ["cores=64,memory=512GB", 6.144],
     ["cores=64,memory=1TB", 8.064],
     ["cores=64,memory=1TB,price=$2.10/h", 2.1],
-  ])("rents %s for $%f an hour, without delivery", { tags: ["deep", "rotating"] }, (host, hourly) => {
+  ])("rents %s for $%f an hour, without delivery", { tags: ["deep", "release"] }, (host, hourly) => {
     const { purchase } = plan(VMWARE, { host, growth: "30%" }, { prices: "cloud" });
     expect(purchase).toMatchObject({ isRented: true, delivery: 0 });
     expect(purchase.billOfMaterials.find(({ kind }) => kind === "hardware")!.unitPrice / 8766).toBeCloseTo(hourly, 2);

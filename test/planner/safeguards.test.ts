@@ -43,7 +43,7 @@ describe("every stateful candidate is safe", () => {
       "with a network",
       buildRequest("active-passive, quorum", "network: {racks: [{name: l, nodes: 1}, {name: r, nodes: 1}]}"),
     ],
-  ])("%s", { tags: ["deep", "rotating"] }, (_, text) => {
+  ])("%s", { tags: ["deep", "release"] }, (_, text) => {
     const { candidates } = listExportedCandidates(text);
     expect(candidates.length).toBeGreaterThan(0);
     for (const candidate of candidates) {
@@ -53,7 +53,7 @@ describe("every stateful candidate is safe", () => {
   });
 
   // One platform that fences, one without votes, and one that needs other settings.
-  it.each(["pacemaker", "keepalived", "kubernetes"])("on %s", { tags: ["deep", "rotating"] }, (platform) => {
+  it.each(["pacemaker", "keepalived", "kubernetes"])("on %s", { tags: ["deep", "release"] }, (platform) => {
     const [pair] = listExportedCandidates(
       buildRequest("active-passive", "", "", `maxNodes: 2, platforms: [${platform}]`),
     ).candidates;
@@ -186,7 +186,7 @@ it("a restore that can fail is retried until it succeeds, which takes 1 / succes
 });
 
 it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous replica and a backup", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, async () => {
   const folder = createTempFolder();
   const args = ["plan", "--rto", "60s", "--rpo", "0s", "--repair-contracts", "next-business-day", "--max-nodes", "2"];
@@ -204,7 +204,7 @@ it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous repl
   expect((await runHasim(["check", "advice.yaml"], {}, folder)).code).toBe(0);
 });
 
-it("names the witness and the replica of a stretched pair once", { tags: ["deep", "rotating"] }, async () => {
+it("names the witness and the replica of a stretched pair once", { tags: ["deep", "release"] }, async () => {
   const { stdout } = await runHasim(["plan", "--rto", "5m", "--rpo", "15m", "--data-size", "60TB", "--max-sites", "2"]);
   const conclusion = stdout.split("\n\n")[0].replaceAll(/\s+/g, " ");
   expect(conclusion.match(/witness|sync replica|self-fencing/g).sort()).toEqual([

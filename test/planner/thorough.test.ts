@@ -14,7 +14,7 @@ failover: immediate
 needs: {objectives: {rto: 90.25min}, constraints: {architectures: [single, active-active], settings: false, maxNodes: 2}}
 `;
 
-it("reports an inconclusive verdict, and resolves it with --thorough", { tags: "rotating" }, async () => {
+it("reports an inconclusive verdict, and resolves it with --thorough", { tags: "release" }, async () => {
   expect((await runHasim(["plan", "s.yaml"], { "s.yaml": close })).stdout.replaceAll(/\s+/g, " ")).toMatch(
     /^(Use HA|DR is enough): .* A cheaper option .* may be enough: a single server.* is inconclusive.*Use --thorough to simulate/,
   );
@@ -23,7 +23,7 @@ it("reports an inconclusive verdict, and resolves it with --thorough", { tags: "
   );
 });
 
-it("assumes that the current setup has the scenario's replication mode", { tags: "rotating" }, () => {
+it("assumes that the current setup has the scenario's replication mode", { tags: "release" }, () => {
   const pair = { architecture: "active-passive", nodes: 2 };
   const { options } = plan({
     ...pair,

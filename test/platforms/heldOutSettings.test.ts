@@ -42,7 +42,7 @@ describe("held-out settings", () => {
   });
 
   it("Sentinel detects after down-after and one or two ticks, or up to a PING later if the master is unresponsive", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     for (const downAfter of [2.5, 5, 30]) {
       const killed = times("sentinel", "kill", { downAfter });

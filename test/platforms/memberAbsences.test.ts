@@ -31,7 +31,7 @@ describe("four sentinels, of which two go down with the master and one returns",
     ["6", "killed"],
     ["15", "killed"],
     ["15", "frozen"],
-  ])("matches real daemons when it returns after %s s, %s", { tags: ["deep", "rotating"] }, (back, how) => {
+  ])("matches real daemons when it returns after %s s, %s", { tags: ["deep", "release"] }, (back, how) => {
     const observed = rows.filter((row) => row[0] === back && row[1] === how).map((row) => Number(row[2]));
     expect(observed.length).toBeGreaterThanOrEqual(6);
     const ttr = observed.sort((a, b) => a - b);
@@ -41,7 +41,7 @@ describe("four sentinels, of which two go down with the master and one returns",
   });
 
   it("fails over only after it returns, and twice failover-timeout later if the replicas are too stale for it", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     // The first sentinel campaigns after 1 s + 2 to 4 ticks of at most 0.1 s, with a recorded start up to a second
     // later, and aborts. The one that returns at 100 s aborts its own failover at about 101.3 s, and none may retry for
@@ -54,7 +54,7 @@ describe("four sentinels, of which two go down with the master and one returns",
   });
 
   it("promotes at once if a sentinel restarts within nine times down-after, because it has no retry delay", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const { ttr } = sentinels([downFor(2, 100), downForever(3)], { downAfter: 30, failoverTimeout: 180 });
     expect(ttr[0]).toBeGreaterThan(100 + 30);

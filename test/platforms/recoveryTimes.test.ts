@@ -143,7 +143,7 @@ describe("times computed by hand", () => {
   });
 
   it("a stopped Consul server or Serf agent hands over only if it is configured to leave", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     for (const platform of ["consul", "serf"] as const) {
       expect(times(platform, "stop")).toEqual(times(platform, "kill"));
@@ -246,7 +246,7 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
     [5, 3],
   ])(
     "consul with pre-vote: of %i servers, follower number %i to time out wins",
-    { tags: "rotating" },
+    { tags: "release" },
     (servers, wins) => {
       const T = 5;
       const expected = reference((uniform) => {

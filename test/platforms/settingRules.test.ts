@@ -166,7 +166,7 @@ describe.each(platforms)("the rules of %s", (platform) => {
     }
   });
 
-  it("are idempotent for any settings", { tags: "rotating" }, () => {
+  it("are idempotent for any settings", { tags: "release" }, () => {
     const factor = fc.oneof(fc.constant(1), fc.double({ min: 0, max: 30, noNaN: true }));
     fc.assert(
       fc.property(fc.array(factor, { minLength: paths.length, maxLength: paths.length }), (factors) => {
@@ -191,7 +191,7 @@ function referenceAdjustment(ttl: number, loopWait: number, retryTimeout: number
   return { ttl: life, loopWait: loop, retryTimeout: retry };
 }
 
-it("adjusts all combinations of Patroni's three timeouts as Patroni's own code does", { tags: "rotating" }, () => {
+it("adjusts all combinations of Patroni's three timeouts as Patroni's own code does", { tags: "release" }, () => {
   for (let ttl = 0; ttl <= 64; ttl += 3)
     for (let loopWait = 0; loopWait <= 40; loopWait++)
       for (let retryTimeout = 0; retryTimeout <= 40; retryTimeout++) {

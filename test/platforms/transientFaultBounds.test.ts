@@ -60,7 +60,7 @@ const bounds: readonly [PlatformName, FaultKind, settings: object, never: number
 describe("a transient fault", () => {
   it.each(bounds)(
     "%s, %s, %j: no failover up to %f s, and always from %f s on",
-    { tags: "rotating" },
+    { tags: "release" },
     (platform, fault, settings, never, always) => {
       const tolerated = simulateTransient(platform, fault, never, settings);
       expect(tolerated.kept).toBe(INCIDENTS);
@@ -78,7 +78,7 @@ describe("a transient fault", () => {
 
   it.each(Object.keys(PLATFORM_REGISTRY) as PlatformName[])(
     "on %s always ends with the clients recovered",
-    { tags: "rotating" },
+    { tags: "release" },
     (platform) => {
       const { ending = [], faults } = getPlatform(platform);
       expect(ending).toEqual(

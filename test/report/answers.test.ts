@@ -6,9 +6,11 @@ import { buildRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { buildStackPlanAnswer } from "../../src/report/answer/stackPlanAnswer.js";
 import { listWarningCaveats } from "../../src/report/answer/warningCaveats.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { exactResult, missedObjectivesResult, noOutageResult, simulatedResult } from "./sampleResults.js";
 import { readStoredPlan } from "./storedPlans.js";
+
+includeVariedDefaults();
 
 const render = (answer: Answer) => renderDocument(layOutAnswer(answer), { color: false, width: 80 });
 const unwrap = (text: string) => text.replace(/\s+/g, " ");
@@ -142,7 +144,7 @@ describe("ordinary questions", { tags: "deep" }, () => {
     ["drill --platform patroni", 135],
   ])(
     "hasim %s takes under %d words, without a warning or a scope's name",
-    { tags: "rotating" },
+    { tags: "release" },
     async (command, limit) => {
       const text = await ask(command);
       expect(countWords(text)).toBeLessThan(limit);
@@ -176,7 +178,7 @@ describe("ordinary questions", { tags: "deep" }, () => {
     expect(text).toMatch(/^PASS: .*which misses 99\.99%\..*no backup or replica/);
   });
 
-  it("names releases first if they keep every size from the target", { tags: "rotating" }, async () => {
+  it("names releases first if they keep every size from the target", { tags: "release" }, async () => {
     const text = await ask(
       "capacity --demand 12000/s --capacity-per-node 1000/s --availability 99.95% --environment cloud",
     );
@@ -185,7 +187,7 @@ describe("ordinary questions", { tags: "deep" }, () => {
   });
 
   it("shows why a size that meets the target is too small: 3.6 nodes of load on 4 of 6", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const text = await ask("capacity --demand 3600/s --capacity-per-node 1000/s --availability 99.99% --zones 3");
     expect(text).toMatch(/^ {2}6 \(N\+2\) .* ✗ 90% /m);

@@ -100,7 +100,7 @@ describe("an RPO is a limit for scheduled backups", () => {
     expect(verdicts).toEqual(["missed", "met"]);
   });
 
-  it("the planner backs up every 5 h, which is free", { tags: "rotating" }, () => {
+  it("the planner backs up every 5 h, which is free", { tags: "release" }, () => {
     const { recommendation } = plan(`needs:
   objectives: {rto: 72h, rpo: 8h}
   backup: {every: 6h, takes: 150min}

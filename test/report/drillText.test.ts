@@ -153,7 +153,7 @@ describe("the phase bar", () => {
 describe("the default output of a shipped drill", () => {
   it.each(readdirSync("scenarios/drills"))(
     "fits the terminal without cutting anything: %s",
-    { tags: "rotating" },
+    { tags: "release" },
     (name) => {
       const file = `scenarios/drills/${name}`;
       const { scenario } = readScenarioWithFlags(file, file);

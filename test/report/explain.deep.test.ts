@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 
 import { join } from "node:path";
 import fc from "fast-check";
@@ -7,9 +7,11 @@ import { expect, it } from "vitest";
 import { sumBy } from "../../src/kernel/collections.js";
 import { explainResult } from "../../src/report/explain/explanations.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { ROOT } from "../repository/pageParts.js";
 import { ask } from "../study/survival/survivalHelpers.js";
+
+includeVariedDefaults();
 
 function expectShort(kind: string, result: object) {
   const text = renderDocument(explainResult(kind, result), { color: false, width: 80 });

@@ -177,7 +177,7 @@ describe("the forecasts of several designs", () => {
     expect(JSON.stringify(buildComparisonReport(comparison).firstPage)).toContain("With site outages");
   });
 
-  it("count a modeled environment once for all copies of a design", { tags: "rotating" }, () => {
+  it("count a modeled environment once for all copies of a design", { tags: "release" }, () => {
     const designs = [{ architecture: "single" }, { architecture: "n+1", nodes: 3 }];
     const solve = (environment: string) =>
       compare(designs, { environment, prices: "own-hardware" }, { method: "exact" });
@@ -244,7 +244,7 @@ it.each([
   ["a stack without a cluster", "stack: {services: {api: {availability: 99.999%}}}\n"],
 ])(
   "choosing a scope on the web page changes the verdict on %s, but not the playback",
-  { tags: "rotating" },
+  { tags: "release" },
   (_, design) => {
     const scenario = `${design}objectives: {availability: 99.99%}\n`;
     const before = simulateExperimentPlayback({ scenario })!;

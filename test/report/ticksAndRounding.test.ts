@@ -4,12 +4,10 @@
 import { expect, it } from "vitest";
 import { charts } from "../../src/index.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
 import { answerQuestion, runCommand } from "../corpus/answerSystem.js";
 import { checkTickedFigures } from "../corpus/laws/tickedFigures.js";
 import { splitCommand } from "../corpus/questions.js";
-
-skipVariedDefaults();
 
 const PAIR = "--scope cluster --set failover.mean=30s --arch active-passive";
 

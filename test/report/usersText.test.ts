@@ -10,8 +10,10 @@ import { splitIntoCharacters } from "../../src/input/format/characters.js";
 import { buildRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { estimateTextWidth, wrapToPixels } from "../../src/report/charts/style/textWidth.js";
 import { measureLine, wrapInline } from "../../src/report/format/wrapInline.js";
-import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { exactResult } from "./sampleResults.js";
+
+includeVariedDefaults();
 
 const NAME = "iPayGate-{{x}}-$&-订单处理系统主数据库集群";
 const characters = (...all: string[]) =>
@@ -90,7 +92,7 @@ it.each([
   "capacity vms.csv --quotes quotes.csv --explain",
   "plan vms.csv --tiers tiers.csv --survive site --explain",
   "fit outages.csv",
-])("hasim %s shows names whole and as they were written", { tags: ["deep", "rotating"] }, async (command) => {
+])("hasim %s shows names whole and as they were written", { tags: ["deep", "release"] }, async (command) => {
   const folder = createTempFolder();
   const ask = (more: string) => runHasim(`${command} ${more}`.trim().split(" "), FILES, folder);
   const hasReport = !/^fit|--fault all/.test(command);

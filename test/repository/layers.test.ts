@@ -178,7 +178,7 @@ describe("the layers of src", () => {
   // CI runs `npm run layers` every time. This also shows that it overlooks no file.
   it(
     "are respected in this repository, with every source file checked",
-    { tags: "rotating" },
+    { tags: "release" },
     () => {
       const files = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" });
       const sources = files.filter((file) => file.endsWith(".ts")).map((file) => `src/${file.replaceAll("\\", "/")}`);

@@ -51,19 +51,19 @@ describe("the summary", () => {
   const files = {
     "vitest.config.mjs": `
       import { SummaryReporter } from ${JSON.stringify(join(root, "test/reporters.ts"))};
-      const [tags, setupFiles] = [[{ name: "deep" }, { name: "rotating" }], ${JSON.stringify(join(root, "test/setupRotation.ts"))}];
-      export default { test: { globals: true, tags, setupFiles, reporters: [new SummaryReporter()] } };`,
+      const tags = [{ name: "deep" }, { name: "release" }];
+      export default { test: { globals: true, tags, reporters: [new SummaryReporter()] } };`,
     "a.test.js": `
       it("is quiet", () => {});
       it("breaks", () => expect.unreachable());
       it("is slow", { tags: "deep" }, () => {});
-      describe("expensive", { tags: ["deep", "rotating"] }, () => it.each([..."abcdefgh"])("%s", () => {}));`,
+      describe("expensive", { tags: ["deep", "release"] }, () => it.each([..."abcdefgh"])("%s", () => {}));`,
   };
 
   it.each([
     ["--tags-filter=!deep", 1, "1 failed | 1 passed (2)"],
     ["--tags-filter=deep", 0, "9 passed (9)"],
-    ["--tags-filter=deep --mode part", 0, "3 passed (3)"],
+    ["--tags-filter=deep --tags-filter=!release", 0, "1 passed (1)"],
   ])("of a run with %s names its failures, and counts only its own tests", (flags, code, counts) => {
     const { status, stdout, stderr } = runVitest(files, flags.split(" "));
     expect([status, /^ +Tests +(.*)/m.exec(stdout)?.[1]], stderr).toEqual([code, counts]);

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../src/study/siteLoss/summarizeRecovery.js";
-import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { commitAll } from "../review/repository/repositoryHelpers.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import {
@@ -15,6 +15,8 @@ import {
   readPage,
 } from "./pageParts.js";
 import { PAGES, RECOVERY_STRATEGY_ROWS } from "./walkthroughPages.js";
+
+includeVariedDefaults();
 
 /** Expects the parts of a quotation, which are separated by "[...]", to be whole lines of the output, in order. */
 function expectQuotation(output: string, quotation: string) {

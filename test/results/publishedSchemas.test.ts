@@ -102,7 +102,7 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
 };
 
 describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
-  it("matches its published schema, which rejects other documents", { tags: "rotating" }, () => {
+  it("matches its published schema, which rejects other documents", { tags: "release" }, () => {
     const validate = compileJsonSchema(schema);
     const parsed = outputs().map((output) => JSON.parse(output) as object);
     for (const output of parsed) expect(validate(output), JSON.stringify(validate.errors)).toBe(true);

@@ -57,7 +57,7 @@ describe("commands accept a cluster's config files", () => {
     expect((await json("run", "p", "--platform", "repmgr", ...QUICK)).understood).toContain("standby");
   });
 
-  it("plans a second zone for a single-zone database", { tags: "rotating" }, async () => {
+  it("plans a second zone for a single-zone database", { tags: "release" }, async () => {
     const values = { engine: "postgres", multi_az: false, availability_zone: "eu-west-1a" };
     const resources = [{ address: "aws_db_instance.db", mode: "managed", type: "aws_db_instance", name: "db", values }];
     const tf = JSON.stringify({
@@ -165,7 +165,7 @@ describe("the environment of an imported scenario", () => {
 
 describe("findings", () => {
   it("set exit code 1, appear in SARIF with their lines, and are reported by --diff", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const folder = createTempFolder();
     expect((await runHasim(["check", "p", "--save", "kept.json"], { p: healthy }, folder)).code).toBe(0);
@@ -187,7 +187,7 @@ describe("findings", () => {
     expect((await runHasim(["check", "p", "--fail-on", "error"], {}, folder)).code).toBe(0);
   });
 
-  it("suggest a timeout that meets the RTO once applied", { tags: "rotating" }, () => {
+  it("suggest a timeout that meets the RTO once applied", { tags: "release" }, () => {
     const [late] = reviewFiles({ p: healthy.replace("ttl: 30", "ttl: 120") }, "60s").findings;
     expect(late).toMatchObject({ code: "failover-exceeds-rto", line: 11, change: "ttl: 120 → 45" });
     // The leader key expires 75 s sooner, and nothing else changes.
@@ -195,7 +195,7 @@ describe("findings", () => {
     expect(reviewFiles({ p: healthy.replace("ttl: 30", "ttl: 45") }, "60s").findings).toEqual([]);
   });
 
-  it("report that a paused cluster misses any RTO, also in a drill", { tags: "rotating" }, async () => {
+  it("report that a paused cluster misses any RTO, also in a drill", { tags: "release" }, async () => {
     const paused = { p: healthy.replace("ttl: 30", "pause: true") };
     expect(reviewFiles(paused, "10min").findings.map(({ code }) => code)).toEqual([
       "no-automatic-failover",

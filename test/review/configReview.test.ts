@@ -12,7 +12,7 @@ const check = async (...args: string[]) => (await runHasim(["check", ...args], f
 
 describe("the output of check", () => {
   it("opens with the downtime, then the findings and, with --details, the estimates and their limits", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const text = await check("patroni.yml", "--rto", "30s", "--details");
     expect(text.split("\n").slice(0, 2)).toEqual([
@@ -25,7 +25,7 @@ describe("the output of check", () => {
     expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
   });
 
-  it("explains every error by default, and names or counts the rest", { tags: "rotating" }, async () => {
+  it("explains every error by default, and names or counts the rest", { tags: "release" }, async () => {
     const text = await check("patroni.yml", "--rto", "30s");
     expect(text.match(/^ERROR .*\n {2}patroni.yml:\d+\n/gm)).toHaveLength(2);
     expect(text.replace(/\s+/g, " ")).toContain(
@@ -38,7 +38,7 @@ describe("the output of check", () => {
     expect(await check("s.yaml", "missing.yaml")).toMatch(/^1 of 2 files is valid/);
   });
 
-  it("writes Markdown with settings as code, and with the input errors", { tags: "rotating" }, async () => {
+  it("writes Markdown with settings as code, and with the input errors", { tags: "release" }, async () => {
     const text = await check("patroni.yml", "missing.yaml", "--format", "markdown", "--details");
     expect(text).toMatch(/^### Found 1 input error.\n\n- missing.yaml/);
     expect(text).toContain("#### ERROR: Even number of voters\n\n`patroni.yml:7` · `even-voters`");

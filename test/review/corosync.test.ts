@@ -59,7 +59,7 @@ describe("corosync.conf", () => {
     expect(importChecked(text).codes).toEqual(codes);
   });
 
-  it("a quorum device on one of two nodes avoids half of the quorum outages", { tags: "rotating" }, () => {
+  it("a quorum device on one of two nodes avoids half of the quorum outages", { tags: "release" }, () => {
     const [none, shared] = [ring(2), ring(2, device("n1"))].map(
       (text) => importChecked(text).reviewed().findings[0].effect,
     );
@@ -68,7 +68,7 @@ describe("corosync.conf", () => {
     expect(shared.mended.mean).toBeLessThan(shared.now.mean / 5);
   });
 
-  it("shortens the token until 2.2 times its value meets the RTO", { tags: "rotating" }, () => {
+  it("shortens the token until 2.2 times its value meets the RTO", { tags: "release" }, () => {
     expect(importChecked(file).reviewed(5).findings[0].change).toBe("token: 5000 → 2000");
   });
 

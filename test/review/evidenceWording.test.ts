@@ -82,7 +82,7 @@ describe("scrambling the wording of evidence", () => {
 
   it.each(Object.entries(REPOSITORIES).slice(0, 4))(
     "changes no figure or exit code in %s",
-    { tags: "rotating" },
+    { tags: "release" },
     async (_, files) => {
       const folder = writeRepository(files);
       const expected = await check(folder);

@@ -135,7 +135,7 @@ describe("data stores in Kubernetes workloads", () => {
     ]);
   });
 
-  it("gives Redis with Sentinel the failover time of its down-after-milliseconds", { tags: "rotating" }, () => {
+  it("gives Redis with Sentinel the failover time of its down-after-milliseconds", { tags: "release" }, () => {
     const [service] = importObjects(statefulSet("cache", 3, "redis:7", "bitnami/redis-sentinel")).reviewed().services;
     // The default is 30 s, and the election takes a few more.
     expect(service!.failover!.mean).toBeGreaterThan(29);
@@ -225,7 +225,7 @@ describe("operators' objects", () => {
       [statefulSet("s", 2, "redis", "redis-sentinel")],
       [statefulSet("s", 3, "redis", "redis-sentinel")],
     ],
-  ])("finds %s (%#)", { tags: "rotating" }, (code, wrong, right) => {
+  ])("finds %s (%#)", { tags: "release" }, (code, wrong, right) => {
     expect(importObjects(...wrong).codes).toContain(code);
     expect(importObjects(...right).codes).not.toContain(code);
   });

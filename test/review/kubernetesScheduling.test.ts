@@ -160,7 +160,7 @@ describe("the output of kubectl get", () => {
     (await checkAsJson(writeRepository({ "dump.json": toFile([...ZONAL, ...objects]) }))).review.endToEnd;
 
   it("gives pods on one node the downtime of one pod, and pods in one zone that of a zone", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const [single, together] = [await review(web(1)), await review(web(2), ...pods("a1 a1"))];
     expect(together).toMatchObject({ downtimePerYear: single.downtimePerYear, singlePoints: ["web"] });

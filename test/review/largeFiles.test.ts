@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { createImportedTextFile, splitConfigLines } from "../../src/input/configFiles/configFileText.js";
 import { getImportErrors, importChecked, readExampleFile } from "./importHelpers.js";

@@ -97,21 +97,17 @@ describe("Patroni's DCS", () => {
     [`etcd3: ${THREE}`, "etcd", 3, []],
     [`zookeeper: ${THREE}`, "ZooKeeper", 3, []],
     ["etcd: {host: 127.0.0.1:4001}", "etcd", 1, ["etcd"]],
-  ])(
-    "counts in a review as the members that `%s` lists",
-    { tags: "rotating" },
-    (section, name, nodes, singlePoints) => {
-      const imported = importChecked(onStore(section));
-      const { services, endToEnd } = imported.reviewed();
-      expect(services[1]).toMatchObject({ name, values: { nodes } });
-      expect(services[1]!.assumed.join()).toContain(`${name} has ${nodes} member`);
-      expect(endToEnd).toMatchObject({ unmodeled: [], singlePoints });
-      expect(endToEnd!.downtimePerYear).toBeGreaterThan(services[0]!.downtimePerYear!.mean!);
-      // The scenario of the file stays a single cluster, and says what it leaves out.
-      expect(imported.scenario).not.toContain("stack:");
-      expect(imported.scenario).toContain(`Outages of ${name}`);
-    },
-  );
+  ])("counts in a review as the members that `%s` lists", { tags: "release" }, (section, name, nodes, singlePoints) => {
+    const imported = importChecked(onStore(section));
+    const { services, endToEnd } = imported.reviewed();
+    expect(services[1]).toMatchObject({ name, values: { nodes } });
+    expect(services[1]!.assumed.join()).toContain(`${name} has ${nodes} member`);
+    expect(endToEnd).toMatchObject({ unmodeled: [], singlePoints });
+    expect(endToEnd!.downtimePerYear).toBeGreaterThan(services[0]!.downtimePerYear!.mean!);
+    // The scenario of the file stays a single cluster, and says what it leaves out.
+    expect(imported.scenario).not.toContain("stack:");
+    expect(imported.scenario).toContain(`Outages of ${name}`);
+  });
 
   it("is replaced by its own file", () => {
     const etcd = "name: a\ninitial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380\nelection-timeout: 5000\n";
@@ -120,7 +116,7 @@ describe("Patroni's DCS", () => {
     expect(services[1]).toMatchObject({ assumed: [], values: { "platform.settings.election": "5s" } });
   });
 
-  it("is unknown behind a local Consul agent", { tags: "rotating" }, () => {
+  it("is unknown behind a local Consul agent", { tags: "release" }, () => {
     const { endToEnd } = importChecked(onStore("consul: {host: 127.0.0.1:8500}")).reviewed();
     expect(endToEnd!.unmodeled).toMatchObject([{ name: "Consul" }]);
   });

@@ -68,7 +68,7 @@ function check(file: string, demand: number, clients: object = { timeout: 4, ret
   return checkOverload(backend, backend.requestHandling!, load);
 }
 
-it("finds a collapse, and settings with which only the excess load fails", { tags: "rotating" }, () => {
+it("finds a collapse, and settings with which only the excess load fails", { tags: "release" }, () => {
   const { code, change } = check(haproxy(), 24);
   expect(code).toBe("overload-collapse");
   const [maxconn, timeout] = [...change.matchAll(/`(.*?)`/g)].map(([, setting]) => setting);
@@ -80,7 +80,7 @@ it("finds a collapse, and settings with which only the excess load fails", { tag
 
 it.each([24, 33])(
   "advises as many servers as capacity does for %i requests a second",
-  { tags: "rotating" },
+  { tags: "release" },
   async (demand) => {
     const scenario = `architecture: active-active
 nodes: 6
@@ -128,7 +128,7 @@ it("fails the share of a lost host if clients leave before nginx gives up connec
   expect(change).toMatch(/^Set `proxy_connect_timeout 2s` \(0/);
 });
 
-it("fails the check of an overloaded backend", { tags: "rotating" }, async () => {
+it("fails the check of an overloaded backend", { tags: "release" }, async () => {
   const args = ["check", "nginx.conf", "--demand", "3/s", "--capacity-per-node", "1/s"];
   const { code, stdout } = await runHasim(args, { "nginx.conf": nginx() });
   expect([code, stdout]).toEqual([1, expect.stringContaining("max_conns=")]);

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import {
   getImportErrors,
@@ -115,7 +115,7 @@ describe("config files of quorum-based systems", () => {
   });
 
   it("two sentinels never replace a master that is cut off with one of them, but three do", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const [{ effect }] = importChecked(sentinel).reviewed().findings;
     expect(Number.isFinite(effect.now.mean)).toBe(false);

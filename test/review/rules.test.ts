@@ -42,7 +42,7 @@ describe("each rule", () => {
 
   it.each(Object.entries(RULE_CASES))(
     "%s is reported only for the files that break it",
-    { tags: "rotating" },
+    { tags: "release" },
     async (code, files) => {
       const [broken, clean] = (await Promise.all(files.map(importFiles))).map(review);
       expect(broken!.findings.map((finding) => finding.code)).toContain(code);
@@ -63,7 +63,7 @@ describe("each rule", () => {
   });
 });
 
-it("compares with a saved check that has a rule that this version lacks", { tags: "rotating" }, async () => {
+it("compares with a saved check that has a rule that this version lacks", { tags: "release" }, async () => {
   const files = { "etcd.conf": "initial-cluster: a=http://a:2380\n" };
   const { stdout } = await runHasim(["check", "etcd.conf", "--json"], files);
   const saved = stdout.replace("single-voter", "constructor");
@@ -111,7 +111,7 @@ describe("scrambling the wording of findings, fixes, summaries, omissions and re
     operators: { "operators.yaml": readExampleFile("operators.yml") },
   };
 
-  it.each(Object.entries(cases))("changes no decision about %s", { tags: "rotating" }, async (_, files) => {
+  it.each(Object.entries(cases))("changes no decision about %s", { tags: "release" }, async (_, files) => {
     const expected = listDecisions(await importFiles(files), (data) => data);
     scrambleReaders();
     expect(listDecisions(await importFiles(files), scramble)).toEqual(expected);

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { checkCapacity, loads, testSystems } from "./routes.js";
 
 testSystems("capacity and run", loads, checkCapacity, 24);

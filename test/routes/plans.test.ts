@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { checkCurrentSetup, checkPlan, clusters, questions, testSystems } from "./routes.js";
 
 testSystems("plan --today and run", clusters, checkCurrentSetup, 24);

@@ -3,11 +3,9 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatJudgedDuration } from "../../src/input/units/duration.js";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
 import { choosePlan } from "../corpus/answerPlan.js";
 import { selectCount } from "../releaseRun.js";
-
-skipVariedDefaults();
 
 async function ask(command, scenario) {
   const files = scenario ? { "s.yaml": JSON.stringify(scenario) } : {};

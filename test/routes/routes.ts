@@ -84,7 +84,7 @@ export function testSystems(routes, systems, check, count) {
     .sample(systems, { seed: 1, numRuns: selectCount(Math.ceil(count / 3), count) })
     .map((system, i) => [i + 1, JSON.stringify(system), system]);
   it.each([first])(`${routes} agree on system %i: %s`, (_i, _, system) => check(system));
-  it.each(others)(`${routes} agree on system %i: %s`, { tags: ["deep", "rotating"] }, (_i, _, system) => check(system));
+  it.each(others)(`${routes} agree on system %i: %s`, { tags: ["deep", "release"] }, (_i, _, system) => check(system));
 }
 
 const MAX_EVENTS = 30_000;

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, test } from "vitest";
 import { simulate, stack } from "../../src/index.js";
 import type { Assessment } from "../../src/results/assessmentSchema.js";

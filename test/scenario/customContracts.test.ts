@@ -44,7 +44,7 @@ describe("a custom repair contract", () => {
     ]);
   });
 
-  it("is recommended by a plan if it is the cheapest that meets the requirements", { tags: "rotating" }, () => {
+  it("is recommended by a plan if it is the cheapest that meets the requirements", { tags: "release" }, () => {
     const plan = cachedPlan(
       "repairContracts: {gold: {like: four-hour, price: $100/y}}\nneeds: {objectives: {availability: 99.99%}}",
     );

@@ -16,7 +16,7 @@ const examples = readdirSync("scenarios", { recursive: true })
     return /^expect:/m.test(text) && !(file.startsWith("scenarios/decisions/") && /^needs:/m.test(text));
   });
 
-it.each(examples)("%s meets its expectations", { tags: "rotating" }, async (file) => {
+it.each(examples)("%s meets its expectations", { tags: "release" }, async (file) => {
   // A longer run tightens the check of a value, which must be in the confidence interval, but not that of a range.
   const hasValues = parse(readFileSync(file, "utf8")).expect.some((expectation) => "value" in expectation);
   const { stdout, code } = await runHasim(["verify", resolve(file), ...(hasValues ? [] : ["--max-events", "300000"])]);

@@ -61,8 +61,8 @@ describe.each([
       fc.pre(check(scenario).length === 0);
       expect(findNaNs(evaluate(scenario))).toEqual([]);
     });
-    it("in a few cases", { tags: "rotating" }, () => fc.assert(property, { seed: 3, numRuns: 2, maxSkipsPerRun: 5 }));
-    it("in more cases", { tags: "rotating", timeout: DEEP_RUNS * 10_000 }, () =>
+    it("in a few cases", { tags: "release" }, () => fc.assert(property, { seed: 3, numRuns: 2, maxSkipsPerRun: 5 }));
+    it("in more cases", { tags: "release", timeout: DEEP_RUNS * 10_000 }, () =>
       fc.assert(property, { seed: 2, numRuns: DEEP_RUNS, maxSkipsPerRun: 5 }),
     );
   },

@@ -91,7 +91,7 @@ needs: {upgrades: [{name: x, fallback: {for: repair, to: life, ${failover}: 5min
   });
 
   test("are accepted by the published JSON Schema, which still requires one of the two names", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const validate = compileJsonSchema(buildScenarioJsonSchema());
     expect(validate(parse(WITH_CURRENT_KEYS))).toBe(true);

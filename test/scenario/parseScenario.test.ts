@@ -530,7 +530,7 @@ experiment:
     expect("toProblem" in flagged && flagged.toProblem(finding)).toMatchObject({ file: "--nodes" });
   });
 
-  test("20,000 unknown keys are capped at about 100 problems", { tags: ["deep", "rotating"] }, () => {
+  test("20,000 unknown keys are capped at about 100 problems", { tags: ["deep", "release"] }, () => {
     const text = Array.from({ length: 20_000 }, (_, i) => `k${i}: 1`).join("\n");
     expect(listScenarioProblems(text).length).toBeLessThanOrEqual(102);
   });
@@ -543,7 +543,7 @@ experiment:
 });
 
 test("a randomly mutated scenario is parsed or rejected with source locations, and never throws", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, () => {
   const text = `architecture: n+1
 nodes: 6

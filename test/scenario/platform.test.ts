@@ -43,7 +43,7 @@ describe.each(platforms)("the platform %s", (platform) => {
     expect(expandPresetPlaceholders(texts, loadPresetCatalog())).not.toMatch(/\{(default|platforms)/);
   });
 
-  it("accepts each of its faults, with defaults explicit or omitted", { tags: "rotating" }, () => {
+  it("accepts each of its faults, with defaults explicit or omitted", { tags: "release" }, () => {
     for (const fault of platformWithDefaults.faults) {
       const request = { platform, fault };
       const bare = parseValidScenario(JSON.stringify({ drill: request })).drill;

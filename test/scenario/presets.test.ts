@@ -102,7 +102,7 @@ repairContract: ${id.startsWith("repair.") ? id.split(".")[1] : "four-hour"}
       // Only a whole site has these, and badDays.test.ts plans one at both their ends.
       !["recovery.startRate", "recovery.people"].includes(id),
   );
-  test.each(around)("%s is used, and is valid at its value, its low and its high", { tags: "rotating" }, (id) => {
+  test.each(around)("%s is used, and is valid at its value, its low and its high", { tags: "release" }, (id) => {
     const [section, kind = ""] = id.split(".");
     const strategy = ["pilot-light", "warm-standby", "hot-standby"].includes(kind) ? kind : "hot-standby";
     const isForLoss = ["newRegion", "dailyChange", "writePeak", "diskLag"].includes(kind);

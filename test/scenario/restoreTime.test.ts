@@ -121,7 +121,7 @@ test.each(["--data-size=0GB", "--data-size=5", "--restore-rate=0MB/s", "--restor
   },
 );
 
-test("a stream's standby loads the state unless it has a copy", { tags: ["deep", "rotating"] }, () => {
+test("a stream's standby loads the state unless it has a copy", { tags: ["deep", "release"] }, () => {
   const stream = `
 architecture: active-passive
 environment: none

@@ -3,11 +3,9 @@ import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { check, simulate, stack } from "../../src/index.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { findSplitBrainRisk } from "../../src/scenario/safeguards/splitBrain.js";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
 import { listExportedCandidates } from "../planner/safeguardHelpers.js";
 import { shippedCatalog } from "./fixtures.js";
-
-skipVariedDefaults();
 
 function build(document, overrides = {}) {
   const parsed = parseScenario(JSON.stringify(document), "x.yaml", shippedCatalog, overrides);

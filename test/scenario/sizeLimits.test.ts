@@ -27,13 +27,13 @@ it("a long text is parsed once, and again only if it changes", () => {
   expect(parseScenarioYaml(`${text}nodes: 3`, "x.yaml").data).toMatchObject({ nodes: 3 });
 });
 
-it("accepts 2,000 services and rejects one more, also in JSON", { tags: ["deep", "rotating"] }, () => {
+it("accepts 2,000 services and rejects one more, also in JSON", { tags: ["deep", "release"] }, () => {
   expect(parseValidScenario(stackScenario(2000, DEPENDENCY_SHAPES.chain)).stack!.members).toHaveLength(2000);
   const services = Object.fromEntries(generateList(2001, (s) => [`s${s}`, { availability: "99%" }]));
   expect(() => parseValidScenario(JSON.stringify({ stack: { services } }))).toThrow("the limit is 2000");
 });
 
-it("parses and checks 100,000 expectations", { tags: ["deep", "rotating"] }, () => {
+it("parses and checks 100,000 expectations", { tags: ["deep", "release"] }, () => {
   const read = parseValidScenario(expectationsScenario(100_000, (i) => `figure: nodes, value: ${i % 4}`));
   const checks = checkExpectedMetricValues(read.expect, { nodes: 1 }, null);
   expect(checks).toHaveLength(100_000);

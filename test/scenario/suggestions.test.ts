@@ -127,7 +127,7 @@ function* applySuggestion(
 
 test(
   "applying a suggestion removes the error that offered it",
-  { tags: "rotating" },
+  { tags: "release" },
   () => {
     let tried = 0;
     const holds = fc.property(fc.constantFrom(...DOCUMENTS), fc.gen(), (document, draw) => {

@@ -1,10 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "./fixtures.js";
-
-skipVariedDefaults();
 
 /** The settings with which each vendor's documentation turns on synchronous replication. */
 const SETTINGS = {
@@ -67,7 +65,7 @@ it("builds one system from the section and from the platform's setting", () => {
   );
 });
 
-it("gives both spellings the same figures, verdicts and bill", { tags: ["deep", "rotating"] }, async () => {
+it("gives both spellings the same figures, verdicts and bill", { tags: ["deep", "release"] }, async () => {
   const answer = async (document: object) => {
     const { code, metrics, assessment } = await ask("run s.yaml --rto 5m --rpo 0s", document);
     return { code, metrics, assessment };
@@ -132,7 +130,7 @@ it("passes a target that does not cover the zone", { tags: "deep" }, async () =>
   expect((await ask("run s.yaml --rto node=10m", document)).code).toBe(0);
 });
 
-it("gives the worst outcome in the table of faults", { tags: ["deep", "rotating"] }, async () => {
+it("gives the worst outcome in the table of faults", { tags: ["deep", "release"] }, async () => {
   const findRow = async (platform: string, nodes: number) => {
     const { failureTable } = await ask("drill s.yaml --fault all", { ...inDomains([nodes]), platform, ...SYNC });
     return failureTable.find(({ fault }) => fault === "two-at-once");
@@ -153,12 +151,12 @@ it.each([
   ["cloudnativepg", 3],
   ["orchestrator", 3],
   ["cloudnativepg --set dataDurability=preferred", 2],
-])("plans a sync replica on %s with %i nodes", { tags: ["deep", "rotating"] }, async (platform, nodes) => {
+])("plans a sync replica on %s with %i nodes", { tags: ["deep", "release"] }, async (platform, nodes) => {
   const { recommendation } = await ask(`plan --platform ${platform} --rto 5m --rpo 0s`, {});
   expect(recommendation.scenario).toMatchObject({ nodes, ...SYNC });
 });
 
-it("exports the setting that lets two sites of Patroni fail over", { tags: ["deep", "rotating"] }, async () => {
+it("exports the setting that lets two sites of Patroni fail over", { tags: ["deep", "release"] }, async () => {
   const { recommendation } = await ask("plan --platform patroni --survive site --rto node=1m,site=5m --rpo 1m", {});
   const { scenario } = recommendation;
   expect(scenario).toMatchObject({ nodes: 4, platform: { settings: { synchronousNodeCount: 2 } } });

@@ -1,8 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
 import { parseValidScenario } from "./fixtures.js";
-
-skipVariedDefaults();
 
 const countNodesByZone = ({ spec }) =>
   (spec.sites ?? []).filter(({ kind }) => kind === "zone").map(({ first, end }) => end - first);

@@ -1,9 +1,7 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, test } from "vitest";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "../cli/runCli.js";
 
 const FILES = {
   "fenced.yaml": "architecture: active-active\nhorizon: 1y\nfencing: {action: 20m}",

@@ -4,11 +4,9 @@ import { expect, test } from "vitest";
 import { loadCommand } from "../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { getFlagPlaceholder } from "../../src/cli/help/flagPlaceholders.js";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
 import { describeFigures } from "./tryInput.js";
-
-skipVariedDefaults();
 
 const FILES = { "vms.csv": "Name,Type,Count,CPUs,Memory (GB),Disk (GB)\nh,host,3,32,256,\nv,vm,40,4,8,200\n" };
 

@@ -1,9 +1,7 @@
 // An input that is replaced, or that can be read in two ways, is named.
 import { describe, expect, it } from "vitest";
 import { compareWithHistory, fit as fitHistory, plan, simulate } from "../../src/index.js";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "../cli/runCli.js";
 
 const run = (args: string, files = {}) => runHasim(args.split(" "), files);
 const unwrap = (text: string) => text.replace(/\s+/g, " ");
@@ -173,7 +171,7 @@ it("names the stated time between backups that the plan for a whole site shorten
 });
 
 it("says that a time to declare rules out automatic recoveries, where the recommendation ignores it", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, async () => {
   const slow = "--set recovery.pilot-light.scaleUp.takes.mean=2h --set recovery.steps.verify.success=80%";
   const { stdout } = await run(`plan --survive site --rto 2h ${slow} --set recovery.declare=6h`);

@@ -8,7 +8,9 @@ import { catchInputProblems } from "../../src/input/diagnostics/inputError.js";
 import { getFlagOfOverride } from "../../src/scenario/overrides/flaggedFields.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
+
+includeVariedDefaults();
 
 const catalog = loadPresetCatalog();
 const PAIR = "architecture: active-passive\n";
@@ -64,7 +66,7 @@ describe("--set", () => {
   });
 
   test("takes every default with its own value and the ends of its range, and rejects nonsense", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const wrong = [...catalog.presets.values()].flatMap(({ id, value, low = value, high = value }) => {
       const isAccepted = (one) => !parseWith(PAIR, `defaults.${id}`, JSON.stringify(one)).problems;
@@ -75,7 +77,7 @@ describe("--set", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("takes each default that an example assumes, under the name that it is listed by", { tags: "rotating" }, () => {
+  test("takes each default that an example assumes, under the name that it is listed by", { tags: "release" }, () => {
     const seen = new Set<string>();
     const wrong = readdirSync("scenarios", { recursive: true })
       .filter((file) => file.endsWith(".yaml"))
@@ -123,7 +125,7 @@ describe("a stated default", () => {
     expect(modes.find(({ name }) => name === "os").life.mean).toBe(99 * 3600);
   });
 
-  test("keeps its spread if only its mean is set, as the hint for an RTO does", { tags: "rotating" }, async () => {
+  test("keeps its spread if only its mean is set, as the hint for an RTO does", { tags: "release" }, async () => {
     const run = async (...more) => {
       const args = "run --arch warm-standby --survive site --rto site=2h --runs 20 --json".split(" ");
       return JSON.parse((await runHasim([...args, ...more])).stdout);
@@ -134,7 +136,7 @@ describe("a stated default", () => {
     expect(whatMattersMost.alternative.setWith[1]).toMatch(/^recovery\.declare\.mean=/);
   });
 
-  test("may be a price in the currency of the exchange rate", { tags: "rotating" }, async () => {
+  test("may be a price in the currency of the exchange rate", { tags: "release" }, async () => {
     const cost = async (price) => {
       const args = "solve --arch single --host power=1kW --exchange-rate 0.5EUR --reboot-time 9m --json --power-price";
       return JSON.parse((await runHasim([...args.split(" "), price])).stdout).cost.infrastructure;

@@ -6,8 +6,10 @@ import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromS
 import { listDefaultsUsedByDesign } from "../../src/study/design/usedDefaults.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
 import { analyzeInputUncertainty } from "../../src/study/whatMattersMost/presetUncertaintyAnalysis.js";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
+
+includeVariedDefaults();
 
 function toQuery(text: string) {
   const resolved = buildDesignFromScenario(parseValidScenario(text));
@@ -51,7 +53,7 @@ describe("input uncertainty", () => {
   });
 
   it("brackets the reported value if the chain is too large to solve, and never exceeds one", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const many = ["{exponential: {mean: 10h}}", "{exponential: {mean: 2h}}", "{lognormal: {mean: 500h, sigma: 1}}"];
     const range = computeRange(
@@ -106,7 +108,7 @@ describe("input uncertainty", () => {
 });
 
 it("reports no factor and no range from simulations that are too short for the outages that count", {
-  tags: "rotating",
+  tags: "release",
 }, async () => {
   // Rare network outages cause over 90% of the downtime. Without them, a slower restart would seem to triple it.
   const args = "run racks.yaml --method monte-carlo --runs 2 --seed 1 --json".split(" ");

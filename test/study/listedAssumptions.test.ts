@@ -1,9 +1,11 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { simulate, solve } from "../../src/index.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
+
+includeVariedDefaults();
 
 const PAIR = `architecture: active-passive
 nodes: 2

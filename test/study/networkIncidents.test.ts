@@ -2,12 +2,9 @@
 
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { skipVariedDefaults } from "../cli/runCli.js";
 import { listContradictions } from "../corpus/laws/faultTable.js";
 import { selectCount } from "../releaseRun.js";
 import { ask } from "./survival/survivalHelpers.js";
-
-skipVariedDefaults();
 
 const HOUR = 3600;
 const YEAR = 365.25 * 24 * HOUR;

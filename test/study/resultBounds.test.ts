@@ -4,9 +4,11 @@ import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/solverRunOptions.js";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { seededStream } from "../kernel/statistics/coverageHelpers.js";
 import { findImpossibleValues } from "./resultBounds.js";
+
+includeVariedDefaults();
 
 loadPresetCatalog();
 
@@ -42,7 +44,7 @@ const OPTION_SETS: readonly Partial<SolverRunOptions>[] = [
   { maxEvents: 20_000 },
 ];
 
-it("no metric or confidence bound of a result is outside its possible range", { tags: ["deep", "rotating"] }, () => {
+it("no metric or confidence bound of a result is outside its possible range", { tags: ["deep", "release"] }, () => {
   const found: string[] = [];
   for (let i = 0; i < 40; i++) {
     const text = scenario();
@@ -103,7 +105,7 @@ const OTHER_COMMANDS = [
 
 it.each(OTHER_COMMANDS)(
   "no metric is outside its possible range in hasim %s",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (command) => {
     const { stdout, stderr } = await runHasim([...command.split(" "), "--json"], FILES);
     expect(stdout, stderr).toMatch(/^\{/);

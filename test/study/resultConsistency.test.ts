@@ -57,7 +57,7 @@ function listRpoVerdicts({ rpo, objectives }: RunResult, isStateless: boolean) {
   return results.map((result, i) => ({ ...result, row: rows[i]! }));
 }
 
-it("warnings, verdicts, text and metrics agree with one another", { tags: "rotating" }, () => {
+it("warnings, verdicts, text and metrics agree with one another", { tags: "release" }, () => {
   fc.assert(
     fc.property(scenarios, (text) => {
       const result = evaluateScenarioText(text, { method: "exact" });

@@ -2,10 +2,8 @@ import { describe, expect, it } from "vitest";
 import { simulate, solve, stack } from "../../src/index.js";
 import { HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { SCOPES } from "../../src/scenario/environment/scope.js";
-import { runHasim, skipVariedDefaults } from "../cli/runCli.js";
+import { runHasim } from "../cli/runCli.js";
 import { readExampleFile } from "../review/importHelpers.js";
-
-skipVariedDefaults();
 
 const QUICK = { maxEvents: 50_000, mttfEvents: 1 } as const;
 /** A server that is down for an hour a year. */
@@ -62,7 +60,7 @@ describe.each(SCOPES)("if the %s scope decides", (scope) => {
   });
 
   it("the calibration to a history gives the downtime in production that it announces", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, async () => {
     const text = `architecture: single\nenvironment: cloud\nscope: ${scope}\n`;
     const files = { "s.yaml": text, "h.csv": readExampleFile("outages.csv") };
@@ -78,7 +76,7 @@ it.each([
   ["three regions", "quorum --regions 3", 0],
 ])(
   "in %s, the infrastructure adds only the outages that take down every node",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (_, design, hours) => {
     const { assessment } = await runJson(`run --prices cloud --runs 40 --arch ${design}`);
     const { cluster, infrastructure, production } = assessment.downtimePerYear;
@@ -106,7 +104,7 @@ describe("the network partitions of a pair in a stack", () => {
   const getPartitions = ({ assessment }: Pick<ReturnType<typeof stack>, "assessment">) =>
     assessment.causes.find(({ cause }) => cause === "partition")?.downtimePerYear ?? 0;
 
-  it("cost what they do in a pair by itself, once for each pair that is needed", { tags: ["deep", "rotating"] }, () => {
+  it("cost what they do in a pair by itself, once for each pair that is needed", { tags: ["deep", "release"] }, () => {
     const alone = getPartitions(simulate(PAIR, {}, QUICK));
     expect(alone).toBeGreaterThan(MINUTE);
     const two = { app: { ...PAIR, dependsOn: ["db"] }, db: PAIR };
@@ -117,7 +115,7 @@ describe("the network partitions of a pair in a stack", () => {
     expect(getPartitions(evaluate("cluster", { web: { ...PAIR, state: "stateless" } }))).toBe(0);
   });
 
-  it("count against its RPO in production, as they do in a pair by itself", { tags: ["deep", "rotating"] }, () => {
+  it("count against its RPO in production, as they do in a pair by itself", { tags: ["deep", "release"] }, () => {
     const objectives = { rpo: "1h" };
     const { verdicts } = simulate({ ...PAIR, objectives, scope: "production" }, {}, QUICK).assessment.targets[0]!;
     expect(verdicts).toEqual({ cluster: "met", infrastructure: "met", production: "missed" });
@@ -132,7 +130,7 @@ describe("the network partitions of a pair in a stack", () => {
 
 it.each(["--arch n+1 --nodes 6 --rto 2m", "shop.yaml"])(
   "run %s counts the infrastructure, in at most 25 lines",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (input) => {
     const shop = `stack:
   services:

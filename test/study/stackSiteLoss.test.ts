@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, test } from "vitest";
 import { runHasim } from "../cli/runCli.js";
 

@@ -49,7 +49,7 @@ describe.each(ARCHITECTURES)("$name", (architecture) => {
 
   test.each(Object.entries(CONTEXTS))(
     "%s, an input that is said to have no effect changes no figure",
-    { tags: "rotating" },
+    { tags: "release" },
     (_, context) => {
       const base = merge(design, architecture.serves === false ? { ...context, service: {} } : context);
       const { figures, warnings } = evaluate(base);

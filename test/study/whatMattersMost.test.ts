@@ -2,7 +2,9 @@ import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import type { PlanResult } from "../../src/results/planResultSchema.js";
 import type { RunResult } from "../../src/results/runResult.js";
-import { runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
+
+includeVariedDefaults();
 
 const FILES = {
   "pilot.yaml": `
@@ -49,7 +51,7 @@ describe("what matters most", () => {
 });
 
 describe("what matters most", { tags: "deep" }, () => {
-  it("saves the difference of two transfer times with a faster restore", { tags: "rotating" }, async () => {
+  it("saves the difference of two transfer times with a faster restore", { tags: "release" }, async () => {
     const { seconds, alternative } = (await run(LARGE_RESTORE)).whatMattersMost!;
     expect(seconds - alternative!.seconds).toBeCloseTo(40e12 / 100e6 - 40e12 / 680e6, 0);
   });
@@ -65,7 +67,7 @@ describe("what matters most", { tags: "deep" }, () => {
     ["--rto 70s --availability 99.9%", "rto"],
     ["--rto 1d --availability 99.9995%", "downtime"],
     ["--rto 70s --availability 99.9999%", "downtime"],
-  ])("with %s is about the %s", { tags: "rotating" }, async (targets, metric) =>
+  ])("with %s is about the %s", { tags: "release" }, async (targets, metric) =>
     expect((await run(`${PAIR} ${targets}`)).whatMattersMost!.metric).toBe(metric),
   );
 
@@ -86,7 +88,7 @@ describe("what matters most", { tags: "deep" }, () => {
     ["--arch backup-and-restore --rpo 4h", "backup.every"],
     ["--platform patroni --rto 40s", "platform.settings.ttl"],
     ["--platform redis-sentinel", "takeoverFailed"],
-  ])("in run %s is %s, which the pasted hint replaces", { tags: "rotating" }, async (flags, what) => {
+  ])("in run %s is %s, which the pasted hint replaces", { tags: "release" }, async (flags, what) => {
     const before = await run(flags);
     const after = await run(flags, ...pasteHint(await print(`run ${flags} --method episodes`)));
     expect(before.whatMattersMost!.what).toBe(what);
@@ -101,7 +103,7 @@ describe("what matters most", { tags: "deep" }, () => {
     ["--rto 15m --prices cloud", true],
     ["--downtime-cost $9000/h --rto 5m", true],
     ["--downtime-cost $9000/h", false],
-  ])("in plan %s is no longer assumed with the arguments that it gives", { tags: "rotating" }, async (flags, hints) => {
+  ])("in plan %s is no longer assumed with the arguments that it gives", { tags: "release" }, async (flags, hints) => {
     const listDecisive = async (...more: string[]) =>
       (JSON.parse(await print(`plan ${flags} --json`, ...more)) as PlanResult).recommendation!.robustness!.decisive;
     const before = await listDecisive();
@@ -114,14 +116,14 @@ describe("what matters most", { tags: "deep" }, () => {
 });
 
 describe("a default screen", { tags: "deep" }, () => {
-  it("says why an option of a plan misses a target that its cell seems to meet", { tags: "rotating" }, async () =>
+  it("says why an option of a plan misses a target that its cell seems to meet", { tags: "release" }, async () =>
     expect(unwrap(await print("plan --rto node=15m,application=5s --prices cloud"))).toMatch(
       /\ds; other causes ✗\* .*\* .*pplication failures take \d+s, over the RTO of 5s/,
     ),
   );
 
   it("has the nines and the data loss of the main job, in under 110 words besides the line on split brain", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const screen = await print("run --arch n+1 --nodes 6");
     const [, minutes, seconds, nines] = /Server failures +(\d+)m (\d+)s +\S+ +(\S+)/.exec(screen)!.map(Number);

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 
 import { copyFileSync } from "node:fs";
 import { join, resolve } from "node:path";

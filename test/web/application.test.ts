@@ -124,7 +124,7 @@ describe("the first figures of an application", () => {
 });
 
 describe("the gallery", () => {
-  it.each(EXAMPLES)("shows an outage in $name", { tags: "rotating" }, ({ setting }) => {
+  it.each(EXAMPLES)("shows an outage in $name", { tags: "release" }, ({ setting }) => {
     const { application, outcome } = simulateExperimentPlayback(setting)!;
     if (setting.outage) expect(application!.outage!.users.downUntil).toBeGreaterThan(0);
     else expect(outcome.kind).not.toBe("no failover");

@@ -39,7 +39,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
   }
 
   it("plays a failure and computes the metrics without input, from disk and from a server", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const { address: hosted, requested } = await servePage();
     for (const address of [DEFAULT_PAGE_URL, hosted]) {
@@ -52,7 +52,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(requested).toEqual(["/"]);
   });
 
-  it("shows a retry storm and prevents it", { tags: "rotating" }, async () => {
+  it("shows a retry storm and prevents it", { tags: "release" }, async () => {
     const page = await openPage(chromium, DEFAULT_PAGE_URL);
     await findButton(page, "Retry storm").click();
     await findButton(page, "limit each queue to 25 requests").waitFor();
@@ -63,7 +63,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
   });
 
   it("shows the first example before any worker responds, as the engine then computes it", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const early = await chromium.newPage({ reducedMotion: "reduce", viewport: { width: 1280, height: 800 } });
     onTestFinished(() => early.close());
@@ -156,7 +156,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     });
   });
 
-  it("injects faults into a zone, a link and a disk", { tags: "rotating" }, async () => {
+  it("injects faults into a zone, a link and a disk", { tags: "release" }, async () => {
     const page = await openPage(chromium);
     await page.getByLabel("Sites").fill("2");
     await waitForPlayback(page);
@@ -173,7 +173,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     }
   });
 
-  it("names every state in full on a phone, above a time axis", { tags: "rotating" }, async () => {
+  it("names every state in full on a phone, above a time axis", { tags: "release" }, async () => {
     const link = await encodeShareLink({ setting: { scenario: "architecture: active-passive\n" } });
     const page = await openPage(chromium, DEFAULT_PAGE_URL + link, {
       colorScheme: "dark",
@@ -203,7 +203,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
   });
 
   it("treats a title as text, and keeps its state after an invalid scenario or link", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const title = "</script><!-- <b>R&D</b> $& {{view}}";
     const page = await openExplored(`title: '${title}'\narchitecture: quorum\n`);
@@ -216,7 +216,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(await readInnerText(page, "h1")).toBe(title);
   });
 
-  it("decides for a scenario that has only needs, and plays the recommended design", { tags: "rotating" }, async () => {
+  it("decides for a scenario that has only needs, and plays the recommended design", { tags: "release" }, async () => {
     const page = await openExplored("needs: {objectives: {rto: 2min}, constraints: {architectures: [quorum]}}\n");
     expect(await page.getByRole("tab", { selected: true }).innerText()).toMatch(/^Decide/);
     await findButton(page, "Watch it fail").click();
@@ -225,7 +225,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(await page.getByLabel("Architecture").inputValue()).toBe("quorum");
   });
 
-  it("plays the file of another program", { tags: "rotating" }, async () => {
+  it("plays the file of another program", { tags: "release" }, async () => {
     const page = await openExplored(scenario("files/patroni.yml"), "patroni.yml");
     expect(await readInnerText(page, ".outcome b")).toMatch(/^Failover/);
     expect(await page.getByLabel("Scenario text").inputValue()).toContain("name: patroni");

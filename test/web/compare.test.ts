@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, it } from "vitest";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { runHasim } from "../cli/runCli.js";

@@ -48,7 +48,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
 
   it.each(["cloudformation.yml", "cib.xml"])(
     "derives the same scenario from %s as the command",
-    { tags: "rotating" },
+    { tags: "release" },
     async (name) => {
       const page = await openPage(chromium);
       await page.locator(".config-files input[type=file]").setInputFiles([toUpload(name)]);
@@ -59,7 +59,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
     },
   );
 
-  it("shows the findings of a folder, says why it is down, and applies a fix", { tags: "rotating" }, async () => {
+  it("shows the findings of a folder, says why it is down, and applies a fix", { tags: "release" }, async () => {
     const name = "<img src=x onerror=alert(1)>.yaml";
     const folder = writeRepository({
       [name]: `${workload("web", 2, { API_URL: "http://api" })}---\n${workload("api", 0)}`,
@@ -79,7 +79,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
     expect(await readInnerText(page, ".application .caveat")).toMatch(/^Range before the fixes/);
   });
 
-  it("says where a misplaced key of a scenario belongs", { tags: "rotating" }, async () => {
+  it("says where a misplaced key of a scenario belongs", { tags: "release" }, async () => {
     const page = await openPage(chromium);
     await unfold(page, "Scenario and commands");
     await page.getByLabel("Scenario text").fill("architecture: quorum\nrto: 1min\n");
@@ -119,7 +119,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
     await waitForStatus(page, /in pasted-1\.\s*Checked: etcd/);
   });
 
-  it("reads dropped and pasted files, and shares their scenario without them", { tags: "rotating" }, async () => {
+  it("reads dropped and pasted files, and shares their scenario without them", { tags: "release" }, async () => {
     const { address, requested } = await servePage();
     const page = await openPage(chromium, address);
     const dataTransfer = await page.evaluateHandle(

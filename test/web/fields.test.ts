@@ -74,13 +74,13 @@ describe("a default that an answer names", () => {
     expect(blamed, JSON.stringify(problems)).toMatchObject([{ name }]);
   });
 
-  it("changes a service's verdict", { tags: ["deep", "rotating"] }, () => {
+  it("changes a service's verdict", { tags: ["deep", "release"] }, () => {
     const judge = (declare: string) =>
       judgeService({ form: { ...SERVICE_EXAMPLE, "set:recovery.declare.mean": declare } }).chosen;
     expect(judge("10m").downtimePerYear).toBeLessThan(judge("").downtimePerYear);
   });
 
-  it("changes the recovery from ransomware", { tags: ["deep", "rotating"] }, async () => {
+  it("changes the recovery from ransomware", { tags: ["deep", "release"] }, async () => {
     const answer = async (contain: string) =>
       answerSiteRecovery({ survive: "ransomware", "set:ransomware.contain": contain }, [], await readVms(), {});
     const [usual, slow] = [await answer(""), await answer("60d")];
@@ -90,7 +90,7 @@ describe("a default that an answer names", () => {
 
   it.each(["architecture: active-passive\n", "stack: {services: {db: {architecture: active-passive}}}\n"])(
     "is written into the scenario %j",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     async (text) => {
       const written = writeStatedDefaults(text, { "restart-time": "2m", "reboot-time": "20m" });
       const run = async (scenario: string, ...flags: string[]) =>

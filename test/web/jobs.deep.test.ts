@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 // Each test does one job twice in one page, whose workers keep their figures: on a wide screen, and on a dark phone.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

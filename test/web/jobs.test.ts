@@ -104,7 +104,7 @@ describe("a bad value", { tags: "deep" }, () => {
 
   it.each(Object.entries(JOBS))(
     "is shown at its field, whichever it is, for %s",
-    { tags: "rotating" },
+    { tags: "release" },
     async (_, [fields, answer]) => {
       for (const field of fields) {
         const error = await (async () => answer({ [field.name]: "nonsense" }))().catch((thrown) => thrown);
@@ -118,7 +118,7 @@ describe("a bad value", { tags: "deep" }, () => {
 
   it.each(["compare", "service", "load"])(
     "in another currency gets a fix that works, for %s",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     async (job) => {
       const [fields, answer] = JOBS[job];
       const form = { "downtime-cost": "€2000/h", price: "€9000" };

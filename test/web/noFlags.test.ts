@@ -63,7 +63,7 @@ it.each(
     "a site without sizes": () => recover({}, "Name,vCPUs,Memory (GB),RTO,RPO\nweb,2,8,1m,0\ndb,4,16,,\n"),
     ransomware: () => recover({ survive: "ransomware", link: "1Gbit/s" }, VMS, "Tier,RTO,Match,Score\nA,4h,web,17\n"),
   }),
-)("the answer and the report for %s show no flag", { tags: ["deep", "rotating"] }, async (_, ask) => {
+)("the answer and the report for %s show no flag", { tags: ["deep", "release"] }, async (_, ask) => {
   for (const text of await readBoth(await ask())) expect(text).not.toMatch(ONLY_FOR_TERMINALS);
 });
 

@@ -66,7 +66,7 @@ function measureOwnDowntime(scenario: string, name: string): number {
 describe("the review on the page of hasim explore", () => {
   it.each(Object.entries(SYSTEMS))(
     "of %s is that of check, and its fixes do what they say",
-    { tags: "rotating" },
+    { tags: "release" },
     async (_, system) => {
       const [path, files] = system;
       const folder = writeRepository(files);

@@ -98,7 +98,7 @@ export function parseCommandInputs(flags: Record<string, unknown>) {
   );
 }
 
-/** The command always tries other plausible defaults. That takes most of its time, so tests of its input turn it off here. */
+/** The command always tries other plausible defaults. That takes most of its time, so tests turn it off here. */
 export const RUN_JOB_OPTIONS = { varyDefaults: true };
 
 /** Evaluates a cluster or a stack. The exit code says whether its objectives are met. */

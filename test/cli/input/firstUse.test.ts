@@ -6,9 +6,7 @@ import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js"
 import { FLAG_SYNONYMS } from "../../../src/cli/flags/flagSynonyms.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { capacity, plan } from "../../../src/index.js";
-import { createTempFolder, runHasim, skipVariedDefaults } from "../runCli.js";
-
-skipVariedDefaults();
+import { createTempFolder, runHasim } from "../runCli.js";
 
 const run = (line: string) => runHasim(line.split(" "));
 const readJson = async (line: string) => JSON.parse((await run(`${line} --json`)).stdout);
@@ -58,7 +56,7 @@ describe("what people type", () => {
     expect(flags).toEqual(expect.arrayContaining(Object.keys(FLAG_SYNONYMS)));
   });
 
-  test("--sites spreads a design, and lets a plan use that many", { tags: "rotating" }, async () => {
+  test("--sites spreads a design, and lets a plan use that many", { tags: "release" }, async () => {
     const { layout } = await readJson("run pair --sites 2 --runs 2");
     expect(layout.places.map(({ kind }: { kind: string }) => kind)).toEqual(["site", "site"]);
     const small = "plan --rto 2d --architectures single --max-nodes 1";
@@ -66,7 +64,7 @@ describe("what people type", () => {
   });
 
   test("a load needs no target and its growth no horizon, and the result says what is assumed", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const short = await readJson("capacity --load 100/s --per-node 100/s --growth 5%");
     const full = await readJson(
@@ -78,13 +76,13 @@ describe("what people type", () => {
     expect(capacity({ demand: "100/s", capacityPerNode: "100/s", growth: "5%" })).toMatchObject({ steps: full.steps });
   });
 
-  test("the library's plan takes its targets at the top level", { tags: "rotating" }, () => {
+  test("the library's plan takes its targets at the top level", { tags: "release" }, () => {
     const constraints = { architectures: ["single"], maxNodes: 1 };
     const targets = { rto: "2d", rpo: "2d" };
     expect(plan({ ...targets, needs: { constraints } })).toEqual(plan({ needs: { constraints, objectives: targets } }));
   });
 
-  test("compare takes products, sizes and a repeated flag", { tags: "rotating" }, async () => {
+  test("compare takes products, sizes and a repeated flag", { tags: "release" }, async () => {
     const listDesigns = async (line: string) =>
       (await readJson(`compare ${line} --runs 2`)).results.map(
         ({ architecture, nodes }: Record<string, unknown>) => `${architecture}/${nodes}`,
@@ -104,7 +102,7 @@ describe("what people type", () => {
   test("capacity answers for GPUs as run does", async () =>
     expect((await readJson("capacity --gpus 8 --horizon 1y")).gpuJob).toMatchObject({ gpus: 8, servers: 1 }));
 
-  test("a report named .pdf is written as a page to print, and replaces no file", { tags: "rotating" }, async () => {
+  test("a report named .pdf is written as a page to print, and replaces no file", { tags: "release" }, async () => {
     const folder = createTempFolder();
     const { code, stderr, files } = await runHasim(
       "solve single --report cio.pdf".split(" "),
@@ -156,7 +154,7 @@ test("names a running VM that has CPUs but no memory", { tags: "deep" }, async (
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/"db2" \(row 3\) has no memory\. No host/);
 });
 
-test("a quote in euros is bought in euros", { tags: "rotating" }, async () => {
+test("a quote in euros is bought in euros", { tags: "release" }, async () => {
   const { stdout } = await runHasim("capacity --load 1200/s --per-node 500/s --host price=€7000".split(" "));
   expect(stdout).toMatch(/^You need 4 nodes .* for €28,000\./);
 });

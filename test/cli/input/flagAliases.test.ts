@@ -3,9 +3,7 @@ import { describe, expect, test } from "vitest";
 import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { runShards } from "../parallel/shardHelpers.js";
-import { runHasim, skipVariedDefaults } from "../runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "../runCli.js";
 
 const hasim = (line: string, files = {}) => runHasim(line.split(" "), files);
 
@@ -23,7 +21,7 @@ describe("other names of flags and values", () => {
     ],
     ["run single --Runs 3 --method RareEvent", "run single --replications 3 --method rare-event"],
     ["drill etcd --fault kill --runs 5", "drill etcd --fault kill --trials 5"],
-  ])("hasim %s", { tags: "rotating" }, async (line, other) =>
+  ])("hasim %s", { tags: "release" }, async (line, other) =>
     expect(await readJson(line)).toEqual(await readJson(other)),
   );
 
@@ -111,7 +109,7 @@ describe("--format", () => {
     expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }),
   );
 
-  test("a merge prints in the format of its shards, unless it is given another", { tags: "rotating" }, async () => {
+  test("a merge prints in the format of its shards, unless it is given another", { tags: "release" }, async () => {
     const sweep = "sweep n+1 --vary nodes=3,4 --method monte-carlo --runs 2";
     const whole = async (format: string) => (await hasim(`${sweep} -o ${format}`)).stdout;
     for (const format of ["markdown", "json"]) {
@@ -141,20 +139,20 @@ describe("--zones and --regions", () => {
     ["--zones 2", { architecture: "quorum", sites: [{ name: "rack", nodes: 5 }] }, domains("zone", [3, 2])],
     ["--regions 2", { architecture: "pilot-light", nodes: 6 }, domains("region", [3, 3])],
     ["--regions 2 --zones 2", { architecture: "multi-site" }, regionsOfZones],
-  ])("%s on %j equals the sites written out", { tags: "rotating" }, async (flags, scenario, sites) => {
+  ])("%s on %j equals the sites written out", { tags: "release" }, async (flags, scenario, sites) => {
     const run = "run s.yaml --method monte-carlo --runs 2 --max-events 5000 --environment none";
     expect(await readJson(`${run} ${flags}`, asFile(scenario))).toEqual(
       await readJson(run, asFile({ ...scenario, sites })),
     );
   });
 
-  test("each design of a comparison is spread by its own size", { tags: "rotating" }, async () => {
+  test("each design of a comparison is spread by its own size", { tags: "release" }, async () => {
     const { results } = await readJson("compare single active-passive --mtbf 1y --zones 2 --method exact");
     expect(results[1].availability).toEqual((await readJson("solve active-passive --mtbf 1y --zones 2")).availability);
     expect(results[0].availability).toEqual((await readJson("solve single --mtbf 1y --zones 1")).availability);
   });
 
-  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "rotating" }, async (kind) => {
+  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "release" }, async (kind) => {
     const needs = {
       objectives: { rto: { [kind]: "10m" } },
       constraints: { architectures: ["single", "active-passive"] },

@@ -2,9 +2,7 @@ import { describe, expect, test } from "vitest";
 import { createScenarioOverride } from "../../../src/cli/flags/scenarioFlags.js";
 import { normalizeFlagDashes, normalizeFlagSpellings } from "../../../src/cli/terminal/normalizeArgs.js";
 import { check, simulate } from "../../../src/index.js";
-import { runHasim, skipVariedDefaults } from "../runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "../runCli.js";
 
 const flags = ["arch", "downtime-cost", "json", "nodes", "repair-contract", "rto"];
 

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { decodeShareLink, encodeShareLink } from "../../../src/web/shareLink.js";

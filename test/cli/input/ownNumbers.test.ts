@@ -1,11 +1,9 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { capacity } from "../../../src/index.js";
 import { parsePower } from "../../../src/input/units/power.js";
-import { runHasim, skipVariedDefaults } from "../runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "../runCli.js";
 
 const FILES = {
   "vms.csv": `Name,vCPUs,Memory (GB),Storage (TB)\n${"abcd".replace(/./g, "$&,4,16,5\n")}`,

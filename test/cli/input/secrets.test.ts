@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { importFiles, ScenarioError, simulate } from "../../../src/index.js";
-import { createTempFolder, runHasim } from "../runCli.js";
+import { createTempFolder, includeVariedDefaults, runHasim } from "../runCli.js";
+
+includeVariedDefaults();
 
 const SECRET = "hunter2";
 
@@ -39,7 +41,7 @@ const LOOKALIKES = {
 };
 
 describe("a password in a file is never echoed", () => {
-  it.each(Object.entries({ ...UNRECOGNIZED, ...LOOKALIKES }))("from %s", { tags: "rotating" }, async (_, text) => {
+  it.each(Object.entries({ ...UNRECOGNIZED, ...LOOKALIKES }))("from %s", { tags: "release" }, async (_, text) => {
     const folder = createTempFolder();
     const commands = ["run", "compare x", "plan", "drill", "trace", "verify", "import", "explore", "merge"];
     for (const command of [...commands, "export --to json", "check", "check --json --sarif x.sarif"]) {

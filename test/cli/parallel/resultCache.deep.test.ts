@@ -21,7 +21,7 @@ const blockFolder = (keep: string) => join(keep, readdirSync(keep)[0]!);
 
 afterEach(() => vi.unstubAllEnvs());
 
-it("worker threads compute blocks without changing the output", { tags: "rotating" }, async () => {
+it("worker threads compute blocks without changing the output", { tags: "release" }, async () => {
   vi.stubEnv("HASIM_DEBUG", "1");
   const [one, three] = [
     await runHasim([...run(60_000), "--workers", "1"]),
@@ -34,7 +34,7 @@ it("worker threads compute blocks without changing the output", { tags: "rotatin
 
 it.each([run(2_000), sweep("3..5"), PLAN])(
   "%s recomputes only damaged blocks",
-  { tags: "rotating" },
+  { tags: "release" },
   async (...args) => {
     const keep = createTempFolder();
     const { stdout } = await runHasim(args);
@@ -49,7 +49,7 @@ it.each([run(2_000), sweep("3..5"), PLAN])(
   },
 );
 
-it("a changed command computes only new blocks, and another seed all of them", { tags: "rotating" }, async () => {
+it("a changed command computes only new blocks, and another seed all of them", { tags: "release" }, async () => {
   const keep = createTempFolder();
   const counts = async (args: string[]) => {
     const { stdout, stderr } = await runHasim([...args, "--keep", keep]);
@@ -65,7 +65,7 @@ it("a changed command computes only new blocks, and another seed all of them", {
 });
 
 it(`a run that is killed ${KILLS} times still gives identical output`, {
-  tags: "rotating",
+  tags: "release",
   timeout: 30_000 * KILLS,
 }, async () => {
   const [keep, args] = [createTempFolder(), run(4_000 * KILLS)];

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { runHasim } from "../runCli.js";

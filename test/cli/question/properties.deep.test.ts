@@ -5,10 +5,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
 import { selectCount } from "../../releaseRun.js";
-import { createTempFolder, runHasim, skipVariedDefaults } from "../runCli.js";
+import { createTempFolder, runHasim } from "../runCli.js";
 import { listFlagExamples, QUESTIONS, TABLES } from "./questions.js";
-
-skipVariedDefaults();
 
 const SEED = Number(process.env.QUESTION_SEED ?? 1);
 const sample = <Value>(arbitrary: fc.Arbitrary<Value>, usual: number): Value[] =>

@@ -5,10 +5,8 @@ import { describe, expect, it, vi } from "vitest";
 import { parse, stringify } from "yaml";
 import { capacity, check, plan, ScenarioError, simulate } from "../../../src/index.js";
 import { parseYaml } from "../../../src/input/yaml/parseYaml.js";
-import { createTempFolder, runHasim, skipVariedDefaults } from "../runCli.js";
+import { createTempFolder, runHasim } from "../runCli.js";
 import { TABLES } from "./questions.js";
-
-skipVariedDefaults();
 
 /** Returns a function that runs commands in one folder, and one that reads a file there. */
 function createFolder(files: Record<string, string> = {}) {

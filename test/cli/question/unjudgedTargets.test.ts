@@ -36,7 +36,7 @@ describe("the targets that capacity leaves to a plan", () => {
     ["a pool", "q.yaml", POOL, ["tables.tiers"]],
   ])(
     "are warnings in the JSON for %s, and leave the exit code at 0",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     async (_, args, text, fields) => {
       const { code, stdout } = await runHasim(`capacity ${args} --json`.split(" "), { ...TABLES, "q.yaml": text });
       expect([code, listUnjudgedFields(JSON.parse(stdout))]).toEqual([0, fields]);

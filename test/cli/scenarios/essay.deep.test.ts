@@ -7,7 +7,7 @@ import { runHasim } from "../runCli.js";
 const folder = fileURLToPath(new URL("../../../scenarios/essay/", import.meta.url));
 const claims = readdirSync(folder).filter((name) => name.endsWith(".yaml"));
 
-it.concurrent.each(claims)("%s gives its expected values", { tags: "rotating" }, async (name) => {
+it.concurrent.each(claims)("%s gives its expected values", { tags: "release" }, async (name) => {
   const { stdout, code } = await runHasim(["verify", `${folder}${name}`, "--max-events", "200000"]);
   expect(stdout).toMatch(/^PASS: /);
   expect(code).toBe(0);

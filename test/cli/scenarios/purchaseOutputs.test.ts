@@ -61,7 +61,7 @@ describe.each(Object.entries(QUESTIONS))("the purchase for the %s", (name, quest
     expect(marks).toHaveLength(purchase.orders.length);
   });
 
-  it("has a report that prints on one page, with names as text", { tags: ["chromium", "rotating"] }, async () => {
+  it("has a report that prints on one page, with names as text", { tags: ["chromium", "release"] }, async () => {
     const file = join(createTempFolder(), "report.html");
     writeFileSync(file, outputs.report);
     const browser = await launchBrowser();

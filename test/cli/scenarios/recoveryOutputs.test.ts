@@ -18,7 +18,7 @@ async function ask(args: string[], files = {}) {
   return { code, ...JSON.parse(stdout) };
 }
 
-it("sorts each runbook by urgency, and counts its order as work begins", { tags: "rotating" }, async () => {
+it("sorts each runbook by urgency, and counts its order as work begins", { tags: "release" }, async () => {
   const folder = createTempFolder();
   const files = {
     "vms.csv": "Name,vCPUs,Memory (GB),Disk (GB),RTO,RPO\nurgent,4,16,100,8h,48h\nledger,4,16,100,48h,15m",
@@ -38,7 +38,7 @@ it("sorts each runbook by urgency, and counts its order as work begins", { tags:
   );
 });
 
-it("buys the hosts that capacity does", { tags: "rotating" }, async () => {
+it("buys the hosts that capacity does", { tags: "release" }, async () => {
   const hosts = ["--quotes", inScenarios("inventory/quotes.csv"), "--overcommit", "3", "--spares", "2"];
   const { disasterRecovery, code } = await ask(["plan", VMS, "--tiers", TIERS, "--restores", RESTORES, ...hosts]);
   const { purchase } = await ask(["capacity", VMS, ...hosts]);
@@ -46,7 +46,7 @@ it("buys the hosts that capacity does", { tags: "rotating" }, async () => {
   expect(disasterRecovery.restoreRate).toMatchObject({ source: "measured", bytesPerSecond: 7730e9 / (336 * 60) });
 });
 
-it("plans a repository, and keeps the keys of a stack's plan with --max-sites", { tags: "rotating" }, async () => {
+it("plans a repository, and keeps the keys of a stack's plan with --max-sites", { tags: "release" }, async () => {
   const flags = ["--survive", "region", "--rto", "8h", "--restore-rate", "1GB/s", "--set", "recovery.declare=5m"];
   const { disasterRecovery } = await ask(["plan", inScenarios("repository"), ...flags]);
   expect([disasterRecovery.place, disasterRecovery.tiers.length > 1]).toEqual(["cloud", true]);
@@ -91,7 +91,7 @@ it.each([
   ["a crowded plan with hosts", CROWDED, [...WITH_HOSTS, "--columns", "keepEmpty=Tier"]],
   ["a plan with doubts about its table", CROWDED, WITH_HOSTS],
   ["the same with ransomware", CROWDED, [...WITH_HOSTS, "--survive", "site,ransomware"]],
-])("writes the runbook of %s, and a report of two pages", { tags: "rotating" }, async (_, files, flags = []) => {
+])("writes the runbook of %s, and a report of two pages", { tags: "release" }, async (_, files, flags = []) => {
   const folder = createTempFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const [vms, tiers, report, csv] = ["vms.csv", "tiers.csv", "report.html", "runbook.csv"].map((name) =>
@@ -151,7 +151,7 @@ it("asks for the CPUs and memory of a list of disks", async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining('"vCPUs"')]);
 });
 
-it("misses the targets on a link that leaves no room for the first copy", { tags: "rotating" }, async () => {
+it("misses the targets on a link that leaves no room for the first copy", { tags: "release" }, async () => {
   // The changes are 5% of 10.7 TB a day, or 49.7 Mbit/s.
   const codes = [(await planSite(["--link", "50Mbit/s"])).code, (await planSite(["--link", "70Mbit/s"])).code];
   expect(codes).toEqual([1, 0]);
@@ -164,7 +164,7 @@ it("takes the cheaper place if neither is within the budget", async () => {
   });
 });
 
-it("pays for rack space and for power, whatever the quote", { tags: "rotating" }, async () => {
+it("pays for rack space and for power, whatever the quote", { tags: "release" }, async () => {
   const listCosts = async (price: string) => {
     const { disasterRecovery } = await planSite(["--host", `cores=32,memory=512GB,power=500W,price=${price}`]);
     const sum = (item: RegExp) =>
@@ -176,7 +176,7 @@ it("pays for rack space and for power, whatever the quote", { tags: "rotating" }
   expect(inEuros).toEqual([expect.closeTo(0.9 * space), expect.closeTo(0.9 * power)]);
 });
 
-it("gives a service its own RTO, and a tier that of its table", { tags: "rotating" }, async () => {
+it("gives a service its own RTO, and a tier that of its table", { tags: "release" }, async () => {
   const files = {
     "s.yaml": `stack:
   services:

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -19,7 +19,9 @@ import type { CandidateResult } from "../../../src/results/planResultSchema.js";
 import type { RunResult } from "../../../src/results/runResult.js";
 import { findAccessibilityViolations, launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { INSIDER_WORDS } from "../../report/html/reportHelpers.js";
-import { runHasim } from "../runCli.js";
+import { includeVariedDefaults, runHasim } from "../runCli.js";
+
+includeVariedDefaults();
 
 const file = (name: string) => fileURLToPath(new URL(`../../../scenarios/${name}.yaml`, import.meta.url));
 const two = ["--availability", "99.9%", "--zones", "2"];

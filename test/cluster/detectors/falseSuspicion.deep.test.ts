@@ -46,7 +46,7 @@ describe("rare suspicions match a reference that simulates each loss", () => {
     [0.01, 2, SAMPLES],
     [0.005, 2, SAMPLES],
     [0.01, 3, 2000],
-  ])("loss %d, %i misses", { tags: "rotating", timeout: LONG }, (loss, misses, count) => {
+  ])("loss %d, %i misses", { tags: "release", timeout: LONG }, (loss, misses, count) => {
     const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
     expectMatchesReference(distribution, (stream) => simulateEachLoss(loss, misses, stream), { count, seed: 1500 });
   });

@@ -25,7 +25,7 @@ const samplesFor = (mean: number): number => Math.max(2000, Math.min(20_000, Mat
 describe("skip-ahead sampling matches simulating each heartbeat, with independent losses", () => {
   it.each(INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })))(
     "loss $loss, $misses misses",
-    { tags: "rotating" },
+    { tags: "release" },
     ({ loss, misses, i }) => {
       const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
       expectMatchesReference(distribution, (stream) => simulateEachHeartbeat(loss, misses, stream), {
@@ -39,7 +39,7 @@ describe("skip-ahead sampling matches simulating each heartbeat, with independen
 describe("skip-ahead sampling matches simulating each heartbeat, with bursty losses (Gilbert-Elliott)", () => {
   it.each(BURSTY.map(([link, misses], i) => ({ link, misses, i })))(
     "$link, $misses misses",
-    { tags: "rotating" },
+    { tags: "release" },
     ({ link, misses, i }) => {
       const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
       expectMatchesReference(distribution, (s) => simulateBurstyHeartbeats(link, misses, s), {

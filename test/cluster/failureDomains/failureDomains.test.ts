@@ -85,7 +85,7 @@ sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
   );
 
   it("a comparison warns that a design without sites is spared the losses of the sites that another describes", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const of = (name: string, more = "") => {
       const found = buildDesignFromScenario(

@@ -84,7 +84,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     ["n+m\nservice: {spares: 2}", 6, 4],
   ])(
     "moves each service of %s once per round, because standbys go first",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (design, nodes, moves) => {
       const text = `${patched(design)}nodes: ${nodes}\n`
         .replace("failover: immediate", "failover: 30s")
@@ -115,7 +115,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, exact.figures.nodesUp!.mean!);
   });
 
-  it("keeps enough spares for services to move to, and enough room for pods", { tags: ["deep", "rotating"] }, () => {
+  it("keeps enough spares for services to move to, and enough room for pods", { tags: ["deep", "release"] }, () => {
     const moves = (design: string, atOnce: number) =>
       evaluate(
         patched(design, undefined, `, atOnce: ${atOnce}`).replace(
@@ -337,7 +337,7 @@ crews: unlimited
   });
 
   it("moves a pair's service if it hits the active node, and waits while the other node is down", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const rare = (text: string) => text.replaceAll("1000h", "100000h");
     // Only the active node's two disks count; everything else is negligible.

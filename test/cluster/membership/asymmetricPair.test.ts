@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/runResult.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";

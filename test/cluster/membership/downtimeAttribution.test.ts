@@ -16,7 +16,7 @@ const withoutQuorum = (draft: ClusterDraft): ClusterDraft => ({
 });
 
 it("a service is up if any node serves it, and each second of downtime is attributed once, even with several writers", {
-  tags: "rotating",
+  tags: "release",
 }, () => {
   fc.assert(
     fc.property(fc.oneof(clusterDrafts, clusterDrafts.map(withoutQuorum)), (draft) => {

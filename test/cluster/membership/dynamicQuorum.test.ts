@@ -76,7 +76,7 @@ describe('the cluster model reproduces the table in Microsoft\\\'s "Understandin
     [5, true, 1, 1, 1],
   ])(
     "%i nodes, witness %s: survives one %d, another %d, two at once %d",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (nodes, witness, one, then, two) => {
       const apart = buildUnrepairedModel(nodes, witness, "immediate");
       const chain = generateMarkovChain(apart);
@@ -124,7 +124,7 @@ quorum: {policy: dynamic, stop: immediate, witness: {mtbf: {exponential: 1000000
 
   it.each([[dynamic], [`quorum: {policy: dynamic, stop: {exponential: 5min}, ${witness}}\n`]])(
     "never lets two groups serve: %s",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (quorum) => {
       const fencing = "fencing: {action: {exponential: 30min}, success: 100%}\n";
       expect(solveScenario(buildQuorumScenario([1, 2], quorum + fencing)).twoWriters).toBe(0);

@@ -1,9 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { runHasim } from "../../cli/runCli.js";
 import { fault, playFaults, shareSurviving } from "../../study/drill/playFaults.js";
-
-skipVariedDefaults();
 
 async function ask(command: string, scenario: string) {
   const { code, stdout, stderr } = await runHasim(`${command} --json`.split(" "), { "s.yaml": scenario });
@@ -44,7 +42,7 @@ it.each([
 });
 
 it("replicas in three zones miss their RTO if one zone holds the control plane", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, async () => {
   const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, nodes: 1, mtbf: 2y, mttr: 4h}`);
   const run = async (places: string) =>
@@ -54,7 +52,7 @@ it("replicas in three zones miss their RTO if one zone holds the control plane",
 
 it.each([...DESIGNS, ["active-passive", "sentinel"]])(
   "no single fault of a pair fails over without its coordinators: %s on %s",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (...design) => {
     const { code, failureTable } = await ask("drill s.yaml --fault all --rto 10m", describeCluster(design, 2, "nodes"));
     const outcomes = Object.fromEntries(failureTable.map((row) => [row.fault, row.outcome]));

@@ -44,7 +44,7 @@ describe("a random partition between two rooms", () => {
 
   it.each(cases)(
     "gives the same metrics as a link that fails as often: %s %s",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (head, policy) => {
       const line = solveRewards(
         buildModel(cluster(head, `${rooms}, link: {mtbf: {exponential: 50h}, mttr: ${distribution(4)}}`, policy)),
@@ -85,7 +85,7 @@ describe("random partitions of every kind", { tags: "deep" }, () => {
 
   it.each(cases)(
     "$kind: a long simulation matches the Markov chain: $head $policy",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     ({ kind, head, policy }) => {
       const model = buildModel(cluster(head, partition(kind, targets[kind]), policy));
       const exact = solveRewards(model);

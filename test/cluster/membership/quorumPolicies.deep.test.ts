@@ -28,7 +28,7 @@ describe("a history-dependent quorum policy", () => {
       [1, 1],
       "{policy: votequorum, stop: immediate, device: {algorithm: lms, mtbf: 100h, mttr: {exponential: 10h}}}",
     ],
-  ])("gives the same result in simulation and in the Markov chain: %s", { tags: "rotating" }, (_, racks, quorum) => {
+  ])("gives the same result in simulation and in the Markov chain: %s", { tags: "release" }, (_, racks, quorum) => {
     expect(simulationZScore(buildQuorumScenario(racks as number[], `quorum: ${quorum}`))).toBeLessThan(3.5);
   });
 });

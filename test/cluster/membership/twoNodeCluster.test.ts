@@ -179,7 +179,7 @@ describe("a pair with fencing", () => {
   };
 
   it("never has two writers, and the serving node wins the fence race if only it fences without delay", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const { splitBrain, downtimeByOrigin } = solve(pair({ fencing }));
     expect(splitBrain.secondsPerYear.mean).toBe(0);
@@ -187,7 +187,7 @@ describe("a pair with fencing", () => {
   });
 
   it("may fence both nodes if neither has a head start and fence actions take time", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const both = { ...fencing, delayIfServing: now, action: perHour(RATES.shot) };
     const { downtimeByOrigin } = solve(pair({ fencing: both }));

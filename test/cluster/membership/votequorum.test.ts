@@ -81,7 +81,7 @@ quorum: {policy: votequorum, stop: immediate, twoNode: true${extra}}
     ["device: {algorithm: lms, tieBreaker: node-2, mtbf: 50h, mttr: {exponential: 10h}, rack: r1}", [1, 2]],
   ])(
     "each group's quorum matches standalone daemons over 3000 events: %s",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (options, racks) => {
       const model = buildModel(buildQuorumScenario(racks, `quorum: {policy: votequorum, ${options}}`));
       const rules = model.cluster.membership!.votequorum!;

@@ -49,7 +49,7 @@ describe("servers under Autopilot", () => {
     servers(6, quorum, `sites: [${zones}]`).replace("exponential: 1000h}, repair", "exponential: 1e12h}, repair");
 
   it("with redundancy zones survive the loss of a second zone half of the time, unlike six voters", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     expect(firstOutage(inZones("majority")) / (1000 / 3 + 1000 / 2)).toBeCloseTo(1, 6);
     const text = `${inZones("{policy: autopilot, stabilization: 1s, redundancyZones: true}")}

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createVotequorumDriver } from "./votequorumDriver.js";

@@ -135,7 +135,7 @@ describe("gotcha 13: realistic repair", () => {
 
   it.each(["active-passive", "n+1", "quorum"])(
     "%s with limited spare parts and maintenance gives the same result simulated and solved",
-    { tags: "rotating" },
+    { tags: "release" },
     (design) => {
       const text = servers(3, "100h", "{exponential: 10h}", "spareParts: {stock: 1, reorder: {exponential: 30h}}")
         .replace("active-active", design)

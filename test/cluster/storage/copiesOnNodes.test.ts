@@ -109,7 +109,7 @@ describe("Ceph's copies in zones", () => {
     expect(leavesStorageSpreadUnstated(parseSpec(cluster))).toBe(expected);
   });
 
-  it("are exported by a plan that needs them, whose run agrees", { tags: ["deep", "rotating"] }, async () => {
+  it("are exported by a plan that needs them, whose run agrees", { tags: ["deep", "release"] }, async () => {
     const question = { storage: { kind: "ceph", in: "nodes" } };
     const flags = "--arch quorum --nodes 6 --zones 3 --rto 10m --survive zone".split(" ");
     const { scenario } = (await ask("plan", question, ...flags)).recommendation;

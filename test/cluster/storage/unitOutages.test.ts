@@ -96,7 +96,7 @@ describe("a storage unit that is only temporarily down", () => {
     [4, 1, 3],
   ])(
     "matches a hand-written chain for %i units that survive %i losses, with %i needed",
-    { tags: "rotating" },
+    { tags: "release" },
     (units, survives, minimum) => {
       const known = byHand(units, survives, minimum, QUICK);
       const { figures, unavailability, downtimeByPhase } = solve(storageYaml(units, survives, minimum, QUICK));

@@ -91,7 +91,7 @@ describe("a training job that is interrupted by one failure a day", () => {
   });
 
   it("saves almost nothing of a long job without checkpoints, from the first measured day", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const text = daily("every: never, work: 10d, takes: 5min").replace("2y", "1y");
     const exact = (10 * DAY) / Math.expm1(10) / cycle;
@@ -185,7 +185,7 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
   it.each([
     [16_384, 1.8, 1],
     [131_072, 0.23, 2],
-  ])("%d GPUs run %d h between failures", { tags: "rotating" }, (gpus, published, digits) => {
+  ])("%d GPUs run %d h between failures", { tags: "release" }, (gpus, published, digits) => {
     const hours = run(gpus / 8, "5min").figures.betweenInterruptions!.mean! / HOUR;
     expect(Number(hours.toFixed(digits))).toBeCloseTo(published, 10);
   });

@@ -2,7 +2,6 @@
 // A law that cannot fail guards nothing. These tests alter real answers, and expect the laws to notice.
 
 import { beforeAll, expect, it } from "vitest";
-import { skipVariedDefaults } from "../../cli/runCli.js";
 import { createPlanner } from "../answerPlan.js";
 import { type Answer, answerQuestion, answerSystem } from "../answerSystem.js";
 import { checkBillTotal } from "./billTotal.js";
@@ -14,8 +13,6 @@ import { checkCloseCall } from "./planScreen.js";
 import { checkStatedChoice } from "./statedChoice.js";
 import { checkTickedFigures } from "./tickedFigures.js";
 import { checkUnusedInputs } from "./unusedInput.js";
-
-skipVariedDefaults();
 
 let lax: Answer;
 let strict: Answer;

@@ -13,7 +13,7 @@ const readWith = (text: string, columns: string) => read(text, undefined, undefi
 
 describe("an inventory", () => {
   it("has the same totals however it is written, or a warning that names the column", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const groups = fc.array(
       fc.tuple(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 32 }), fc.integer({ min: 1, max: 1500 })),
@@ -332,7 +332,7 @@ describe("a load", () => {
     expect(await read(text, "range.json")).toMatchObject({ peak: 1000, doubts: [expect.stringContaining("counter")] });
   });
 
-  it("can cover a year by the minute", { tags: "rotating" }, async () => {
+  it("can cover a year by the minute", { tags: "release" }, async () => {
     const rows = Array.from({ length: 365 * 1440 }, (_, i) => `${START + 60 * i},${i === 400_000 ? 900 : 100}`);
     expect(await read(`time,rps\n${rows.join("\n")}`)).toMatchObject({
       samples: 525_600,

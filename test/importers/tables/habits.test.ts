@@ -124,7 +124,7 @@ function save(records, { container, isReversed }) {
 }
 
 it("gives the true totals and targets under any mix of habits, and names what was in doubt", {
-  tags: "rotating",
+  tags: "release",
 }, async () => {
   const property = fc.asyncProperty(inventories, habits, async (vms, form) => {
     const listed = form.isPastedTwice ? [...vms, vms[0]] : vms;
@@ -187,7 +187,7 @@ function saveSideBySide(records) {
 }
 
 it("passes only a plan that is right for the true table, and otherwise names its doubt", {
-  tags: "rotating",
+  tags: "release",
 }, async () => {
   const tiers = await parseTiersFile(toFile("Tier,Match,RTO,RPO\nTier 1,,4h,1h\nTier 2,*,48h,48h"));
   const property = fc.asyncProperty(inventories, doubtfulHabits, async (listed, habit) => {

@@ -73,7 +73,7 @@ it.each([
   expect((await READERS[kind](toFile(text)))[1]).not.toMatch(/--columns (?!ignore)/);
 });
 
-it("follows the hints about the column of tiers", { tags: "rotating" }, async () => {
+it("follows the hints about the column of tiers", { tags: "release" }, async () => {
   const [vms, tiers] = [`${VM},Disk (GB),Tier,DR Tier\na,2,8,50,1,2`, "Tier,RTO\n1,4h\n2,8h"];
   const first = await planTables(vms, tiers);
   const second = await planTables(vms, tiers, { columns: findHint(first.answer) });
@@ -85,7 +85,7 @@ it("follows the hints about the column of tiers", { tags: "rotating" }, async ()
   expect(followed).toMatchObject({ code: 0, stdout: expect.stringMatching(/Gold +1/) });
 });
 
-it("follows the hint at a rule for the folder itself", { tags: "rotating" }, async () => {
+it("follows the hint at a rule for the folder itself", { tags: "release" }, async () => {
   const plan = (rules) =>
     planTables(`${VM},Folder\na,2,8,/apps\nb,2,8,/apps/x`, `Tier,Match,RTO\nA,${rules},4h\nB,*,9h`);
   const [, rule] = /add the rule "(.*)"/.exec((await plan("Folder=/apps/*")).answer);

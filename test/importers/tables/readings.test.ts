@@ -84,7 +84,7 @@ describe("a list of VMs", () => {
 
   it.each(["70", "see SAN"])(
     "passes no restore of a disk of unknown size, beside %j",
-    { tags: "rotating" },
+    { tags: "release" },
     async (other) => {
       const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,${other}` };
       const { stdout } = await runHasim(["plan", "v.csv", "--survive", "site", "--rto", "2d", "--json"], files);
@@ -128,7 +128,7 @@ describe("a table of tiers", () => {
     ["Disk<3TB & vCPUs>2", "b"],
     ["vCPUs<>4", "ac"],
     ["shop", "ab"],
-  ])("selects by %s the VMs %s", { tags: "rotating" }, async (rule, names) => {
+  ])("selects by %s the VMs %s", { tags: "release" }, async (rule, names) => {
     const { tierOf } = await planTables(VMS, `Tier,Match,RTO\nIn,${rule},4h\nOut,*,9h`);
     expect([..."abc"].filter((name) => tierOf[name].name === "In").join("")).toBe(names);
   });
@@ -152,7 +152,7 @@ describe("a table of tiers", () => {
     [VMS, "System,RTO\nWebshop,9h", "inconclusive"],
     [VMS, "System,Tier,RTO\nShop,1,9h\nR&D,1,12h", "met"],
     [`${VM},Disk (GB),RTO\na,2,8,50,soon\nb,2,8,50,9h`, undefined, "inconclusive"],
-  ])("%#, which may have unread targets, has the right verdict", { tags: "rotating" }, async (vms, tiers, verdict) => {
+  ])("%#, which may have unread targets, has the right verdict", { tags: "release" }, async (vms, tiers, verdict) => {
     expect((await planTables(vms, tiers)).verdict).toBe(verdict);
   });
 
@@ -165,7 +165,7 @@ describe("a table of tiers", () => {
   it.each([
     [VMS, "System,RTO (current),RTO (target),Freshness\nShop,9d,9h,15m\nR&D,9d,2d,1h"],
     [`${VM},Disk (GB),RTO\na,2,8,50,4h\nb,2,8,50,9h`, undefined],
-  ])("%# has the same targets and doubts on the page", { tags: "rotating" }, async (vms, tiers) => {
+  ])("%# has the same targets and doubts on the page", { tags: "release" }, async (vms, tiers) => {
     const files = [vms, tiers].filter(Boolean).map((text) => toFile(text));
     const kinds = await recognizeTables(files);
     const tables = await readTables(

@@ -191,7 +191,7 @@ describe("named streams", () => {
   });
 
   it("give a name the same numbers regardless of other names and of the order of replications", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const name = fc.string({ maxLength: 8, unit: "binary" });
     fc.assert(

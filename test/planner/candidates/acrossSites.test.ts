@@ -57,7 +57,7 @@ describe("between regions", { tags: "deep" }, () => {
     search({ survive: "region", objectives: { rto: "15min", rpo }, constraints, ...more });
 
   test("a replica is asynchronous, unless the RPO, the distance or the limit on latency allows more", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     expect(ask("1h").mode).toBe("async");
     expect(ask("1h", { sites: { distances: ["3000km"] } }).mode).toBe("async");
@@ -74,7 +74,7 @@ describe("between regions", { tags: "deep" }, () => {
   });
 
   test("the answer names the cheaper design that a tighter RTO gets, and a budget does not choose it", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const objectives = (rto: string) => ({ rto: { region: rto }, rpo: { region: "30s" } });
     const [lax, tight] = ["1h", "15min"].map((rto) => search({ objectives: objectives(rto) }));
@@ -89,7 +89,7 @@ describe("between regions", { tags: "deep" }, () => {
 });
 
 test("clients that know all members follow a quorum to another site within a minute", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, () => {
   const needs = {
     survive: "site",

@@ -66,7 +66,7 @@ describe("site constraints", () => {
   });
 
   test("a write waits a round trip to the nearest replica: 5 µs per km of fiber, over 1.4 times the distance", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const result = needs(
       "distances: [900km, 400km], writeWithin: 3ms",
@@ -85,7 +85,7 @@ describe("site constraints", () => {
     }
   });
 
-  test("chooses the nearest of equivalent sites, regardless of their order", { tags: "rotating" }, () => {
+  test("chooses the nearest of equivalent sites, regardless of their order", { tags: "release" }, () => {
     const sites = "sites: [{name: Berlin, nodes: 2}, {name: Ulm, nodes: 0}, {name: Bonn, nodes: 0}]\nnodes: 2\n";
     const result = cachedPlan(
       `${sites}${needs("distances: [600km, 500km], writeWithin: 8ms", "", "rto: 10min, rpo: 0s, availability: 99.99%")}`,

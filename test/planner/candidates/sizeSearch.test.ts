@@ -55,7 +55,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     return [...totals.keys()].filter((spares) => totals[spares]! < Math.min(...totals) + 5000);
   };
 
-  it("are added while the next one pays off, and a run prices lost work as the plan does", { tags: "rotating" }, () => {
+  it("are added while the next one pays off, and a run prices lost work as the plan does", { tags: "release" }, () => {
     const recommended = findRecommendation(job("downtimeCost: $6000/h,"))!;
     expect(bestAt(6000 * HOURS)).toContain(recommended.nodes - 16);
     expect(recommended.nodes - 16).toBeGreaterThan(10);
@@ -63,7 +63,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
   });
 
-  it("are weighed against the price of idle nodes if downtime has no cost", { tags: "rotating" }, () => {
+  it("are weighed against the price of idle nodes if downtime has no cost", { tags: "release" }, () => {
     const { recommendation, assumptions, candidates } = plan(job(""));
     const withoutSpares = candidates.find(({ nodes }) => nodes === 16)!.infrastructure;
     expect(bestAt(withoutSpares)).toContain(recommendation!.candidate.nodes - 16);
@@ -79,7 +79,7 @@ describe("services that share spares", () => {
 node: {failures: {machine: {mtbf: 90d, mttr: {exponential: 10d}, crew: false}}}
 needs: {services: [{count: 8}], objectives: ${objectives}, constraints: {architectures: [n+m], repairContracts: [four-hour]}}`;
 
-  it("get more than two if the availability target requires it", { tags: "rotating" }, () => {
+  it("get more than two if the availability target requires it", { tags: "release" }, () => {
     const unserved = (spares: number) =>
       binomial(8 + spares, 0.1).reduce((sum, p, k) => sum + (p * Math.max(0, k - spares)) / 8, 0);
     const recommended = findRecommendation(pool("{availability: 99.97%}"))!;
@@ -107,7 +107,7 @@ needs:
   constraints: {architectures: [orchestrated], repairContracts: [four-hour]}`;
   const VMS = "{count: 120, perNode: 20, are: services}";
 
-  it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "rotating" }, () => {
+  it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "release" }, () => {
     const recommended = findRecommendation(hosts(VMS, "{count: 120}", "99.99%"))!;
     expect(recommended.nodes).toBe(7);
     expectRunToMatchPlan(recommended);
@@ -145,7 +145,7 @@ needs:
     expect(listCandidates(tier(FREQUENT_FAILURES, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesNeeded(200));
   });
 
-  it("capacity planning tries more than twelve spares", { tags: "rotating" }, () => {
+  it("capacity planning tries more than twelve spares", { tags: "release" }, () => {
     const text = tier("{mtbf: 1y, mttr: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
     const result = sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in result) throw new Error(JSON.stringify(result.problems));
@@ -153,7 +153,7 @@ needs:
     expect(result.steps[0]!.nodes).toBe(3 + 13);
   });
 
-  it("continues if the first estimate misses a source of downtime", { tags: "rotating" }, () => {
+  it("continues if the first estimate misses a source of downtime", { tags: "release" }, () => {
     // The estimate counts independent node failures. Here common-cause shocks keep a fifth of the nodes down.
     const shocks = "commonCause: {every: 4d, perNode: 1%, mttr: {exponential: 100d}, crew: false}";
     const text = tier("{mtbf: 100000y, mttr: {exponential: 1h}, crew: false}", 1, shocks);

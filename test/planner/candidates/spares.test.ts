@@ -48,7 +48,7 @@ describe("the largest size that a plan considers", () => {
   it("keeps a majority if the safeguards add a quorum: 13 voters for 99%, of which one is the witness", () =>
     expect(maxNodes("active-passive", "99%", "needs: {safeguards: {required: true}}")).toBe(12));
 
-  it("is reported if nothing is feasible", { tags: "rotating" }, () => {
+  it("is reported if nothing is feasible", { tags: "release" }, () => {
     const result = createPlan(
       buildRequest(`architecture: active-passive\n${FREQUENT_FAILURES}needs: {budget: $1/y}\n`, "99%"),
     );

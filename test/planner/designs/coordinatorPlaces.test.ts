@@ -6,10 +6,8 @@ import { parsePlanRequest } from "../../../src/planner/request/planRequest.js";
 import { listInfrastructureItems } from "../../../src/study/cost/annualCost.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { findCoordinatorLayout } from "../../../src/study/platform/coordinatorLayout.js";
-import { createTempFolder, runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { parseValidScenario, shippedCatalog } from "../../scenario/fixtures.js";
-
-skipVariedDefaults();
 
 function buildActivePassive(platform: string, nodes: number, needs = "") {
   const text = `platform: ${platform}\nneeds: {objectives: {rto: 5m}, ${needs}}`;

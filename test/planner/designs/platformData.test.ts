@@ -4,11 +4,9 @@ import { expect, it } from "vitest";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { getPlatform, PLATFORM_REGISTRY } from "../../../src/platforms/registry.js";
 import { listInfrastructureItems } from "../../../src/study/cost/annualCost.js";
-import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { runHasim } from "../../cli/runCli.js";
 import { choosePlan } from "../../corpus/answerPlan.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
-
-skipVariedDefaults();
 
 async function ask(command, files = {}) {
   const { code, stdout, stderr } = await runHasim(`${command} --json`.split(" "), files);
@@ -25,7 +23,7 @@ it.each([
   ["--platform mongodb --set writeConcern=1 --rpo 0s", 1],
   ["--platform patroni --set synchronousMode=true --rpo 0s", 0],
   ["--platform etcd --rpo 0s", 0],
-])("run and drill count the default mode: %s", { tags: ["rotating"] }, async (flags, code) => {
+])("run and drill count the default mode: %s", { tags: ["release"] }, async (flags, code) => {
   for (const command of ["run", "drill"]) {
     const result = await ask(`${command} ${flags}`);
     expect([result.code, result.failureTable.some(({ verdict }) => verdict === "missed")]).toEqual([code, code === 1]);
@@ -106,7 +104,7 @@ it.each([
   [" --survive zone", 6, false],
 ])(
   "a fleet that needs four nodes, with %j, gets %i, and says if zones add some unasked",
-  { tags: ["rotating"] },
+  { tags: ["release"] },
   async (flags, nodes, says) => {
     const { recommendation } = await ask(
       `plan --prices cloud --state stateless --demand 1600/s --capacity-per-node 500/s --rto 4h${flags}`,
@@ -138,7 +136,7 @@ it.each([
 
 it.each(Object.keys(PLATFORM_REGISTRY).filter((name) => getPlatform(name).runs.length > 0))(
   "run confirms the plan for %s, without a warning about the platform",
-  { tags: ["rotating"] },
+  { tags: ["release"] },
   async (name) => {
     const { runs, writtenEverywhere } = getPlatform(name);
     const data = runs.includes("sharesLoad") && !writtenEverywhere ? "--state stateless" : "--rpo 20m";

@@ -17,7 +17,7 @@ function planFor(downtime: number) {
 }
 
 test("a design at the availability target is recommended on the right side of it, and the plan says how close it is", {
-  tags: "rotating",
+  tags: "release",
 }, () => {
   // A target at the estimate gets the most precise one.
   const { mean, high } = planFor(planFor(0.01).mean);

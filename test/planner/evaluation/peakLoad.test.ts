@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, test } from "vitest";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { cachedPlan, createPlan } from "../planHelpers.js";

@@ -28,7 +28,7 @@ test("a target for a class that no candidate models is not met", () => {
   expect(obstacle!.text).toMatch(/RTO for application failures cannot be evaluated, because the scenario has no /);
 });
 
-test("an RPO for corruption adds corruption to the model", { tags: ["deep", "rotating"] }, () => {
+test("an RPO for corruption adds corruption to the model", { tags: ["deep", "release"] }, () => {
   const data =
     "needs: {objectives: {rpo: {corruption: 1h}}, constraints: {architectures: [active-passive], maxNodes: 2}}";
   // Corruption reaches both copies of a pair, so recovery uses a backup, and a daily one is too old.

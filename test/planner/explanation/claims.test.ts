@@ -20,7 +20,7 @@ describe("statements about the candidates that lost", () => {
   });
 
   test("at every RTO each loser is feasible, infeasible or inconclusive, and the reasons agree", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const seen = new Set<string>();
     for (const [rto, nodes, more] of [
@@ -81,7 +81,7 @@ describe("compliance percentages", () => {
     expect(formatAchievedCompliance({ mean, low, high, level: 0.99 }, 0.9)).toBe(text);
   });
 
-  test("a plan never says 100%, whatever compliance is required", { tags: "rotating" }, () => {
+  test("a plan never says 100%, whatever compliance is required", { tags: "release" }, () => {
     const result = cachedPlan(MINUTE, { "objectives.rto": "48h", "objectives.compliance": "99.99%" });
     expect(formatDetails(result)).not.toMatch(/\b100% of incidents/);
     expect(result.candidates[0]?.why[0]).toMatch(/inconclusive.* at least 99\.9\d% of incidents .*99\.99% required/);

@@ -60,7 +60,7 @@ needs: {objectives: {availability: 99%, rto: 15min}, constraints: {maxNodes: 2, 
   });
 });
 
-it("the deciding reason names the nearest smaller cluster, not the cheapest one", { tags: "rotating" }, () => {
+it("the deciding reason names the nearest smaller cluster, not the cheapest one", { tags: "release" }, () => {
   const { recommendation } = cachedPlan(`node: {failures: {hardware: {mtbf: {exponential: 30d}}}}
 mttr: {exponential: 24h}
 crews: unlimited
@@ -95,7 +95,7 @@ describe("a plan with a current setup", () => {
       { environment: "datacenter" },
     );
 
-  it("names the current setup as it is, and the new practices in every other row", { tags: "rotating" }, () => {
+  it("names the current setup as it is, and the new practices in every other row", { tags: "release" }, () => {
     const [today, ...others] = listComparisonRows(plan()).toSorted(
       (a, b) => (a.option.practices?.length ?? 0) - (b.option.practices?.length ?? 0),
     );

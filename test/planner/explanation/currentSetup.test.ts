@@ -1,9 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { plan, report } from "../../../src/index.js";
-import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
-
-skipVariedDefaults();
+import { runHasim } from "../../cli/runCli.js";
 
 const run = (command, files = {}) => runHasim(command.split(" "), files);
 const read = async (command, files = {}) => (await run(command, files)).stdout.replace(/\s+/g, " ");

@@ -21,7 +21,7 @@ describe("a plan that fails only because the service is assumed to be stateful",
     ["the state is given", "state: stateful", undefined],
     ["there is an RPO", "", "rto: 10s, rpo: 1h"],
     ["a stateless service would fail too", "", "rto: 10ms"],
-  ])("does not if %s", { tags: "rotating" }, (_, before, objectives) =>
+  ])("does not if %s", { tags: "release" }, (_, before, objectives) =>
     expect(plan(before, objectives).obstacle).not.toHaveProperty("ifStateless"),
   );
 });

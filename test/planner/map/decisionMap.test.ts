@@ -65,7 +65,7 @@ describe("the decision map", () => {
   it.each([
     [{}, ["async-failover"]],
     [{ "needs.constraints.automaticSiteFailover": "true" }, undefined],
-  ])("names a risk only if the targets force it, given %j", { tags: "rotating" }, (flags, risks) => {
+  ])("names a risk only if the targets force it, given %j", { tags: "release" }, (flags, risks) => {
     const targets = { "objectives.rto": "30m", "objectives.rpo": "15m", "needs.survive": "site" };
     const { chosen, requirements } = search({ ...targets, ...flags });
     expect(toWinningDesign(chosen!.candidate, requirements).risks).toEqual(risks);

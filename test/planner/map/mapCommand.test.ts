@@ -19,7 +19,7 @@ describe("the map of hasim plan", () => {
   it.each([
     ["--draw map --chart", "map.svg"],
     ["--report", "plan.html"],
-  ])("is written by %s, with the title as text", { tags: "rotating" }, async (flags, file) => {
+  ])("is written by %s, with the title as text", { tags: "release" }, async (flags, file) => {
     const { code, stdout, read } = await runPlan(SHOP, `${flags} ${file}`);
     expect(code).toBe(0);
     expect(planResultSchema.shape.map.parse(JSON.parse(stdout).map).designs.length).toBeGreaterThan(1);
@@ -28,7 +28,7 @@ describe("the map of hasim plan", () => {
     expect(read(file)).not.toContain("<b>R");
   });
 
-  it("is not computed for another chart", { tags: "rotating" }, async () => {
+  it("is not computed for another chart", { tags: "release" }, async () => {
     expect(JSON.parse((await runPlan(SHOP, "--chart front.vl.json")).stdout)).not.toHaveProperty("map");
   });
 
@@ -44,7 +44,7 @@ describe("the map of hasim plan", () => {
     });
   });
 
-  it("is left out of a report, with the reason, where there is none", { tags: "rotating" }, async () => {
+  it("is left out of a report, with the reason, where there is none", { tags: "release" }, async () => {
     const { stdout, read } = await runPlan(COVERS_ALL, "--report plan.html");
     expect(JSON.parse(stdout).mapOmitted).toContain("covers: all");
     expect(read("plan.html")).toContain("There is no decision map");

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import fc from "fast-check";
 import { describe, test } from "vitest";
 import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";

@@ -45,7 +45,7 @@ describe("for any requirements", () => {
   test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
   test("a dominated candidate is never recommended", () => holds(expectNotDominated));
 
-  test("a full plan recommends the candidate that these properties test", { tags: "rotating" }, () =>
+  test("a full plan recommends the candidate that these properties test", { tags: "release" }, () =>
     fc.assert(
       fc.property(smallRequest, (input) => {
         const text = formatSmallRequest(input);

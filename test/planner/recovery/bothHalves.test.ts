@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, it } from "vitest";
 import { planSiteRecovery, planStack } from "../../../src/index.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";

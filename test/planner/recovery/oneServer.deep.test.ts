@@ -5,14 +5,12 @@ import { expect, it } from "vitest";
 import { planSiteRecovery } from "../../../src/index.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../../src/study/siteLoss/summarizeRecovery.js";
-import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { runHasim } from "../../cli/runCli.js";
 import { choosePlan } from "../../corpus/answerPlan.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { assessLoss } from "../../study/siteLoss/siteLossHelpers.js";
 
 import { planSite } from "./recoveryHelpers.js";
-
-skipVariedDefaults();
 
 const RPOS = ["1m", "1h", "7h", "24h", "30h", "9d"];
 const RTOS = ["4h", "12h", "2d", "14d"];
@@ -77,7 +75,7 @@ const askAsInventory = async (question) =>
     ),
   );
 
-it("one server gets the same recovery as flags, as a stack and as an inventory", { tags: "rotating" }, async () => {
+it("one server gets the same recovery as flags, as a stack and as an inventory", { tags: "release" }, async () => {
   await fc.assert(
     fc.asyncProperty(questions, async (question) => {
       const expected = askAsFlags(question);
@@ -91,7 +89,7 @@ it("one server gets the same recovery as flags, as a stack and as an inventory",
   );
 });
 
-it.each([askAsFlags, askAsInventory])("a laxer target never costs more: %o", { tags: "rotating" }, async (ask) => {
+it.each([askAsFlags, askAsInventory])("a laxer target never costs more: %o", { tags: "release" }, async (ask) => {
   await fc.assert(
     fc.asyncProperty(questions, fc.constantFrom("rto", "rpo"), async (question, target) => {
       const findCost = async (asked) => (await ask(asked))?.cost ?? Number.POSITIVE_INFINITY;

@@ -53,7 +53,7 @@ it.each([
   ["warm-standby", 5, undefined],
 ])(
   "gives one VM the answer for one server: %s of %d TB at %s",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (strategy, terabytes, rate) => {
     const overrides = { "recovery.strategy": strategy, "recovery.place": "second-site", ...(rate && { [RATE]: rate }) };
     const { tiers, link } = (await planSite(listVms([["a", "", terabytes]]), undefined, overrides)).disasterRecovery;
@@ -73,7 +73,7 @@ it.each([
   ["48h", "24h"],
   ["4h", "15m"],
   ["1h", "1m"],
-])("recommends for one VM what it does for one server: %s, %s", { tags: ["deep", "rotating"] }, async (rto, rpo) => {
+])("recommends for one VM what it does for one server: %s, %s", { tags: ["deep", "release"] }, async (rto, rpo) => {
   const overrides = {
     "objectives.rto": rto,
     "objectives.rpo": rpo,
@@ -121,7 +121,7 @@ it.each([
   ["Core,,1h,", { "recovery.strategy": "restore" }, {}, "backup"],
 ])(
   "names the obstacle to %s with %j and %j",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (row, overrides, options, obstacle) => {
     const { disasterRecovery } = await planSite(
       THREE,
@@ -158,7 +158,7 @@ it("names VMs without a size or a tier, and gives them time", async () => {
 });
 
 it("takes the cheaper place, unless hosts are stated and within the budget", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, async () => {
   const ask = async (overrides, options) => (await planSite(THREE, undefined, overrides, options)).disasterRecovery;
   const [open, onSite] = [await ask(), await ask({ "recovery.place": "second-site" })];
@@ -190,7 +190,7 @@ describe("a stack", () => {
   const ask = (stack, overrides) =>
     planSiteRecovery({ stack, needs: { constraints: { keep: "all" } } }, { [RATE]: "500MB/s", ...overrides });
 
-  it("shares the restore rate among forty services", { tags: ["deep", "rotating"] }, () => {
+  it("shares the restore rate among forty services", { tags: ["deep", "release"] }, () => {
     const services = Object.fromEntries(range(40).map((i) => [`db${i}`, store("2TB")]));
     const { restoreOnly, tiers, hosts, verdict } = ask(
       { services },
@@ -202,7 +202,7 @@ describe("a stack", () => {
     expect([hosts, verdict]).toEqual([40, "met"]);
   });
 
-  it("starts services after their hard dependencies, with their own targets", { tags: ["deep", "rotating"] }, () => {
+  it("starts services after their hard dependencies, with their own targets", { tags: ["deep", "release"] }, () => {
     const services = {
       db: store("20TB"),
       cache: store("20TB"),
@@ -220,7 +220,7 @@ describe("a stack", () => {
   });
 
   it("fails over what spans the zones, and recovers it when their region is lost", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const sites = ["a", "b", "c"].map((name) => ({ name, kind: "zone" }));
     const stack = { sites, services: { db: { architecture: "quorum", nodes: 3, in: ["a", "b", "c"] } } };

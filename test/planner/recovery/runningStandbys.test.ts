@@ -29,7 +29,7 @@ it("bills a replica in a cloud for its provisioned size, and copies only what is
 });
 
 it("names exactly the targets that running twice meets, and tiers that are enough for that", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, async () => {
   let named = 0;
   const property = fc.asyncProperty(sites, async (site) => {

@@ -97,7 +97,7 @@ function createPricing({ tiers }) {
   return { tiers, scenario: terms.scenario, place: "second-site", hosts, link, isAutomatic: false, decisionHours: 0 };
 }
 
-it("finds the protection that trying every strategy in every order finds", { tags: "rotating" }, () => {
+it("finds the protection that trying every strategy in every order finds", { tags: "release" }, () => {
   let feasible = 0;
   const property = fc.property(sites, (site) => {
     const simulator = createSimulator(site);

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { withTaskPool } from "../../../src/kernel/tasks/taskPool.js";

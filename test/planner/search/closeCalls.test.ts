@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, test } from "vitest";
 import { plan } from "../../../src/index.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, test } from "vitest";
 import { groupBy, unique } from "../../../src/kernel/collections.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";

@@ -19,7 +19,7 @@ needs: {constraints: {architectures: [active-passive], maxNodes: 2}}`);
 const down = ({ candidates }: PlanResult) => candidates[0]!.unavailability.mean!;
 
 test("the elasticities of the recommendation match finite differences between plans", {
-  tags: "rotating",
+  tags: "release",
 }, () => {
   const { sensitivity } = pair(2000).recommendation!.insight!;
   const elasticity = (name: string) => sensitivity.find(({ parameter }) => parameter === name)!.elasticity;

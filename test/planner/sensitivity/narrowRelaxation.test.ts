@@ -58,7 +58,7 @@ test.each([
     { application: 3600 },
     ["corruption"],
   ],
-])("%s with %j keeps %j, and relaxes %j", { tags: ["deep", "rotating"] }, (text, overrides, kept, relaxed) => {
+])("%s with %j keeps %j, and relaxes %j", { tags: ["deep", "release"] }, (text, overrides, kept, relaxed) => {
   const { byClass, value } = findWayOut(text, overrides);
   expect(byClass).toMatchObject({ ...kept, ...Object.fromEntries(relaxed.map((key) => [key, value])) });
 });

@@ -80,7 +80,7 @@ describe.each([
     margin: 0.03,
   },
 ])("the break-even value of $kind", ({ request, preset, margin }) => {
-  test("separates the plans that keep the recommendation from those that do not", { tags: "rotating" }, () => {
+  test("separates the plans that keep the recommendation from those that do not", { tags: "release" }, () => {
     const { id, decisive } = assess(request);
     expect(decisive.map((assumption) => assumption.preset)).toContain(preset);
     const point = decisive.find((assumption) => assumption.preset === preset)!;

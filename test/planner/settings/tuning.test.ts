@@ -16,7 +16,7 @@ const settings = ({ recommendation }: PlanResult) => recommendation?.candidate.s
 
 describe("a setting that a plan tunes before buying more", () => {
   test("appears in the exported scenario, costs what the plan says, and meets the objectives", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const planned = cachedPlan(LEDGER());
     expect(settings(planned)).toBe("logs shipped every 5 min");

@@ -53,7 +53,7 @@ describe("the downtime of a fleet", () => {
       fleet(20, 19, { mtbf: "100d", mttr: "1h", crews: "unlimited", failover: "1h" }),
       { method: "crude", replications: 400 },
     ],
-  ] as const)("agrees with a simulation of %s", { tags: ["deep", "rotating"] }, (_, scenario, options) => {
+  ] as const)("agrees with a simulation of %s", { tags: ["deep", "release"] }, (_, scenario, options) => {
     const { mean, low, high } = evaluateLongRun(JSON.stringify(scenario), options).perService.unavailability;
     const standardError = (high - low) / (2 * 1.96);
     expect(standardError / mean!).toBeLessThan(0.15);

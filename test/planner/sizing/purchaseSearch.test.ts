@@ -104,7 +104,7 @@ objectives: {availability: 90%}`;
   expect(purchase).toMatchObject({ hosts: 4, withoutSpare: { hosts: 3 } });
 });
 
-describe("on generated quotes", { tags: ["deep", "rotating"] }, () => {
+describe("on generated quotes", { tags: ["deep", "release"] }, () => {
   const offer = fc.tuple(
     fc.constantFrom(16, 32, 48, 64),
     fc.constantFrom(256, 384, 512, 1024),

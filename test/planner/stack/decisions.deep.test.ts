@@ -14,7 +14,7 @@ const stackPlans = readdirSync(folder).filter((name) =>
 );
 
 describe("a shipped plan for a stack is as expected, and a simulation of its scenario confirms the downtime", () => {
-  it.each(stackPlans)("%s", { tags: "rotating" }, (name) => {
+  it.each(stackPlans)("%s", { tags: "release" }, (name) => {
     const parsed = parseScenario(readText(name), name, shippedCatalog);
     const plan = planStack(readText(name));
     const checks = "scenario" in parsed ? checkExpectedMetricValues(parsed.scenario.expect, plan, null) : [];

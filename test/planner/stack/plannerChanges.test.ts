@@ -99,7 +99,7 @@ describe("the changes proposed for a cluster of a stack", () => {
     });
   });
 
-  it("combine a design with a contract and settings, but not with another design", { tags: "rotating" }, () => {
+  it("combine a design with a contract and settings, but not with another design", { tags: "release" }, () => {
     const platform = { name: "kubernetes" };
     const { apply, conflict, labels } = proposeFor({
       architecture: "active-passive",
@@ -187,21 +187,21 @@ describe("a stack of one service with downgrades", { tags: "deep" }, () => {
     return { alone: candidate, inStack: getServiceFields(plan.recommendation!.scenario).s };
   }
 
-  it("gets the cluster planner's standby, and the slower repairs that it makes harmless", { tags: "rotating" }, () => {
+  it("gets the cluster planner's standby, and the slower repairs that it makes harmless", { tags: "release" }, () => {
     const { alone, inStack } = planBothWays({ architecture: "single" }, { downtimeCost: "$3000/min" });
     const { architecture, nodes, repairContract } = alone;
     expect([nodes, repairContract]).toEqual([2, "next-business-day"]);
     expect(inStack).toMatchObject({ architecture, nodes, repairContract });
   });
 
-  it("shrinks to the cluster planner's design for a modest target", { tags: "rotating" }, () => {
+  it("shrinks to the cluster planner's design for a modest target", { tags: "release" }, () => {
     const needs = { objectives: { availability: "99.995%" } };
     const { alone, inStack } = planBothWays({ architecture: "active-passive" }, needs);
     expect(alone.nodes).toBe(1);
     expect(inStack).toMatchObject({ architecture: alone.architecture, nodes: 1 });
   });
 
-  it("gets the cluster planner's number of spares for its load", { tags: "rotating" }, () => {
+  it("gets the cluster planner's number of spares for its load", { tags: "release" }, () => {
     const load = { demand: "2000/s", capacityPerNode: "1000/s" };
     const web = { architecture: "active-active", nodes: 2, state: "stateless", service: load };
     const services = [{ kind: "stateless", ...load }];

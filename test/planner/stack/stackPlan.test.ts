@@ -105,7 +105,7 @@ describe("a plan for a stack", () => {
   });
 
   it("recommends something else just beyond each break-even point, and the same just before it", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const { recommendation } = planStack(SHOP);
     const points = recommendation!.wouldChangeIf;
@@ -158,7 +158,7 @@ describe("an upgrade", () => {
   });
 
   it("among very many for one cluster is combined only with the most promising, and the plan says so", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const changes = [
       { mtbf: "9000h" },

@@ -94,7 +94,7 @@ const EXPECTED = {
 };
 
 describe("a drill, an experiment and a long run agree on the losses that a cluster survives", () => {
-  test.each(Object.keys(PLATFORM_REGISTRY))("%s", { tags: ["deep", "rotating"] }, (name) => {
+  test.each(Object.keys(PLATFORM_REGISTRY))("%s", { tags: ["deep", "release"] }, (name) => {
     const survived = range(5, 1).map((nodes) => {
       const cluster = describeCluster(name, nodes);
       const count = range(nodes, 1).findIndex(
@@ -122,7 +122,7 @@ describe("a quorum that shrinks", () => {
     ["etcd", {}, 2, 2],
   ])(
     "five nodes of %s with %j survive %i stops and %i failures in turn",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (name, settings, stops, failures) => {
       // The limit on failovers is not the subject here, so the primary is the last to go.
       const lastFirst = (faults) => faults.map((fault, i) => ({ ...fault, target: `node-${5 - i}` }));
@@ -167,7 +167,7 @@ describe("pairs", () => {
     ["active-passive", "patroni", strict],
   ])(
     "%s on %s with %j is down whenever either node is",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (architecture, name, settings) => {
       const result = run({ architecture, nodes: 2, platform: { name, settings } });
       expect(result.perService.unavailability.mean / EITHER_DOWN).toBeGreaterThan(0.995);
@@ -176,7 +176,7 @@ describe("pairs", () => {
     },
   );
 
-  test("the witness that the warning suggests cures it", { tags: ["deep", "rotating"] }, () => {
+  test("the witness that the warning suggests cures it", { tags: ["deep", "release"] }, () => {
     const pair = { ...describeCluster("etcd", 2), architecture: "active-passive", quorum: { witness: "node" } };
     expect(codes(run(pair))).not.toContain("survives-no-loss");
     expect(run(pair).perService.unavailability.mean).toBeLessThan(EITHER_DOWN / 100);

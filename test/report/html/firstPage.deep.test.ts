@@ -75,7 +75,7 @@ describe("a plan's report, printed", { tags: "chromium" }, () => {
 
   it.each(Object.entries(PLANS))(
     "has at most four pages with its map, and no type under 9 pt, on A4 and Letter, with %s",
-    { tags: "rotating" },
+    { tags: "release" },
     async (_, create) => {
       const page = await browser.newPage({ viewport: { width: 375, height: 700 } });
       await page.setContent(await report({ ...create(), map: MAP }));

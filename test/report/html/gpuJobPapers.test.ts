@@ -4,8 +4,10 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { sum } from "../../../src/kernel/collections.js";
 import { divideJobTime, selectPlannedJobs } from "../../../src/report/gpuJob/jobOptions.js";
-import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { createTempFolder, includeVariedDefaults, runHasim } from "../../cli/runCli.js";
 import { INSIDER_WORDS, readPrintedText } from "./reportHelpers.js";
+
+includeVariedDefaults();
 
 const JOB = "--gpus 256 --host gpus=8,price=$290k";
 

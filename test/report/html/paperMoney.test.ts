@@ -132,7 +132,7 @@ it("a plan without a target or a price has the ranges of its screen in its paper
   expect(page).not.toMatch(/recommended/i);
 });
 
-it("a plan names the rate of losses below which a restore beats its replica", { tags: ["deep", "rotating"] }, () => {
+it("a plan names the rate of losses below which a restore beats its replica", { tags: ["deep", "release"] }, () => {
   const needs = `needs:
   survive: site
   objectives: {rto: 48h}
@@ -153,7 +153,7 @@ recovery: {place: cloud}`;
 });
 
 it("a plan that needs only DR shows HA with as good a recovery, and offers it if that is cheap", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, () => {
   const { comparison, recommendation, options } = computePlan(`needs:
   survive: site
@@ -174,7 +174,7 @@ prices: {like: own-hardware, server: $3000, siteSpace: $13200/y, siteFailoverTes
 
 it.each(["run --arch single", "compare --arch single,backup-and-restore"])(
   "%s prints the rate of a lost site that its costs count, and heads its report as asked",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (command) => {
     const folder = createTempFolder();
     const args = `${command} --survive site --downtime-cost $900/h --title Billing --date 2027-01-15`.split(" ");

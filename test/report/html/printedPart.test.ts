@@ -65,7 +65,7 @@ it("the saving of a stack's plan is the difference of the amounts that are shown
 });
 
 it("a capacity report names the cause of a missed target first, and advises no order", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, async () => {
   const services = [{ demand: "12000/s", capacityPerNode: "1000/s", growth: "5%" }];
   const result = capacity({

@@ -55,7 +55,7 @@ Resources:
     expect(backgroundWork).toMatchObject([{ name: "Purge", uses: ["Table"] }]);
   });
 
-  it("is not needed by a container that only starts after it", { tags: "rotating" }, async () => {
+  it("is not needed by a container that only starts after it", { tags: "release" }, async () => {
     const compose = `services:
       web: {image: shop/web, ports: ["80:80"], depends_on: [db, celery-beat, jobs-api]}
       celery-beat: {image: shop/beat, depends_on: [db]}

@@ -204,7 +204,7 @@ describe("the pull request comment", () => {
   it.each([
     ["changes nothing", ""],
     ["adds a service", "  db:\n    image: postgres\n"],
-  ])("names a Compose file for development if the request %s", { tags: "rotating" }, async (_, added) => {
+  ])("names a Compose file for development if the request %s", { tags: "release" }, async (_, added) => {
     const compose = 'services:\n  web:\n    image: shop/web\n    ports: ["80:80"]\n    command: npm run dev\n';
     const folder = commitAll(writeRepository({ "compose.yaml": compose }));
     const { stdout } = await runIn(writeRepository({ "compose.yaml": compose + added }, folder), "check . --base main");

@@ -75,7 +75,7 @@ describe.each(Object.entries(NOTATIONS))("generated repositories in %s", (notati
   const offset = Object.keys(NOTATIONS).indexOf(notation);
   it.each([offset, offset + 4])(
     "never show a worse change as better, or pass a harsher one (case %i)",
-    { tags: "rotating" },
+    { tags: "release" },
     async (n) => {
       const chain = ["web", "api", "tax"].slice(0, 2 + (n % 2)).map((name) => [name, 2 + (n % 3)] as const);
       const [victim] = chain[(n + 1) % chain.length]!;
@@ -141,7 +141,7 @@ it.each([
   [0, "missed"],
   ["invalid", "inconclusive"],
   ["deleted", "inconclusive"],
-] as const)("check and run agree on a needed service that is %s: %s", { tags: "rotating" }, async (api, verdict) => {
+] as const)("check and run agree on a needed service that is %s: %s", { tags: "release" }, async (api, verdict) => {
   const folder = writeRepository(writeShop(api));
   for (const command of ["check . --fail-on missed-target", "run . --runs 20"]) {
     const { code, stdout } = await runIn(folder, `${command} --json`);
@@ -169,7 +169,7 @@ it("does not let a change make a service optional while it weakens it", async ()
   expect(isGateFailed(["new-finding"], review, comparison)).toBe(true);
 });
 
-it("misses the target if a needed service fits on no node", { tags: "rotating" }, async () => {
+it("misses the target if a needed service fits on no node", { tags: "release" }, async () => {
   const writeNode = (name: string): string =>
     `apiVersion: v1\nkind: Node\nmetadata: {name: ${name}}\nstatus: {allocatable: {cpu: "4", memory: 16Gi}}\n`;
   const base: Files = { ...writeShop(3), "nodes.yaml": ["a", "b", "c"].map(writeNode).join("---\n") };
@@ -186,7 +186,7 @@ it("does not pass a Compose file whose depends_on names a deleted service", asyn
   expect((await compareFiles(files, files)).review.endToEnd!.targets).toMatchObject([{ verdict: "inconclusive" }]);
 });
 
-it("keeps the findings of a workload that nothing names, unless it is ignored", { tags: "rotating" }, async () => {
+it("keeps the findings of a workload that nothing names, unless it is ignored", { tags: "release" }, async () => {
   const write = (replicas: number, settings = ""): Files => ({
     ...writeShop(3),
     "web.yaml": workload("web", 3, { API_URL: "http://api", USERS_URL: "http://users" }),

@@ -116,7 +116,7 @@ it("leads a group of findings with the database, and then with the entry point",
   expect(findings.flatMap(({ code, service }) => (code === "no-restart" ? service : []))).toEqual(["db", "web", "pdf"]);
 });
 
-it("shortens a long list of what is not modeled, unless details are asked for", { tags: "rotating" }, async () => {
+it("shortens a long list of what is not modeled, unless details are asked for", { tags: "release" }, async () => {
   const jobs = [..."abcdefghijklmn"].map((name) => `  ${name}: {image: shop/${name}, profiles: [tools]}\n`);
   const files = { "compose.yaml": `services:\n  web: {image: shop/web, ports: ["80:80"]}\n${jobs.join("")}` };
   expect(await check(files)).toContain("2 items that hasim does not model");

@@ -34,7 +34,7 @@ it.each([
   ["a chain", 30, (i: number) => (i < 29 ? [i + 1] : [])],
 ])(
   "%s of services is down as long as if the entry point called each itself",
-  { tags: "rotating" },
+  { tags: "release" },
   async (_, count, listCallees) => {
     const flat = await estimateDowntime(writeServices(count, (i) => (i === 0 ? range(count - 1, 1) : [])));
     expect(flat).toBeGreaterThan(0);

@@ -21,7 +21,7 @@ describe("pods that cannot be scheduled", () => {
   it.each([
     ["web", { "web.yaml": requesting(workload("web", 2), 3) }],
     ["api", { "web.yaml": WEB, "api.yaml": requesting(workload("api", 2), 3) }],
-  ])("are down all year (%s)", { tags: "rotating" }, async (name, files) => {
+  ])("are down all year (%s)", { tags: "release" }, async (name, files) => {
     const folder = writeRepository({ ...files, "nodes.json": writeNodes(3) });
     const { endToEnd, services, findings } = (await checkAsJson(folder)).review;
     expect(endToEnd.downtimePerYear).toBeCloseTo(YEAR, 0);
@@ -34,7 +34,7 @@ describe("pods that cannot be scheduled", () => {
     }
   });
 
-  it("do not hide the figure if users do not need them", { tags: "rotating" }, async () => {
+  it("do not hide the figure if users do not need them", { tags: "release" }, async () => {
     const grafana = requesting(workload("grafana", 1, {}, "grafana/grafana"), 3);
     const folder = writeRepository({ "web.yaml": workload("web", 1), "g.yaml": grafana, "nodes.json": writeNodes(3) });
     expect((await checkAsJson(folder)).review.endToEnd.downtimePerYear).toBeGreaterThan(MINUTE);
@@ -76,7 +76,7 @@ spec: {scaleTargetRef: {kind: Deployment, name: api}, minReplicas: two, maxRepli
 });
 
 describe("an availability above six nines", () => {
-  it("is shown as a bound with what is not modeled, and stays exact in JSON", { tags: "rotating" }, async () => {
+  it("is shown as a bound with what is not modeled, and stays exact in JSON", { tags: "release" }, async () => {
     const base = commitAll(writeRepository({ "web.yaml": workload("web", 1), "hasim.yaml": "scope: cluster" }));
     const folder = writeRepository({ "web.yaml": workload("web", 2) }, base);
     const comment = (await runIn(folder, "check . --base main --format markdown")).stdout;

@@ -7,7 +7,7 @@ import { applyEdit, PATH_EDITS } from "./requestPathEdits.js";
 const SETTINGS = { "hasim.yaml": "availability: 90%\n" };
 
 describe.each(Object.entries(PATH_EDITS))("with %s", (_, [files, edits]) => {
-  it.each(edits)("%s: %s", { tags: "rotating" }, async (...edit) => {
+  it.each(edits)("%s: %s", { tags: "release" }, async (...edit) => {
     const base = { ...files, ...SETTINGS };
     const { review, comparison } = await compareFiles(base, applyEdit(base, edit));
     const [, outcome] = edit;

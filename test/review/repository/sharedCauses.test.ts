@@ -12,7 +12,7 @@ const BUCKET = 'resource "aws_s3_bucket" "logs" {}\n';
 
 describe("a system in a cloud", () => {
   it("has the outages of its region with or without a managed service, in check and in run", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const [alone, withBucket] = [GROUP, GROUP + BUCKET].map((text) => writeRepository({ "main.tf": text }));
     const { endToEnd } = (await checkAsJson(alone)).review;
@@ -22,7 +22,7 @@ describe("a system in a cloud", () => {
   });
 
   it("does not take a machine beside manifests for an entry point, and agrees with its only service's figure", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const machine = 'resource "aws_instance" "node" {\n  instance_type = "m5.large"\n}\n';
     const pinned = workload("web", 1).replace("      containers:", "      nodeName: node-1\n      containers:");

@@ -19,7 +19,7 @@ describe("a service that hasim.yaml describes", () => {
     ["managed: aws-rds", "no-standby"],
     ["managed: AWS RDS", "no-standby"],
     ["managed: gcp-memorystore", "no-standby"],
-  ])("is a single point of failure with %s", { tags: "rotating" }, async (kind, code) => {
+  ])("is a single point of failure with %s", { tags: "release" }, async (kind, code) => {
     const folder = write(`services:\n  web: {dependsOn: [db]}\n  db: {${kind}}`, WEB);
     const { endToEnd, findings } = (await checkAsJson(folder)).review;
     expect(endToEnd.singlePoints).toEqual(["db"]);

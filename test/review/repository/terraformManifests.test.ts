@@ -244,7 +244,7 @@ describe("an application gives the same result as manifests and as Terraform", (
     return describeSystem(importSystemFromFiles(sources, catalog) as ImportedSystem);
   };
 
-  it("in its services, edges, findings and scenario", { tags: "rotating" }, () => {
+  it("in its services, edges, findings and scenario", { tags: "release" }, () => {
     const property = fc.property(applications, fc.nat(2), (application, form) => {
       const { yaml, sources, yamlWithPlan, plans } = writeNotations(application);
       const expected = readFolder(yaml);

@@ -148,7 +148,7 @@ describe("Compose files beside the main one", () => {
 });
 
 it("tells findings of one rule apart, says what an effect is for, and locates background work", {
-  tags: "rotating",
+  tags: "release",
 }, async () => {
   const compose = `services:
   web: {image: shop, ports: ["80:80"], depends_on: [api]}

@@ -142,7 +142,7 @@ function evaluateWithHasim(expressions: readonly string[]): Value[] {
 }
 
 it("gives a generated expression the value that OpenTofu does, or declares it unknown", {
-  tags: ["tofu", "rotating"],
+  tags: ["tofu", "release"],
 }, () => {
   const random = fc.sample(fc.noBias(fc.nat()), { seed: 5, numRuns: 60_000 }).values();
   const expressions = [

@@ -40,7 +40,7 @@ describe("95% intervals of sequentially stopped runs have nominal coverage", () 
   });
 });
 
-it("a likelihood ratio that is wrong by 1% is detected", { tags: "rotating" }, () => {
+it("a likelihood ratio that is wrong by 1% is detected", { tags: "release" }, () => {
   const { model, exact, warmup } = RARE_EVENT_ORACLES.find(({ name }) => name === "2 of 3 Weibull 2 / deterministic")!;
   const off = (misweight: number) => {
     const observation = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };

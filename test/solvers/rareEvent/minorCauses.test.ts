@@ -56,7 +56,7 @@ it.each([
   ["n+m", TWO_SPARES, 5000],
 ])(
   "a cause with 0.1% of the downtime or less is estimated nearly as precisely as the rest: %s",
-  { tags: "rotating" },
+  { tags: "release" },
   (_, text, seconds) => {
     const { values, exact, ofAll } = replicate(text, seconds, "capacityLost");
     const { mean, high } = meanConfidenceInterval(values, 0.95);

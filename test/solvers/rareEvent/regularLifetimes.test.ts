@@ -23,7 +23,7 @@ const LIVES: readonly (readonly [string, Distribution])[] = [
 // they would fail together.
 it.each(LIVES)(
   "nodes have random ages in steady state, even with lifetimes of %s",
-  { tags: "rotating" },
+  { tags: "release" },
   (name, life) => {
     const { model, exact, warmup } = productFormOracle(name, 1, 2, life, exponential({ mean: 10 * HOUR }));
     const horizon = 16 * LIFE;

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";

@@ -89,7 +89,7 @@ const cases = (Object.keys(PLATFORMS) as PlatformName[]).flatMap((platform) =>
   getProtocol(platform).faults.map((fault, i) => ({
     platform,
     fault,
-    tags: i === 0 && QUICK_PLATFORMS.includes(platform) ? [] : ["deep", "rotating"],
+    tags: i === 0 && QUICK_PLATFORMS.includes(platform) ? [] : ["deep", "release"],
   })),
 );
 

@@ -5,7 +5,7 @@ const QUICK = { maxEvents: 20_000, mttfEvents: 1 } as const;
 
 it.each([3, 5])(
   "requests sent to a dead one of %i nodes cost money until it is detected",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   (nodes) => {
     // Each node fails twice a year and loses its 1/n of the requests for 90 s, which makes 3 minutes of all requests.
     const web = {

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { compare, simulate, solve } from "../../../src/index.js";
 import type { Estimate } from "../../../src/results/runResult.js";

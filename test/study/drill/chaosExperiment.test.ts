@@ -129,7 +129,7 @@ describe("a chaos experiment", () => {
   });
 
   it("simulates individual heartbeats in agreement with the distribution kH − U(0, H)", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const delays = (detection: string, seed: string) => {
       const faults = "{at: 20s, kind: shutdown, target: primary, for: 20s, every: {uniform: [40s, 90s]}}";
@@ -169,7 +169,7 @@ describe("a chaos experiment", () => {
   });
 
   it("reports latency before, during and after a fault, as an M/M/1 queue on the serving node", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const load = "service: {demand: 300/s, capacityPerNode: 500/s}\n";
     const slow = runExperiment(
@@ -188,7 +188,7 @@ describe("a chaos experiment", () => {
     expect(slow.errorRate.mean).toBe(0);
   });
 
-  it("builds a backlog when two nodes cannot carry the load of three", { tags: ["deep", "rotating"] }, () => {
+  it("builds a backlog when two nodes cannot carry the load of three", { tags: ["deep", "release"] }, () => {
     const load = "service: {demand: 140/s, capacityPerNode: 50/s, minimum: 50%}\n";
     const text = `${pool.replace("service: {need: 1}\n", load).replace("4", "3")}${experiment("{at: 1min, kind: stop, target: one, for: 1min}")}`;
     const { requests, errorRate, faults } = runExperiment(text);
@@ -253,7 +253,7 @@ describe("properties of experiments", () => {
     seed: fc.nat(1e6),
   });
 
-  it("after any faults, every node recovers and all metrics are in range", { tags: ["deep", "rotating"] }, () => {
+  it("after any faults, every node recovers and all metrics are in range", { tags: ["deep", "release"] }, () => {
     fc.assert(
       fc.property(cases, ({ design, faults, seed }) => {
         const text = `architecture: ${design}\nfailover: 5s\ncoverage: 100%\nseed: ${seed}\nservice: {demand: 40/s, capacityPerNode: 50/s}\nexperiment: {faults: [${faults}], lasts: 10min}\n`;
@@ -305,7 +305,7 @@ describe("partitions", () => {
   });
 
   it("with a quorum and reliable fencing never have two writers, whatever other faults occur", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const fault = fc
       .record({

@@ -48,7 +48,7 @@ it.each([
   ["10s", "met"],
 ])(
   "passes no data loss for a standby that was cut off for %s before the primary fails",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (lasts, verdict) => {
     const cluster = `architecture: active-passive
 nodes: 2
@@ -64,7 +64,7 @@ it.each([
   ["majority", ["met", "met"]],
 ])(
   "passes no loss at all only if writes wait for a replica (w: %s)",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   async (w, verdicts) => {
     const cluster = `architecture: quorum\nnodes: 3\nplatform: {name: mongodb, settings: {writeConcern: ${w}}}`;
     const fault = "{at: 1m, kind: shutdown, target: primary, for: 5m}";
@@ -72,7 +72,7 @@ it.each([
   },
 );
 
-it("misses a time to recover while requests to a lost host go on failing", { tags: ["deep", "rotating"] }, async () => {
+it("misses a time to recover while requests to a lost host go on failing", { tags: ["deep", "release"] }, async () => {
   const cluster = `architecture: active-active
 nodes: 4
 state: stateless

@@ -39,7 +39,7 @@ function drill(document: object, experiment: object) {
 }
 
 describe("a drill's downtime, availability and failed requests", () => {
-  it("agree over generated drills without overload", { tags: "rotating" }, () => {
+  it("agree over generated drills without overload", { tags: "release" }, () => {
     const property = fc.property(fc.constantFrom(...CLUSTERS), faults, ([document, services], faults) => {
       const { timeline, requests, availability, errorRate } = drill(document, { faults });
       const changes = timeline.filter(({ what, at }) => what === "service" && at < LASTS);

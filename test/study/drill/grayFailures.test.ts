@@ -52,7 +52,7 @@ describe("a one-way cut", () => {
   });
 
   it("causes an election when a deaf etcd follower hears again, but only without pre-vote", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     expect(drill(ETCD, oneWay(["node-1", "node-2"])).down).toBe(0);
     expect(drill(NO_PRE_VOTE, oneWay("node-3")).down).toBe(0);
@@ -99,17 +99,17 @@ describe("a slow member", () => {
   const expectBacklog = (found, capacity, seconds) =>
     expect(Math.abs(found - (900 - capacity) * seconds)).toBeLessThan(4 * Math.sqrt((900 + capacity) * seconds));
 
-  it("holds all Galera nodes to its pace", { tags: "rotating" }, () => {
+  it("holds all Galera nodes to its pace", { tags: "release" }, () => {
     const galera = { architecture: "active-active", nodes: 3, platform: "galera" };
     expectBacklog(backlog(galera, "node-3"), 3 * 50, 600);
   });
 
-  it("holds back a leader only if the majority needs it", { tags: "rotating" }, () => {
+  it("holds back a leader only if the majority needs it", { tags: "release" }, () => {
     expect(backlog(ETCD, "node-3")).toBe(0);
     expectBacklog(backlog(ETCD, FOLLOWERS), 50, 600);
   });
 
-  it("holds back Kafka until it leaves the in-sync replicas", { tags: "rotating" }, () => {
+  it("holds back Kafka until it leaves the in-sync replicas", { tags: "release" }, () => {
     expectBacklog(backlog({ ...ETCD, platform: "kafka" }, "node-3"), 50, 30);
   });
 });
@@ -128,7 +128,7 @@ describe("a reaction that is not modeled", () => {
     expect(formatJunitXml(result)).toContain('type="inconclusive"');
   });
 
-  it("leaves the timing conclusive if only the writers are unknown", { tags: "rotating" }, () => {
+  it("leaves the timing conclusive if only the writers are unknown", { tags: "release" }, () => {
     const { thresholds } = drill(
       pair("serf"),
       { kind: "partition", target: "spare" },

@@ -42,7 +42,7 @@ describe("heartbeats that change nothing", () => {
     [PAIR, "faults: [{at: 1min, kind: loss, share: 40%, target: primary, for: 2min}]"],
     [`${PAIR}\nnetwork: {latency: 300ms}`, HOST_LOSS],
     [`${PAIR}\nmtbf: 10min\nmttr: 1min`, `${HOST_LOSS}, background: true, lasts: 30min`],
-  ])("are skipped without any effect on a trial: %j with %s", { tags: "rotating" }, (cluster, experiment) => {
+  ])("are skipped without any effect on a trial: %j with %s", { tags: "release" }, (cluster, experiment) => {
     for (const every of ["1s", "700ms"]) {
       const [skipping, complete] = [prepare(cluster, experiment, every), prepare(cluster, experiment, every)];
       vi.spyOn(complete.solver.simulation, "skipRepetitions").mockImplementation(() => {});

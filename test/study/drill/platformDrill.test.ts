@@ -130,7 +130,7 @@ describe("a platform drill", () => {
 
   it.each(Object.keys(PLATFORMS) as PlatformName[])(
     "of %s detects every fault no later than it recovers",
-    { tags: "rotating" },
+    { tags: "release" },
     (platform) => {
       for (const fault of getProtocol(platform).faults) {
         const { faults } = runDrill(`drill: {platform: ${platform}, fault: ${fault}, trials: 100}`);

@@ -51,7 +51,7 @@ describe("the loss of a site on a platform", () => {
     { name: "patroni", settings: { failsafeMode: true }, holds: (lost: number) => lost === 2 },
   ])(
     "depends on where the coordinators of $name are, with $settings",
-    { tags: "rotating" },
+    { tags: "release" },
     ({ name, settings, holds }) => {
       const property = fc.property(fc.tuple(site, site, site), site, (places, lost) => {
         const platform = { name, settings, coordinatorsIn: places.map(toName) };
@@ -70,14 +70,14 @@ describe("the loss of a site on a platform", () => {
   it.each([
     { name: "mongodb", settings: { members: 3 } },
     { name: "windows", settings: {} },
-  ])("takes the outside vote of a $name pair", { tags: "rotating" }, (platform) => {
+  ])("takes the outside vote of a $name pair", { tags: "release" }, (platform) => {
     const check = (place: string) =>
       checkSurvival(build("active-passive", { ...platform, coordinatorsIn: place }, [1, 1, 0], 0), 0);
     expect([check("s0"), check("s2")]).toEqual([both(false), both(true)]);
   });
 
   it("leaves no failover if the site has most Sentinels, which are assumed to run on the nodes", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const platform = { name: "sentinel", settings: { sentinels: 5, quorum: 2 } };
     const assumed = loseFirstSite(build("active-passive", platform, [3, 2], 0));

@@ -26,7 +26,7 @@ const timeRecoveries = (cluster: object, ...faults: object[]) =>
 
 describe("the loss of a site", () => {
   it("is survived, in a drill and in a long run, exactly if a majority of the votes is elsewhere", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const placement = fc.record({
       architecture: fc.constantFrom("active-passive", "quorum"),

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { buildDesign } from "../../platforms/networkCutHelpers.js";

@@ -51,30 +51,26 @@ describe("the production forecast", () => {
   it.each([
     ["one node", SINGLE],
     ["five services with a spare", { architecture: "n+1", nodes: 6, ...SIMPLE }],
-  ])(
-    "agrees with the simulation and the exact solution of the environment: %s",
-    { tags: "rotating" },
-    (_, scenario) => {
-      const { forecast } = solve({ ...scenario, prices: "cloud" });
-      const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
-      const solved = solve(modeled);
-      const simulated = simulate(modeled, {}, { ...QUICK, replications: 150, level: 0.999 });
-      expect(solved.perService.downtimePerYear.mean).toBeCloseTo(forecast!.perService.downtimePerYear.mean, 3);
-      expect(solved.forecast!.clusterDowntimePerYear).toBeCloseTo(forecast!.clusterDowntimePerYear, -1);
-      const pairs = [
-        [solved.downtimePerYear, simulated.downtimePerYear],
-        [solved.outagesPerYear, simulated.outagesPerYear],
-        [solved.perService.outagesPerYear, simulated.perService.outagesPerYear],
-        [solved.downtimeByOrigin.release, simulated.downtimeByOrigin.release],
-        [solved.downtimeByPhase.detection, simulated.downtimeByPhase.detection],
-        [solved.mission!.downtime, simulated.mission!.downtime],
-      ];
-      for (const [exact, estimate] of pairs) {
-        expect(exact!.mean).toBeGreaterThan(estimate!.low);
-        expect(exact!.mean).toBeLessThan(estimate!.high);
-      }
-    },
-  );
+  ])("agrees with the simulation and the exact solution of the environment: %s", { tags: "release" }, (_, scenario) => {
+    const { forecast } = solve({ ...scenario, prices: "cloud" });
+    const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
+    const solved = solve(modeled);
+    const simulated = simulate(modeled, {}, { ...QUICK, replications: 150, level: 0.999 });
+    expect(solved.perService.downtimePerYear.mean).toBeCloseTo(forecast!.perService.downtimePerYear.mean, 3);
+    expect(solved.forecast!.clusterDowntimePerYear).toBeCloseTo(forecast!.clusterDowntimePerYear, -1);
+    const pairs = [
+      [solved.downtimePerYear, simulated.downtimePerYear],
+      [solved.outagesPerYear, simulated.outagesPerYear],
+      [solved.perService.outagesPerYear, simulated.perService.outagesPerYear],
+      [solved.downtimeByOrigin.release, simulated.downtimeByOrigin.release],
+      [solved.downtimeByPhase.detection, simulated.downtimeByPhase.detection],
+      [solved.mission!.downtime, simulated.mission!.downtime],
+    ];
+    for (const [exact, estimate] of pairs) {
+      expect(exact!.mean).toBeGreaterThan(estimate!.low);
+      expect(exact!.mean).toBeLessThan(estimate!.high);
+    }
+  });
 
   it("includes the split-brains of a pair that has no fencing", () => {
     const pair = { architecture: "active-passive", ...SIMPLE, detection: "3s", prices: "cloud" };
@@ -103,7 +99,7 @@ describe("an environment", () => {
   const TEAM = ["configuration", "dependency", "overload", "release"];
   const pool = { architecture: "active-active", state: "stateless", ...SIMPLE };
 
-  it.each(ARCHITECTURES.map(({ name }) => name))("fits the design %s", { tags: "rotating" }, (architecture) => {
+  it.each(ARCHITECTURES.map(({ name }) => name))("fits the design %s", { tags: "release" }, (architecture) => {
     for (const environment of ["cloud", "datacenter", "server-room"]) {
       const { forecast, perService } = simulate({ architecture, environment }, {}, { ...QUICK, replications: 2 });
       expect(forecast!.perService.downtimePerYear.mean).toBeCloseTo(perService.downtimePerYear.mean!, 3);
@@ -124,7 +120,7 @@ describe("an environment", () => {
     expect(listCauses({ ...pool, ...given })).toEqual([...TEAM, ...added].sort());
   });
 
-  it("puts a zone into each of several regions", { tags: "rotating" }, () => {
+  it("puts a zone into each of several regions", { tags: "release" }, () => {
     const { layout } = simulate({ architecture: "multi-site", environment: "cloud" }, {}, QUICK);
     expect(layout!.places.map(({ kind }) => kind)).toEqual(["region", "zone", "region", "zone"]);
   });

@@ -46,7 +46,7 @@ it.each([
   expect(stdout.split("\n")[0]).toBe(sentence);
 });
 
-it("lists every cause as missing from a bare cluster, but none that the model has", { tags: "rotating" }, async () => {
+it("lists every cause as missing from a bare cluster, but none that the model has", { tags: "release" }, async () => {
   const text = [
     "cert",
     "deploy",

@@ -65,7 +65,7 @@ describe("the environment updated by a record", () => {
     [0, 0],
   ])(
     "lies between the presets and %d outages a year of %d s, closer to a longer record",
-    { tags: "rotating" },
+    { tags: "release" },
     (perYear, length) => {
       const [short, long] = [1, 20].map((years) => compare(SERVER, years, perYear, length));
       const [typical, recorded] = [short.forecast!.downtimePerYear.mean, perYear * length];

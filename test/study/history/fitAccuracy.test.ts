@@ -37,7 +37,7 @@ describe.each(DISTRIBUTIONS)("a known $kind distribution", ({ kind, shape, sprea
     expect(Math.abs(best.shape / shape - 1)).toBeLessThan(3 / Math.sqrt(ended.length));
   });
 
-  it("is rejected one time in twenty", { tags: "rotating" }, () => {
+  it("is rejected one time in twenty", { tags: "release" }, () => {
     const random = seedrandom(kind);
     const fits = many(
       1000,
@@ -60,7 +60,7 @@ it("finds that no distribution fits a mixture of restarts and repairs", () => {
 });
 
 it("gives confidence intervals with the nominal coverage", () => expectCoverage(60));
-it("gives confidence intervals with the nominal coverage, over many trials", { tags: "rotating" }, () =>
+it("gives confidence intervals with the nominal coverage, over many trials", { tags: "release" }, () =>
   expectCoverage(600),
 );
 
@@ -102,7 +102,7 @@ it.for([
   "architecture: active-passive",
   "{architecture: active-passive, disruptions: [{kind: release}]}",
   "{architecture: active-passive, coverage: 80%}",
-])("draws years within a factor of two of the simulated ones for %s", { tags: "rotating" }, (scenario) => {
+])("draws years within a factor of two of the simulated ones for %s", { tags: "release" }, (scenario) => {
   const { perService, outageDuration, yearlyDowntime } = simulate(scenario);
   const outages = perService.outagesPerYear.mean!;
   const years = samplePeriodDowntimes(outages, perService.downtimePerYear.mean! / outages, outageDuration);

@@ -12,7 +12,7 @@ async function predict(arch: string, method: string, events: string) {
 
 it.each(["single", "active-passive"])(
   "rare-event sampling predicts a similar range of downtime for %s as Monte Carlo",
-  { tags: "rotating" },
+  { tags: "release" },
   async (arch) => {
     const [weighted, plain] = [
       await predict(arch, "rare-event", "20000"),

@@ -92,7 +92,7 @@ describe("--method auto", () => {
   });
 
   it("simulates frequent outages plainly and rare ones by importance sampling, and reports why and the effective sample size", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const frequent = evaluate(servers("active-passive", 2, "100h", LOGNORMAL));
     expect(frequent).toMatchObject({ method: "crude", choice: { asked: "auto", fellBack: false } });
@@ -145,7 +145,7 @@ describe("--method auto", () => {
   });
 
   it("distrusts a rare-event run in which a rare fault that cannot be biased hardly occurred", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const shocks = "commonCause: {every: {uniform: [1y, 20000y]}, mttr: {exponential: 2000h}}\n";
     const seldom = evaluate(servers("active-passive", 2, "1000h", "{exponential: 8h}", shocks), {
@@ -158,7 +158,7 @@ describe("--method auto", () => {
     );
   });
 
-  it("reproduces a time-limited result from its number of replications", { tags: "rotating" }, () => {
+  it("reproduces a time-limited result from its number of replications", { tags: "release" }, () => {
     for (const text of [threeOfFive, pair, servers("active-passive", 2, "100h", LOGNORMAL)]) {
       // This counts clock checks, of which a rare-event run makes one before each replication.
       let left = 230;
@@ -172,7 +172,7 @@ describe("--method auto", () => {
 
 describe("a comparison", () => {
   it("is exact if both results are, paired if both are plain simulations, and independent if one uses rare-event simulation", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const options = { ...DEFAULT_RUN_OPTIONS, mttfEvents: 0 };
     const small = compareDesigns(

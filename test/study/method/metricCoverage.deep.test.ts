@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { clopperPearsonInterval } from "../../../src/kernel/statistics/proportions/clopperPearson.js";
 import { COVERAGE_MODELS, computeReferenceValues, measureIntervalCoverage } from "./intervalCoverage.js";

@@ -36,10 +36,10 @@ function checkLowerBound(numRuns: number): number {
   return models.length;
 }
 
-it("the estimated number of states is a lower bound for a few random clusters", { tags: "rotating" }, () => {
+it("the estimated number of states is a lower bound for a few random clusters", { tags: "release" }, () => {
   expect(checkLowerBound(20)).toBeGreaterThan(1);
 });
 
-it("no chain has fewer states than its lower bound", { tags: "rotating" }, () => {
+it("no chain has fewer states than its lower bound", { tags: "release" }, () => {
   expect(checkLowerBound(120)).toBeGreaterThan(10);
 });

@@ -39,7 +39,7 @@ it("a server with a lifetime of exactly seven years is down ten days in each cyc
 
 it.each(["deterministic: 5y", "weibull: {mean: 5y, shape: 30}"])(
   "in the steady state servers have all ages, even with lifetimes that are %s",
-  { tags: ["deep", "rotating"] },
+  { tags: ["deep", "release"] },
   (life) => {
     const three = server(`{${life}}`, "{exponential: 10d}").replace(
       "single",

@@ -41,7 +41,7 @@ function summarize(sample: ReturnType<ImportanceSamplingRun["runUntil"]>) {
 const fromScratch = (precision: number, replications: number | "auto" = "auto") =>
   summarize(new ImportanceSamplingRun(design.model, observation, "s").runUntil({ ...TARGET, precision, replications }));
 
-test("a resumed run gives the same sample as a fresh one", { tags: ["deep", "rotating"] }, () => {
+test("a resumed run gives the same sample as a fresh one", { tags: ["deep", "release"] }, () => {
   const run = new ImportanceSamplingRun(design.model, observation, "s");
   const steps = [
     [0.1, 8],

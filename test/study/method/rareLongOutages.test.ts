@@ -27,7 +27,7 @@ const unavailability = inRepair * inRepair + (5 * 3 + 0.2 * 1) / YEAR;
 describe("outages that are too rare to be observed early but make up most of the downtime", () => {
   it.each(["crude", "auto"] as const)(
     "are covered by the confidence interval: %s",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (method) => {
       const covered = Array.from({ length: 6 }, (_, seed) => {
         const { low, high } = simulate(

@@ -123,7 +123,7 @@ describe("coverage of the 95% confidence interval of unavailability over 1,000 r
     ...(isReleaseRun ? [{ outages: 300, maxHits: 971 }] : []),
   ];
   describe.each(CASES)("$name", (known) => {
-    it.each(sizes)("at about $outages expected outages", { tags: "rotating" }, ({ outages, maxHits }) => {
+    it.each(sizes)("at about $outages expected outages", { tags: "release" }, ({ outages, maxHits }) => {
       const hits = runsCovered(known, outages);
       console.info(`coverage, ${known.name}: ${((hits / RUNS) * 100).toFixed(1)} % at ${outages} outages`);
       expect(hits).toBeGreaterThanOrEqual(926);

@@ -59,7 +59,7 @@ describe("a plan", () => {
   const needs = (degraded: string) =>
     `${NODES}needs: {services: [{kind: stateless, ${LOAD}, maxUtilization: 100%}], objectives: {degraded: ${degraded}}, constraints: {architectures: [active-active], maxNodes: 3}}`;
 
-  test("recommends as many nodes as the limit requires", { tags: "rotating" }, () => {
+  test("recommends as many nodes as the limit requires", { tags: "release" }, () => {
     const nodesFor = (max: number) => cachedPlan(needs(hours(max))).recommendation?.candidate.nodes;
     expect(nodesFor(1.001 * oneUp(2))).toBe(2);
     expect(nodesFor(0.999 * oneUp(2))).toBe(3);

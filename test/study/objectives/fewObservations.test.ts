@@ -55,7 +55,7 @@ describe("an RTO judged from drill results", () => {
   });
 
   it("is inconclusive in a plan too, which asks for drills and not for a longer simulation", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const constraints = "{architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}";
     const result = plan(

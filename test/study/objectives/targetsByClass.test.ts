@@ -102,7 +102,7 @@ replication: {mode: sync}`,
 describe("disruption classes", () => {
   it.each(Object.entries(DESIGNS))(
     "partition the violations of a single RTO: %s",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (_, design) => {
       const each = DISRUPTION_CLASSES.map((of) => `${of}: 1min`).join(", ");
       const whole = runScenario(`${design}\nobjectives: {rto: 1min}`).rto!;

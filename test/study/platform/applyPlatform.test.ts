@@ -57,7 +57,7 @@ describe("long-run simulation on a platform", () => {
   const ends = faults.flatMap((one) => [[...one, "clients"] as const, [...one, "server"] as const]);
   it.each(ends)(
     "%s: detection and outage times match its protocol after %s until the %s are back",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (platform, fault, end) => {
       // The protocol is played with the three voters of its defaults.
       const text = `architecture: active-passive\nnodes: 3\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
@@ -91,7 +91,7 @@ platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rto
     },
   );
 
-  it("the exact solver and the simulation agree, including incident classes", { tags: ["deep", "rotating"] }, () => {
+  it("the exact solver and the simulation agree, including incident classes", { tags: ["deep", "release"] }, () => {
     const { scenario: read, design } = toQuery(`architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
 platform: {name: sentinel, faults: {application: hostLoss}}`);
     const { unavailability, notes } = evaluateDesign(read, design, { ...DEFAULT_RUN_OPTIONS, method: "exact" });

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";

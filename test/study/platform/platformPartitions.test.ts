@@ -66,7 +66,7 @@ describe("a partition in an experiment on a platform", () => {
   });
 
   it("stops Proxmox altogether when no side has a majority, without a quorum: in the scenario", {
-    tags: ["deep", "rotating"],
+    tags: ["deep", "release"],
   }, () => {
     const result = drill("proxmox", cut({ target: ["node-3", "node-4"] }), { nodes: 4 });
     expect(result.splitBrainSeconds).toBe(0);
@@ -163,7 +163,7 @@ describe("network faults on a platform in the long run", () => {
 
   it.each(["crude", "accelerated", "exact"])(
     "cost Patroni one failover for each lost port of the primary: %s",
-    { tags: ["deep", "rotating"] },
+    { tags: ["deep", "release"] },
     (method) => {
       const document = {
         nodes: 2,
@@ -181,7 +181,7 @@ describe("network faults on a platform in the long run", () => {
     },
   );
 
-  it("do not affect a primary that loses only the link to its standby's room", { tags: ["deep", "rotating"] }, () => {
+  it("do not affect a primary that loses only the link to its standby's room", { tags: ["deep", "release"] }, () => {
     const racks = ["a", "b"].map((name) => ({ name, nodes: 1 }));
     const document = { nodes: 2, network: { racks, link: { mtbf: "1y", mttr: "1h" } } };
     // The link fails once a year, and the primary's hardware once in 10,000. An interval from so few outages needs a long run.
@@ -195,7 +195,7 @@ describe("network faults on a platform in the long run", () => {
     expect(keepalived.splitBrain.secondsPerYear.high).toBeGreaterThan(3590);
   });
 
-  it("keep the cluster consistent under overlapping faults", { tags: ["deep", "rotating"] }, () => {
+  it("keep the cluster consistent under overlapping faults", { tags: ["deep", "release"] }, () => {
     const wire = fc.record({
       life: fc.constantFrom("20min", "3h"),
       repair: fc.constantFrom("3s", "28s", { exponential: "1min" }, "30min"),

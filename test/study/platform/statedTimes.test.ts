@@ -74,7 +74,7 @@ describe.each(Object.keys(PLATFORM_REGISTRY) as PlatformName[])("on %s", (name) 
   const design = runs.includes("majorityDecides") ? "architecture: quorum" : STANDBYS;
 
   if (!sharesLoad)
-    it("a lost host costs the detection, the stated failover and the start", { tags: "rotating" }, () => {
+    it("a lost host costs the detection, the stated failover and the start", { tags: "release" }, () => {
       const stated = build(design, `platform: ${name}`, HOST, TIMES);
       const usual = solveOutage(build(design, `platform: ${name}`, HOST));
       const { detection, outage } = getOwnTimes(stated.scenario);

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { resolveRequestPolicy } from "../../../src/cluster/workload/requestPolicy.js";

@@ -169,7 +169,7 @@ describe("batches", () => {
     { retries: 1, retryBudget: 0.1 },
   ])(
     "give the error rate of single requests within a point, plus the sampling error: %j",
-    { tags: "rotating" },
+    { tags: "release" },
     (policy) => {
       const settings = { concurrency: 20, timeout: 2, ...policy };
       const load = { demand: 720, capacityPerNode: 300, policy: resolveRequestPolicy(settings, 300) };

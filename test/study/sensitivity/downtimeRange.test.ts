@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { parseScenarioInput } from "../../../src/api/argumentValidation.js";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";

@@ -98,7 +98,7 @@ const gigabytes = fc.integer({ min: 100, max: 100_000 });
 const withData = (design: object, data: object) => ({ ...design, needs: { survive: "site", data } });
 
 test("more data never recovers sooner or costs less, and no link is slower than its writes", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, () => {
   const writes = fc.option(fc.integer({ min: 1, max: 3000 }), { nil: undefined });
   fc.assert(
@@ -115,7 +115,7 @@ test("more data never recovers sooner or costs less, and no link is slower than 
   );
 });
 
-test("a drill that destroys the site confirms the time and the data loss", { tags: ["deep", "rotating"] }, () => {
+test("a drill that destroys the site confirms the time and the data loss", { tags: ["deep", "release"] }, () => {
   fc.assert(
     fc.property(designs.filter(isPossible), gigabytes, (design, size) => {
       expect(listDrillViolations(withData(design, { size: `${size}GB` }))).toEqual([]);
@@ -145,7 +145,7 @@ test.each([
   expect(await runHasim(command.split(" "))).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });
 });
 
-test("a drill of a pair in one site fails an RPO of zero", { tags: ["deep", "rotating"] }, async () => {
+test("a drill of a pair in one site fails an RPO of zero", { tags: ["deep", "release"] }, async () => {
   const drill = "drill --arch active-passive --survive site --rpo 0s --json";
   const { code, stdout } = await runHasim(drill.split(" "));
   expect([code, JSON.parse(stdout).allDataLost]).toEqual([1, true]);
@@ -180,7 +180,7 @@ describe("a cluster in several sites", { tags: "deep" }, () => {
 
   test.each([[withWitness(0), false], [withWitness(1), false], [withWitness(2), true], ...majorities])(
     "survives only if no site has half of the votes: %j",
-    { tags: "rotating" },
+    { tags: "release" },
     (cluster, survives) => {
       const document = { ...cluster, needs: { survive: "site" } };
       expect(assessLoss(document)).toMatchObject(

@@ -167,7 +167,7 @@ describe("the same servers, as an architecture and as a strategy", () => {
     );
   });
 
-  test("have the same name and downtime", { tags: ["deep", "rotating"] }, () => {
+  test("have the same name and downtime", { tags: ["deep", "release"] }, () => {
     fc.assert(
       fc.property(anyDesign, (design) => {
         const [architecture, strategy] = write(design).map(solve);
@@ -231,7 +231,7 @@ describe("the bill", () => {
   });
 });
 
-test("a place of recovery keeps the invariants of the cluster", { tags: ["deep", "rotating"] }, () => {
+test("a place of recovery keeps the invariants of the cluster", { tags: ["deep", "release"] }, () => {
   const anyDocument = fc.record({
     design: fc.constantFrom(
       { architecture: "single" },

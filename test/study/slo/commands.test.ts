@@ -4,10 +4,8 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { CHART_AND_REPORT_BUILDERS } from "../../../src/report/chartAndReportBuilders.js";
-import { createTempFolder, runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { readExampleFile } from "../../review/importHelpers.js";
-
-skipVariedDefaults();
 
 const QUICK = ["--max-events", "4000", "--precision", "30%"];
 const SERVER = `architecture: single
@@ -33,7 +31,7 @@ describe("run", () => {
   });
 
   test("the production metrics equal those of the same scenario with its environment named", {
-    tags: "rotating",
+    tags: "release",
   }, async () => {
     const argv = ["run", "s.yaml", "--arch", "active-passive", "--slo", "99.9%", "--longer-than", "15min"];
     const { inProduction, missProbability } = (await json(argv)).slo;
@@ -89,7 +87,7 @@ describe("an SLO file", () => {
     [["solve", "sloth.yml", "s.yaml"]],
     [["run", "sloth.yml", "--arch", "single", "--years", "1"]],
     [["run", "sloth.yml", "patroni.yml", "--method", "monte-carlo", "--years", "1"]],
-  ])("gives the target in %j", { tags: "rotating" }, async (argv) => {
+  ])("gives the target in %j", { tags: "release" }, async (argv) => {
     const { slo } = await json([...argv, "--environment", "none"], withConfig);
     expect(slo).toMatchObject({ target: 0.999, errorBudget: 2592 });
   });
@@ -136,7 +134,7 @@ test("a stack also has production metrics, in which its environment burns the bu
   expect(slo.inProduction.missProbability).toBe(modeled.slo.missProbability);
 });
 
-test("compare reports the SLO metrics of each design", { tags: "rotating" }, async () => {
+test("compare reports the SLO metrics of each design", { tags: "release" }, async () => {
   const argv = ["compare", "s.yaml", "sloth.yml", "--arch", "single,active-passive", "--environment", "none"];
   const [single, pair] = (await json(argv)).results;
   expect(single.slo.promisable).toBeLessThan(pair.slo.promisable);
@@ -145,7 +143,7 @@ test("compare reports the SLO metrics of each design", { tags: "rotating" }, asy
   );
 });
 
-test("a sweep over deploys shows how often a team may release", { tags: "rotating" }, async () => {
+test("a sweep over deploys shows how often a team may release", { tags: "release" }, async () => {
   // Every deploy that fails misses the SLO, so 5% of windows are reached at 5.2 deploys a month.
   const scenario = `architecture: single
 environment: none

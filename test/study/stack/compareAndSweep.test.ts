@@ -56,7 +56,7 @@ describe("comparing stacks", () => {
     expect(Math.abs((low + high) / 2 - expected)).toBeLessThan(high - low);
   });
 
-  it("finds no difference between a cluster and the stack of only that cluster", { tags: ["deep", "rotating"] }, () => {
+  it("finds no difference between a cluster and the stack of only that cluster", { tags: ["deep", "release"] }, () => {
     const pair = {
       architecture: "active-passive",
       mtbf: "1000h",
@@ -112,7 +112,7 @@ describe("sweeping a stack", () => {
     expect(points.map(({ why }) => why)).toEqual([expect.stringContaining("too few"), null]);
   });
 
-  it("gives the same JSON with shards, workers and a cache", { tags: ["deep", "rotating"] }, async () => {
+  it("gives the same JSON with shards, workers and a cache", { tags: ["deep", "release"] }, async () => {
     const file = save("pair.json", shop({ architecture: "active-passive" }));
     const args = ["sweep", file, "--vary", "db.nodes=2,3", "--max-events", "20000", "--json"];
     const { stdout } = await runHasim(args);
@@ -126,7 +126,7 @@ describe("sweeping a stack", () => {
 it.each([
   ["stack-compare", ["compare", save("a.json", shop(server(99))), save("b.json", server(99))]],
   ["stack-sweep", ["sweep", save("c.json", shop(server(99))), "--vary", "db.mttr=1h,2h"]],
-])("prints JSON that matches the schema %s", { tags: ["deep", "rotating"] }, async (name, args) => {
+])("prints JSON that matches the schema %s", { tags: ["deep", "release"] }, async (name, args) => {
   const schema = JSON.parse((await runHasim(["schema", name])).stdout);
   const validate = compileJsonSchema(schema);
   validate(JSON.parse((await runHasim([...args, "--method", "exact", "--json"])).stdout));

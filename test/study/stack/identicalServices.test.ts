@@ -56,7 +56,7 @@ describe("identical services", () => {
   it.each([
     ["episodes after site failures", "{exponential: 1y}"],
     ["a simulation of the whole stack", "{weibull: {mean: 1y, shape: 2}}"],
-  ])("in shared sites get identical numbers from %s if they have the same role", { tags: "rotating" }, (_, life) => {
+  ])("in shared sites get identical numbers from %s if they have the same role", { tags: "release" }, (_, life) => {
     const placed = (needs: string) => `{${PAIR}, in: [a, b], dependsOn: [${needs}]}`;
     const query = parseServices(
       [`web1: ${placed("db1")}`, `web2: ${placed("db2")}`, `db1: ${placed("")}`, `db2: ${placed("")}`],

@@ -10,14 +10,14 @@ import { parseStackQuery } from "./parseStack.js";
 const solved = (text: string) => evaluateStack(parseStackQuery(text), { ...DEFAULT_RUN_OPTIONS, method: "exact" });
 
 describe("a thousand services", { tags: "deep" }, () => {
-  it.each(["chain", "star", "hub"] as const)("in a %s are up when all are", { tags: "rotating" }, (shape) => {
+  it.each(["chain", "star", "hub"] as const)("in a %s are up when all are", { tags: "release" }, (shape) => {
     const { availability, outagesPerYear, singlePoints } = solved(stackScenario(1000, DEPENDENCY_SHAPES[shape]));
     expect(availability.mean).toBeCloseTo(0.99999 ** 1000, 11);
     expect(outagesPerYear.mean).toBeCloseTo(1000 * ((1e-5 * 8766) / 0.5) * 0.99999 ** 999, 6);
     expect(singlePoints).toHaveLength(1000);
   });
 
-  it("in layers of clusters are up when three of every five are", { tags: "rotating" }, () => {
+  it("in layers of clusters are up when three of every five are", { tags: "release" }, () => {
     const { availability } = solved(
       stackScenario(1000, DEPENDENCY_SHAPES.layers, () => "architecture: single") + EXPONENTIAL_SERVERS,
     );
@@ -25,7 +25,7 @@ describe("a thousand services", { tags: "deep" }, () => {
     expect(availability.mean).toBeCloseTo(a ** 5 * (a ** 5 + 5 * a ** 4 * u + 10 * a ** 3 * u ** 2) ** 199, 11);
   });
 
-  it("of which a hundred share a room count its outage once", { tags: "rotating" }, () => {
+  it("of which a hundred share a room count its outage once", { tags: "release" }, () => {
     const own = (s: number) => (s % 10 === 0 ? "architecture: single, in: [a]" : "availability: 99.999%, outage: 5h");
     const room =
       "name: a, kind: room, mtbf: {exponential: 4950h}, mttr: {exponential: 50h}, detection: immediate, restart: immediate";
@@ -43,7 +43,7 @@ describe("a thousand services", { tags: "deep" }, () => {
 
   it.each(["chain", "star", "hub", "layers"] as const)(
     "need only a few diagram steps each: %s",
-    { tags: "rotating" },
+    { tags: "release" },
     (shape) => {
       const share = exactEstimate(0.001);
       const { bdd } = buildStackStructureFunction({
@@ -60,7 +60,7 @@ describe("a thousand services", { tags: "deep" }, () => {
     },
   );
 
-  it("that are too entangled are rejected", { tags: "rotating" }, () => {
+  it("that are too entangled are rejected", { tags: "release" }, () => {
     expect(() => solved(stackScenario(1000, DEPENDENCY_SHAPES.tangle))).toThrow("too complex to evaluate");
   });
 });

@@ -196,7 +196,7 @@ describe("the fault tree and the simulation of a pool", () => {
       "a: {pool: p, count: 4, replicas: 3, need: 2}",
       "",
     ],
-  ])("agree with %s", { tags: ["deep", "rotating"] }, (_, pool, services, rest) => {
+  ])("agree with %s", { tags: ["deep", "release"] }, (_, pool, services, rest) => {
     const query = parseStackQuery(stack(pool, services, rest));
     const { whole } = createStackEstimator()(query);
     const simulated = evaluateStack(query, {

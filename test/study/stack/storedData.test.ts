@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { expect, it } from "vitest";
 import { check, stack } from "../../../src/index.js";
 

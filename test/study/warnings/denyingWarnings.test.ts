@@ -1,8 +1,6 @@
 import { expect, it } from "vitest";
-import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { runHasim } from "../../cli/runCli.js";
 import { listContradictions } from "../../corpus/laws/denyingWarnings.js";
-
-skipVariedDefaults();
 
 async function ask(command: string, scenario: string) {
   const { code, stdout, stderr } = await runHasim(`${command} --json`.split(" "), {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runHasim, skipVariedDefaults } from "../../cli/runCli.js";
+import { runHasim } from "../../cli/runCli.js";
 
 const describeRing = (totem = ""): Record<string, string> => ({
   "corosync.conf": `totem {\n version: 2\n transport: knet\n ${totem}\n}\nquorum {\n provider: corosync_votequorum\n}\nnodelist {\n${[1, 2, 3, 4, 5].map((id) => ` node {\n name: n${id}\n nodeid: ${id}\n ring0_addr: 192.0.2.${id}\n }\n`).join("")}}\n`,
@@ -12,8 +12,6 @@ async function drill(args: string, files = describeRing()) {
 }
 
 describe("an RTO on a platform that only tracks members", () => {
-  skipVariedDefaults();
-
   it.each(["corosync.conf --rto 1m", "--platform serf --rto 1m", "--platform corosync --threshold ttr<1m"])(
     "passes with a warning in drill %s",
     async (args) => {

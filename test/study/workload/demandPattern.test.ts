@@ -150,7 +150,7 @@ crews: 1`;
     ],
     ["multi-site", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
     ["hot-standby", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
-  ])("%s, %s", { tags: "rotating" }, (architecture, service) => {
+  ])("%s, %s", { tags: "release" }, (architecture, service) => {
     const text = `architecture: ${architecture}\n${service}\n${distributions}`;
     const [solved, simulated] = (["exact", "crude"] as const).map((method) => evaluate(text, { method })) as [
       RunResult,
@@ -210,7 +210,7 @@ describe("a busy hour in other outputs", () => {
     expect(up!.at - down!.at).toBeCloseTo(HOUR, 3);
   });
 
-  it("is when an experiment runs, as a note says", { tags: "rotating" }, () => {
+  it("is when an experiment runs, as a note says", { tags: "release" }, () => {
     const found = buildDesignFromScenario(
       parseValidScenario(
         `${text}\nexperiment: {lasts: 1h, faults: [{at: 1min, kind: shutdown, target: one, for: 10min}]}`,

@@ -152,7 +152,7 @@ requests: {takes: 10ms${more}}`;
   }
 
   it("match individually simulated requests with all nodes and with one lost; with two lost the queue is unstable", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const { figures } = evaluate(pool(), { replications: 3 });
     expect(figures.latencyP99!.mean! / simulateP99(4, 250, 0.01)).toBeCloseTo(1, 1);
@@ -261,7 +261,7 @@ describe("a demand that changes over day and year", () => {
   });
 
   it("builds the same backlog every day for a thousand years, only in the busy months, and is late each time", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     // The noon peak again, from November on. The backlog at 14:00 is due by 15:00 and is cleared at 16:00.
     const noon = fraud(1200, "10min", hours(every((h) => (h >= 10 && h < 14 ? 1 : 0.5)))).replace("50d", "1000000000y");

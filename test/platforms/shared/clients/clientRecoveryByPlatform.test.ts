@@ -62,7 +62,7 @@ const expectedBounds: readonly Bounds[] = [
 describe("client recovery after the service is restored", () => {
   it.each(
     expectedBounds.map((row) => [`${row.platform} ${row.fault} ${JSON.stringify(row.settings ?? {})}`, row] as const),
-  )("%s", { tags: "rotating" }, (_, { platform, fault, settings, later: [min, max], average = (min + max) / 2 }) => {
+  )("%s", { tags: "release" }, (_, { platform, fault, settings, later: [min, max], average = (min + max) / 2 }) => {
     const later = simulatePlatformClients(platform, fault, settings, COUNT).map(
       (incident) => incident.reached - incident.restored,
     );

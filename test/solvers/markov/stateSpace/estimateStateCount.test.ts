@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag rotating
+// @module-tag release
 import { describe, expect, it } from "vitest";
 import { generateMarkovChain, TooManyStatesError } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
 import { probeExceedsStateLimit } from "../../../../src/solvers/markov/stateSpace/stateLimitProbe.js";

@@ -352,12 +352,12 @@ describe("the size of a chain", () => {
     expect(() => buildChain(many, { maxStates: 20 })).toThrow(/more than 20 states.*simulate/);
   });
 
-  it("is also limited for tens of thousands of nodes", { tags: "rotating" }, () => {
+  it("is also limited for tens of thousands of nodes", { tags: "release" }, () => {
     expect(() => buildChain({ nodes: 50_000 }, { maxStates: 1 })).toThrow(TooManyStatesError);
   });
 
   it("is refused early when many pods each may or may not recover, instead of enumerating 2¹⁰⁰ outcomes", {
-    tags: "rotating",
+    tags: "release",
   }, () => {
     const takeover = { law: hours(0.1), coverage: 0.9, manual: hours(1) };
     const pods: Overrides = { nodes: 3, slots: 200, room: 100, hosting: "shared", takeover };

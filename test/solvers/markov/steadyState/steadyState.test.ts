@@ -189,7 +189,7 @@ it("a steady-state mean weights every state", () => {
 });
 
 it("Gauss–Seidel stops when only the rounding noise of thousands of states is left", {
-  tags: ["deep", "rotating"],
+  tags: ["deep", "release"],
 }, () => {
   const job = {
     architecture: "training",

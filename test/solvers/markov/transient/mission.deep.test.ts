@@ -21,7 +21,7 @@ const GROUPS: UnitGroup[] = [
 
 it.each([HOUR, YEAR, 1e6 * YEAR])(
   "a mission of 9261 states over %d s matches the product form",
-  { tags: "rotating" },
+  { tags: "release" },
   (time) => {
     const chain = buildIndependentUnitsChain(GROUPS);
     expect(chain.states).toBe(9261);
