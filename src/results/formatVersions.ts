@@ -34,7 +34,7 @@ const FORMAT_VERSIONS = {
   check: "1.5",
   import: "1.2",
   fit: "1.2",
-  part: "1.1",
+  part: "1.2",
   nines: "1.1",
   history: "1.2",
   evidence: "1.2",

@@ -3,10 +3,10 @@ import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { simulate, solve } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { renameOlderScenarioKeys } from "../../src/jobs/migration/renameOlderScenarioKeys.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
-import { renameOlderScenarioKeys } from "../../src/scenario/renameOlderScenarioKeys.js";
 import { buildScenarioJsonSchema } from "../../src/scenario/schema.js";
 import { compileJsonSchema } from "../results/compileJsonSchema.js";
 

@@ -12,6 +12,7 @@ import type {
   OfferedPlanOption,
   PlanResult,
 } from "../../results/planResultSchema.js";
+import { renameOlderScenarioKeys } from "./renameOlderScenarioKeys.js";
 import { addDefaultCounts, fillIn } from "./storedKeys.js";
 
 /** Migrates the plan for a cluster. Before 0.8.0, its options had no verdict on all targets together, and no choice. */
@@ -24,6 +25,7 @@ export function migrateClusterPlan(stored: PlanResult): PlanResult {
   const today = options.find(({ is }) => is.includes("today"));
   return {
     ...plan,
+    asked: renameOlderScenarioKeys(plan.asked),
     recommendation: recommendation && fillIn(recommendation, { takesForGranted: [] }),
     obstacle: obstacle && fillIn(obstacle, { searchEnd: null }),
     candidates: plan.candidates.map((candidate) => judgeCandidate(candidate, plan)),

@@ -3,12 +3,14 @@
 import { listRecoveryObligations } from "../../planner/recovery/recoveryObligations.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
+import { renameOlderScenarioKeys } from "./renameOlderScenarioKeys.js";
 import { addDefaultCounts, fillIn } from "./storedKeys.js";
 
 /** Migrates the plan for a stack. In 0.3.0, it had no assessment, and counted either all causes or only the clusters. */
 export function migrateStackPlan(stored: StackPlanResult): StackPlanResult {
   const scope = stored.notCountedPerYear === 0 ? "production" : "cluster";
-  const plan = addDefaultCounts(fillIn(stored, { scope, assessment: null }));
+  const asked = renameOlderScenarioKeys(stored.asked);
+  const plan = addDefaultCounts(fillIn({ ...stored, asked }, { scope, assessment: null }));
   return plan.disasterRecovery ? { ...plan, disasterRecovery: migrateSiteRecovery(plan.disasterRecovery) } : plan;
 }
 

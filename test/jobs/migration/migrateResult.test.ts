@@ -35,6 +35,18 @@ const SCHEMAS = {
   review: configReviewSchema,
 };
 
+const CURRENT_KEYS = { life: "mtbf", repair: "mttr", takeover: "failover", law: "distribution" };
+
+/** Spells the request of a plan as the manual does, and leaves all else as it was stored. */
+function withCurrentKeys(stored) {
+  if (!stored.asked) return stored;
+  const text = JSON.stringify(stored.asked).replace(
+    /"(life|repair|takeover|law)":/g,
+    (_, key) => `"${CURRENT_KEYS[key]}":`,
+  );
+  return { ...stored, asked: JSON.parse(text) };
+}
+
 it("the stored results cover every kind", () => {
   expect(new Set(STORED_RESULTS.map(({ kind }) => kind))).toEqual(new Set(Object.keys(SCHEMAS)));
 });
@@ -45,7 +57,7 @@ describe.each(STORED_RESULTS)("what $release stored from $source", ({ kind, stor
     const migrated = migrateResult(kind, given);
     expect(given).toStrictEqual(stored);
     expect(SCHEMAS[kind].safeParse(migrated).error).toBeUndefined();
-    expect(migrated).toMatchObject(stored);
+    expect(migrated).toMatchObject(withCurrentKeys(stored));
     expect(migrateResult(kind, migrated)).toStrictEqual(migrated);
   });
 
@@ -78,7 +90,7 @@ describe("a result in the current format stays as it is", () => {
   it.each(STORED_RESULTS.filter(({ release }) => release === RELEASE_OF_CURRENT_FORMATS))(
     "$source",
     ({ kind, stored }) => {
-      expect(migrateResult(kind, stored)).toStrictEqual(stored);
+      expect(migrateResult(kind, stored)).toStrictEqual(withCurrentKeys(stored));
     },
   );
 

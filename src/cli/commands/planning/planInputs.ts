@@ -4,7 +4,6 @@ import { type AnyPlanResult, parseSavedPlan } from "../../../jobs/plan/savedPlan
 import { withClusterStorage } from "../../../jobs/question/clusterStorage.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import type { PlanRequest } from "../../../planner/request/planRequest.js";
-import { renameOlderScenarioKeys } from "../../../scenario/renameOlderScenarioKeys.js";
 import { readOverridesWithHost } from "../../flags/hostFlag.js";
 import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../../flags/planRequirementFlags.js";
 import { readScenarioOverrides } from "../../flags/scenarioFlags.js";
@@ -39,7 +38,6 @@ export function readSavedPlan(file: string): AnyPlanResult {
       `holds a plan of format ${plan.newer}, which a later hasim wrote`,
       "hasim plan --save plan.json",
     );
-  // `--diff` compares the inputs key by key.
-  if (plan) return { ...plan, asked: renameOlderScenarioKeys(plan.asked) };
+  if (plan) return plan;
   throw createInputError(file, "holds no plan", "hasim plan --save plan.json");
 }
