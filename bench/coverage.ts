@@ -16,7 +16,8 @@ const METHODS: readonly CoverageMethod[] = ["crude", "accelerated", "auto"];
 /** The event limit of each run, and of the long run that serves as the true value. */
 const MAX_EVENTS = 300_000;
 const REFERENCE_EVENTS = 20_000_000;
-const [LOW, HIGH] = [0.926, 0.975];
+const LOW = 0.926;
+const HIGH = 0.975;
 
 const percent = (share: number): string => (100 * share).toFixed(1);
 

@@ -124,7 +124,9 @@ const MOVES = [
 async function timeMove([name, value]) {
   const field = document.getElementById(`field-${name}`);
   const start = performance.now();
-  let [frozen, last, isDone] = [0, start, false];
+  let frozen = 0;
+  let last = start;
+  let isDone = false;
   requestAnimationFrame(function watch() {
     frozen = Math.max(frozen, performance.now() - last);
     last = performance.now();
@@ -147,7 +149,7 @@ const readTotal = async () => [...(await readCpuTimes()).values()].reduce((a, b)
 /** Waits until the page and its workers have nothing left to do. */
 async function waitUntilIdle(page) {
   await page.locator("body:has(.lead):not(:has([aria-busy=true]))").waitFor({ timeout: 300_000 });
-  for (let [before, now] = [0, await readTotal()]; now - before > 40; [before, now] = [now, await readTotal()])
+  for (let before = 0, now = await readTotal(); now - before > 40; [before, now] = [now, await readTotal()])
     await page.waitForTimeout(400);
 }
 

@@ -104,8 +104,10 @@ async function measure(command, server) {
 
 /** Returns the command whose number of runs takes the chosen duration. Two lengths are timed, to subtract the startup. */
 async function calibrateCommand() {
-  const [few, many] = [20_000, 200_000];
-  const [short, long] = [await measure(formatCommand(few)), await measure(formatCommand(many))];
+  const few = 20_000;
+  const many = 200_000;
+  const short = await measure(formatCommand(few));
+  const long = await measure(formatCommand(many));
   const runs = few + ((DURATION_SECONDS - short.wall) * (many - few)) / (long.wall - short.wall);
   return formatCommand(Math.max(few, Number(runs.toPrecision(2))));
 }

@@ -106,7 +106,10 @@ function line(oracle: RareEventOracle, seed: string, precision: number): { text:
  * and the means lie.
  */
 function coverage(oracle: RareEventOracle, runs: number, precision: number): string {
-  let [held, above, high, squares] = [0, 0, 0, 0];
+  let held = 0;
+  let above = 0;
+  let high = 0;
+  let squares = 0;
   const [, seconds] = measureCpuSeconds(() => {
     for (let r = 0; r < runs; r++) {
       const { mean, low, high: upper, sigma } = run(oracle, `run ${r}`, "auto", precision);

@@ -23,7 +23,8 @@ export function repositoryFiles(services: number, kind: RepositoryKind = "mixed"
     Object.assign(files, store.files);
     const names = ROLES.map((role) => `${role}-${group}`);
     for (const [i, name] of names.entries()) {
-      const [next, index] = [names[i + 1], group * ROLES.length + i];
+      const next = names[i + 1];
+      const index = group * ROLES.length + i;
       if (kind === "terraform")
         Object.assign(files, computeFiles(name, index, next ? `module.${next}.address` : store.reference));
       else Object.assign(files, workloadFiles(name, index, next ? `http://${next}:8080` : store.url, i === 0));

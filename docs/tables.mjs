@@ -183,7 +183,9 @@ function listFieldRows(subschema, path = "", ancestors = [joinKeys(subschema)]) 
   const rows = fields
     .filter((field) => !isInherited(field))
     .flatMap(([name, value]) => {
-      const [key, description, keys] = [formatCode(path + name), describeField(value), joinKeys(value)];
+      const key = formatCode(path + name);
+      const description = describeField(value);
+      const keys = joinKeys(value);
       if (keys === "") return [[key, description]];
       if (ancestors.includes(keys)) return [[key, `${description} They have the keys in this table.`]];
       if (isSection(name) && keys === joinKeys(schema.properties[name]))

@@ -152,7 +152,8 @@ function reportIntervals(title: string, splits: readonly Split[], training: read
 }
 
 function runBacktest(folder: string, heldOutFolder: string | undefined): void {
-  const [records, splits] = [readRecords(folder), readSplits(folder)];
+  const records = readRecords(folder);
+  const splits = readSplits(folder);
   const heldOut = heldOutFolder && { records: readRecords(heldOutFolder), splits: readSplits(heldOutFolder) };
   if (new Set(splits.map(({ service }) => service)).size < MIN_SERVICES)
     throw new DataError(`${folder}: periods.csv must list at least ${MIN_SERVICES} services`);

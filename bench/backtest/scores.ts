@@ -75,7 +75,8 @@ function calibrate({ center, record }: Pair, training: readonly Pair[], level: n
   const errors = training.map((pair) => toLog(pair.record) - toLog(pair.center));
   const average = mean(errors);
   const sigma = Math.sqrt(errors.reduce((sum, error) => sum + (error - average) ** 2, 0) / (errors.length - 1));
-  const [middle, halfWidth] = [toLog(center) + median(errors), normalQuantile((1 + level) / 2) * sigma];
+  const middle = toLog(center) + median(errors);
+  const halfWidth = normalQuantile((1 + level) / 2) * sigma;
   return { record, center: fromLog(middle), low: fromLog(middle - halfWidth), high: fromLog(middle + halfWidth) };
 }
 

@@ -4,7 +4,8 @@ import { createServer, request as forward } from "node:http";
 import { request } from "./lab.mjs";
 import { CLIENT_ADDRESS } from "./network.mjs";
 
-const [CLIENT_PORT, PEER_PORT] = [2379, 2380];
+const CLIENT_PORT = 2379;
+const PEER_PORT = 2380;
 
 export async function startEtcd(lab, hosts, { election = 1, preVote = true }, fault) {
   const members = hosts.map((host) => ({ host }));

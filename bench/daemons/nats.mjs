@@ -18,7 +18,8 @@ async function connectClient(lab, port) {
 }
 
 export async function startNats(lab, { replicas = 3 }) {
-  const [ports, routes] = [await lab.findPorts(replicas), await lab.findPorts(replicas)];
+  const ports = await lab.findPorts(replicas);
+  const routes = await lab.findPorts(replicas);
   const servers = range(replicas).map((i) => {
     const config = `server_name: n${i}
       listen: "${HOST}:${ports[i]}"

@@ -40,7 +40,8 @@ export async function startNomadServers(lab, { raftMultiplier = 1 }) {
 }
 
 export async function startNomadClient(lab, { minHeartbeatTtl = 10, heartbeatGrace = 10 }) {
-  const [serverPorts, clientPorts] = [await lab.findPorts(3), await lab.findPorts(3)];
+  const serverPorts = await lab.findPorts(3);
+  const clientPorts = await lab.findPorts(3);
   const heartbeats = { min_heartbeat_ttl: `${minHeartbeatTtl}s`, heartbeat_grace: `${heartbeatGrace}s` };
   startAgent(lab, "server", serverPorts, { server: { enabled: true, bootstrap_expect: 1, ...heartbeats } });
   await lab.waitFor("a leader", () => request(serverPorts[0], "GET", "/v1/status/leader"));

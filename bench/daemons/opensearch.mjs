@@ -6,7 +6,8 @@ import { HOST, range, request } from "./lab.mjs";
 export async function startOpenSearch(lab, { struck = "master", checkTimeout = 10, checkRetries = 3 }) {
   const home = process.env.OPENSEARCH_HOME;
   if (!home) throw new Error("set OPENSEARCH_HOME to the folder that holds bin/opensearch and config");
-  const [ports, transports] = [await lab.findPorts(3), await lab.findPorts(3)];
+  const ports = await lab.findPorts(3);
+  const transports = await lab.findPorts(3);
   const names = range(3).map((i) => `n${i}`);
   const nodes = names.map((name, i) => {
     const config = lab.makeFolder(`${name}/config`);

@@ -12,7 +12,9 @@ import { HOST, Lab, now, request, sleep } from "./lab.mjs";
 /** Times are in seconds. The rates are slow, so that a busy machine can keep up. */
 const HAPROXY = { proxy: "haproxy", nodes: 3, workers: 4, serviceTime: 0.4, demand: 24, timeout: 4 };
 const NGINX = { proxy: "nginx", nodes: 4, workers: 3, serviceTime: 0.6, demand: 10, timeout: 3, maxFails: 1 };
-const [FAULT_AT, FAULT_FOR, LASTS] = [20, 60, 200];
+const FAULT_AT = 20;
+const FAULT_FOR = 60;
+const LASTS = 200;
 
 /**
  * `queueLimit` is a backend's. `queueTimeout` is HAProxy's, which then sends a backend no more than it has workers.
@@ -127,7 +129,8 @@ const attempt = (port, timeout) =>
 /** Sends Poisson arrivals, and returns the log's rows. `lag_ms` is how late the generator sent a request. */
 async function sendLoad(port, { proxy, nodes, demand, timeout, retries = 0 }) {
   const patience = proxy === "nginx" ? (nodes + 1) * timeout : timeout;
-  const [start, requests] = [now(), []];
+  const start = now();
+  const requests = [];
   const send = async (due) => {
     const sent = now();
     let success = false;
@@ -175,7 +178,8 @@ function predict(folder, name) {
 }
 
 async function runCase(folder, name) {
-  const [scenario, log] = [join(folder, `${name}.yaml`), join(folder, `${name}.csv`)];
+  const scenario = join(folder, `${name}.yaml`);
+  const log = join(folder, `${name}.csv`);
   if (!existsSync(log)) {
     const rows = await measure(CASES[name]);
     writeFileSync(log, `time_s,success,latency_ms,lag_ms\n${rows.join("\n")}\n`);

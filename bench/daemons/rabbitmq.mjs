@@ -14,7 +14,8 @@ async function startPortMapper(lab) {
   const server = createServer((socket) => {
     socket.on("error", () => {}); // A node that is killed resets its connection.
     socket.once("data", (packet) => {
-      const [type, body] = [packet[2], packet.subarray(3)];
+      const type = packet[2];
+      const body = packet.subarray(3);
       if (type === EPMD.REGISTER) {
         const name = body.toString("utf8", 10, 10 + body.readUInt16BE(8));
         nodes.set(name, body);
@@ -45,7 +46,8 @@ async function connectClient(lab, port) {
 }
 
 export async function startRabbitMq(lab, { pollInterval = 5 }) {
-  const [ports, distribution] = [await lab.findPorts(3), await lab.findPorts(3)];
+  const ports = await lab.findPorts(3);
+  const distribution = await lab.findPorts(3);
   const names = range(3).map((i) => `n${i}@localhost`);
   const shared = {
     ERL_EPMD_PORT: await startPortMapper(lab),

@@ -59,8 +59,11 @@ async function timeRecovery(cluster, fault, lasts) {
 
   // A process that is shutting down may still serve: then the outage is the longest gap between two writes until it is gone.
   const isGone = () => fault !== "stop" || inject || victims.every(({ hasExited }) => hasExited);
-  let [detected, restored] = [undefined, undefined];
-  let [lastWrite, longestGap, nextAttempt] = [start, 0, start];
+  let detected = undefined;
+  let restored = undefined;
+  let lastWrite = start;
+  let longestGap = 0;
+  let nextAttempt = start;
   function acknowledged(isFinal) {
     longestGap = Math.max(longestGap, now() - lastWrite);
     lastWrite = now();

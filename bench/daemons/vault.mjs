@@ -2,7 +2,8 @@
 import { HOST, range, request, sleep } from "./lab.mjs";
 
 export async function startVault(lab, { performanceMultiplier = 5, forwards = false }) {
-  const [ports, clusterPorts] = [await lab.findPorts(3), await lab.findPorts(3)];
+  const ports = await lab.findPorts(3);
+  const clusterPorts = await lab.findPorts(3);
   const servers = range(3).map((i) => {
     const config = `disable_mlock = true
       api_addr = "http://${HOST}:${ports[i]}"

@@ -84,7 +84,8 @@ const toOverrides = (changes: PlanChanges): ScenarioOverrides =>
  * const name = shop.judge({ rto: "15m", downtimeCost: "$5000/h" })?.name;
  */
 export function evaluatePlan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): EvaluatedPlan {
-  const [request, cache] = [toPlanRequest(scenario, overrides), createDesignCache()];
+  const request = toPlanRequest(scenario, overrides);
+  const cache = createDesignCache();
   const judge = createPlanJudge(request, cache);
   throwAsScenarioError(() => judge({}));
   return {

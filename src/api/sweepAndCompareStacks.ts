@@ -75,7 +75,9 @@ export function sweep(
   options: Partial<SolverRunOptions> = {},
 ): SweepResult {
   const runOptions = resolveRunOptions(options, SWEEP_EVENT_BUDGETS);
-  const [text, axes, fixed] = [toScenarioText(scenario), toSweepAxes(vary), requireStringOverrides(overrides)];
+  const text = toScenarioText(scenario);
+  const axes = toSweepAxes(vary);
+  const fixed = requireStringOverrides(overrides);
   const queries = throwAsScenarioError(() =>
     resolveSweepPoints(axes, "vary", (point) => load(text, "scenario", { ...fixed, ...point })),
   );

@@ -48,7 +48,8 @@ export async function adviseOnLoadTestLog(file: string): Promise<Problem | undef
   const read = isFile ? await readLoadTestLogFile(file, { maxBytes: 1 }).catch(() => undefined) : undefined;
   if (!read) return undefined;
   const { format, origin, forEach } = read.log;
-  let [count, span] = [0, 0];
+  let count = 0;
+  let span = 0;
   forEach((time) => {
     count++;
     span = Math.max(span, Math.abs(time));

@@ -33,7 +33,9 @@ export async function reviewConfigFiles(
   paths: readonly string[],
   flags: Flags,
 ): Promise<SystemReview | { readonly scenarios: readonly string[] }> {
-  const [catalog, rto, progress] = [loadPresetCatalog(), parseRtoFlag(flags), createProgressLine("services")];
+  const catalog = loadPresetCatalog();
+  const rto = parseRtoFlag(flags);
+  const progress = createProgressLine("services");
   const [folder] = listFolders(paths);
   const given = readScopeFlags(flags);
   if (rto !== undefined && folder !== undefined)

@@ -130,7 +130,9 @@ function checkNodes(cluster: CompiledCluster, { nodes, work, bound }: ClusterWor
 
 function checkRepairs(cluster: CompiledCluster, { nodes, work, bound, view }: ClusterWorld, assert: Assert): void {
   const { crews, poolOf, specialistPool } = buildCrewPools(cluster);
-  const [tickets, busy, queued] = [view("node", "turn"), view("pool", "busy"), view("pool", "queued")];
+  const tickets = view("node", "turn");
+  const busy = view("pool", "busy");
+  const queued = view("pool", "queued");
   const poolNeeded = nodes.fault.map((fault, node) => {
     const isRepairable =
       (nodes.role[node] === BROKEN || nodes.role[node] === RESTARTING) && bound.gates.mayRepair(node);
@@ -153,7 +155,9 @@ function checkRepairs(cluster: CompiledCluster, { nodes, work, bound, view }: Cl
 function checkPods({ config }: CompiledCluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
   const { room, spread } = config;
   if (!room) return;
-  const [slots, states, cordoned] = [view("place", "slot"), view("place", "state"), view("node", "cordoned")];
+  const slots = view("place", "slot");
+  const states = view("place", "state");
+  const cordoned = view("node", "cordoned");
   for (const [node, held] of view("node", "held").entries()) {
     const isUp = nodes.role[node]! < LOST;
     const own = slots.subarray(node * room, (node + 1) * room);
@@ -193,7 +197,8 @@ function checkMembership({ config }: CompiledCluster, { nodes, membership }: Clu
 function checkSites({ config }: CompiledCluster, { nodes, work, view }: ClusterWorld, assert: Assert): void {
   const { sites, recovery, rebuild, autoscaling } = config;
   if (!sites) return;
-  const [down, dark] = [view("domain", "down"), view("node", "dark")];
+  const down = view("domain", "down");
+  const dark = view("node", "dark");
   const vacated = rebuild && view("domain", "vacated");
   const canMove = autoscaling && listAlternativeDomains(sites, recovery !== undefined).flat().length > 0;
   const launchedIn = canMove ? view("node", "launchedIn") : undefined;
@@ -220,11 +225,9 @@ function checkStorage({ config }: CompiledCluster, { work, view }: ClusterWorld,
   if (!config.storage) return;
   const read = (field: string): number => view("storage", field)[0]!;
   const countUnits = (state: number): number => countWhere(view("unit", "lost"), (other) => other === state);
-  const [gone, out, down] = [
-    countUnits(StorageDeviceState.LOST),
-    countUnits(StorageDeviceState.OUT),
-    countUnits(StorageDeviceState.DOWN),
-  ];
+  const gone = countUnits(StorageDeviceState.LOST);
+  const out = countUnits(StorageDeviceState.OUT);
+  const down = countUnits(StorageDeviceState.DOWN);
   assert("storage: counts its missing units", read("gone") === gone && read("missing") === gone + out + down);
   assert(
     "storage: counts the units in its queue",

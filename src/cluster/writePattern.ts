@@ -93,7 +93,9 @@ export function findLinkBacklog(pattern: WritePattern, capacity: number): LinkBa
   const ofSeason = MONTH * (1 - capacity / speed);
   const written = range(2 * MINUTES_PER_DAY + 1).map((minute) => sumWritesUntil(pattern, minute * MINUTE));
   const lags: number[] = [];
-  let [sent, oldest, longestQueue] = [0, 0, 0];
+  let sent = 0;
+  let oldest = 0;
+  let longestQueue = 0;
   for (let minute = 1; minute < written.length; minute++) {
     sent = Math.min(written[minute]!, sent + speed * MINUTE);
     while (oldest < minute && written[oldest + 1]! <= sent) oldest++;

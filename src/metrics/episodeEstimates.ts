@@ -159,7 +159,8 @@ export class EpisodeRecoveries {
     // The mean of the last slice may hide longer recoveries, but no more than Markov's inequality allows.
     const hidden = (all / fine.points) * Math.min(1, this.getLastSlice(kind) / rto || 0);
     const ripple = (rate: number) => LATTICE_ERROR * Math.sqrt((rate * Math.max(0, all - rate)) / fine.points);
-    const [least, most] = [Math.min(mean, other), Math.max(mean, other)];
+    const least = Math.min(mean, other);
+    const most = Math.max(mean, other);
     // An outage that was not followed to its end counts as late, and so does an incident that was left out.
     const unknown = fine.unfinishedRates[kind] + incidents * fine.leftOutEpisodes;
     return {

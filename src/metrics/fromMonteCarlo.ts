@@ -185,7 +185,8 @@ function createMonteCarloSource(
     causes: (partition) => estimateDowntimeByCause(sample, partition, perYear),
     rewards: model.levels,
     mean(name) {
-      const [values, whole] = [secondsIn(name), initial[model.levels.indexOf(name)]!];
+      const values = secondsIn(name);
+      const whole = initial[model.levels.indexOf(name)]!;
       if (whole === 0) return timeFractionConfidenceInterval(values, horizon, level);
       const missing = values.map((x) => Math.max(0, horizon - x / whole));
       return complementEstimate(scaleEstimate(timeFractionConfidenceInterval(missing, horizon, level), whole), whole);

@@ -65,10 +65,8 @@ export function computeRareEventMetrics(
   const column = (index: number) => sample.column(index);
   const perYear = (totals: Float64Array) => scaleEstimate(estimateRate(totals, horizon, level, 1), YEAR);
   const onTime = (kinds: readonly number[]): OnTimeRecoveryShare | null => {
-    const [late, incidents] = [
-      sumColumnsPerReplication(sample, ReplicationResultColumn.LATE_BY_KIND, kinds),
-      sumColumnsPerReplication(sample, ReplicationResultColumn.INCIDENTS_BY_KIND, kinds),
-    ];
+    const late = sumColumnsPerReplication(sample, ReplicationResultColumn.LATE_BY_KIND, kinds);
+    const incidents = sumColumnsPerReplication(sample, ReplicationResultColumn.INCIDENTS_BY_KIND, kinds);
     const share = estimateWithinShare(late, incidents, level);
     return share && { share, observed: 1 - compensatedSum(late) / compensatedSum(incidents) };
   };
@@ -228,7 +226,8 @@ const UNSAMPLED_FRACTION = 1e-3;
  */
 function widenForUnsampled(cause: ConfidenceInterval, totals: Float64Array, down: number): ConfidenceInterval {
   const { mean, high } = cause;
-  const [sum, sumOfSquares] = [compensatedSum(totals), compensatedSum(totals.map((x) => x * x))];
+  const sum = compensatedSum(totals);
+  const sumOfSquares = compensatedSum(totals.map((x) => x * x));
   if (mean === null || effectiveEventCount({ count: 0, sum, sumOfSquares }) > totals.length / 2) return cause;
   const unsampled = UNSAMPLED_FRACTION * down;
   return { ...cause, high: mean + Math.sqrt((high - mean) * (high - mean) + unsampled * unsampled) };

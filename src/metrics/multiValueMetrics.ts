@@ -59,7 +59,8 @@ export const missionReliabilityMetric = defineMeasuredMetric({
     })
     .nullable(),
   measure(source) {
-    const [downtime, outages] = [source.downtimeInMission(), source.countInMission("outages")];
+    const downtime = source.downtimeInMission();
+    const outages = source.countInMission("outages");
     const unreliability = source.probabilityInMission("outages");
     return downtime && outages && unreliability && { horizon: source.mission, downtime, outages, unreliability };
   },

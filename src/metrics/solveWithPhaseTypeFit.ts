@@ -123,7 +123,8 @@ function meanFaultsPerOutage(chain: MarkovChain, pi: Float64Array): number {
     // Transitions without a fault cost nothing (0-1 breadth-first search), so `at` grows during the loop.
     for (const s of at) {
       for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) {
-        const [to, isFault] = [target[e]!, steps[stepOf[e]!]!.clock];
+        const to = target[e]!;
+        const isFault = steps[stepOf[e]!]!.clock;
         if (faults[to]! <= count + Number(isFault)) continue;
         faults[to] = count + Number(isFault);
         (isFault ? later : at).push(to);

@@ -63,7 +63,8 @@ export const p99LatencyObjective = {
     const isMet = !underLoad || (underLoad.latencyP99 !== null && underLoad.latencyP99 <= max);
     const isUnknown = isLatencyUnknown(scenario);
     return buildSingleMetricAssessment(P99_ROW_NAME, !isMet ? "missed" : isUnknown ? "undecided" : "met", () => {
-      const [got, asked] = [formatP99Latency(underLoad), formatDuration(max)];
+      const got = formatP99Latency(underLoad);
+      const asked = formatDuration(max);
       const assumed = withAssumedTime(got, scenario.spec, isUnknown);
       const load = `at ${formatPercent(underLoad?.utilisation ?? 0, 2)} utilization`;
       return {

@@ -55,7 +55,8 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
 ];
 
 /** `mon_lease_renew_interval_factor` and `mon_lease_ack_timeout_factor`, as multiples of the lease. */
-const [RENEW_FACTOR, ACK_TIMEOUT_FACTOR] = [0.6, 2];
+const RENEW_FACTOR = 0.6;
+const ACK_TIMEOUT_FACTOR = 2;
 /** Mean delay of a failure report, which an OSD sends at its first tick (one per second) after the report interval. */
 const MEAN_TICK_DELAY = 0.5;
 /** `osd_op_thread_timeout`: an OSD whose worker thread is stuck this long stops answering pings. */

@@ -86,12 +86,15 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
  * Kubernetes defaults: a kubelet renews its lease every 10 s, the node controller checks every 5 s, and containers are
  * relisted every second.
  */
-const [NODE_RENEWAL, NODE_MONITOR_PERIOD, RELIST] = [10, 5, 1];
+const NODE_RENEWAL = 10;
+const NODE_MONITOR_PERIOD = 5;
+const RELIST = 1;
 /**
  * Time the operator spends requesting the primary's status: its connect timeout, or five attempts with backoff if the
  * connection is refused.
  */
-const [STATUS_SILENT, STATUS_REFUSED] = [2, 1.56];
+const STATUS_SILENT = 2;
+const STATUS_REFUSED = 1.56;
 /** Duration of the three failed liveness probes after which an isolated primary is stopped. */
 const ISOLATION_TIMEOUT = 30;
 /** Time for the checkpoint and fast shutdown of a switchover. Assumed. */

@@ -59,7 +59,8 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
 ];
 
 function truncateToTicks(election: number, { heartbeat }: Settings): number {
-  const [timeout, tick] = [Math.round(election * 1000), Math.round(heartbeat * 1000)];
+  const timeout = Math.round(election * 1000);
+  const tick = Math.round(heartbeat * 1000);
   return timeout % tick === 0 ? election : (timeout - (timeout % tick)) / 1000;
 }
 

@@ -142,7 +142,8 @@ export const sqlServerPlatform = definePlatform({
  * reports may be missed (five at level 1).
  */
 function unresponsiveStep({ lease, healthCheck, level }: Settings): FailoverPhase {
-  const [report, missed] = [healthCheck / 3, level === 1 ? 5 : 3];
+  const report = healthCheck / 3;
+  const missed = level === 1 ? 5 : 3;
   const reports = uniform({ from: (missed - 1) * report, to: missed * report });
   return {
     name: "unresponsive",

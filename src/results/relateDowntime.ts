@@ -71,10 +71,12 @@ export function subtractDowntime(
   design: ComparedDesign,
   other: ComparedDesign,
 ): Estimate {
-  const [a, b] = [getComparedDowntime(design), getComparedDowntime(other)];
+  const a = getComparedDowntime(design);
+  const b = getComparedDowntime(other);
   if ([design, other].some((one) => findHiddenDowntime(one) > 0))
     return { ...a, mean: meanOrUpperBound(a) - meanOrUpperBound(b), low: a.low - b.high, high: a.high - b.low };
-  const [i, j] = [design.purchase.design, other.purchase.design];
+  const i = design.purchase.design;
+  const j = other.purchase.design;
   const paired = i * j === 0 && a.mean !== null && b.mean !== null && differences[i + j - 1]?.downtimePerYear;
   if (!paired) return subtractResults(design, other, "downtimePerYear");
   return j === 0 ? paired : { ...paired, mean: paired.mean && -paired.mean, low: -paired.high, high: -paired.low };

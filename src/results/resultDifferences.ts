@@ -17,13 +17,15 @@ type Metric = "downtimePerYear" | "outagesPerYear";
  * Birnbaum importances. Any error that the services do not explain is treated as independent, as are two clusters.
  */
 export function subtractResults(result: ComparableResult, other: ComparableResult, metric: Metric): Estimate {
-  const [a, b] = [result.perService[metric], other.perService[metric]];
+  const a = result.perService[metric];
+  const b = other.perService[metric];
   const independent = subtractIndependentEstimates(a, b);
   const { mean, level } = independent;
   if (!result.services || !other.services || mean === null) return independent;
   if (isSameEstimate(a, b)) return exactEstimate(0);
   if (!result.importances || !other.importances) return independent;
-  const [ours, theirs] = [listErrorSources(result, metric), listErrorSources(other, metric)];
+  const ours = listErrorSources(result, metric);
+  const theirs = listErrorSources(other, metric);
   const computeMargin = (side: Side, opposite: Side): number => {
     const explained = sumBy(unique([...ours.keys(), ...theirs.keys()]), (key) => {
       const weight = (ours.get(key)?.importance ?? 0) - (theirs.get(key)?.importance ?? 0);
@@ -74,10 +76,12 @@ export function listServiceImpactDifferences(
   { services: others, fingerprints: otherFingerprints }: ComparableResult,
 ): ServiceImpactDifference[] | undefined {
   if (!services || !others) return undefined;
-  const [after, before] = [new Map(Object.entries(services)), new Map(Object.entries(others))];
+  const after = new Map(Object.entries(services));
+  const before = new Map(Object.entries(others));
   return unique([...before.keys(), ...after.keys()])
     .map((name): ServiceImpactDifference => {
-      const [now, then] = [after.get(name), before.get(name)];
+      const now = after.get(name);
+      const then = before.get(name);
       const isSame = JSON.stringify(fingerprints?.[name]) === JSON.stringify(otherFingerprints?.[name]);
       return {
         name,

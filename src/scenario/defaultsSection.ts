@@ -48,7 +48,8 @@ interface StatedDefault {
 
 function readStatedDefaults(document: unknown, catalog: PresetCatalog): StatedDefault[] {
   return listEntries(Object(document).defaults).map(([name, stated]): StatedDefault => {
-    const [id, path] = [findPresetId(catalog, name), ["defaults", name]];
+    const id = findPresetId(catalog, name);
+    const path = ["defaults", name];
     if (id === undefined) {
       const suggestion = findClosestMatch(name, [...catalog.presets.keys()]);
       const message = "unknown default (hasim models lists their ids)";

@@ -23,7 +23,8 @@ const COLLECTIONS = new Set(["nodeclasses", "services"]);
 /** Finds the `failures` blocks of a scenario that is not validated yet, regardless of how its keys are spelled. */
 function findModeBlocks(data: unknown, path: readonly FieldPathSegment[] = []): NamedModes[] {
   return listEntries(data).flatMap(([key, value]) => {
-    const [here, word] = [[...path, key], foldCaseAndSeparators(key)];
+    const here = [...path, key];
+    const word = foldCaseAndSeparators(key);
     if (word === "failures") return [{ path: here, modes: Object.fromEntries(listEntries(value)) }];
     if (CONTAINERS.has(word)) return findModeBlocks(value, here);
     if (!COLLECTIONS.has(word)) return [];

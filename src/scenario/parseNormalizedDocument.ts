@@ -230,7 +230,8 @@ const namesCache = new WeakMap<PresetCatalog, CanonicalSpellingsByField>();
 function getKnownNames(catalog: PresetCatalog): CanonicalSpellingsByField {
   const names = getOrCompute(namesCache, catalog, () => {
     const failures = listReservedFailureModes(catalog);
-    const [contracts, like] = [listPresetNames(catalog, "repair"), listPresetNames(catalog, "prices")];
+    const contracts = listPresetNames(catalog, "repair");
+    const like = listPresetNames(catalog, "prices");
     const prices = [
       ...like,
       ...like.flatMap((list) => listPresetNames(catalog, `prices.${list}`)),

@@ -37,7 +37,8 @@ export function parseScenarioYaml(text: string, file: string): ParsedYaml {
 /** Counts expectations without parsing, which takes seconds if there are very many. Tolerates one misspelled key. */
 function countExpectations(text: string): number {
   if (!/\bexpect/i.test(text)) return 0;
-  let [figures, values] = [0, 0];
+  let figures = 0;
+  let values = 0;
   for (const [, figure, value] of text.matchAll(EXPECTATION_KEYS)) {
     if (figure) figures++;
     if (value) values++;

@@ -84,7 +84,8 @@ interface Level {
 function buildDomains([level, ...inner]: readonly Level[], nodes: number, prefix: string): RawFailureDomain[] {
   const { kind, count } = level!;
   return range(count).map((i) => {
-    const [name, share] = [`${prefix}${kind}-${i + 1}`, evenSplitPartSize(nodes, count, i)];
+    const name = `${prefix}${kind}-${i + 1}`;
+    const share = evenSplitPartSize(nodes, count, i);
     return inner.length > 0
       ? { name, kind, inside: buildDomains(inner, share, `${name}-`) }
       : { name, kind, nodes: share };

@@ -111,7 +111,8 @@ class RandomWalk implements ActivityScheduler {
  */
 export function hashRandomWalk(model: Model, walk: number): number {
   const scheduler = new RandomWalk(model, walk);
-  const [world, rewards] = [model.newWorld(), new Float64Array(model.levels.length)];
+  const world = model.newWorld();
+  const rewards = new Float64Array(model.levels.length);
   model.begin(world, scheduler);
   for (let step = 0; step < STEPS; step++) {
     if (scheduler.isSettled) {

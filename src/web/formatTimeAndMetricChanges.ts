@@ -23,7 +23,8 @@ export const formatDowntime = ({ downtimePerYear, printed }: DisplayedAvailabili
 export function describeMetricsChange(before: DisplayedAvailabilityMetrics, now: DisplayedAvailabilityMetrics): string {
   if (before.assessment.scope !== now.assessment.scope)
     return `the results are now in the ${now.assessment.scope} scope`;
-  const [was, is] = [before.downtimePerYear, now.downtimePerYear];
+  const was = before.downtimePerYear;
+  const is = now.downtimePerYear;
   const down = was.mean === null || is.mean === null ? 0 : is.mean - was.mean;
   const overlap = was.low <= is.high && is.low <= was.high;
   // Between rough estimates, not even the sign of a small difference is known.

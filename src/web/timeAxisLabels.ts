@@ -11,7 +11,8 @@ export interface TimeAxisLabel {
 }
 
 /** A generous width of one character, and the least space between two labels, in em. */
-const [CHARACTER_EM, GAP_EM] = [0.62, 0.7];
+const CHARACTER_EM = 0.62;
+const GAP_EM = 0.7;
 
 /**
  * Chooses as many labels as fit side by side on an axis `widthEm` wide. The scale is not linear, so the ticks are at

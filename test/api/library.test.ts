@@ -64,7 +64,8 @@ describe("the library functions", () => {
   const both = (2 * x * x) / (1 + 2 * x + 2 * x * x);
 
   it("solve and compare give the same metrics, and compare gives their difference", () => {
-    const [single, pair] = [PAIR.replace("active-passive", "single"), PAIR];
+    const single = PAIR.replace("active-passive", "single");
+    const pair = PAIR;
     const { results, differences } = compare([single, pair], {}, EXACT);
     expect(results.map(({ unavailability }) => unavailability)).toEqual(
       [single, pair].map((scenario) => solve(scenario).unavailability),

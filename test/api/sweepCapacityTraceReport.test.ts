@@ -98,7 +98,8 @@ describe("report", () => {
 });
 
 it("gives the same results on worker threads", { tags: "release" }, async () => {
-  const [compute, vary] = [{ workers: 1 }, { "db.mttr": ["1h", "8h"] }];
+  const compute = { workers: 1 };
+  const vary = { "db.mttr": ["1h", "8h"] };
   expect(await library.sweepAsync(SHOPS[0], vary, {}, EXACT, compute)).toEqual(sweep(SHOPS[0], vary, {}, EXACT));
   expect(await library.compareStacksAsync(SHOPS, {}, EXACT, compute)).toEqual(compareStacks(SHOPS, {}, EXACT));
   expect(await library.capacityAsync(GROWTH, {}, undefined, compute)).toEqual(capacity(GROWTH));

@@ -126,7 +126,9 @@ function workshop(): Model<Workshop> {
  * bm·h2 + 2a·c0 and g·c2 = a·c1. They are solved with h1 = 1.
  */
 function byHand() {
-  const [a, m, g] = [1 / toy.life, 1 / toy.repair, 1 / toy.coffee];
+  const a = 1 / toy.life;
+  const m = 1 / toy.repair;
+  const g = 1 / toy.coffee;
   const b = toy.thirst;
   const h1 = 1;
   const c0 = (b * m) / (2 * a + g);

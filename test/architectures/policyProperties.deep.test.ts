@@ -159,7 +159,8 @@ const PROPERTIES: readonly Property[] = [
     title: "the same seed gives the same observations",
     clusters: 2,
     holds(model, draft) {
-      const [first, second] = [runOneReplication(model(draft)), runOneReplication(model(draft))];
+      const first = runOneReplication(model(draft));
+      const second = runOneReplication(model(draft));
       return String(first) === String(second);
     },
   },

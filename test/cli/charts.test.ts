@@ -17,12 +17,14 @@ async function writeChart(name: string, ...flags: string[]): Promise<Buffer> {
 
 /** Counts the dark and light pixels in the strip that contains the title. */
 function countTitlePixels(png: Buffer) {
-  const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
+  const width = png.readUInt32BE(16);
+  const height = png.readUInt32BE(20);
   const image = `<image width="${width}" height="${height}" href="data:image/png;base64,${png.toString("base64")}"/>`;
   const { pixels } = new Resvg(
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="60">${image}</svg>`,
   ).render();
-  let [dark, light] = [0, 0];
+  let dark = 0;
+  let light = 0;
   for (let at = 0; at < pixels.length; at += 4) {
     if (pixels[at]! < 80) dark++;
     if (pixels[at]! > 200) light++;

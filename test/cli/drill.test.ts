@@ -117,7 +117,8 @@ describe("hasim drill", () => {
       runHasim([...slow, "--rto-at", "server", "--json"]),
       runHasim([...args, "--set", "clients.retryMost=500ms", "--set", "clients.rety=1s"]),
     ]);
-    const [held, loose] = [JSON.parse(clients.stdout), JSON.parse(server.stdout)];
+    const held = JSON.parse(clients.stdout);
+    const loose = JSON.parse(server.stdout);
     expect([clients.code, server.code]).toEqual([1, 0]);
     expect([held.rto, loose.rto]).toEqual([
       { objective: 1, at: "clients" },
@@ -158,7 +159,8 @@ describe("hasim drill", () => {
       runHasim([...cut, ...set("ttl=30s", "loopWait=10s", "retryTimeout=30s")]),
       runHasim([...cut, ...set("ttl=60s", "loopWait=10s", "retryTimeout=20s")]),
     ]);
-    const [demoted, ridden] = [JSON.parse(short.stdout), JSON.parse(long.stdout)];
+    const demoted = JSON.parse(short.stdout);
+    const ridden = JSON.parse(long.stdout);
     expect(demoted).toMatchObject({ fault: "dcsCut", lasts: 14.8, unharmed: 0, notRecovered: 0 });
     expect(Math.abs(demoted.serviceDown.mean.mean - 12)).toBeLessThan(1);
     expect(ridden).toMatchObject({ unharmed: 1000, settingChanges: [], serviceDown: { max: 0 } });

@@ -35,7 +35,8 @@ describe("training", () => {
   });
 
   test("charges nothing for slow repairs, warns of a rate without a repair time, and sizes within a budget", async () => {
-    const [usual, slow] = [await ask("run job.yaml --spares 3"), await ask("run job.yaml --spares 3 --mttr 9d")];
+    const usual = await ask("run job.yaml --spares 3");
+    const slow = await ask("run job.yaml --spares 3 --mttr 9d");
     expect(slow.cost.infrastructure).toBe(usual.cost.infrastructure);
     const warn = (mode) =>
       JSON.stringify(

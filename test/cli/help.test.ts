@@ -61,7 +61,8 @@ test.each(COMMAND_NAMES)(
   { tags: "release" },
   async (name) => {
     vi.stubEnv("COLUMNS", "60");
-    const [short, all] = [(await hasim(`${name} --help`)).stdout, (await hasim(`${name} --help-all`)).stdout];
+    const short = (await hasim(`${name} --help`)).stdout;
+    const all = (await hasim(`${name} --help-all`)).stdout;
     const listed = (text: string) => [...text.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, flag]) => flag);
     const flags = await listFlags(name);
     expect(listed(short).join(" ")).toBe(COMMAND_HELP[name].commonFlags);

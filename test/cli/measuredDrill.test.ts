@@ -46,7 +46,8 @@ it.each([
 });
 
 it("fails by the measurement although the simulation passes, in every output", async () => {
-  const [log, folder] = [createLog({ up: 60 }), createTempFolder()];
+  const log = createLog({ up: 60 });
+  const folder = createTempFolder();
   const outputs = ["--evidence", "e.json", "--history", "h.jsonl", "--chart", "c.vl.json", "--report", "r.html"];
   const { code, stdout } = await run(log, outputs, SCENARIO, folder);
   const read = (name: string) => readFileSync(join(folder, name), "utf8");
@@ -156,7 +157,8 @@ it.each([
   ["the scenario's timeout", false, "  requests: {timeout: 7s}\n"],
 ])("dates the requests for which k6 got no connection by %s", async (_, hasIterations, requests) => {
   const rows = Array.from({ length: 1000 }, (_, i) => {
-    const [sent, fails] = [1_798_593_888 + i / 10, i >= 200 && i < 280];
+    const sent = 1_798_593_888 + i / 10;
+    const fails = i >= 200 && i < 280;
     const [end, took] = fails ? [sent + 7, 7000] : [sent + 0.05, 50];
     const request = `http_req_duration,${end},${fails ? "0,1050,false,0" : "50,,true,200"}`;
     return hasIterations ? `${request}\niteration_duration,${end + 1},${took + 1000},,,` : request;

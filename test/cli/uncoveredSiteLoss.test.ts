@@ -39,7 +39,8 @@ test.each([
 ])("so does plan %s, for a lost %s", { tags: "deep" }, expectLossOfDoingNothing);
 
 test("a price that doubles after an hour doubles all but that hour of the loss", { tags: "deep" }, async () => {
-  const [flat, rising] = [await ask(`app.yaml ${PRICE}`), await ask("rising.yaml")];
+  const flat = await ask(`app.yaml ${PRICE}`);
+  const rising = await ask("rising.yaml");
   expect(rising.uncoveredSiteLoss.costPerLoss).toBeCloseTo(2 * flat.uncoveredSiteLoss.costPerLoss - 9000);
 });
 

@@ -67,7 +67,9 @@ const mechanisms = [
  * u1 u2 o0 o1 o2; u2 is reached only from o2.
  */
 function solveByHand() {
-  const [a, m, g] = [1 / feed.life, 1 / feed.repair, 1 / feed.reboot];
+  const a = 1 / feed.life;
+  const m = 1 / feed.repair;
+  const g = 1 / feed.reboot;
   // The generator matrix over u0 u1 u2 o0 o1 o2, whose balance equations are solved by elimination.
   const q = [
     [-2 * a, 2 * a, 0, 0, 0, 0],

@@ -160,7 +160,8 @@ const buildModel = (cluster: keyof typeof CLUSTERS): ClusterModel =>
 
 it("checking does not change the sample path", () => {
   const model = buildModel("quorum");
-  const [checked, plain] = [simulateSteps(withInvariantChecks(model), STEPS), simulateSteps(model, STEPS)];
+  const checked = simulateSteps(withInvariantChecks(model), STEPS);
+  const plain = simulateSteps(model, STEPS);
   expect(checked.now).toBeGreaterThan(0);
   expect(checked.snapshot()).toEqual(plain.snapshot());
 });

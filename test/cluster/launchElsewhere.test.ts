@@ -22,7 +22,9 @@ const solveDowntime = (text: string) => evaluateLongRun(text, { method: "exact" 
 
 describe("autoscaling during a zone outage", () => {
   it.each([0, 0.3, 0.95])("races the zone's return, with capacityError %d", (error) => {
-    const [zone, launch, retry] = [1 / (3 * HOUR), 1 / 180, 1 / 600];
+    const zone = 1 / (3 * HOUR);
+    const launch = 1 / 180;
+    const retry = 1 / 600;
     const outage = (1 + (launch * error) / (zone + retry * (1 - error))) / (zone + launch);
     const expected = (outage * YEAR) / (YEAR + 3 * HOUR);
     const text = cluster(`${TIMES}, capacityError: ${100 * error}%`, `${failing("a")}, ${SAFE}`);

@@ -26,7 +26,8 @@ function compare(before: Values, after: Values, where: Pick<Change, "question" |
 
 export function listChanges(old: Store, current: Store): Change[] {
   return unique([...old.keys(), ...current.keys()]).flatMap((question) => {
-    const [before, after] = [old.get(question), current.get(question)];
+    const before = old.get(question);
+    const after = current.get(question);
     if (!before || !after) return compare(before && {}, after && {}, { question, kind: "question" });
     return listKeys(before, after).flatMap((kind) => compare(before[kind], after[kind], { question, kind }));
   });
@@ -34,7 +35,8 @@ export function listChanges(old: Store, current: Store): Change[] {
 
 /** Returns the relative change of the first number that differs, if the two values differ only in numbers other than zero. */
 function findRelativeChange({ before = "", after = "" }: Change): number | undefined {
-  const [old, current] = [before.split(" "), after.split(" ")];
+  const old = before.split(" ");
+  const current = after.split(" ");
   if (old.length !== current.length) return undefined;
   const ratios = old.flatMap((word, i) => (word === current[i] ? [] : [Number(current[i]) / Number(word)]));
   return ratios.every((ratio) => Number.isFinite(ratio) && ratio > 0) ? ratios[0]! - 1 : undefined;

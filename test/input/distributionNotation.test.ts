@@ -155,7 +155,8 @@ describe("every valid notation", () => {
   test("a shift adds to the mean, and a mixture weights the means", () => {
     fc.assert(
       fc.property(anyDistribution, anyDistribution, (a, b) => {
-        const [first, second] = [build(a).mean, build(b).mean];
+        const first = build(a).mean;
+        const second = build(b).mean;
         const scale = 1 + first + second;
         expect((build({ shifted: { by: "7s", distribution: a } }).mean - first - 7) / scale).toBeCloseTo(0, 9);
         const mixed = build({

@@ -74,7 +74,8 @@ function listMeanings(text: string): number[] {
     return isAlike && isWell && groups.slice(1).every(({ length }) => length === 3) ? [groups.join("")] : [];
   };
   const at = Math.max(text.lastIndexOf("."), text.lastIndexOf(","));
-  const [whole, mark] = [text.slice(0, at), text[at]];
+  const whole = text.slice(0, at);
+  const mark = text[at];
   const decimals =
     at < 0 || whole.includes(mark!) ? [] : grouped(whole).map((digits) => `${digits}.${text.slice(at + 1)}`);
   return [...grouped(text), ...decimals].map(Number);
@@ -139,7 +140,10 @@ const addTypo = (text: string, at: number, kind: number): string => {
   const places = [...text.matchAll(/(?<=[a-z])[a-z](?=[a-z])/gi)].map(({ index }) => index);
   const i = places[at % places.length];
   if (i === undefined) return text;
-  const [before, letter, next, after] = [text.slice(0, i), text[i]!, text[i + 1]!, text.slice(i + 2)];
+  const before = text.slice(0, i);
+  const letter = text[i]!;
+  const next = text[i + 1]!;
+  const after = text.slice(i + 2);
   return before + [next, letter + letter + next, next + letter][kind % 3] + after;
 };
 

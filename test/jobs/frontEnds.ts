@@ -143,7 +143,8 @@ export const QUESTIONS = {
   ),
 
   "plan a stack": define(fc.tuple(services, rto, count(50, 900)), ([services, rto, megabytes]) => {
-    const [text, rate] = [toText({ stack: { services }, needs: { sites: { max: 2 } } }), `${megabytes}MB/s`];
+    const text = toText({ stack: { services }, needs: { sites: { max: 2 } } });
+    const rate = `${megabytes}MB/s`;
     return {
       command: ["plan", "shop.yaml", "--rto", rto, "--restore-rate", rate],
       files: { "shop.yaml": text },

@@ -151,7 +151,8 @@ it.each(["Free (GB)", "Backup size (GB)", "Planned disk (GB)", "VMID", "Users"])
 
 it("takes the provisioned space of a VM without any use in every command", { tags: "deep" }, async () => {
   const vms = "VM,vCPUs,RAM (GB),Provisioned (GB),In use (GB)\nerp,8,64,8000,0\nwww,2,8,60,20";
-  const [sized, planned] = [await ask(["capacity", ...HOST], vms), await ask(["plan", ...SITE], vms)];
+  const sized = await ask(["capacity", ...HOST], vms);
+  const planned = await ask(["plan", ...SITE], vms);
   expect([sized.clusters[0].workloads.storageBytes, planned.disasterRecovery.storageBytes]).toEqual([
     8020 * 2 ** 30,
     8020 * 2 ** 30,

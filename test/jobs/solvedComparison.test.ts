@@ -104,7 +104,8 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
 
   it("takes from a simulation what a solution lacks, and nothing else from the seed", async () => {
     const flags = `${DESIGNS} --downtime-cost $2000/h`;
-    const [one, other] = [await readJson(`${flags} --seed 1`), await readJson(`${flags} --seed 2`)];
+    const one = await readJson(`${flags} --seed 1`);
+    const other = await readJson(`${flags} --seed 2`);
     expect(listSolvers(one)).toEqual(["episodes", "episodes"]);
     expect(other.differences).toEqual(one.differences);
     for (const [i, result] of one.results.entries()) {
@@ -130,7 +131,8 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
       architecture,
       mtbf: "30d",
     }));
-    const [solved, simulated] = [compare(designs), compare(designs, {}, { method: "crude" })];
+    const solved = compare(designs);
+    const simulated = compare(designs, {}, { method: "crude" });
     for (const [i, { downtimePerYear }] of simulated.results.entries()) {
       // The whole width of a 95% interval is about four standard errors.
       const error = Math.abs(solved.results[i].downtimePerYear.mean - downtimePerYear.mean);

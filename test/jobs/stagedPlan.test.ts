@@ -72,7 +72,8 @@ describe("the screen from a plan's summary is that from its whole result", () =>
 
   it("on the page", { tags: ["deep", "release"] }, () => {
     const question = { form: { rto: "5m", "downtime-cost": "$8000/h" } };
-    const [opening, { caveats }] = [answerService(question), findServiceCaveats(question)];
+    const opening = answerService(question);
+    const { caveats } = findServiceCaveats(question);
     const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), SERVICE_FIELDS);
     expect(opening).toMatchObject({ conclusion, tables });
     expect(caveats).toEqual(whole.caveats);

@@ -8,7 +8,8 @@ const server = (mttr: unknown) => ({
   detection: { exponential: "5s" },
   failover: { exponential: "10s" },
 });
-const [EXACT, FIXED] = [server({ exponential: "4h" }), server({ deterministic: "4h" })];
+const EXACT = server({ exponential: "4h" });
+const FIXED = server({ deterministic: "4h" });
 
 describe("the approximation of a Markov chain", () => {
   it("is absent if all times are exponential", () => {

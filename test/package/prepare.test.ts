@@ -7,7 +7,8 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 
 const folder = mkdtempSync(join(tmpdir(), "hasim-prepare-"));
-const [clone, project] = [join(folder, "clone"), join(folder, "project")];
+const clone = join(folder, "clone");
+const project = join(folder, "project");
 
 /** A package whose build only records how much hasim's would build. It has no dependencies, so npm needs no registry. */
 const FILES = {

@@ -32,7 +32,8 @@ it("invalid input is rejected with all its problems", async () => {
 });
 
 it("a call reports progress, can be aborted by a signal, and keeps its finished blocks", async () => {
-  const [ended, keep] = [new AbortController(), createTempFolder()];
+  const ended = new AbortController();
+  const keep = createTempFolder();
   const progress = (done: number) => done > 2_000 && ended.abort(new Error("enough"));
   await expect(hasim.simulateAsync(pair, {}, { ...ENDLESS, progress }, { signal: ended.signal, keep })).rejects.toThrow(
     "enough",

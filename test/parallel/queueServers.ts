@@ -94,7 +94,8 @@ export async function createRedisServer(...settings: string[]): Promise<TestQueu
 }
 
 export async function createPostgresServer(): Promise<TestQueueServer> {
-  const [port, cwd] = [await findFreePort(), createTempFolder()];
+  const port = await findFreePort();
+  const cwd = createTempFolder();
   // PostgreSQL refuses to run as root.
   const nobody = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : undefined;
   writeFileSync(join(cwd, "password"), TEST_QUEUE_PASSWORD);

@@ -45,7 +45,8 @@ it.skipIf(countAvailableCores() < 2)(
 it.skipIf(countAvailableCores() < 2)("work that is forecast to be long starts threads at once", () => {
   threads = new ThreadExecutor(undefined);
   const pool = new TaskDispatcher([threads]);
-  const [short, long] = [{}, {}];
+  const short = {};
+  const long = {};
   for (const work of [short, long]) pool.reportProgress(work, 0);
   now += 100;
   pool.reportProgress(short, 0.2);

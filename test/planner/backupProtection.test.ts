@@ -19,7 +19,8 @@ const chooseSettings = (text: string, overrides = {}) =>
 const LONGER = "backups kept 60 d";
 const LOCKED = "an immutable copy kept 60 d";
 /** For 1 TB: 30 more days of 5% at $280 and half the size, and the vault with a full copy and 60 days. */
-const [LONGER_PRICE, LOCKED_PRICE] = [30 * 0.05 * 0.5 * 280, 2400 + (1 + 60 * 0.05) * 0.5 * 280];
+const LONGER_PRICE = 30 * 0.05 * 0.5 * 280;
+const LOCKED_PRICE = 2400 + (1 + 60 * 0.05) * 0.5 * 280;
 /** Longer retention leaves the 10% of attacks that destroy the backups. */
 const LOSSES_PER_YEAR = (0.1 * 365.25) / (3652.5 + 2);
 const BREAK_EVEN_VALUE = (LOCKED_PRICE - LONGER_PRICE) / LOSSES_PER_YEAR;

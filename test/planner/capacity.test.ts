@@ -147,7 +147,9 @@ describe("capacity planning for a growing demand", () => {
     expect(candidate.nodes).toBe(5);
     // A node costs $12,000 over 5 years, plus $660 of power, $1,200 of rack space, $400 of support and 10 staff hours a year.
     // The cluster adds a load balancer and 20 hours.
-    const [years, each, common] = [3, 2400 + 660 + 1200 + 400 + 1000, 2000 + 2000];
+    const years = 3;
+    const each = 2400 + 660 + 1200 + 400 + 1000;
+    const common = 2000 + 2000;
     const nodeYears = 2 * 2 + 4 * (Math.log2(6) - 2) + 5 * (3 - Math.log2(6));
     expect(growing!.asNeeded).toBeCloseTo(common * years + each * nodeYears, 6);
     expect(growing!.atOnce).toBeCloseTo((common + each * 5) * years, 6);

@@ -107,7 +107,8 @@ test("SQL Server fails over by itself only to a sync replica", () => {
 
 test("the assumed rate of losses is in no downtime, and its cost is a line of its own", async () => {
   const question = "plan --rto 1h --rpo 15m --downtime-cost $8000/h --today single/1";
-  const [alone, withSites] = [await runJson(`${question} --survive none`), await runJson(`${question} --max-sites 2`)];
+  const alone = await runJson(`${question} --survive none`);
+  const withSites = await runJson(`${question} --max-sites 2`);
   const [before, after] = [alone, withSites].map(({ comparison }) => comparison.rows.find(({ nodes }) => nodes === 1));
   expect(after.downtimePerYear).toEqual(before.downtimePerYear);
   expect(before.siteLossCost).toBeUndefined();

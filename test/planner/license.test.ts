@@ -39,7 +39,8 @@ test("a plan on SQL Server warns until its license has a price", { tags: ["deep"
     const { warnings, recommendation, assessment } = JSON.parse((await runHasim(["plan", ...flags, ...more])).stdout);
     return { warnings, cost: assessment.infrastructureCost, license: recommendation.scenario.license };
   };
-  const [free, paid] = [await plan(), await plan("--license", "$7562/core,cores=8")];
+  const free = await plan();
+  const paid = await plan("--license", "$7562/core,cores=8");
   expect(free.warnings).toEqual([
     {
       code: "license-not-priced",

@@ -4,7 +4,8 @@ import { planCapacity } from "../../src/planner/sizing/capacity/planCapacity.js"
 import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
-const [HOUR, YEAR] = [3600, 8766 * 3600];
+const HOUR = 3600;
+const YEAR = 8766 * 3600;
 /** Each node is down 1% of the time, independently of the others. */
 const SIMPLE = {
   state: "stateless",
@@ -30,7 +31,8 @@ describe("the spares for a load", () => {
     const { hosts, sizes } = capacity(request(FULL), {}, { host: "price=$5000" }).purchase!;
     expect([hosts, sizes.map((size) => size.hosts)]).toEqual([3, [2, 3, 4]]);
     // Two of two, and two of three. Each node is patched for an hour a month.
-    const [none, one] = [1 - 0.99 ** 2, 3 * 0.01 ** 2 * 0.99 + 0.01 ** 3];
+    const none = 1 - 0.99 ** 2;
+    const one = 3 * 0.01 ** 2 * 0.99 + 0.01 ** 3;
     const expected = [none + ((24 * HOUR) / YEAR) * (1 - none), one + ((36 * HOUR) / YEAR) * (none - one)];
     for (const [i, share] of expected.entries()) expect(sizes[i]!.downtimePerYear / YEAR / share).toBeCloseTo(1, 1);
     const savedMinutes = (sizes[1]!.downtimePerYear - sizes[2]!.downtimePerYear) / 60;

@@ -63,7 +63,11 @@ describe("considers as many spares as needed", () => {
 describe("work with a deadline", () => {
   // Outages occur λ times a year and last r on average. Those longer than the slack s make a daily (D) job of length T
   // late.
-  const [perYear, lasts, takes, slack, day] = [8766 / 1000, 1, 6, 1, 24];
+  const perYear = 8766 / 1000;
+  const lasts = 1;
+  const takes = 6;
+  const slack = 1;
+  const day = 24;
   const late = (perYear * (takes + lasts) * Math.exp(-slack / lasts)) / day;
   const inTime = Math.exp(-late);
   const planFor = (compliance: number) =>

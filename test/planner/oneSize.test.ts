@@ -95,7 +95,8 @@ it("gives the nodes that a load fills beside those that its headroom needs", asy
 it("has the size and the price of a plan in the zones of a cloud", async () => {
   const question =
     "--demand 1600/s --capacity-per-node 500/s --availability 99.99% --prices cloud --state stateless".split(" ");
-  const [sized, planned] = [await ask(["capacity", ...question, "--zones", "3"]), await ask(["plan", ...question])];
+  const sized = await ask(["capacity", ...question, "--zones", "3"]);
+  const planned = await ask(["plan", ...question]);
   expect([sized.purchase.hosts, sized.assessment.infrastructureCost]).toEqual([
     planned.recommendation.candidate.nodes,
     planned.assessment.infrastructureCost,

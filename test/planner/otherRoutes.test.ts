@@ -27,14 +27,16 @@ describe("the plans for one server as a cluster and as a stack", () => {
   ])("buy the same pair and no practice for %s, in under 40 lines", (_, targets, racks) => {
     // A stack's plan searches no places of recovery unasked.
     const needs = { ...targets, survive: "none", constraints: UP_TO_A_PAIR };
-    const [alone, inStack] = [plan({ needs }), planStack({ ...ONE_SERVER, needs })];
+    const alone = plan({ needs });
+    const inStack = planStack({ ...ONE_SERVER, needs });
     expect(alone.recommendation!.candidate).toMatchObject({ nodes: 2, practices: [] });
     expect(alone.recommendation!.candidate.settings).toBe(racks === 2 ? "in 2 racks" : null);
     expect(inStack.changes.filter(({ recommended }) => recommended).map(({ name }) => name)).toEqual([
       `db: 2-node active-passive${racks === 2 ? " in 2 racks" : ""}`,
     ]);
     expect(inStack.today.meetsTargets).toBe(false);
-    const [first, second] = [alone.assessment!, inStack.assessment!];
+    const first = alone.assessment!;
+    const second = inStack.assessment!;
     expect([first.scope, second.scope]).toEqual(["infrastructure", "infrastructure"]);
     // Only a cluster's plan prices the storage of its safeguards: a terabyte on each node.
     expect(second.infrastructureCost + 2 * 80).toBeCloseTo(first.infrastructureCost, 6);

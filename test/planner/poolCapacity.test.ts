@@ -27,7 +27,8 @@ describe("the capacity of a pool", () => {
     expect(pool).toMatchObject({ minimumHosts: 9, recommendation: { spares, basis: "cost" } });
     const down = days / (730.5 + days);
     for (const { hosts, cost } of pool!.sizes) {
-      let [probability, missing] = [(1 - down) ** hosts, 0];
+      let probability = (1 - down) ** hosts;
+      let missing = 0;
       for (let k = 1; k <= hosts; k++) {
         probability *= ((hosts - k + 1) / k) * (down / (1 - down));
         missing += probability * Math.max(0, k - (hosts - 9));

@@ -69,7 +69,10 @@ describe("every stateful candidate is safe", () => {
 describe("safeguards", () => {
   it("add their list prices to the cost", () => {
     // The replica takes the place of the shared storage that a bare pair needs.
-    const [witness, terabyte, backup, sharedStorage] = [180, 80, 1.25 * 280, 3000];
+    const witness = 180;
+    const terabyte = 80;
+    const backup = 1.25 * 280;
+    const sharedStorage = 3000;
     const bare = findPair("environment: none");
     expect(findPair().infrastructure - bare.infrastructure).toBeCloseTo(
       witness + 2 * terabyte + backup - sharedStorage,

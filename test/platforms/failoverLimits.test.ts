@@ -156,7 +156,8 @@ node: {failures: {application: {mtbf: 2h, mttr: 1s, crew: false, recovery: failo
 
 it("computes the share of events beyond a limit", () => {
   const limit = (allowed: number) => ({ allowed, window: 1, setting: "" });
-  const [one, two] = [1 - Math.exp(-2), 1 - 3 * Math.exp(-2)];
+  const one = 1 - Math.exp(-2);
+  const two = 1 - 3 * Math.exp(-2);
   expect(computeRefusedShare(limit(0), 2)).toBe(1);
   expect(computeRefusedShare(limit(2), 2)).toBeCloseTo(two / (1 + one + two), 12);
 });

@@ -10,7 +10,8 @@ const SEEDS = 7;
 /** When the first fault is injected, in seconds. */
 const START = 60;
 /** Seconds between the kills or stops of several targets, and seconds watched after a pause or a cut, as in the trials. */
-const [SPACING, AFTERMATH] = [12, 10];
+const SPACING = 12;
+const AFTERMATH = 10;
 /** Gaps in service of about this many seconds were also measured where the fault had no effect. */
 const RESOLUTION = 1;
 

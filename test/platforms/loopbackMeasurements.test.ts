@@ -44,7 +44,8 @@ describe("failovers of real daemons on loopback", () => {
     const observed = trials.map((row) => Number(row[4]));
     expect(Math.min(...observed)).toBeGreaterThan(predicted[0]! - RESOLUTION);
     expect(Math.max(...observed)).toBeLessThan(predicted.at(-1)! + RESOLUTION);
-    const [center, spread] = [mean(predicted), deviation(predicted)];
+    const center = mean(predicted);
+    const spread = deviation(predicted);
     expect(Math.abs(mean(observed) - center)).toBeLessThan(RESOLUTION + (3 * spread) / Math.sqrt(observed.length));
   });
 });

@@ -82,7 +82,8 @@ const runTrials = (simulation) => Array.from({ length: TRIALS }, (_, trial) => o
 
 /** Checks that the means agree within five standard errors, plus a resolution for values that hardly vary. */
 function expectSameMean(actual, expected, resolution, what) {
-  const [a, b] = [meanAndError(actual), meanAndError(expected)];
+  const a = meanAndError(actual);
+  const b = meanAndError(expected);
   const tolerance = 5 * Math.sqrt(a.error ** 2 + b.error ** 2) + resolution;
   expect(Math.abs(a.mean - b.mean), `${what}: ${a.mean} in the cluster, ${b.mean} in the drill`).toBeLessThanOrEqual(
     tolerance,
@@ -96,7 +97,8 @@ function expectSameMean(actual, expected, resolution, what) {
 const CUT_WAIT_SHORT = ["pg-auto-failover", "cloudnativepg"];
 
 function expectAtLeast(actual, expected, resolution) {
-  const [a, b] = [meanAndError(actual), meanAndError(expected)];
+  const a = meanAndError(actual);
+  const b = meanAndError(expected);
   expect(a.mean).toBeGreaterThanOrEqual(b.mean - 5 * Math.sqrt(a.error ** 2 + b.error ** 2) - resolution);
 }
 
@@ -153,10 +155,8 @@ describe("the cluster simulation agrees with the platform drill", () => {
               0.02,
               "failovers",
             );
-            const [outages, drilled] = [
-              trials.map(({ restored }) => restored),
-              incidents.map(({ reached }) => reached),
-            ];
+            const outages = trials.map(({ restored }) => restored);
+            const drilled = incidents.map(({ reached }) => reached);
             if (CUT_WAIT_SHORT.includes(testCase.name)) expectAtLeast(outages, drilled, 0.02 * scale);
             else expectSameMean(outages, drilled, 0.02 * scale, "outage");
             expect(trials.every(({ isHealthy }) => isHealthy)).toBe(true);

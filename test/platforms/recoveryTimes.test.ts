@@ -225,12 +225,14 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
       const [first, second] = [campaigns(), campaigns()].sort((a, b) => a - b) as [number, number];
       // The first follower keeps losing until the other also times out and campaigns in its own term. That term is not
       // higher, so the first wins its next campaign, unless the other retries sooner with a higher term.
-      let [mine, mineAsks] = [1, first + T + T * uniform()];
+      let mine = 1;
+      let mineAsks = first + T + T * uniform();
       while (mineAsks < second) {
         mine++;
         mineAsks += T + T * uniform();
       }
-      let [other, otherAsks] = [1, second + T + T * uniform()];
+      let other = 1;
+      let otherAsks = second + T + T * uniform();
       for (;;) {
         const [now, term, against] = mineAsks < otherAsks ? [mineAsks, ++mine, other] : [otherAsks, ++other, mine];
         if (term > against) return now;
@@ -272,7 +274,8 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
     // A heartbeat to the unresponsive member was sent within 2 s and times out after 10 s. One sent after that takes
     // another 10 s.
     const awaiting = reference((u) => {
-      const [elected, givenUp] = [offset(u), 10 + 2 * u()];
+      const elected = offset(u);
+      const givenUp = 10 + 2 * u();
       return (elected < givenUp ? givenUp : elected + 10) + 0.005;
     });
     expectSameDistribution(times("mongodb", "freeze").ttr, awaiting);

@@ -185,7 +185,9 @@ describe.each(platforms)("the rules of %s", (platform) => {
 
 /** Line-by-line port of patroni/config.py, in whole seconds. */
 function referenceAdjustment(ttl: number, loopWait: number, retryTimeout: number) {
-  const [loop, retry, life] = [Math.max(loopWait, 1), Math.max(retryTimeout, 3), Math.max(ttl, 20)];
+  const loop = Math.max(loopWait, 1);
+  const retry = Math.max(retryTimeout, 3);
+  const life = Math.max(ttl, 20);
   if (1 + 2 * retry > life) return { ttl: life, loopWait: 1, retryTimeout: Math.floor((life - 1) / 2) };
   if (loop + 2 * retry > life) return { ttl: life, loopWait: life - 2 * retry, retryTimeout: retry };
   return { ttl: life, loopWait: loop, retryTimeout: retry };

@@ -104,7 +104,8 @@ describe.each(releases)("files that %s stored", (release) => {
   });
 
   it("the drill in an evidence file replays, and its evidence has the same keys and types", async () => {
-    const [stored, cwd] = [parse("evidence.json"), createTempFolder()];
+    const stored = parse("evidence.json");
+    const cwd = createTempFolder();
     const replayed = await run(`drill s.yaml --seed ${stored.seed} --evidence new.json`, cwd, {
       "s.yaml": stored.scenario.text,
     });
@@ -117,7 +118,8 @@ describe.each(releases)("files that %s stored", (release) => {
   it.each(listStored("measured-evidence.json"))(
     "the log and flags in %s give the same evidence again",
     async (name) => {
-      const [stored, cwd] = [parse(name), createTempFolder()];
+      const stored = parse(name);
+      const cwd = createTempFolder();
       const flags = Object.entries(stored.log.flags).map(([flag, value]) => `--${flag} ${value}`);
       const replayed = await run(`drill s.yaml ${flags.join(" ")} --trials 2 --evidence new.json`, cwd, {
         "s.yaml": stored.scenario.text,
@@ -229,7 +231,8 @@ describe.each(releases)("files that %s stored", (release) => {
 
 it("files that this build saves state the version of the package, and --diff then blames no release", async () => {
   const { version } = JSON.parse(readFileSync(join(import.meta.dirname, "../../package.json"), "utf8"));
-  const [files, cwd] = [readFiles(join(import.meta.dirname, releases.at(-1)!)), createTempFolder()];
+  const files = readFiles(join(import.meta.dirname, releases.at(-1)!));
+  const cwd = createTempFolder();
   for (const command of ["plan upgrades.yaml", "check patroni.yml"]) {
     const run = (flags: string) => runHasim(`${command} ${flags}`.split(" "), files, cwd);
     await run("--save new.json");

@@ -30,7 +30,8 @@ async function answerForm({ compare, decide, buy }: ShareLinkState): Promise<Job
   if (compare) return answerComparison(compare.form, compare.scenarios, "charts");
   if (decide?.service) return answerService({ form: decide.service, needs: decide.needs });
   const files = decide ? SITE_EXAMPLE_FILES : buy!.inventory ? CLUSTER_EXAMPLE_FILES : [];
-  const [tables, names] = [await readTables(files, ["inventory", "quotes"]), nameTables(files)];
+  const tables = await readTables(files, ["inventory", "quotes"]);
+  const names = nameTables(files);
   if (decide) return answerSiteRecovery(decide.site!, decide.tiers!, tables, names);
   const answerPurchase = buy!.inventory ? answerInventoryPurchase : answerLoadPurchase;
   return answerPurchase({ form: buy![buy!.shows!]!, tables, names, cluster: "", model: "typed" });

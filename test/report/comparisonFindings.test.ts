@@ -61,10 +61,8 @@ describe("a comparison", { tags: "deep" }, () => {
   });
 
   it("has split brain in the title of its picture, unless it has safeguards", async () => {
-    const [bare, guarded] = [
-      await draw(`${CLASSIC} --draw failures`),
-      await draw(`${CLASSIC} --draw failures --safeguards true`),
-    ];
+    const bare = await draw(`${CLASSIC} --draw failures`);
+    const guarded = await draw(`${CLASSIC} --draw failures --safeguards true`);
     expect(bare.labels.join(" ")).toContain("None has a quorum or fencing, so each can have split brain");
     expect(`${guarded.labels} ${guarded.text}`).not.toContain("split brain");
   });

@@ -134,7 +134,8 @@ describe("the detailed output of compare", () => {
 
 describe("targets in a comparison", () => {
   const style = { color: false, width: 100 };
-  const [availability, rto] = [missedObjectivesResult.objectives[0]!, missedObjectivesResult.objectives[1]!];
+  const availability = missedObjectivesResult.objectives[0]!;
+  const rto = missedObjectivesResult.objectives[1]!;
   const objectives = [[availability], [availability, rto], [{ ...availability, verdict: "undecided" as const }]];
   const withObjectives = withRecommendation({
     ...comparison,

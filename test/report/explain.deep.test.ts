@@ -130,10 +130,8 @@ it.each([
   "plan --rto 5m",
   "capacity --demand 900/s --capacity-per-node 500/s",
 ])("%s --explain adds at most 30 lines to the same answer", async (command) => {
-  const [{ stdout: plain }, { stdout }] = [
-    await runHasim(command.split(" ")),
-    await runHasim([...command.split(" "), "--explain"]),
-  ];
+  const { stdout: plain } = await runHasim(command.split(" "));
+  const { stdout } = await runHasim([...command.split(" "), "--explain"]);
   expect(stdout.startsWith(plain)).toBe(true);
   expect(stdout.slice(plain.length)).toMatch(/^(.*\n){5,30}$/);
 });

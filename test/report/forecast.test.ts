@@ -33,7 +33,9 @@ const unwrap = (text: string): string => text.replace(/\s+/g, " ");
 
 /** Creates a forecast of `hours` of downtime per year, of which the cluster causes 52.6 min. */
 function createForecast(hours: number, changes: Partial<ProductionDowntimeForecast> = {}): ProductionDowntimeForecast {
-  const [mean, low, high] = [hours * HOUR, (hours * HOUR) / 10, hours * HOUR * 10];
+  const mean = hours * HOUR;
+  const low = (hours * HOUR) / 10;
+  const high = hours * HOUR * 10;
   const downtime = {
     downtimePerYear: { mean, low, high },
     availability: { mean: 1 - mean / YEAR, low: 1 - high / YEAR, high: 1 - low / YEAR },
@@ -181,7 +183,8 @@ describe("the forecasts of several designs", () => {
     const designs = [{ architecture: "single" }, { architecture: "n+1", nodes: 3 }];
     const solve = (environment: string) =>
       compare(designs, { environment, prices: "own-hardware" }, { method: "exact" });
-    const [alone, inCloud] = [solve("none"), solve("cloud")];
+    const alone = solve("none");
+    const inCloud = solve("cloud");
     const getAdded = (down: (comparison: typeof alone) => number | null) => down(inCloud)! - down(alone)!;
     const toOne = getAdded(({ results }) => results[0]!.downtimePerYear.mean);
     const toBoth = getAdded(({ purchases }) => purchases[0]!.allUp.downtimePerYear.mean);

@@ -61,7 +61,8 @@ it("gives a pool without a quote its order and its cost", { tags: "deep" }, asyn
 });
 
 it("has the order of a recovery in its answer, and says why the cheaper cloud lost", { tags: "deep" }, async () => {
-  const [{ disasterRecovery: plan }, text] = [await compute(SITE), await print(SITE)];
+  const { disasterRecovery: plan } = await compute(SITE);
+  const text = await print(SITE);
   expect(listKinds(plan)).toEqual(["provideHosts", "provideLink", "replicate", "backUpMoreOften", "declareByRule"]);
   expect(text).toContain(`You pay $${(plan.hosts * 21_900).toLocaleString("en-US")} now`);
   expect(text).toContain(`Buy ${plan.hosts} hosts (SR635) for the second site`);

@@ -10,7 +10,8 @@ async function readSizes(flags: string) {
 }
 
 it.each(["--spares 1", "--zones 3"])("with %s, no table passes a size that lacks the headroom", async (flags) => {
-  const [short, detailed] = [await readSizes(flags), await readSizes(`${flags} --details`)];
+  const short = await readSizes(flags);
+  const detailed = await readSizes(`${flags} --details`);
   expect(short).toHaveLength(3);
   expect(detailed).toEqual(expect.arrayContaining(short));
   for (const { busy, mark } of detailed) expect(mark).toBe(busy > 80 ? "✗" : "✓");

@@ -63,7 +63,8 @@ describe("a user's text", () => {
   });
 });
 
-const [A, B] = [`${NAME}a`, `${NAME}b`];
+const A = `${NAME}a`;
+const B = `${NAME}b`;
 const FILES = {
   "one.yaml": `{title: "${A}", architecture: active-passive}`,
   "other.yaml": `{title: "${B}", architecture: active-passive, nodes: 3}`,

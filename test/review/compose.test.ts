@@ -22,7 +22,8 @@ describe("Compose and stack files", () => {
       const text = override(`web: {image: acme/web, ports: ["80:80"], deploy: ${deploy}}, api: {image: acme/api}`);
       return (await runHasim(["check", "stack.yml", "--details"], { "stack.yml": text })).stdout;
     };
-    const [one, two] = [await check(1), await check(2)];
+    const one = await check(1);
+    const two = await check(2);
     const downtime = (output: string) => /^ +web +(\d+m) /m.exec(output)![1];
     expect(downtime(two)).toBe(downtime(one));
     expect(two).toContain("Remove this constraint");

@@ -186,7 +186,8 @@ describe("several Compose projects", () => {
   });
 
   it("joins the parts of a production deployment", () => {
-    const [app, db] = [compose("web: {image: shop, depends_on: [db]}"), compose("db: {image: postgres}")];
+    const app = compose("web: {image: shop, depends_on: [db]}");
+    const db = compose("db: {image: postgres}");
     const system = importFolder({ "compose.yaml": BASE, "compose.prod.app.yaml": app, "compose.prod.db.yaml": db });
     expect(system.listEdges("web")).toEqual(["db compose.prod.app.yaml:1"]);
   });

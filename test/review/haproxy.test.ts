@@ -8,7 +8,8 @@ import {
   testWithRealSample,
 } from "./importHelpers.js";
 
-const [file, patroni] = [readExampleFile("haproxy.cfg"), readExampleFile("patroni.yml")];
+const file = readExampleFile("haproxy.cfg");
+const patroni = readExampleFile("patroni.yml");
 const web = (lines = "", each = "check") =>
   `backend web\n${lines}\nserver a 192.0.2.1:80 ${each}\nserver b 192.0.2.2:80 ${each}\n`;
 const backend = (...texts: string[]) => importChecked(...texts).services[1].values;

@@ -8,7 +8,8 @@ import {
   testWithRealSample,
 } from "./importHelpers.js";
 
-const [first, b] = [readExampleFile("keepalived-a.conf"), readExampleFile("keepalived-b.conf")];
+const first = readExampleFile("keepalived-a.conf");
+const b = readExampleFile("keepalived-b.conf");
 const a = first.replace("150", "110");
 const positive = (text: string) => text.replace("-20", "20");
 const lvs = (check: string) =>

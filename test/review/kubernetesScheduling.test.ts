@@ -6,7 +6,9 @@ import { importSystemFromFiles } from "../../src/review/repository/importSystem.
 import { importChecked, testWithRealSample } from "./importHelpers.js";
 import { checkAsJson, reviewWithoutFigures, runIn, writeRepository } from "./repository/repositoryHelpers.js";
 
-const [HOST, ZONE, REGION] = ["kubernetes.io/hostname", "topology.kubernetes.io/zone", "topology.kubernetes.io/region"];
+const HOST = "kubernetes.io/hostname";
+const ZONE = "topology.kubernetes.io/zone";
+const REGION = "topology.kubernetes.io/region";
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
@@ -162,7 +164,8 @@ describe("the output of kubectl get", () => {
   it("gives pods on one node the downtime of one pod, and pods in one zone that of a zone", {
     tags: "release",
   }, async () => {
-    const [single, together] = [await review(web(1)), await review(web(2), ...pods("a1 a1"))];
+    const single = await review(web(1));
+    const together = await review(web(2), ...pods("a1 a1"));
     expect(together).toMatchObject({ downtimePerYear: single.downtimePerYear, singlePoints: ["web"] });
     const inZone = await review(web(2), ...pods("a1 a2"));
     expect(inZone.singlePointSites).toContain("a");

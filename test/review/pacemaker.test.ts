@@ -8,7 +8,8 @@ import {
   testWithRealSample,
 } from "./importHelpers.js";
 
-const [xml, ring] = [readExampleFile("cib.xml"), readExampleFile("corosync.conf")];
+const xml = readExampleFile("cib.xml");
+const ring = readExampleFile("corosync.conf");
 const fenced = xml.replace('"false"', '"true"');
 
 const crm = `node 1: nfs1

@@ -123,7 +123,8 @@ describe("Patroni's DCS", () => {
 
   it("is a majority of the Patroni nodes with the built-in Raft", () => {
     const onRaft = (partners: string) => importChecked(onStore(`raft: {self_addr: a:1, partner_addrs: [${partners}]}`));
-    const [two, three] = [onRaft("b:1"), onRaft("b:1, c:1")];
+    const two = onRaft("b:1");
+    const three = onRaft("b:1, c:1");
     expect(three.services).toMatchObject([{ values: { nodes: 3, "quorum.policy": "majority" } }]);
     expect(JSON.stringify(three.leftOut)).not.toContain("Raft");
     expect(two.codes).toContain("even-voters");

@@ -31,7 +31,8 @@ describe("production in CloudFormation", () => {
   });
 
   it("gives all stacks the same environment, so that imports find their exports", () => {
-    const [parameter, name] = ["Env: {Type: String, Default: dev}", "!Join ['-', [!Ref Env, db]]"];
+    const parameter = "Env: {Type: String, Default: dev}";
+    const name = "!Join ['-', [!Ref Env, db]]";
     const system = readRepository({
       "db.yaml": `${writeDatabase(parameter, "!Ref Env, prod")}Outputs: {Db: {Value: !Ref Db, Export: {Name: ${name}}}}`,
       "app.yaml": writeFunction(`ORDERS: {"Fn::ImportValue": ${name}}`, `Parameters: {${parameter}}`),

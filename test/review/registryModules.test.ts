@@ -57,7 +57,8 @@ describe("the source of a registry module", () => {
 });
 
 describe("a registry module's defaults, as its variables.tf has them", () => {
-  const [google, service] = ["terraform-google-modules", "terraform-aws-modules/ecs/aws//modules/service"];
+  const google = "terraform-google-modules";
+  const service = "terraform-aws-modules/ecs/aws//modules/service";
   it.each([
     ["eks", { eks_managed_node_groups: { a: {} } }, "aws_eks_node_group", "scaling_config.desired_size", "1"],
     [service, {}, "aws_ecs_service", "launch_type", "FARGATE"],

@@ -257,7 +257,9 @@ describe("dependencies between cloud resources", () => {
 
 describe("the downtime of a cloud system", () => {
   // Seconds per year, from the presets.
-  const [REGION, ZONE, INCIDENTS] = [(5 * HOUR) / 10, (3.8 * HOUR) / 10, (3.4 * HOUR) / 9];
+  const REGION = (5 * HOUR) / 10;
+  const ZONE = (3.8 * HOUR) / 10;
+  const INCIDENTS = (3.4 * HOUR) / 9;
 
   it("has one incident rate for each product, however many services use it", () => {
     const tasks = ["a", "b", "c"].map((name) => fargate(name, 2, BEHIND_BALANCER.replace("web", name)));

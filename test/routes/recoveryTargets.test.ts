@@ -39,10 +39,8 @@ const systems = fc.sample(
 );
 
 it.each(systems)("%j with an MTBF of %s, an RTO of %s and an RPO of %s", async (design, mtbf, rto, rpo) => {
-  const [service, objectives] = [
-    { ...design, mtbf },
-    { rto, rpo, compliance: "90%" },
-  ];
+  const service = { ...design, mtbf };
+  const objectives = { rto, rpo, compliance: "90%" };
   const cluster = { ...service, objectives };
   const inStack = { stack: { services: { service } }, objectives };
   const alone = await ask("run s.yaml", cluster);

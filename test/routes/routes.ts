@@ -308,7 +308,8 @@ resource "aws_ecs_service" "web" {
 
 /** `check` and `run` on a folder, and `run` on what `import` makes of it. */
 export async function checkRepository({ notation, availability, downtimeCost, scope, ...sizes }) {
-  const [folder, elsewhere] = [createTempFolder(), createTempFolder()];
+  const folder = createTempFolder();
+  const elsewhere = createTempFolder();
   const files = { ...NOTATIONS[notation](sizes), "hasim.yaml": JSON.stringify({ availability, downtimeCost, scope }) };
   const checked = await ask(["check", ".", "--fail-on", "missed-target"], files, folder);
   const { assessment } = await ask(["run", ".", ...QUICK], {}, folder);

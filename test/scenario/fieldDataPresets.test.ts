@@ -56,7 +56,9 @@ describe("GPU servers", () => {
 });
 
 it("rare-event sampling finds the downtime of a pair with the heavy-tailed repairs of a contract", () => {
-  const [rate, mean, sigma] = [1 / HOURS_PER_YEAR, 6, 1.3];
+  const rate = 1 / HOURS_PER_YEAR;
+  const mean = 6;
+  const sigma = 1.3;
   // The probability that the other node survives a repair, E[exp(−rate·X)], by quadrature over the normal density.
   let survives = 0;
   for (let z = -10; z < 10; z += 0.01) {

@@ -74,7 +74,8 @@ describe("a job described by its GPUs", () => {
   });
 
   test("pays for GPU servers, unless it states its own price, and repairs cost in proportion", () => {
-    const [job, ordinary] = [build({ gpus: 64, repairContract: "four-hour" }), build({ architecture: "training" })];
+    const job = build({ gpus: 64, repairContract: "four-hour" });
+    const ordinary = build({ architecture: "training" });
     const factor = job.prices.items.server!.amount / ordinary.prices.items.server!.amount;
     expect(job.prices.items.server!.preset).toBe("training.prices.server");
     expect(job.contract!.price.amount).toBeCloseTo(factor * ordinary.contract!.price.amount, 6);

@@ -141,7 +141,8 @@ describe("the decision scenarios", () => {
   });
 
   it.each(TWINS)("%s and %s differ in exactly one input, and in the result", (twin, question) => {
-    const [one, other] = [loadDocument(twin), loadDocument(question)];
+    const one = loadDocument(twin);
+    const other = loadDocument(question);
     const inputs = (document: object) => ({ ...document, title: null, expect: null });
     expect(countDifferences(inputs(one), inputs(other))).toBe(1);
     expect(one.expect).not.toEqual(other.expect);
@@ -156,7 +157,8 @@ describe("the decision scenarios", () => {
 function countDifferences(one: unknown, other: unknown): number {
   const isBlock = (part: unknown) => typeof part === "object" && part !== null;
   if (!isBlock(one) || !isBlock(other)) return one === other ? 0 : 1;
-  const [these, those] = [one, other] as Record<string, unknown>[];
+  const these: Record<string, unknown> = one;
+  const those: Record<string, unknown> = other;
   const names = new Set([...Object.keys(these!), ...Object.keys(those!)]);
   return [...names].reduce((sum, name) => sum + countDifferences(these![name], those![name]), 0);
 }

@@ -62,7 +62,8 @@ function byRareEvent({ scenario, design }: Cluster): Result | null {
  */
 function normalizedDistance(one: Estimate, other: Estimate): number {
   const [less, more] = (one.mean ?? 0) < (other.mean ?? 0) ? [one, other] : [other, one];
-  const [low, high] = [less.mean ?? 0, more.mean ?? 0];
+  const low = less.mean ?? 0;
+  const high = more.mean ?? 0;
   return high === low ? 0 : (high - low) / Math.hypot(less.high - low, high - more.low);
 }
 

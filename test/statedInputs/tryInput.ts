@@ -117,7 +117,8 @@ export function tryInput(document, key: string, values: readonly unknown[], comm
       COMMANDS[command](JSON.stringify(document), { [`platform.settings.${key}`]: String(value) }),
     );
   const isAccepted = (value) => !isTooFrequent(key, value) && typeof prepare(value) === "function";
-  const [low, high] = [values.find(isAccepted), values.findLast(isAccepted)];
+  const low = values.find(isAccepted);
+  const high = values.findLast(isAccepted);
   if (low === high) return "refused";
   // Words have no order, so any two may be equivalent.
   const tried = /\d/.test(String(low)) ? [low, high] : values.filter(isAccepted).slice(0, 5);

@@ -17,7 +17,8 @@ interface Limits {
 
 /** Returns the largest possible value of a metric, given its path in the result. */
 function findUpperBound(path: readonly string[], { horizon, nodes }: Limits): number {
-  const [key = "", before = ""] = [path.at(-1), path.at(-2)];
+  const key = path.at(-1) ?? "";
+  const before = path.at(-2) ?? "";
   if (before === "mission" && key === "downtime") return horizon;
   // Under `requests`, "served" is a rate per second, not a share.
   if (SHARES.test(key)) return path[0] === "requests" ? Infinity : 1;
@@ -50,7 +51,9 @@ export function findImpossibleValues(result: unknown): string[] {
       for (const [key, child] of Object.entries(x)) walk(child, [...path, key], inside);
       return;
     }
-    const [mean, low, high] = [x.mean, x.low ?? 0, x.high ?? Infinity] as [number | null, number, number];
+    const mean: number | null = x.mean;
+    const low: number = x.low ?? 0;
+    const high: number = x.high ?? Infinity;
     if (mean === null && low === 0 && high === Infinity) return;
     // Sums are rounded, so the last digits may differ.
     const tolerance = 1e-9 * Math.abs(mean ?? 0);

@@ -108,7 +108,8 @@ describe("the network partitions of a pair in a stack", () => {
     const alone = getPartitions(simulate(PAIR, {}, QUICK));
     expect(alone).toBeGreaterThan(MINUTE);
     const two = { app: { ...PAIR, dependsOn: ["db"] }, db: PAIR };
-    const [added, modeled] = [evaluate("cluster", two), evaluate("infrastructure", two)];
+    const added = evaluate("cluster", two);
+    const modeled = evaluate("infrastructure", two);
     expectRatio(getPartitions(added), 2 * alone, 0.05);
     expectRatio(modeled.downtimePerYear.mean!, added.assessment.downtimePerYear.infrastructure, 0.01);
     expect(modeled.warnings.filter(({ text }) => /partition/.test(text))).toMatchObject([{ code: "two-nodes-alone" }]);

@@ -187,7 +187,8 @@ describe("the checks of arbitrary metrics", () => {
   it("pass if and only if the value lies in the interval", () => {
     fc.assert(
       fc.property(number, number, number, (a, b, value) => {
-        const [low, high] = [Math.min(a, b), Math.max(a, b)];
+        const low = Math.min(a, b);
+        const high = Math.max(a, b);
         const [result] = checkExpectedMetricValues([{ figure: "u", value }], null, {
           u: between(low, (low + high) / 2, high),
         });

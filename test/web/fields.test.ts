@@ -83,7 +83,8 @@ describe("a default that an answer names", () => {
   it("changes the recovery from ransomware", { tags: ["deep", "release"] }, async () => {
     const answer = async (contain: string) =>
       answerSiteRecovery({ survive: "ransomware", "set:ransomware.contain": contain }, [], await readVms(), {});
-    const [usual, slow] = [await answer(""), await answer("60d")];
+    const usual = await answer("");
+    const slow = await answer("60d");
     expect(slow.command).toEqual([...usual.command, "--set", "ransomware.contain=60d"]);
     expect(slow.tables).not.toBe(usual.tables);
   });

@@ -76,7 +76,8 @@ async function expectSameAsCommand(page: Page, files: Record<string, string> = {
 
 /** Types a bad value, and checks that its field says so while the answer and the text stay. */
 async function expectProblemAtField(page: Page, label: string, text: string): Promise<void> {
-  const [before, answer] = [await field(page, label).inputValue(), await readInnerText(page, ".lead .conclusion")];
+  const before = await field(page, label).inputValue();
+  const answer = await readInnerText(page, ".lead .conclusion");
   await field(page, label).fill(text);
   await field(page, label).and(page.locator("[aria-invalid=true]")).waitFor();
   expect(await page.locator(":is(.field, .tier):has([aria-invalid=true]) .complaint").textContent()).toContain(text);
@@ -103,7 +104,8 @@ async function copyLink(page: Page): Promise<ShareLinkState> {
 /** Changes a field, and checks that the link from before puts it and the answer back. */
 async function expectLinkToRestore(page: Page, label: string, other: string): Promise<void> {
   await waitForFinalMetrics(page);
-  const [value, answer] = [await field(page, label).inputValue(), await readInnerText(page, ".lead .conclusion")];
+  const value = await field(page, label).inputValue();
+  const answer = await readInnerText(page, ".lead .conclusion");
   const hash = await encodeShareLink(await copyLink(page));
   await page.evaluate(() => history.replaceState(null, "", "#"));
   await field(page, label).fill(other);

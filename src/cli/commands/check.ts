@@ -144,7 +144,9 @@ interface CheckedFiles extends Partial<SystemReview> {
 
 /** Checks each scenario separately, and all folders and config files together. */
 async function checkFiles(flags: Flags, files = flags.scenarios as readonly string[]): Promise<CheckedFiles> {
-  const [valid, configs, problems]: [ValidFile[], string[], Problem[]] = [[], [], []];
+  const valid: ValidFile[] = [];
+  const configs: string[] = [];
+  const problems: Problem[] = [];
   const sloFiles: string[] = [];
   const scenarios: string[] = [];
   for (const file of files) {

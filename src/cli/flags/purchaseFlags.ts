@@ -2,7 +2,8 @@ import type { Argv } from "yargs";
 import { booleanFlag, stringFlag } from "./flagHelpers.js";
 import { POWER_PRICE_HELP } from "./hostFlag.js";
 
-const [HOSTS, PURCHASE] = ["Hosts:", "Purchase:"];
+const HOSTS = "Hosts:";
+const PURCHASE = "Purchase:";
 
 const PURCHASE_FLAGS = {
   overcommit: stringFlag(

@@ -25,7 +25,8 @@ const SCENARIO_FLAG_VALUES: Readonly<Record<string, readonly string[]>> = {
  * @param words the program's name and its arguments. The last one is being completed, and may be empty.
  */
 export async function listCompletions([, ...args]: readonly string[]): Promise<string[]> {
-  const [name, current = ""] = [args[0], args.at(-1)];
+  const name = args[0];
+  const current = args.at(-1) ?? "";
   const parser = yargs().help(false).version(false);
   if (args.length <= 1 || (name === "help" && args.length === 2)) {
     for (const command of COMMAND_NAMES) parser.command(command, COMMAND_HELP[command].summary);

@@ -43,7 +43,8 @@ export async function draftSettingsFile(
 ): Promise<{ readonly text: string; readonly open: number }> {
   const imported = await readRepository([folder], flags);
   if (isEmptyRepository(imported)) throw new InputError(explainEmptyRepository(imported));
-  const [system, catalog] = [restoreSecondaryServices(withDefaultScope(imported)), loadPresetCatalog()];
+  const system = restoreSecondaryServices(withDefaultScope(imported));
+  const catalog = loadPresetCatalog();
   const estimate = estimateRange(system, createSystemEstimator(catalog), catalog);
   const answers = new Map<string, boolean>();
   const listOpen = (): OpenQuestion[] => keepOpen(estimate.questions, system, answers);

@@ -121,7 +121,8 @@ function formatResult(data: object, words: string, passed: boolean): CallToolRes
  * stops the reporting.
  */
 function reportProgress(lines: Readable, request: Request): () => void {
-  let [progress, message] = [0, "computing"];
+  let progress = 0;
+  let message = "computing";
   lines.setEncoding("utf8").on("data", (chunk: string) => {
     message = chunk.trimEnd().split("\n").at(-1)!;
   });

@@ -85,7 +85,8 @@ function groupByQuery(parts: readonly LoadedShard[]): LoadedShard[][] {
 }
 
 function describeDifferences(part: ShardResultFile, other: ShardResultFile): string {
-  const [a, b] = [getIdentity(part), getIdentity(other)];
+  const a = getIdentity(part);
+  const b = getIdentity(other);
   const format = (value: unknown) => (value === undefined ? "none" : quoteValueForMessage([value].flat().join(" ")));
   return (part.question.command === other.question.command ? Object.keys({ ...a, ...b }) : ["the command"])
     .filter((what) => toCanonicalJson(a[what]) !== toCanonicalJson(b[what]))

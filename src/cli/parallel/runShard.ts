@@ -161,7 +161,8 @@ async function runUntilDivided(handler: () => Promise<unknown>, isOwn: (task: nu
 function computeBlocks(tasks: readonly PureFunctionTask[]): ShardWork["blocks"] {
   const progress = createProgressLine("tasks");
   const blocks: ShardWork["blocks"] = {};
-  let [done, size] = [0, 0];
+  let done = 0;
+  let size = 0;
   for (const result of yieldTaskResultsInOrder(tasks)) {
     const { key } = serializeTask(tasks[done++]!);
     blocks[key] = encodeTaskResult(key, result).toString("base64");

@@ -88,7 +88,8 @@ function linkStatesAtTransitions(
   const ended = (then: GilbertElliottStateVector): GilbertElliottStateVector => solve(allLost(then));
   const round = (to: GilbertElliottStateVector): GilbertElliottStateVector =>
     ended(sumUntilHeard(matrices.lost, multiplyMatrix2x2ByVector(matrices.received, to)));
-  const [toBad, toGood] = [round([0, 1])[0], round([1, 0])[1]];
+  const toBad = round([0, 1])[0];
+  const toGood = round([1, 0])[1];
   const heard: GilbertElliottStateProbabilities = [toGood / (toBad + toGood), toBad / (toBad + toGood)];
   const bad = ended([0, 1]);
   const isBad = heard[0] * bad[0] + heard[1] * bad[1];

@@ -7,7 +7,9 @@ import { createFaultInjectionView, type FaultInjectionView, hasFaultOfKind } fro
 const { IDLE, ACTIVE } = NodeRole;
 
 /** What the primary knows of a node: it is a replica that answers, one that has gone silent, or none. */
-const [CONNECTED, SILENT, GONE] = [0, 1, 2];
+const CONNECTED = 0;
+const SILENT = 1;
+const GONE = 2;
 
 /**
  * Lets a primary that only counts its replicas, and does not wait for them, go on counting one that has gone silent

@@ -53,7 +53,8 @@ function bindPlatformTest({ view, nodes: { role } }: ClusterMechanismContext): (
 }
 
 function bindGroupTest({ view, nodes: { role } }: ClusterMechanismContext): (node: NodeId) => boolean {
-  const [group, parts] = [view("node", "group"), view("writers", "parts")];
+  const group = view("node", "group");
+  const parts = view("writers", "parts");
   return (node) =>
     role[node] === NodeRole.ACTIVE && parts[0]! > 1 && group.indexOf(group[node]!) === group.lastIndexOf(group[node]!);
 }

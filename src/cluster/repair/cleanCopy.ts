@@ -124,7 +124,8 @@ function listRestoresFrom(series: readonly Series[], success: number, unnoticed:
     if (kept <= served || weight === 0) continue;
     let reached = weight;
     if (finer && success > 0) {
-      const [from, to] = [unnoticed + finer.takes, unnoticed + maxBackupAge(finer)];
+      const from = unnoticed + finer.takes;
+      const to = unnoticed + maxBackupAge(finer);
       restores.push({ weight: reached * success * (kept - served), from, to, delay });
       reached *= 1 - success;
     }

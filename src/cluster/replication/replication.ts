@@ -58,7 +58,8 @@ export const dataReplicationMechanism: ClusterMechanism = {
     const line = spec.stall && spec.line;
     // A platform that evicts its members has its own wait (`evictionStallMechanism`).
     const canBeCutOff = spec.stall && membership && !evictionStall && !spec.isWaitOfPlatform;
-    const [replicaOrigin, linkOrigin] = [findOrigin("replication"), findOrigin("line")];
+    const replicaOrigin = findOrigin("replication");
+    const linkOrigin = findOrigin("line");
     return {
       groups: [
         { name: "replication", size: 1, fields: { stalled: "value" } },

@@ -31,7 +31,8 @@ interface DelayedDependency extends ServiceDependency {
   readonly switchWeights: readonly number[];
 }
 
-const [DEPENDENCY_GROUP, ALTERNATIVE_GROUP] = ["dependency", "alternative"];
+const DEPENDENCY_GROUP = "dependency";
+const ALTERNATIVE_GROUP = "alternative";
 
 /**
  * The dependencies that stay down for longer than the services behind them require: while traffic is switched to an
@@ -50,7 +51,8 @@ export class DependencyDelays {
   private readonly switchWorks: number;
 
   constructor(stack: ServiceDependencyGraph, model: Pick<DependencyDelays, "layout" | "activities" | "choices">) {
-    let [count, alternatives] = [0, 0];
+    let count = 0;
+    let alternatives = 0;
     const byService = stack.services.map((dependencies) =>
       dependencies.filter(hasDelay).map((dependency): DelayedDependency => {
         const { of, failover, recoveryTime } = dependency;

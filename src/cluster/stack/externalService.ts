@@ -25,7 +25,11 @@ export function listFailingHostDomains({ domains, hosts }: ExternalServiceHostin
   return [...found].sort((a, b) => a - b);
 }
 
-const [FAILS, RECOVERS, DOMAIN_FAILS, DOMAIN_RECOVERS, FAILED_OVER] = [0, 1, 2, 3, 4];
+const FAILS = 0;
+const RECOVERS = 1;
+const DOMAIN_FAILS = 2;
+const DOMAIN_RECOVERS = 3;
+const FAILED_OVER = 4;
 
 /**
  * Builds the model of a third-party service, of which only the unavailability and the outage duration are known. It
@@ -68,7 +72,9 @@ export function buildExternalServiceModel(
 }
 
 /** The cells of a hosted service: its own outage, a failover in progress, and then one for each domain. */
-const [DOWN, FAILING_OVER, FIRST_DOMAIN] = [0, 1, 2];
+const DOWN = 0;
+const FAILING_OVER = 1;
+const FIRST_DOMAIN = 2;
 
 /**
  * Adds the failures of the hosting domains to an external service. Their activities are named like those of a cluster,

@@ -178,7 +178,8 @@ export class FaultInjectionTracer {
 
   private changedEffects(world: ClusterWorld): ClusterTraceEvent[] {
     const { nodes } = this.model.cluster;
-    const [struck, effectOn] = [world.view("struck", "on"), world.view("effect", "on")];
+    const struck = world.view("struck", "on");
+    const effectOn = world.view("effect", "on");
     return this.effects.flatMap(({ kind, fault }, effect): ClusterTraceEvent[] => {
       const detail = EFFECT_TEXTS[kind][1 - effectOn[effect]!];
       if (effectOn[effect] === this.effectOn[effect] || detail === undefined) return [];

@@ -49,7 +49,8 @@ export function createJobSolver(spec: ClusterSpec, load = measureRepairLoad(spec
           : [detection.mean, 0, 0, repair.mean]
         ).map((seconds) => rates[i]! * seconds),
       );
-      const [rate, held] = [sum(rates), sum(holds.flat())];
+      const rate = sum(rates);
+      const held = sum(holds.flat());
       const ready = enough * exp(-held);
       const running = ready * restarted;
       const recovering = holds.map((parts) => parts.map((part) => ((enough - ready) * part) / (held || 1)));
@@ -57,7 +58,8 @@ export function createJobSolver(spec: ClusterSpec, load = measureRepairLoad(spec
       return { rates, rate, running, useful, waiting, recovering, restarting: ready - running };
     });
     const total = (read: (weeks: (typeof solved)[number]) => number): number => sumBy(solved, read);
-    const [useful, waiting] = [total((one) => one.useful), total((one) => one.waiting)];
+    const useful = total((one) => one.useful);
+    const waiting = total((one) => one.waiting);
     const phases = RECOVERY_PHASES.map((phase, i) => [
       phase,
       total(({ recovering }) => sumBy(recovering, (parts) => parts[i]!)) + (phase === "capacityLost" ? waiting : 0),

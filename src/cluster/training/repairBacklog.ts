@@ -26,13 +26,12 @@ export function listBacklogLevels(badWeeks: BadWeeksSpec, repair: Distribution):
   const { share, length, factor } = badWeeks;
   const ages = listRepairAges(repair);
   return getOrCompute(cache, [share, length, factor, ...ages].join(), () => {
-    let [calm, bad] = [[1 - share], [share]];
+    let calm = [1 - share];
+    let bad = [share];
     for (let slice = AGE_SLICES - 1; slice >= 0; slice--) {
       const mixed = -expm1(((ages[slice - 1] ?? 0) - ages[slice]!) / (length * (1 - share)));
-      const [wasCalm, wasBad] = [
-        [...calm, 0],
-        [0, ...bad],
-      ];
+      const wasCalm = [...calm, 0];
+      const wasBad = [0, ...bad];
       const worsening = wasCalm.map((weight, count) => mixed * (share * weight - (1 - share) * wasBad[count]!));
       calm = wasCalm.map((weight, count) => weight - worsening[count]!);
       bad = wasBad.map((weight, count) => weight + worsening[count]!);
@@ -56,7 +55,8 @@ function listRepairAges(repair: Distribution): number[] {
   const times = [0, ...range(HAZARD_STEPS).map((step) => repair.inverseHazard((step + 0.5) * HAZARD_STEP))];
   const masses = range(HAZARD_STEPS).map((step) => (times[step + 1]! - times[step]!) * exp(-step * HAZARD_STEP));
   const total = sum(masses);
-  let [step, below] = [0, 0];
+  let step = 0;
+  let below = 0;
   return range(AGE_SLICES).map((slice) => {
     const wanted = (total * (slice + 0.5)) / AGE_SLICES;
     while (below + masses[step]! < wanted) below += masses[step++]!;

@@ -91,7 +91,11 @@ const splitAtSpares = (broken: readonly number[], spares: number): SpareShares =
 });
 
 function solveBirthDeath(servers: number, spares: number, perServer: number, crews: number): SpareShares {
-  let [weight, total, withSpare, exhausted, waiting] = [1, 0, 0, 0, 0];
+  let weight = 1;
+  let total = 0;
+  let withSpare = 0;
+  let exhausted = 0;
+  let waiting = 0;
   for (let broken = 0; weight > (broken > spares ? NEGLIGIBLE_WEIGHT * waiting : 0); broken++) {
     total += weight;
     if (broken < spares) withSpare += weight;

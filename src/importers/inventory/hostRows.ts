@@ -70,10 +70,8 @@ export function readHostRows(table: HostTable, isVmware: boolean, reading: Table
   const readStorage = createSizeOfOneReader(table, rows, "storage", (column) =>
     table.createSizeReader(column, HOST_STORAGE),
   );
-  const [readCpuUse, readMemoryUse] = [
-    table.createShareReader(columns.cpuUse),
-    table.createShareReader(columns.memoryUse),
-  ];
+  const readCpuUse = table.createShareReader(columns.cpuUse);
+  const readMemoryUse = table.createShareReader(columns.memoryUse);
   if (!isVmware) settleStates(table, rows, "smaller");
   const hosts = rows.map((row): HostRow => {
     const read = (role: keyof typeof columns, max = MAX_CORES) =>

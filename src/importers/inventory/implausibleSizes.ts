@@ -6,7 +6,8 @@ import type { SheetRow } from "../tables/sheets.js";
 import type { Table } from "../tables/table.js";
 import type { Resources } from "./inventoryTypes.js";
 
-const [GIB, TIB] = [2 ** 30, 2 ** 40];
+const GIB = 2 ** 30;
+const TIB = 2 ** 40;
 
 type Machine = Resources & { readonly count?: number };
 
@@ -22,7 +23,9 @@ interface Limit {
   readonly cause?: string;
 }
 
-const [CORES, MEMORY, STORAGE] = [/^(?:cores|totalCores|cpus|threads)$/, /^(?:total)?memory$/i, /^(?:total)?storage$/i];
+const CORES = /^(?:cores|totalCores|cpus|threads)$/;
+const MEMORY = /^(?:total)?memory$/i;
+const STORAGE = /^(?:total)?storage$/i;
 
 const TOO_MANY_CORES: Limit = {
   roles: CORES,

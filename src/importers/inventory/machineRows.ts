@@ -99,7 +99,8 @@ function settleTotal(
 ): Column | undefined {
   const { [size]: each, [TOTALS[size]]: total } = table.columns;
   if (!each || !total || table.isChosen(size)) return each ?? total;
-  const [sizes, totals] = [table.tryColumn(each, createReader), table.tryColumn(total, createReader)];
+  const sizes = table.tryColumn(each, createReader);
+  const totals = table.tryColumn(total, createReader);
   const counts = table.rows.map(readCount);
   const shares = totals.map((amount, i) =>
     amount === undefined || sizes[i] === undefined ? undefined : amount / counts[i]!,

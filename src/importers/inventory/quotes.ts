@@ -62,7 +62,8 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   // A price may be before or after the discount, and for one host or for all. Those columns then get a warning.
   if (!columns.listPrice && !table.isChosen("discount")) delete columns.discount;
   if (columns.count && !columns.totalPrice) {
-    const [count, price] = [columns.count, findPriceColumn(table)!];
+    const count = columns.count;
+    const price = findPriceColumn(table)!;
     if (count.sample.some((cell) => Number(cell) !== 1))
       table.warnings.push(
         say`${table.describeColumn(price)} was read as the price of one host.${advice` If it is for all under ${nameColumns([count])}, use ${columnChoice("totalPrice", table.identify(price))}.`}`,

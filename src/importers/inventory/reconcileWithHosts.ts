@@ -41,7 +41,8 @@ export function reconcileWithHosts(
   const unlisted = findUnlisted(vms, hosts);
   if (unlisted) {
     const { count, memoryBytes } = sumResources(vms.map(({ workload }) => workload));
-    const [reported, used] = [sumHosts(hosts, (host) => host.vms), sumHosts(hosts, (host) => host.usedMemoryBytes)];
+    const reported = sumHosts(hosts, (host) => host.vms);
+    const used = sumHosts(hosts, (host) => host.usedMemoryBytes);
     const facts = flattenAndDropFalsy(
       reported > 0 && formatCountWithNoun(reported, "VM"),
       used > 0 && `${formatGibibytes(used)} in use`,

@@ -39,7 +39,8 @@ export function summarizeLoad(
   const period = unit === "count" ? interval : unit;
   const samples = period === 1 ? given : given.map(([time, value]): LoadSample => [time, value / period]);
   const rates = samples.map(([, rate]) => rate);
-  const [start, end] = [samples[0]![0], samples.at(-1)![0]];
+  const start = samples[0]![0];
+  const end = samples.at(-1)![0];
   const [peakTime, peak] = maxBy(samples, ([, rate]) => rate);
   const missing = Math.round((end - start) / interval) + 1 - samples.length;
   const growth = estimateGrowth(samples, interval);

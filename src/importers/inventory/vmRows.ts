@@ -56,7 +56,8 @@ export function readVmRows(
   const unit = isVmware ? "mib" : "";
   if (!isVmware) settleVmSizes(table);
   const provisioned = settleDiskColumns(table, unit);
-  const [vcpus, memory] = [columns.cores ?? columns.totalCores, columns.memory ?? columns.totalMemory];
+  const vcpus = columns.cores ?? columns.totalCores;
+  const memory = columns.memory ?? columns.totalMemory;
   table.require({ ...(!vcpus && !columns.gigahertz && { cores: "vCPUs" }), ...(!memory && { memory: "Memory (GB)" }) });
   const createMemoryReader = (column: Column | undefined) => table.createSizeReader(column, VM_MEMORY, unit);
   const name =

@@ -49,8 +49,10 @@ export function findCoreFactor(table: VmTable): Column | undefined {
   const factor = table.header.find((column) => matchesAny(column, patterns) && !table.findUse(column));
   if (!factor) return undefined;
   const read = (column: Column) => table.tryColumn(column, () => (row) => table.readNumber(row, column, MAX_CORES));
-  const [counts, factors] = [read(cores), read(factor)];
-  const [start, name] = [table.describeColumn(cores), nameColumns([factor])];
+  const counts = read(cores);
+  const factors = read(factor);
+  const start = table.describeColumn(cores);
+  const name = nameColumns([factor]);
   if (factor.key.endsWith("vcpu") || factors.some((by, i) => counts[i]! % by! > 0)) {
     table.chosen.push({ role: patterns === SOCKET_PATTERNS ? "sockets" : "coresPerSocket", column: factor });
     table.warnings.push(

@@ -44,10 +44,13 @@ export function createUsageReader(
       table.createSizeReader(column, VM_MEMORY, isVmware ? "mib" : "");
     const readCpu = table.createFrequencyReader(clock < Number.MAX_VALUE ? columns.gigahertz : undefined);
     const createReader = (cpu?: Column, memory?: Column, bytes?: Column, readFrequency?: NumberReader) => {
-      const [readCpuShare, readMemoryShare] = [table.createShareReader(cpu), table.createShareReader(memory)];
+      const readCpuShare = table.createShareReader(cpu);
+      const readMemoryShare = table.createShareReader(memory);
       const readBytes = createMemoryReader(bytes);
       return (row: SheetRow, vm: InventoryWorkload) => {
-        const [cpuShare, memoryShare, gigahertz] = [readCpuShare(row), readMemoryShare(row), readFrequency?.(row)];
+        const cpuShare = readCpuShare(row);
+        const memoryShare = readMemoryShare(row);
+        const gigahertz = readFrequency?.(row);
         return {
           cores: [cpuShare && cpuShare * vm.cores, gigahertz && gigahertz / clock],
           memoryBytes: [memoryShare && Math.round(memoryShare * vm.memoryBytes), readBytes(row)],

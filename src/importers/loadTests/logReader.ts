@@ -183,7 +183,8 @@ export class LoadTestLogReader {
   }
 
   private prolongLastRequest(by: number): void {
-    const [chunk, at] = [this.chunks.at(-1)!, (this.length - 1) % CHUNK_LENGTH];
+    const chunk = this.chunks.at(-1)!;
+    const at = (this.length - 1) % CHUNK_LENGTH;
     chunk[at]! += chunk[at]! < 0 ? -by : by;
   }
 

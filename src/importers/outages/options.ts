@@ -98,7 +98,8 @@ export function parseOutageHistoryOptions(
     const seconds = toUnixSeconds({ clock, ...parts });
     return parts.zone === undefined && !isUnixTime(text) ? toUtc(zone, seconds) : seconds;
   };
-  const [since, until] = [parseBound("since", 0), parseBound("until", DAY)];
+  const since = parseBound("since", 0);
+  const until = parseBound("until", DAY);
   if (since !== undefined && until !== undefined && until <= since) reject("until", "is not after --since");
   if (options.dates && !DATE_ORDERS.includes(options.dates))
     reject("dates", `must be one of ${DATE_ORDERS.join(", ")}`);

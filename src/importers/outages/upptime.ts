@@ -80,7 +80,8 @@ function parseDailyOutages(site: YamlConfigNode, name: string): OutageIncident[]
  * uptime.
  */
 function estimateAge(site: YamlConfigNode, days: readonly OutageIncident[]): number | undefined {
-  const [ever, inYear = ""] = [site.get("uptime").text, site.get("uptimeYear").text];
+  const ever = site.get("uptime").text;
+  const inYear = site.get("uptimeYear").text ?? "";
   if (ever !== inYear) return RETENTION;
   const age = days.reduce((sum, { from, to }) => sum + to - from, 0) / (1 - Number.parseFloat(inYear) / 100);
   return age > 0 && Number.isFinite(age) ? Math.min(RETENTION, Math.round(age)) : undefined;

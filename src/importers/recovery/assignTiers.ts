@@ -73,7 +73,8 @@ export function assignTiers(
     );
   }
   const assigned = stated.map(({ tier }, i) => tier ?? matched[i]?.tier);
-  const [used, filled] = [new Set(matched), new Set(assigned)];
+  const used = new Set(matched);
+  const filled = new Set(assigned);
   const areAllStated = stated.every(({ tier }) => tier);
 
   const findProblem = (rule: Rule, i: number): string | false => {

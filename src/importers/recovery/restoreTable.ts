@@ -48,7 +48,8 @@ export const RESTORE_COLUMNS = {
 };
 
 /** Beyond these bytes per second, a wrong unit is more likely than the rate. */
-const [MIN_RATE, MAX_RATE] = [1e6, 5e9];
+const MIN_RATE = 1e6;
+const MAX_RATE = 5e9;
 const SIZES: SizeRules = { usual: [10, 10_000], isDecimal: true };
 
 /** Creates the reader of a restore's duration, which may be spread over columns such as "Hours" and "Minutes". */
@@ -86,10 +87,12 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
   const { columns } = table.require({ size: "Size (GB)", duration: "Duration (min)" });
   table.lowerEnds.add("size");
   settleRivals(table, "size", "smaller", (column) => table.createSizeReader(column, SIZES));
-  const [readSize, readTime] = [table.createSizeReader(columns.size, SIZES), createDurationReader(table)];
+  const readSize = table.createSizeReader(columns.size, SIZES);
+  const readTime = createDurationReader(table);
   const rows = table.rows.filter(({ cells }) => !isOnlyTotal(String(cells.find((cell) => cell !== ""))));
   const findUnfinished = createUnfinishedFinder(table);
-  const [unfinished, finished] = [rows.filter(findUnfinished), rows.filter((row) => !findUnfinished(row))];
+  const unfinished = rows.filter(findUnfinished);
+  const finished = rows.filter((row) => !findUnfinished(row));
   const state = unfinished[0] && findUnfinished(unfinished[0]);
   if (!finished[0])
     throw state
@@ -106,11 +109,13 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
         if (amount) return amount;
         throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
       }) ?? 0;
-    const [bytes, seconds] = [need(readSize, columns.size), need(readTime, columns.duration)];
+    const bytes = need(readSize, columns.size);
+    const seconds = need(readTime, columns.duration);
     return { row, bytes, seconds, rate: bytes / seconds };
   });
   reading.account([table], { harmless: ".*(speed|rate|throughput|cpu|mem|ram|rto|rpo).* vms files s" });
-  const [slowest, fastest] = [minBy(restores, ({ rate }) => rate), maxBy(restores, ({ rate }) => rate)];
+  const slowest = minBy(restores, ({ rate }) => rate);
+  const fastest = maxBy(restores, ({ rate }) => rate);
   const bytes = sumBy(restores, (one) => one.bytes);
   const warnings = flattenAndDropFalsy(
     reading.warnings,

@@ -13,7 +13,8 @@ const NUMBER_LAST = /^(.*?)(?:\btier|\(t?)[ _-]*(\d+[a-z]?)\)?$/i;
 
 /** Splits a name such as "Tier 1 - Vital" or "Vital (Tier 1)". Either part may be "". */
 function splitLabel(name: string): { readonly number: string; readonly label: string } {
-  const [first, last] = [NUMBER_FIRST.exec(name.trim()), NUMBER_LAST.exec(name.trim())];
+  const first = NUMBER_FIRST.exec(name.trim());
+  const last = NUMBER_LAST.exec(name.trim());
   const [number, label] = first ? [first[1]!, first[2]!] : last ? [last[2]!, last[1]!] : ["", name];
   return { number: number.toLowerCase().replace(/^0+(?=\d)|[.,]0+$/g, ""), label: splitWords(label).join("") };
 }

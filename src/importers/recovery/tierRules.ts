@@ -70,7 +70,10 @@ export function parseTierRules(text: string): TierRule[] {
 
 /** Tests a whole text against a pattern, in time proportional to the product of their lengths. */
 export function matchesWildcards(pattern: string, text: string): boolean {
-  let [at, read, star, resumeAt] = [0, 0, -1, 0];
+  let at = 0;
+  let read = 0;
+  let star = -1;
+  let resumeAt = 0;
   while (read < text.length) {
     if (pattern[at] === "*") [star, resumeAt] = [at++, read];
     else if (pattern[at] === "?" || pattern[at] === text[read]) [at, read] = [at + 1, read + 1];

@@ -45,7 +45,8 @@ const CELL = /<((?:\w+:)?)c( [^<>]*)(?<!\/)>(.*?)<\/\1c>/gs;
 export function writeCellsAsShown(xml: string, formats: readonly (NumberFormat | undefined)[]): string {
   if (!formats.some(Boolean) && !/ t="e"|<(?:\w+:)?f[ >]/.test(xml)) return xml;
   return xml.replace(CELL, (cell, prefix: string, attributes: string, content: string) => {
-    const [type = "n", value] = [/ t="(\w+)"/.exec(attributes)?.[1], /<(?:\w+:)?v>([^<]+)</.exec(content)?.[1]];
+    const type = / t="(\w+)"/.exec(attributes)?.[1] ?? "n";
+    const value = /<(?:\w+:)?v>([^<]+)</.exec(content)?.[1];
     const format = formats[Number(/ s="(\d+)"/.exec(attributes)?.[1] ?? 0)];
     let text = type === "e" ? value : undefined;
     if (type === "n" && value === undefined && /<(?:\w+:)?f[ >/]/.test(content)) text = "a formula without a result";

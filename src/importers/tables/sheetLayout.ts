@@ -49,7 +49,8 @@ function readHiddenLines(xml: string): Set<number> {
 
 /** Reads the layout from a sheet's XML, where columns precede the cells and merges follow them. */
 export function readSheetLayout(xml: string): SheetLayout {
-  const [start, end] = [xml.indexOf("sheetData"), xml.lastIndexOf("sheetData>")];
+  const start = xml.indexOf("sheetData");
+  const end = xml.lastIndexOf("sheetData>");
   return {
     merges: readMerges(xml.slice(end)),
     hiddenLines: readHiddenLines(xml.slice(start, end)),
@@ -85,7 +86,8 @@ export const countCells = ({ rows: [top, bottom], columns: [left, right] }: Cell
 export function fillMerges(cells: Cells, merges: readonly CellRange[]): ReadonlyMap<number, MergedCells> {
   const filled = new Map<number, Map<number, "above" | "left">>();
   for (const { rows, columns } of merges) {
-    const [[top, bottom], [left, right]] = [rows, columns];
+    const [top, bottom] = rows;
+    const [left, right] = columns;
     for (let row = top; row <= bottom; row++)
       for (let column = row === top ? left + 1 : left; column <= right; column++) {
         cells[row]![column] = cells[top]![left]!;

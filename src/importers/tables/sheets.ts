@@ -139,7 +139,8 @@ function toCell(value: unknown): string | number {
 }
 
 function checkSheetSize(file: string, xml: string): void {
-  let [rows, columns] = [0, 0];
+  let rows = 0;
+  let columns = 0;
   for (const [, letters, row] of xml.matchAll(FILLED_CELL)) {
     rows = Math.max(rows, Number(row));
     columns = Math.max(columns, parseColumnLetters(letters!) + 1);

@@ -137,7 +137,8 @@ export class Table<Role extends string> {
 
   /** Reads a whole column on trial: it leaves no warning, and a bad cell counts as empty. */
   tryColumn(column: Column, createReader: (column: Column) => NumberReader): (number | undefined)[] {
-    const [{ length }, wasOnTrial] = [this.warnings, this.isOnTrial];
+    const { length } = this.warnings;
+    const wasOnTrial = this.isOnTrial;
     this.isOnTrial = true;
     const read = createReader(column);
     const known = new Map<unknown, number | UnparsableFileError | undefined>();

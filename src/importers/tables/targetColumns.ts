@@ -221,7 +221,8 @@ function createRoleReader(table: TargetTable, role: TargetRole): NumberReader {
     first.column,
     others.map((one) => ({ ...one, fits: holdsDurations(one.column) && !isAchieved(one) })),
   );
-  const [readers, readFallback] = [[readFirst, ...peers.map(createReader)], fallback && createReader(fallback)];
+  const readers = [readFirst, ...peers.map(createReader)];
+  const readFallback = fallback && createReader(fallback);
   return (row) => {
     const times = readers.map((read) => read(row)).filter((time) => time !== undefined);
     // More work after the recovery leaves less time for it.
@@ -256,13 +257,15 @@ export function createTargetReaders(table: TargetTable): Record<TargetKind, Numb
   for (const role of [...ALL_TARGET_KINDS, "mtpd"]) table.lowerEnds.add(role);
   const [readRto, readRpo] = createPairReaders(table, TARGET_KINDS);
   const [readRansomwareRto, readRansomwareRpo] = createPairReaders(table, RANSOMWARE_TARGET_KINDS);
-  const [readMtpd, readWrt] = [createRoleReader(table, "mtpd"), createRoleReader(table, "wrt")];
+  const readMtpd = createRoleReader(table, "mtpd");
+  const readWrt = createRoleReader(table, "wrt");
   if (columns.wrt && !columns.mtpd)
     table.warnings.push(
       `${table.describeColumn(columns.wrt)} was not used, since there is no column MTPD to subtract it from.`,
     );
   const rto: NumberReader = (row) => {
-    const [stated, mtpd] = [readRto!(row), readMtpd(row)];
+    const stated = readRto!(row);
+    const mtpd = readMtpd(row);
     if (mtpd === undefined) return stated;
     const left = mtpd - (readWrt(row) ?? 0);
     if (left < 0)

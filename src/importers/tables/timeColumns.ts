@@ -27,7 +27,8 @@ export function readTimes(
   [time, clock]: readonly Column[],
 ): Float64Array {
   const ids = new Map<string, number>();
-  const [hourIds, offsets] = [new Int32Array(rows.length), new Float64Array(rows.length)];
+  const hourIds = new Int32Array(rows.length);
+  const offsets = new Float64Array(rows.length);
   for (const [i, { cells }] of rows.entries()) {
     const text = clock ? `${cells[time!.index] ?? ""} ${cells[clock.index] ?? ""}` : String(cells[time!.index] ?? "");
     const [, before, minutes = 0, seconds, after] =

@@ -100,7 +100,8 @@ export function dropTotals<Role extends string>(
   });
   const hasNames = 2 * labels.filter(Boolean).length >= rows.length;
   const entries = rows.map((row, i): Entry => {
-    const [label, amounts] = [labels[i]!, catchUnparsable(() => read(row))];
+    const label = labels[i]!;
+    const amounts = catchUnparsable(() => read(row));
     const mayBeTotal = label ? saysTotal(label) : hasNames;
     // The reader reports a bad cell in a row that stays.
     const known = amounts instanceof UnparsableFileError ? { amounts: [Number.NaN], count: 1 } : amounts;

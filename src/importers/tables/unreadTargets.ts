@@ -38,7 +38,8 @@ export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): 
   return table.header.flatMap((column): UnreadTargets | [] => {
     if (table.findUse(column) || table.explained.has(column.index) || NO_TARGET.test(column.key)) return [];
     if (column.sample.every((cell) => NO_VALUE.test(String(cell)))) return [];
-    const [words, hasTimes] = [column.words.join(" "), holdsDurations(column)];
+    const words = column.words.join(" ");
+    const hasTimes = holdsDurations(column);
     const named = TARGET_KINDS.filter(
       (kind) => RESEMBLES[kind].test(words) || (hasTimes && SUGGESTS[kind].test(words)),
     );
@@ -55,10 +56,8 @@ export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): 
       : named[0] && kinds.length === 1
         ? say`use ${columnChoice(kinds[0]!, name)}`
         : `call it ${kinds.map((kind) => TARGET_LABELS[kind]).join(" or ")}`;
-    const [text, dismiss] = [
-      `${table.describeColumn(column)} looks like a target, but was not used`,
-      columnChoice(IGNORED_ROLE, name),
-    ];
+    const text = `${table.describeColumn(column)} looks like a target, but was not used`;
+    const dismiss = columnChoice(IGNORED_ROLE, name);
     if (kinds[0] && isLikely)
       return { kinds, ...toTypedText(say`${text}${advice`. If it is one, ${remedy}; if not, use ${dismiss}`}`) };
     table.warnings.push(say`${text}.${advice` If that is right, use ${dismiss}.`}`);

@@ -120,7 +120,8 @@ export function assertTemplateRendered({ file, text }: ImportedTextFile): void {
 
 /** Returns a function that gives the line of each of a series of ascending offsets, in one pass over the text. */
 export function createOffsetToLineMapper(text: string): (offset: number) => number {
-  let [line, scanned] = [1, 0];
+  let line = 1;
+  let scanned = 0;
   return (offset) => {
     for (; scanned < offset; scanned++) if (text[scanned] === "\n") line++;
     return line;

@@ -33,7 +33,8 @@ export const toLocalTime = (zone: TimeZone, time: number): number => time + zone
  * first occurrence, and a skipped time uses the offset from before the change.
  */
 export function toUtc(zone: TimeZone, local: number): number {
-  const [before, after] = [zone.offsetAt(local - DAY), zone.offsetAt(local + DAY)];
+  const before = zone.offsetAt(local - DAY);
+  const after = zone.offsetAt(local + DAY);
   const offset = [before, after].find((one) => zone.offsetAt(local - one) === one);
   return local - (offset ?? before);
 }

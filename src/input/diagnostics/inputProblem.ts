@@ -64,7 +64,8 @@ export function formatFieldPath(path: readonly FieldPathSegment[]): string {
 }
 
 /** Enough for any name. A longer value is a misplaced part of a file, and only its start is quoted. */
-const [MAX_QUOTED_CHARACTERS, START_CHARACTERS] = [120, 37];
+const MAX_QUOTED_CHARACTERS = 120;
+const START_CHARACTERS = 37;
 
 /** Quotes a value for a message, truncating long ones and escaping control characters. */
 export function quoteValueForMessage(value: unknown): string {

@@ -21,7 +21,8 @@ export function maskSecrets(text: string): string {
 
 /** Masks everything between the first colon and the last `@`, because a password may contain any character. */
 function maskUserInfo(text: string): string {
-  const [colon, at] = [text.indexOf(":"), text.lastIndexOf("@")];
+  const colon = text.indexOf(":");
+  const at = text.lastIndexOf("@");
   if (colon < 0 || at < colon) return text;
   return `${text.slice(0, colon + (text.startsWith("://", colon) ? 3 : 1))}***${text.slice(at)}`;
 }

@@ -14,7 +14,8 @@ export const DOUBLE_WIDTH =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}\p{Emoji_Presentation}]/u;
 
 /** No line begins with closing punctuation, or ends with opening punctuation. */
-const [CLOSING, OPENING] = [/^[\p{Pe}\p{Pf}\p{Po}ー]/u, /^[\p{Ps}\p{Pi}"]/u];
+const CLOSING = /^[\p{Pe}\p{Pf}\p{Po}ー]/u;
+const OPENING = /^[\p{Ps}\p{Pi}"]/u;
 
 /** Splits a word where a line may break without a space: before and after each East Asian character. */
 export function splitAtWideCharacters(word: string): string[] {

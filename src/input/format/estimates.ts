@@ -80,7 +80,8 @@ export function formatDurationEstimate(estimate: ConfidenceInterval, per = ""): 
   const { mean, low, high, level } = estimate;
   const format = mean !== null && high - low <= Math.abs(mean) / 5 ? formatDuration : formatRoughDuration;
   const bound = (x: number) => (Number.isFinite(x) ? format(x) : null);
-  const [from, to] = [bound(mean !== null && low >= 0 && low < NEGLIGIBLE * mean ? 0 : low), bound(high)];
+  const from = bound(mean !== null && low >= 0 && low < NEGLIGIBLE * mean ? 0 : low);
+  const to = bound(high);
   const texts = { mean: mean === null ? null : format(mean), low: mean === null && low === 0 ? null : from, high: to };
   return (
     describeZeroOrUnknown(estimate) ??

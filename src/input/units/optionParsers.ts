@@ -39,7 +39,9 @@ export const integer = (min: number, max: number, example: string): Parser<numbe
     `a whole number from ${min} to ${max}`,
     example,
   );
-export const [money, duration, fraction] = [quantity(parseMoney), quantity(parseDuration), quantity(parseFraction)];
+export const money = quantity(parseMoney);
+export const duration = quantity(parseDuration);
+export const fraction = quantity(parseFraction);
 
 export const perYear: Parser<Money> = (text, flag) => {
   const { perSecond, currency } = quantity(parseMoneyRate)(text, flag);

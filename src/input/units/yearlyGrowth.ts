@@ -5,7 +5,8 @@ import { YEAR } from "./timeConstants.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
 /** The limits of yearly growth. Nothing grows tenfold a year for long, and nothing shrinks to zero at once. */
-const [MIN, MAX] = [-0.99, 10];
+const MIN = -0.99;
+const MAX = 10;
 
 /** Parses yearly growth (`25%`, `25%/y`, `-5%`, `0.25`) into a fraction of the previous year's value. */
 export const parseYearlyGrowth = createQuantityParser<number>({

@@ -13,7 +13,8 @@ const hasClosingQuote = (text: string, quote: string): boolean =>
 
 function indentQuotedStrings(text: string): string {
   let quote: string | undefined;
-  let [min, blockIndent] = [0, Number.POSITIVE_INFINITY];
+  let min = 0;
+  let blockIndent = Number.POSITIVE_INFINITY;
   return text.replace(/.+/g, (line) => {
     if (quote) {
       if (hasClosingQuote(line, quote)) quote = undefined;
@@ -28,7 +29,8 @@ function indentQuotedStrings(text: string): string {
 }
 
 function indentFlowCollections(text: string): string {
-  let [depth, min] = [0, 0];
+  let depth = 0;
+  let min = 0;
   return text.replace(/.+/g, (line) => {
     const isWithin = depth > 0;
     const key = isWithin ? null : /^([ -]*)(?:[\w"'./][^:]*(?:::\w+)?: +|(?<=- ))(?:[!&]\S* +){0,2}[[{]/.exec(line);

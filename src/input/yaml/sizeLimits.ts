@@ -35,7 +35,11 @@ export function checkYamlSizeLimits(
   const nul = text.indexOf("\0");
   if (nul >= 0) return { offset: nul, message: "contains a NUL byte; a scenario must be UTF-8 text" };
   const columns: number[] = [];
-  let [offset, line, flow, aliases, tokens] = [0, 0, 0, 0, 0];
+  let offset = 0;
+  let line = 0;
+  let flow = 0;
+  let aliases = 0;
+  let tokens = 0;
   let scalarFollows = false;
   for (const token of new Lexer().lex(text)) {
     const type = scalarFollows ? "scalar" : CST.tokenType(token);

@@ -49,7 +49,8 @@ export function compareFigures(
   other: SiteResult | undefined,
   inventories: readonly [read: Inventory | undefined, other: Inventory | undefined],
 ): ReadingFigures {
-  const [read, needed] = [splitSiteResult(result), other && splitSiteResult(other)];
+  const read = splitSiteResult(result);
+  const needed = other && splitSiteResult(other);
   const [listed, otherListed] = inventories.map(
     (one) => one && sumResources(one.clusters.flatMap(({ workloads }) => workloads)),
   );

@@ -12,7 +12,8 @@ export function findSameDesign({ designs }: PurchasePlan, other: PurchasePlan | 
 }
 
 function isEnough(purchase: PurchasePlan, other: PurchasePlan): boolean {
-  const [chosen, needed] = [purchase.designs![0]!, findSameDesign(purchase, other)];
+  const chosen = purchase.designs![0]!;
+  const needed = findSameDesign(purchase, other);
   if (!needed || needed.hosts > chosen.hosts || (chosen.verdict === "met" && needed.verdict !== "met")) return false;
   // An assumed host grows with the VMs.
   const sizes = [
@@ -26,7 +27,8 @@ function isEnough(purchase: PurchasePlan, other: PurchasePlan): boolean {
 
 /** Whether the recommended hosts, and the clusters that were found to be N+1, suffice for what another result was sized for. */
 export function doHostsHold(result: Hosts, other: Hosts): boolean {
-  const [purchases, needed] = [listHostPurchases(result), listHostPurchases(other)];
+  const purchases = listHostPurchases(result);
+  const needed = listHostPurchases(other);
   if (purchases[0]) return needed.length === purchases.length && purchases.every((one, i) => isEnough(one, needed[i]!));
   const wasTight = (name: string): boolean =>
     result.clusters.some((cluster) => cluster.name === name && cluster.today?.hasSpare === false);

@@ -100,7 +100,8 @@ function listVariants(
   const split = (list?: string): string[] => list?.split(",").map((item) => item.trim()) ?? [];
   // A comma before three digits separates thousands.
   const sizes = /^\d+(, ?\d{1,2})+$/.test(nodes ?? "") ? split(nodes) : nodes === undefined ? [] : [nodes];
-  const [designs, platforms] = [split(architecture), split(platform)];
+  const designs = split(architecture);
+  const platforms = split(platform);
   if (!designs.some(findProduct) && platforms.length < 2 && sizes.length < 2 && split(spares).length < 2) return [];
   const axes: ScenarioOverrides[][] = [
     designs.map((name) => (findProduct(name) ? { "platform.name": choosePlatform(name)! } : { architecture: name })),

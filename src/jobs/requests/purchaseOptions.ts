@@ -134,7 +134,8 @@ export const toFlagName = (option: string): string => option.replace(/[A-Z]/g, (
  */
 export function parsePurchaseOptions(options: PurchaseOptions, exchangeRate?: Money): PurchaseRequest {
   const { host = [], quotes = [], measuredUse, from } = options;
-  const [hosts, source] = [[host].flat(), quotes.length > 0 ? "--quotes" : "--host"];
+  const hosts = [host].flat();
+  const source = quotes.length > 0 ? "--quotes" : "--host";
   const parseModel = (text: string, i: number): HostModel => ({
     name: hosts.length + quotes.length > 1 ? `host ${i + 1}` : "host",
     ...parseHostFields(String(text), "--host", MODEL_KEYS),

@@ -96,7 +96,8 @@ function mixturePhases(parts: readonly MixtureComponent[]): PhaseType | null {
  * of the second.
  */
 function convolvePhases([x, y]: readonly [Distribution, Distribution]): PhaseType | null {
-  const [first, second] = [toExactPhaseType(x), toExactPhaseType(y)];
+  const first = toExactPhaseType(x);
+  const second = toExactPhaseType(y);
   if (!first || !second) return null;
   const entries = second.start.flatMap((weight, at) => (weight > 0 ? [{ weight, at }] : []));
   const copies = mixPhases(entries.map(({ weight }) => ({ weight, phases: first })));
@@ -113,7 +114,9 @@ function convolvePhases([x, y]: readonly [Distribution, Distribution]): PhaseTyp
 
 /** Returns the weighted mixture of several phase-type distributions. */
 function mixPhases(components: readonly { readonly weight: number; readonly phases: PhaseType }[]): PhaseType {
-  const [start, rates, next]: [number[], number[], number[]] = [[], [], []];
+  const start: number[] = [];
+  const rates: number[] = [];
+  const next: number[] = [];
   for (const { weight, phases } of components) {
     const offset = rates.length;
     start.push(...phases.start.map((share) => share * weight));

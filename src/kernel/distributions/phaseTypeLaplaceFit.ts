@@ -29,12 +29,14 @@ function fitTwoPhases(distribution: Distribution, s: number, t: number): PhaseTy
     const value = 1 - rate * (mean - rate * remainder);
     return [mean - rate * remainder, -value, remainder * (1 + mean * rate) - mean * mean] as const;
   };
-  const [[a, b, c], [p, q, r]] = [equation(s), equation(t)];
+  const [a, b, c] = equation(s);
+  const [p, q, r] = equation(t);
   const n = (c * q - b * r) / (a * q - b * p);
   const d = (a * r - c * p) / (a * q - b * p);
   const half = (n + mean) / 2;
   const root = Math.sqrt(half * half - d);
-  const [slow, fast] = [half + root, half - root];
+  const slow = half + root;
+  const fast = half - root;
   const skipped = n / slow;
   if (!(fast > 0 && skipped >= 0 && skipped <= 1)) return null;
   return { start: [1 - skipped, skipped], rates: [1 / slow, 1 / fast], next: [1, -1] };

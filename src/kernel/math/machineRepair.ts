@@ -115,7 +115,9 @@ function tabulatePeriod(machines: number, start: number, rate: number, length: Q
 /** Returns ∫₀ᵗ (1 − e⁻ˢ)ⁿ ds = Σ xⁱ/i over i > n, where x = 1 − e⁻ᵗ. */
 function integrateAllFailed(n: number, x: number, t: number): number {
   const isSlow = x > 0.99;
-  let [power, head, tail] = [1, 0, 0];
+  let power = 1;
+  let head = 0;
+  let tail = 0;
   for (let i = 1; i <= n || (!isSlow && power > NEGLIGIBLE * tail); i++) {
     power *= x;
     if (i <= n) head += power / i;

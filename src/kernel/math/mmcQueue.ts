@@ -49,7 +49,8 @@ export function roundRobinSojournTime(
 ): SojournTimeDistribution {
   const transform = (s: number) => exp(-queues * log1p(s / arrivals));
   const { low: sigma } = bisect([0, 1], (x) => transform(servers * service * (1 - x)) < x, { maxSteps: 50 });
-  let [sum, term] = [0, 1];
+  let sum = 0;
+  let term = 1;
   for (let j = 1; j <= servers && sum < Number.POSITIVE_INFINITY; j++) {
     const gamma = transform(j * service);
     const denominator = servers * (1 - sigma) - j;

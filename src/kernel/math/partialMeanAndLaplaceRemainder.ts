@@ -25,7 +25,8 @@ export function laplaceSecondOrderRemainder(distribution: Distribution, s: numbe
   if (distribution.kind !== "sum") return expectation(distribution, (x) => expRemainderRatio(s * x) * x * x);
   // The transform of a sum is the product of its terms' transforms. Integrating it would take millions of evaluations.
   const [x, y] = (distribution as SumDistribution).terms;
-  const [ofX, ofY] = [laplaceSecondOrderRemainder(x, s), laplaceSecondOrderRemainder(y, s)];
+  const ofX = laplaceSecondOrderRemainder(x, s);
+  const ofY = laplaceSecondOrderRemainder(y, s);
   return ofX + ofY + (x.mean - s * ofX) * (y.mean - s * ofY);
 }
 

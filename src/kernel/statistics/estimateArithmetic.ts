@@ -101,7 +101,8 @@ export function subtractIndependentEstimates(a: ConfidenceInterval, b: Confidenc
  * and its bound to the interval.
  */
 export function addIndependentEstimates(a: ConfidenceInterval, b: ConfidenceInterval): ConfidenceInterval {
-  const [x, y] = [a.mean ?? 0, b.mean ?? 0];
+  const x = a.mean ?? 0;
+  const y = b.mean ?? 0;
   const below = Math.sqrt(square(x - a.low) + square(y - b.low));
   const above = Math.sqrt(square(a.high - x) + square(b.high - y));
   const mean = a.mean === null && b.mean === null ? null : x + y;

@@ -73,7 +73,8 @@ function shrink(queue: RepairQueue): RepairQueue {
 export function predictOverlappingRepairs(queue: RepairQueue): PredictedOutages[] {
   if (queue.rate === 0 || queue.tolerated < 0) return [];
   const { machines, tolerated, rate, repair, crews, otherwiseDown } = shrink(queue);
-  let [unavailability, missingMachines] = [0, 0];
+  let unavailability = 0;
+  let missingMachines = 0;
   for (const [broken, probability] of solveRepairQueue(machines, rate, repair, crews).entries()) {
     for (const [others, share] of listBinomialProbabilities(machines - broken, otherwiseDown).entries()) {
       if (broken === 0 || broken + others <= tolerated) continue;
@@ -103,7 +104,9 @@ export function predictOverlappingRepairs(queue: RepairQueue): PredictedOutages[
 function listWaits(repair: Quadrature, busy: number): Quadrature {
   const mean = sumBy(repair, ({ probability, seconds }) => probability * seconds);
   const sorted = repair.toSorted((a, b) => b.seconds - a.seconds);
-  let [survival, residualSurvival, longer] = [0, 0, 0];
+  let survival = 0;
+  let residualSurvival = 0;
+  let longer = 0;
   return sorted.map(({ probability, seconds }, i) => {
     survival += probability;
     residualSurvival += (survival * (seconds - (sorted[i + 1]?.seconds ?? 0))) / mean;

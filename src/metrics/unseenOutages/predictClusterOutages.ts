@@ -138,7 +138,8 @@ function predictNodeOverlaps(
   const { standby, spareParts, hosting, slots } = cluster.config;
   const losses = listNodeLosses(cluster);
   const crewed = losses.filter(({ needsCrew }) => needsCrew);
-  const [repairs, restarts] = [combineLosses(crewed), combineLosses(losses.filter(({ needsCrew }) => !needsCrew))];
+  const repairs = combineLosses(crewed);
+  const restarts = combineLosses(losses.filter(({ needsCrew }) => !needsCrew));
   const pools = buildCrewPools(cluster);
   const shared = sumBy(unique(pools.poolOf), (pool) => pools.crews[pool]!);
   const machines = cluster.nodes - lost;

@@ -70,7 +70,8 @@ export function boundUnseenDowntime(
   solver: keyof typeof UNFORCED_OUTAGES = "monte-carlo",
 ): UnseenDowntime {
   let left = zeroEventRateBound(seconds, level);
-  let [system, perService] = [0, 0];
+  let system = 0;
+  let perService = 0;
   for (const outages of UNFORCED_OUTAGES[solver](model)) {
     const missed = Math.min(left, outages.perSecond);
     system += missed * outages.seconds;

@@ -18,7 +18,9 @@ export function estimateDataLossPerIncident(losses: readonly DataLossRateAndAge[
   const isExact = losses.length === 1 || level === 1 || losses.some(({ perYear }) => !Number.isFinite(perYear.high));
   const [min, max] = isExact ? [typical, typical] : extremeMixtures(losses, typical.mean);
   const estimate = (select: (ageSummary: AgeSummary) => number): ConfidenceInterval => {
-    const [mean, low, high] = [select(typical), select(min), select(max)];
+    const mean = select(typical);
+    const low = select(min);
+    const high = select(max);
     if (mean === Number.POSITIVE_INFINITY) return { mean: null, low: 0, high: mean, level: 1 };
     return isExact ? exactEstimate(mean) : { mean, low: Math.min(low, mean), high: Math.max(mean, high), level };
   };

@@ -262,7 +262,8 @@ export function listReplicaPromotionLosses(
   });
   if (maxLag === undefined) return [loss(perYear("takeover"), replicaLagRecoveryPointAge(lag))];
   const older = promotable === 1 ? 0 : (1 - promotable) / (1 - coverage * promotable);
-  const [automatic, manual] = [perYear("takeover"), perYear("promotion")];
+  const automatic = perYear("takeover");
+  const manual = perYear("promotion");
   const [newer, old] =
     promotable % 1 === 0
       ? [replicaLagRecoveryPointAge(lag), replicaLagRecoveryPointAge(lag)]

@@ -75,7 +75,8 @@ function ageFromLag(lag: Distribution): RecoveryPointAge {
  */
 export function splitReplicaLagAtPromotionLimit(lag: Distribution, max: number): [RecoveryPointAge, RecoveryPointAge] {
   const hazard = lag.cumulativeHazard(max);
-  const [newer, older] = [-expm1(-hazard), exp(-hazard)];
+  const newer = -expm1(-hazard);
+  const older = exp(-hazard);
   const sum = partialExpectation(lag, max);
   const whole = replicaLagRecoveryPointAge(lag);
   return [

@@ -19,7 +19,8 @@ export interface SiteLossCoverage {
 export function listLostPlaces(survive: LostPlace | "none" | undefined, { rto, rpo }: RecoveryObjectives): LostPlace[] {
   if (survive === undefined || survive === "none") return [];
   const targeted = [rto, rpo].flatMap(listRtoRpoTargets).map(({ of }) => of);
-  const [hasZone, hasRegion] = [targeted.includes("zone"), targeted.includes("region")];
+  const hasZone = targeted.includes("zone");
+  const hasRegion = targeted.includes("region");
   if (survive === "zone") return hasRegion ? ["region", "zone"] : ["zone"];
   // The class `zone` includes sites, so on its own it is the target for the site.
   return hasZone && (hasRegion || survive === "region") ? [survive, "zone"] : [survive];

@@ -91,7 +91,8 @@ export class JobQueueWorker {
   /** Stops and removes the jobs of clients that are gone. */
   private async dropDisconnectedClients(queue: Queue): Promise<void> {
     // The members are listed last, so that a client that has just connected is not taken for gone.
-    const [clients, jobIds] = [[...this.clients], await listJobIds(queue)];
+    const clients = [...this.clients];
+    const jobIds = await listJobIds(queue);
     const members = await listMembers(queue, this.connection.id);
     const isGone = (client: string) => members?.every(({ id }) => id !== client);
     await Promise.all(jobIds.map((id) => isGone(getJobOwner(id)) && queue.remove(id)));

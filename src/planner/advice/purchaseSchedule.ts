@@ -27,7 +27,8 @@ export function scheduleNodePurchases(
   const { load } = base.spec;
   const demandSteps = demand && load && base.spec.need === undefined ? listDemandGrowthSteps(demand, base.spec) : [];
   if (demandSteps.length < 2) return null;
-  const [first, last] = [demandSteps[0]!.need, demandSteps.at(-1)!.need];
+  const first = demandSteps[0]!.need;
+  const last = demandSteps.at(-1)!.need;
   const { strategy } = (recommended.untuned ?? recommended).local ?? recommended;
   const sites = !recommended.isSpread && strategy === "ha+dr" && recommended.nodes >= 2 * last ? 2 : 1;
   const max = recommended.nodes - sites * last;

@@ -70,8 +70,10 @@ function splitDescription(
  */
 export function describeAlternative(candidate: Design, recommended: Design): string {
   if (!haveSameShape(candidate, recommended)) return describeCandidate(candidate, recommended);
-  const [own, others] = [getFeatures(candidate), getFeatures(recommended)];
-  const [added, dropped] = [subtractFeatures(own, others), subtractFeatures(others, own)];
+  const own = getFeatures(candidate);
+  const others = getFeatures(recommended);
+  const added = subtractFeatures(own, others);
+  const dropped = subtractFeatures(others, own);
   // A cluster that is spread out instead of having a place of recovery is another design, as is one that recovers otherwise.
   if (added.some(isPlacement) && dropped.some(({ kind }) => kind === "recovery")) return describeCandidate(candidate);
   if (added.some(isRecovery) && dropped.some((one) => isRecovery(one) || isPlacement(one)))
@@ -150,7 +152,8 @@ const MAX_NAMED_PRACTICES = 2;
 
 function listPracticeDetails({ practices: own = [] }: Design, reference: Design | undefined): string[] {
   const others = reference?.practices ?? [];
-  const [added, dropped] = [subtract(own, others), subtract(others, own)];
+  const added = subtract(own, others);
+  const dropped = subtract(others, own);
   const name = (names: readonly string[], adjective: string): string =>
     names.length > MAX_NAMED_PRACTICES ? `${names.length} ${adjective} practices` : formatOperatingPractices(names);
   if (own.length === 0 && dropped.length > 1) return ["without new practices"];

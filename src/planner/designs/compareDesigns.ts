@@ -31,7 +31,8 @@ function compareProperties<Design extends DesignName>(
   to: Design,
   listProperties: (design: Design) => DesignProperty[],
 ): DesignDifferences {
-  const [before, after] = [listProperties(from), listProperties(to)];
+  const before = listProperties(from);
+  const after = listProperties(to);
   return {
     added: [...listExtraNodes(to, from), ...listExtraParts(after, before)],
     removed: [...listExtraNodes(from, to), ...listExtraParts(before, after)],

@@ -52,7 +52,8 @@ export const simulateWithoutLink = (recovery: LimitedRecovery): ((tier: number) 
 /** Lists the late tiers that would be in time without any limit. */
 export function listLimitedTiers(recovery: LimitedRecovery): number[] {
   const { deadlines, simulate } = recovery;
-  const [getTier, getUnlimited] = [simulate({}), simulateUnlimited(recovery)];
+  const getTier = simulate({});
+  const getUnlimited = simulateUnlimited(recovery);
   return range(deadlines.length).filter(
     (tier) => !getTier(tier).back.isWithin(deadlines[tier]) && getUnlimited(tier).back.isWithin(deadlines[tier]),
   );
@@ -64,7 +65,8 @@ export function listLimitedTiers(recovery: LimitedRecovery): number[] {
  */
 export function findBottleneck(recovery: LimitedRecovery): (typeof BOTTLENECKS)[Limit] | "steps" {
   const { deadlines, simulate } = recovery;
-  const [late, getTier] = [listLimitedTiers(recovery), simulate({})];
+  const late = listLimitedTiers(recovery);
+  const getTier = simulate({});
   const last = maxBy(late.length > 0 ? late : range(deadlines.length), (tier) => getTier(tier).back.required);
   const findTime = (kept?: Limit): number =>
     simulate(

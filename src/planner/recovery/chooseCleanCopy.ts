@@ -45,7 +45,8 @@ type GetTier = (tier: number) => SimulatedTier;
 /** Raises the share of each tier's restores that must be on time, so that it holds jointly with the chance of a clean copy. */
 export const requireCleanCopy = (tiers: readonly RecoveryTier[], copy: CleanCopy, getTier: GetTier): GetTier =>
   memoize((i: number) => {
-    const [simulated, share] = [getTier(i), tiers[i].share / findCleanChance(copy, tiers[i])];
+    const simulated = getTier(i);
+    const share = tiers[i].share / findCleanChance(copy, tiers[i]);
     return share <= 1 ? { ...simulated, back: new SampledTimes(simulated.back.values, share) } : simulated;
   });
 
@@ -124,7 +125,8 @@ export function chooseCleanCopy(
   narrowOrComeClose((option) => leavesCleanCopy(option, strictest));
   for (const rpo of unique(stores.flatMap((tier) => tier.rpo ?? [])))
     narrow((option) => leavesCleanCopy(option, strictest, rpo));
-  const [getTier, getUnlimited] = [attack.simulate({}), simulateUnlimited(attack)];
+  const getTier = attack.simulate({});
+  const getUnlimited = simulateUnlimited(attack);
   const getWithoutLink = lazily(() => simulateWithoutLink(attack));
   for (const [i, { rto }] of tiers.entries()) {
     if (rto === undefined) continue;

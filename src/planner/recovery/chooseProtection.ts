@@ -41,7 +41,8 @@ export function chooseProtection(
   const byDueTime = orderByDueTime(simulator, slowest, deadlines);
   const orders = listOrders(tiers, byDueTime, MAX_ORDERS);
   const decided = tiers.map((): TierStrategy | undefined => undefined);
-  let [best, work] = [undefined as ProtectionChoice | undefined, 0];
+  let best = undefined as ProtectionChoice | undefined;
+  let work = 0;
   const visit = (order: readonly number[], depth: number): void => {
     const own = sumBy(decided, (strategy, tier) => options.priceTier(tier, strategy ?? cheapest[tier]!));
     const cost = own + options.priceShared(decided);

@@ -83,7 +83,8 @@ export function describeProtection(
 }
 
 /** If a first copy takes longer than the first of these, the plan prices a link on which it takes at most the second. */
-const [LONG_FIRST_COPY, SHORT_FIRST_COPY] = [14 * DAY, 7 * DAY];
+const LONG_FIRST_COPY = 14 * DAY;
+const SHORT_FIRST_COPY = 7 * DAY;
 
 function findFasterLink({ pricing, strategies, speed, sizedSpeed }: Protection): SiteRecovery["link"]["faster"] {
   const { link } = pricing;

@@ -38,7 +38,8 @@ type AssumedSize = Pick<RecoveredSystem, "bytes" | "maxBytes"> & { readonly reas
 /** Assumes the mean of the other VMs, or an equal share of what `--data-size` leaves. */
 function assumeSize(vms: readonly ListedVm[], { scenario }: RecoveryTerms): AssumedSize {
   const sized = vms.filter(({ storageBytes }) => storageBytes > 0);
-  const [known, all] = [sumResources(sized), sumResources(vms)];
+  const known = sumResources(sized);
+  const all = sumResources(vms);
   const { size, isSizeAssumed } = scenario.spec.backup.data;
   if (!isSizeAssumed && size > known.storageBytes) {
     const bytes = (size - known.storageBytes) / (all.count - known.count);

@@ -68,12 +68,14 @@ function orderByCost(simulator: TierSimulator, order: readonly number[], due: re
   const { tiers, timing } = simulator;
   const getTime = (tier: number): number => sumRestoredBytes(tiers[tier]!, timing) / timing.restoreRate;
   const ancestors = listAwaitedTiers(tiers);
-  let [end, lateness] = [0, 0];
+  let end = 0;
+  let lateness = 0;
   for (const tier of order) {
     end += getTime(tier);
     lateness = Math.max(lateness, end - due[tier]!);
   }
-  const [rest, reversed] = [[...order], [] as number[]];
+  const rest = [...order];
+  const reversed = [] as number[];
   while (rest.length > 0) {
     const awaited = new Set(rest.flatMap((tier) => [...ancestors[tier]!]));
     const mayBeLast = rest.filter(

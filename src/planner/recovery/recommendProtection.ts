@@ -57,7 +57,8 @@ function createOptions(pricing: PricingContext) {
   const findSpeed = createLinkSizer(link, tiers);
   const known = new Map<string, { purchases: Purchase[]; cost: number; sizedSpeed: number }>();
   const findShared = (decided: readonly (TierStrategy | undefined)[]) => {
-    const [speed, kept] = [findSpeed(decided), summarizeReplicas(tiers, decided)];
+    const speed = findSpeed(decided);
+    const kept = summarizeReplicas(tiers, decided);
     return getOrCompute(known, `${speed} ${kept.replicas} ${kept.isRunning}`, () => {
       const { bitsPerSecond: sizedSpeed, priceFactor } = findCheapestLink(speed);
       const purchases = listSharedPurchases(pricing, kept, priceFactor);
@@ -101,7 +102,9 @@ export function recommendProtection(
   const getSoonest = quickest.simulator.simulate({ strategies: fastest, order: soonest.order });
   const deadlines = rtos.map((rto, tier) => (rto === undefined ? rto : Math.max(rto, getSoonest(tier).back.required)));
   let chosen = { variant: quickest, choice: { strategies: fastest, order: soonest.order } as RecoverySchedule };
-  let [limit, isExhaustive, work] = [Number.POSITIVE_INFINITY, true, 0];
+  let limit = Number.POSITIVE_INFINITY;
+  let isExhaustive = true;
+  let work = 0;
   for (const variant of variants) {
     const search = chooseProtection(variant.simulator, variant.options, deadlines, limit);
     isExhaustive &&= search.isExhaustive;

@@ -9,7 +9,8 @@ type GetTier = (tier: number) => SimulatedTier;
 
 /** Lists the systems of a tier with the part of its data, and the number of its systems, up to and including each. */
 function accumulate(tier: RecoveryTier) {
-  let [bytes, systems] = [0, 0];
+  let bytes = 0;
+  let systems = 0;
   return tier.systems.map((system) => {
     const from = { part: bytes / sumTierBytes(tier) || 0, systems };
     [bytes, systems] = [bytes + system.count * system.bytes, systems + system.count];
@@ -26,7 +27,8 @@ const EARLY_SHARE = 0.1;
 export function traceProgress(tiers: readonly RecoveryTier[], getTier: GetTier): SiteRecovery["progress"] {
   const total = sumBy(tiers, countSystems);
   const points = tiers.flatMap((tier, i) => {
-    const [all, rows] = [countSystems(tier), accumulate(tier)];
+    const all = countSystems(tier);
+    const rows = accumulate(tier);
     const steps = Math.min(all, Math.ceil((PROGRESS_POINTS * all) / total) + 2);
     return range(steps).map((step) => {
       const [before, systems] = [step, step + 1].map((done) => Math.round((all * done) / steps)) as [number, number];
@@ -52,7 +54,8 @@ export function traceProgress(tiers: readonly RecoveryTier[], getTier: GetTier):
 }
 
 /** Mean times are interpolated between two systems if those of the one halfway are this close: in seconds, or as a share. */
-const [INTERPOLATION_ERROR, RELATIVE_ERROR] = [5, 1e-4];
+const INTERPOLATION_ERROR = 5;
+const RELATIVE_ERROR = 1e-4;
 
 /** Finds the mean times of growing portions of a tier. For long stretches they are linear in its data, or in its systems. */
 function listMeanTimes(
@@ -65,7 +68,9 @@ function listMeanTimes(
   });
   /** Lists the times after `low`, up to and including `high`. */
   const list = (key: "loaded" | "back", low: number, high: number): number[] => {
-    const [first, last, middle] = [sample(low)[key], sample(high)[key], (low + high) >> 1];
+    const first = sample(low)[key];
+    const last = sample(high)[key];
+    const middle = (low + high) >> 1;
     if (high - low === 1) return [last];
     const interpolate = (by: keyof TierPortion, at: number): number =>
       first +
@@ -90,7 +95,8 @@ function listMeanTimes(
 export function listRunbookSteps(tiers: readonly RecoveryTier[], getTier: GetTier): SiteRecovery["runbook"] {
   const steps = tiers.map((tier, i) => {
     const simulated = getTier(i);
-    const [rows, startTime] = [accumulate(tier), simulated.getMeanStartTime()];
+    const rows = accumulate(tier);
+    const startTime = simulated.getMeanStartTime();
     const { loaded, back } = listMeanTimes(simulated, [rows[0]!.from, ...rows.map(({ to }) => to)]);
     return rows.map(({ system: { name, count, bytes, maxBytes } }, at) => {
       const end = back[at + 1]!;

@@ -21,7 +21,8 @@ const LIKELIEST = [RESTORE_RATE, "recovery.dailyChange", "recovery.people", "rec
 /** The presets that a recovery from ransomware shares with that from a lost site. */
 const SHARED = [...LIKELIEST, "backup.takes"];
 /** No further input is tried once the searches have had this many tiers in all. Setting one up counts as several. */
-const [MAX_WORK, WORK_PER_TIER] = [100_000, 50];
+const MAX_WORK = 100_000;
+const WORK_PER_TIER = 50;
 
 /** Gives a tier the defaults of other terms, where it has those of its own. */
 function withDefaultsOf(tier: RecoveryTier, own: RecoveryTerms, other: RecoveryTerms): RecoveryTier {

@@ -83,7 +83,8 @@ export function planStackChanges(
   const effort = EFFORT[request.needs.thorough ? "thorough" : "normal"];
   const evaluator = new ChangeSetEvaluator(request, variations);
   const today = evaluator.evaluate([])!;
-  const [isPriced, hasTargets] = [today.loss > 0, today.targets.length > 0];
+  const isPriced = today.loss > 0;
+  const hasTargets = today.targets.length > 0;
   const { budget } = request;
   const recovery = recover?.(today);
   const hasAnyTarget = hasTargets || recovery?.tiers.some(({ rto, rpo }) => (rto ?? rpo) !== null);

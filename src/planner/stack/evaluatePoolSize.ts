@@ -59,7 +59,9 @@ function estimateMaintenance({ scenario, stack }: ServiceStackWithDesigns, index
   const { pool, failures, shortages } = analyzePool(stack.pools![index]!);
   const members = listPoolMembers(stack, index);
   const shares = new Map<string | null, number>();
-  let [worst, any, costPerSecond] = [0, 0, 0];
+  let worst = 0;
+  let any = 0;
+  let costPerSecond = 0;
   for (const [c, { copies }] of listWorkloadClasses(pool).entries()) {
     const estimate = (key: "down" | "anyDown") =>
       estimatePatchingLoss(pool.hosts, failures, patching, (down) => shortages[down]?.[c]?.[key] ?? 0);

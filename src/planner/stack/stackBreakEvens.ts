@@ -44,7 +44,8 @@ interface Variation extends Pick<StackBreakEvenPoint, "input" | "of"> {
 }
 
 /** Inputs are varied by up to this factor, and break-even points found to this relative precision. */
-const [RANGE, PRECISION] = [10, 1e-4];
+const RANGE = 10;
+const PRECISION = 1e-4;
 
 /** Finds the values of the main inputs at which another of the evaluated sets would be recommended. */
 export function findStackBreakEvenPoints(choice: StackChoice): StackBreakEvenPoint[] {
@@ -167,7 +168,8 @@ function varyDowntimeCost(choice: StackChoice): Variation[] {
 }
 
 /** The range of downtime costs per second that is searched if none is stated. */
-const [MIN_RATE, MAX_RATE] = [1e-6, 1e4];
+const MIN_RATE = 1e-6;
+const MAX_RATE = 1e4;
 
 /** How many of the best sets, and how many along the Pareto front, are evaluated anew for another availability. */
 const RIVALS = 10;

@@ -61,7 +61,8 @@ export function withStatedPrices(
   const otherCosts = { ...stack.otherCosts };
   let before = sumLocalCost(request, today);
   for (const [i, change] of priced.entries()) {
-    const [label, price] = [nameChange(change), change.price];
+    const label = nameChange(change);
+    const price = change.price;
     const changed = variations.build(priced.slice(0, i + 1));
     const after = changed ? sumLocalCost(request, changed) : before;
     const amount = Math.round(price! - (after - before)) + (today.stack.otherCosts?.[label] ?? 0);

@@ -80,7 +80,8 @@ const kafka: WriteRule<PlatformSettings<"kafka">> = (settings, nodes) => {
 const mongodb: WriteRule<PlatformSettings<"mongodb">> = ({ members, arbiters, writeConcern }, nodes) => {
   if (arbiters === 0 && typeof writeConcern !== "number") return undefined;
   const voters = Math.max(members, nodes);
-  const [withData, majority] = [Math.max(0, voters - arbiters), majoritySize(voters)];
+  const withData = Math.max(0, voters - arbiters);
+  const majority = majoritySize(voters);
   const w = writeConcern ?? (withData > majority ? "majority" : 1);
   const minimum = w === "majority" ? Math.max(1, Math.min(majority, withData)) : w;
   return {

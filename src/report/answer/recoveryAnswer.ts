@@ -49,7 +49,9 @@ const MAX_TIERS = 10;
 const MAX_TARGETS = 3;
 
 /** The words of an answer with up to four tiers, and those that each further row may add. */
-const [MAX_WORDS, USUAL_TIERS, WORDS_PER_TIER] = [180, 4, 14];
+const MAX_WORDS = 180;
+const USUAL_TIERS = 4;
+const WORDS_PER_TIER = 14;
 
 /** The words that the half for a failed server may add. */
 const LOCAL_WORDS = 50;
@@ -67,7 +69,8 @@ function listRecoveryCaveats(plan: SiteRecovery): Caveat[] {
   const [first] = plan.toMeasure ?? [];
   const costliest = first && maxBy(plan.toMeasure!, ({ costPerYear }) => costPerYear);
   const isOverBudget = exceedsBudget(plan.costPerYear, plan.budget);
-  const [firstCopy, isLong] = [describeFirstCopy(plan), plan.link.faster !== undefined];
+  const firstCopy = describeFirstCopy(plan);
+  const isLong = plan.link.faster !== undefined;
   return flattenAndDropFalsy<Caveat>(
     optional(isOverBudget && listSavings(plan), describeOptionalCost(plan)),
     essential(describeOmittedCosts(plan)),

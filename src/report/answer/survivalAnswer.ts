@@ -120,7 +120,8 @@ const describeDecidingLayouts = (rows: readonly SurvivalRow[]): Message[] =>
         ),
         "or",
       );
-    const [worse, better] = [list(false), list(true)];
+    const worse = list(false);
+    const better = list(true);
     if (!worse && !better) return [];
     const effect = worse ? `a target is missed after ${worse}` : `the targets are met after ${better}`;
     return say`This assumes that ${layout.assumed}. With ${flag("--set", layout.set)}, ${effect}.`;

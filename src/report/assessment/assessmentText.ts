@@ -60,7 +60,8 @@ export function describeTargetVerdict(
   if (targets.length === 0) return undefined;
   const select = (wanted: TargetVerdict, of = assessment.scope) =>
     targets.filter(({ verdicts }) => verdicts[of] === wanted);
-  const [missed, inconclusive] = [select("missed"), select("inconclusive")];
+  const missed = select("missed");
+  const inconclusive = select("inconclusive");
   if (missed.length > 0) return `${subject} misses its ${nameTargets(missed)}.`;
   if (inconclusive.length > 0) return `The result is inconclusive for the ${nameTargets(inconclusive)}.`;
   const all = targets.length === 2 ? "both targets" : `all ${formatCountWithNoun(targets.length, "target")}`;
@@ -78,14 +79,16 @@ export function describeTargetVerdict(
 
 /** Formats the downtime in one scope, or its upper bound if no outage was observed: "2h 50m". */
 export function formatScopeDowntime(assessment: Assessment, scope: DowntimeScope): string {
-  const [seconds, { high }] = [assessment.downtimePerYear[scope], assessment.intervals[scope]];
+  const seconds = assessment.downtimePerYear[scope];
+  const { high } = assessment.intervals[scope];
   if (seconds > 0) return formatSmallDowntime(seconds, assessment.allowedDowntimePerYear);
   return high === 0 ? "none" : high < YEAR ? `<${formatRoughDuration(high)}` : "none observed";
 }
 
 /** Formats the availability in one scope, or its lower bound if no outage was observed: "99.968%". */
 export function formatScopeAvailability({ downtimePerYear, intervals }: Assessment, scope: DowntimeScope): string {
-  const [seconds, { low, high }] = [downtimePerYear[scope], intervals[scope]];
+  const seconds = downtimePerYear[scope];
+  const { low, high } = intervals[scope];
   const mean = seconds > 0 || high === 0 ? seconds / YEAR : null;
   // A bound is rounded up to two significant digits.
   const bound = mean === null ? Number((1.05 * (high / YEAR)).toPrecision(2)) : high / YEAR;

@@ -72,7 +72,8 @@ const DISK_OUTCOMES = {
 };
 
 function formatStorageFailure(design: HostDesign): Inline {
-  const [row, outcome] = [findRow(design, "storage")!, design.afterDiskFailure];
+  const row = findRow(design, "storage")!;
+  const outcome = design.afterDiskFailure;
   return mark(
     row,
     outcome === "stops" ? `all stop ${formatJudgedDuration(row.recoveryTime!)}` : DISK_OUTCOMES[outcome],
@@ -138,7 +139,8 @@ export function describeArrayChoice({
       : undefined;
   }
   const { price } = arrayBreakEven;
-  const [array, rival] = [designs[arrayBreakEven.array]!, designs[arrayBreakEven.rival]!];
+  const array = designs[arrayBreakEven.array]!;
+  const rival = designs[arrayBreakEven.rival]!;
   if (price <= 0) return array === designs[0] ? undefined : "Hosts with an array cost more, even if the array is free.";
   const condition = `only if ${array.arrays > 1 ? "each" : "the"} array costs under ${money(price)}`;
   if (array !== designs[0]) return `Hosts with an array are cheaper ${condition}.`;

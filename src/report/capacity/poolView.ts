@@ -146,7 +146,9 @@ function describeColumns(pool: PoolSizing): string {
 function compareNeighboringSizes(result: PoolCapacityResult, pool: PoolSizing): Message[] {
   const chosen = findChosen(pool);
   const { sizes } = pool;
-  const [smaller, best, larger] = [sizes[chosen - 1], sizes[chosen]!, sizes[chosen + 1]];
+  const smaller = sizes[chosen - 1];
+  const best = sizes[chosen]!;
+  const larger = sizes[chosen + 1];
   const money = (amount: number) => formatRoughMoney(Math.max(0, amount), result.currency);
   const isPriced = best.cost.downtime !== null;
   const getLoss = ({ cost }: PoolSize) => cost.total - cost.hosts;

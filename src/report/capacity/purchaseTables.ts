@@ -184,7 +184,8 @@ export function buildNearbySizesTable(purchase: PurchasePlan, machine: string, m
 /** Says what the next larger size costs and saves, and the cost of downtime at which it pays. */
 function describeNextSpare({ sizes, hosts, currency }: PurchasePlan): string | undefined {
   const chosen = sizes.findIndex((size) => size.hosts === hosts);
-  const [size, next] = [sizes[chosen]!, sizes[chosen + 1]];
+  const size = sizes[chosen]!;
+  const next = sizes[chosen + 1];
   if (!next || next.costPerYear <= size.costPerYear) return undefined;
   const cost = `N+${next.spares} costs ${formatRoughMoney(next.costPerYear - size.costPerYear, currency)} more a year`;
   if (size.maxDowntimePerYear !== undefined)

@@ -18,12 +18,10 @@ export function describeRoomOfHosts(clusters: readonly ClusterCapacity[]): strin
   const rooms = listRooms(clusters);
   if (!rooms[0]) return [];
   const add = (get: (room: Room) => number | undefined): number => sumBy(rooms, (room) => Math.floor(get(room) ?? 0));
-  const [vcpus, memory, gpus, data] = [
-    add((room) => room.vcpus),
-    add((room) => room.memoryBytes),
-    add((room) => room.gpus),
-    add((room) => room.storage?.bytes),
-  ];
+  const vcpus = add((room) => room.vcpus);
+  const memory = add((room) => room.memoryBytes);
+  const gpus = add((room) => room.gpus);
+  const data = add((room) => room.storage?.bytes);
   const parts = flattenAndDropFalsy(
     vcpus > 0 && formatCountWithNoun(vcpus, "vCPU"),
     memory > 0 && `${formatGibibytes(memory)} of memory`,

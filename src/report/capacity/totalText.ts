@@ -46,10 +46,8 @@ export function describeTotal(total: PlanTotal): string[] {
 /** Says what to buy or keep, as part of a sentence. */
 export function describeHostsToHave(result: InventoryCapacityResult): string {
   const purchases = listHostPurchases(result);
-  const [owned, bought] = [
-    sumBy(purchases, (one) => one.ownedHosts),
-    sumBy(purchases, (one) => Math.max(0, one.hosts - one.ownedHosts)),
-  ];
+  const owned = sumBy(purchases, (one) => one.ownedHosts);
+  const bought = sumBy(purchases, (one) => Math.max(0, one.hosts - one.ownedHosts));
   const [{ model, vendor }] = purchases as [PurchasePlan];
   const parts = flattenAndDropFalsy(
     owned > 0 && `keep running your ${formatCountWithNoun(owned, "host")}`,

@@ -34,7 +34,8 @@ import {
 const PAGE = { width: MAX_CHART_WIDTH - 20, height: 900 };
 const MAX_WIDTH = 1500;
 /** With more than `MAX_BOXES` services the lines are impossible to follow, so `MAX_BARS` bars are drawn instead. */
-const [MAX_BOXES, MAX_BARS] = [50, 20];
+const MAX_BOXES = 50;
+const MAX_BARS = 20;
 const MAX_BAR_LABEL_WIDTH = 260;
 
 type Note = string | false | undefined;

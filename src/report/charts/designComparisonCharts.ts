@@ -79,7 +79,8 @@ const getMeanOrBound = ({ mean, high }: Estimate): number => mean ?? high;
 /** States the lowest and the highest value of a quantity, each with its design. */
 function describeRange(quantity: string, rows: readonly { name: string; text: string; value: number }[]): string {
   const sorted = rows.toSorted((a, b) => a.value - b.value);
-  const [lowest, highest] = [sorted[0]!, sorted.at(-1)!];
+  const lowest = sorted[0]!;
+  const highest = sorted.at(-1)!;
   return lowest.text === highest.text
     ? `${quantity} is the same for all designs: ${lowest.text}`
     : `${quantity} ranges from ${lowest.text} (${lowest.name}) to ${highest.text} (${highest.name})`;

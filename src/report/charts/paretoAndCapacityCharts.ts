@@ -31,7 +31,8 @@ import {
 /** The result of `plan`. */
 export type PlanChartData = InferReadonlySchemaType<typeof planResultSchema>;
 
-const [PLOT_WIDTH, PLOT_HEIGHT] = [MAX_CHART_WIDTH - 80, 260];
+const PLOT_WIDTH = MAX_CHART_WIDTH - 80;
+const PLOT_HEIGHT = 260;
 /** What a candidate's marker says about it. `CANDIDATE_COLORS` has the color of each kind. */
 export const CANDIDATE_KINDS = ["Recommended", "Meets the requirements", "Inconclusive", "Misses a target"];
 
@@ -50,7 +51,8 @@ export const MAX_LEGEND_ROWS = 14;
  */
 export function createParetoChart(plan: PlanChartData): Chart {
   const { scenario, currency, pareto, recommendation } = plan;
-  const [candidates, today] = [listEvaluatedOptions(plan), findTodayId(plan)];
+  const candidates = listEvaluatedOptions(plan);
+  const today = findTodayId(plan);
   const chosen = recommendation?.candidate.id;
   const downtimes = candidates.map(({ downtimePerYear: { mean, high } }) => mean ?? high);
   const { domain, ...time } = createLogTimeAxis(downtimes);
@@ -218,7 +220,8 @@ export function createNodeCountGrowthChart({
     [2, 4],
   ].slice(0, domain.length);
   const range = [CHART_COLORS[8], CHART_COLORS[0], CHART_COLORS[1]].slice(0, domain.length);
-  const [first, last] = [steps[0]!.nodes, steps.at(-1)!.nodes];
+  const first = steps[0]!.nodes;
+  const last = steps.at(-1)!.nodes;
   const when = `${first === last ? "for the next" : `now and ${last} within`} ${formatInterval(horizon)}`;
   return {
     title: createChartTitle(

@@ -22,8 +22,10 @@ import {
   wrapLabel,
 } from "./vegaLitePrimitives.js";
 
-const [WIDTH, HEIGHT] = [MAX_CHART_WIDTH - 100, 150];
-const [DEMAND, USABLE] = ["Demand", "Usable capacity"];
+const WIDTH = MAX_CHART_WIDTH - 100;
+const HEIGHT = 150;
+const DEMAND = "Demand";
+const USABLE = "Usable capacity";
 
 function describeOrders({ orders, ownedHosts, horizon, hosts, isRented }: PurchasePlan, noun: string): string {
   const period = formatInterval(horizon);

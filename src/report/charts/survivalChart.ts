@@ -52,7 +52,8 @@ function drawGrid({ finding, note, footnote, names, rows }: SurvivalGrid<Omit<Su
   const margin = measureWidestLabel(rows.flatMap(({ label }) => wrapLabel(label))) + 2 * GAP;
   const width = (MAX_CHART_WIDTH - margin) / columns;
   type Label = { x: number; y: number; text: string };
-  const [labels, texts]: [Label[], Label[]] = [[], []];
+  const labels: Label[] = [];
+  const texts: Label[] = [];
   const boxes: (DiagramBox & Pick<SurvivalCell, "tone">)[] = [];
   const splitFigures = (figures: string): string[] =>
     measureWidestLabel([figures]) > width - 2 * GAP ? figures.split(", ") : [figures];

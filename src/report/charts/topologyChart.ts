@@ -20,9 +20,13 @@ const HEADER_HEIGHT = 24;
  * The size of a node in pixels, the number of nodes per row, and the number above which a failure domain shows only a
  * node count.
  */
-const [NODE_HEIGHT, NODE_WIDTH, NODES_PER_ROW, MAX_NODES] = [26, 38, 6, 24];
+const NODE_HEIGHT = 26;
+const NODE_WIDTH = 38;
+const NODES_PER_ROW = 6;
+const MAX_NODES = 24;
 /** The gap between failure domains, in pixels. It is wider where links join them, to fit the links' labels. */
-const [GAP, LINK_GAP] = [14, 76];
+const GAP = 14;
+const LINK_GAP = 76;
 
 interface LabeledBox extends DiagramBox {
   readonly text: string;
@@ -76,7 +80,8 @@ export function createTopologyChart({ understood }: Pick<RunResult, "understood"
   const linkLabels: { x: number; y: number; text: string }[] = [];
   let lowest = root.height;
   for (const { from, to, lines: count } of layout.links) {
-    const [a, b] = [domains.get(from)!, domains.get(to)!];
+    const a = domains.get(from)!;
+    const b = domains.get(to)!;
     const others = [...domains.values()].filter((domain) => domain !== a && domain !== b);
     const points = routeLink(a, b, others, lowest + 24);
     lowest = Math.max(lowest, ...points.map(([, y]) => y));
@@ -116,7 +121,10 @@ function describePlacement({ nodes, places }: ClusterLayout): string {
 /** Lays out blocks from left to right, wrapping to a new row at `maxWidth`. */
 function flowLayout(blocks: readonly Block[], maxWidth: number, gap: number): Block {
   const positions: { readonly block: Block; readonly left: number; readonly top: number }[] = [];
-  let [left, top, width, height] = [0, 0, 0, 0];
+  let left = 0;
+  let top = 0;
+  let width = 0;
+  let height = 0;
   for (const block of blocks) {
     if (left > 0 && left + block.width > maxWidth) [left, top] = [0, height + gap];
     positions.push({ block, left, top });

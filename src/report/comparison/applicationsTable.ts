@@ -41,7 +41,8 @@ const getVerdict = ({ objectives }: NamedRunResult, name: string) =>
 
 function formatCell(row: NamedRunResult, name: string): Inline {
   if (!Object.hasOwn(row.services!, name)) return "–";
-  const [downtime, verdict] = [POINT_FORMATTERS.seconds(row.services![name]!.downtimePerYear), getVerdict(row, name)];
+  const downtime = POINT_FORMATTERS.seconds(row.services![name]!.downtimePerYear);
+  const verdict = getVerdict(row, name);
   return verdict === "none" ? downtime : [markVerdict(verdict), ` ${downtime}`];
 }
 

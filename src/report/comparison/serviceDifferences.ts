@@ -146,7 +146,8 @@ function describeChange(
 ): string {
   if (status === "unchanged") return "itself unchanged";
   if (status !== "changed") return status;
-  const [then, now] = [getService(before, name)!, getService(after, name)!];
+  const then = getService(before, name)!;
+  const now = getService(after, name)!;
   const [hostsThen, hostsNow] = [before, after].map(({ pools }) => now.pool && pools?.[now.pool]?.hosts);
   if (then.pool === now.pool && hostsThen !== hostsNow) return `${hostsThen} → ${hostsNow} hosts`;
   if ((then.count ?? 1) !== (now.count ?? 1)) return `${then.count ?? 1} → ${now.count ?? 1} copies`;

@@ -72,7 +72,8 @@ const toCell = (row: SurvivalRow): SurvivalCell => ({ row, ...describeFaultEffec
 
 /** Returns the words and the tint for what a fault does. */
 export function describeFaultEffect(row: FaultEffect): Omit<SurvivalCell, "row"> {
-  const [time, loss] = [formatTimeBack(row), formatDataLost(row)];
+  const time = formatTimeBack(row);
+  const loss = formatDataLost(row);
   const figures = time === "?" ? "not timed" : flattenAndDropFalsy(time, loss && `loses ${loss}`).join(", ");
   // A rebuild that waits for new hardware is no better than a stop.
   const tone = row.outcome === "rebuilt" && row.recoveryTime! > WEEK ? "bad" : TONES[row.outcome];

@@ -94,7 +94,8 @@ export function describeSweepConclusion(sweep: SweepResult): string[] {
       lowestCost,
     );
   const risk = describeRisk(cheapest);
-  const [point, cost] = [formatPoint(cheapest.at), formatAnnualCost(cheapest.cost)];
+  const point = formatPoint(cheapest.at);
+  const cost = formatAnnualCost(cheapest.cost);
   return flattenAndDropFalsy(
     count("met") === 1
       ? `Only ${point} meets the targets. It costs ${cost}/year.`

@@ -65,7 +65,8 @@ export function describeDowntimeGapAmongDesigns(rows: readonly NamedRunResult[])
   const getSeconds = ({ assessment }: NamedRunResult): number => assessment.downtimePerYear.infrastructure;
   const placed = rows.filter(({ assessment }) => assessment.environment !== "none");
   if (placed.length < 2) return undefined;
-  const [best, worst] = [minBy(placed, getSeconds), maxBy(placed, getSeconds)];
+  const best = minBy(placed, getSeconds);
+  const worst = maxBy(placed, getSeconds);
   const [min, max] = [best, worst].map(({ assessment }) => formatScopeDowntime(assessment, "infrastructure"));
   const ratio = getSeconds(worst) / getSeconds(best);
   if (min === max || !(ratio >= NEGLIGIBLE_RATIO))

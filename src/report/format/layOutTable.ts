@@ -26,7 +26,8 @@ export function layOutTable(table: TableBlock, width: number): Line[] {
   const groups = groupColumns(table, free, []);
   const stacked = table.stackable && groupColumns(table, free, table.stackable);
   if (stacked?.length !== 1) return layOut(groups);
-  const [plain, narrow] = [layOut(groups), layOut(stacked)];
+  const plain = layOut(groups);
+  const narrow = layOut(stacked);
   return groups.length > 1 || narrow.length < plain.length ? narrow : plain;
 }
 

@@ -106,7 +106,8 @@ export function adaptComparisonToGpuJobs(usual: ReportDocument, comparison: Stac
   const { gpuJob, figures, assumptions } = designs[Math.max(0, findRecommendedRow(comparison))]!.source as RunResult;
   const shown = options.find(({ job }) => job === gpuJob)!;
   const { job, currency, name } = shown;
-  const [sizes, titles] = [options.map((one) => one.job.gpus), designs.map(({ scenario }) => scenario)];
+  const sizes = options.map((one) => one.job.gpus);
+  const titles = designs.map(({ scenario }) => scenario);
   const subject = unique(sizes).length > 1 ? "GPUs" : formatMachines(job.gpus, "GPU");
   const hasSameInputs = unique(options.map((one) => JSON.stringify([one.job.gpus, one.job.inputs]))).length === 1;
   const hasRoomForChart = options.length <= MAX_OPTIONS_WITH_CHART;

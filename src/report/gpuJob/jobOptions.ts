@@ -128,7 +128,8 @@ export function listComparedJobs(comparison: StackComparisonResult): JobOption[]
   const isDistinct = unique(described).length === designs.length;
   return designs
     .map((design, i): JobOption => {
-      const [{ cost }, verdict] = [design.purchase, getOverallVerdict(design)];
+      const { cost } = design.purchase;
+      const verdict = getOverallVerdict(design);
       return {
         name: isDistinct ? described[i]! : `${design.name}: ${formatSpares(results[i]!.gpuJob!.spares)}`,
         job: results[i]!.gpuJob!,

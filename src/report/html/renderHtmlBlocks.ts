@@ -98,7 +98,8 @@ function renderTable({ header, rows, highlight }: TableBlock): string {
   const renderRow = (row: readonly Inline[], isHeader: boolean) =>
     classes.map((attribute, column) => {
       const cell = row[column] ?? "";
-      const [text, html] = [toPlainText(cell), renderHtmlInline(cell)];
+      const text = toPlainText(cell);
+      const html = renderHtmlInline(cell);
       if (text === "" || (!isHeader && column > 0)) return `<td${attribute}>${html}</td>`;
       // A row label that begins with a space is a part of the row above.
       const own = !isHeader && text.startsWith(" ") ? ' class="part"' : attribute;

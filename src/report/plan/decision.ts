@@ -55,10 +55,8 @@ export function describeEnvironmentDowntime(plan: PlanResult): string[] {
   if (!environment) return [];
   if (!environment.isIncluded || !own || environment.causes.length === 0) return [environment.text];
   const { downtimePerYear, name, isSpecified, causes } = environment;
-  const [part, whole] = [
-    formatRoughDuration(downtimePerYear),
-    formatPointEstimate(own.downtimePerYear, formatRoughDuration),
-  ];
+  const part = formatRoughDuration(downtimePerYear);
+  const whole = formatPointEstimate(own.downtimePerYear, formatRoughDuration);
   const main = joinWithAnd(causes.slice(0, MAX_NAMED_CAUSES).map(({ cause }) => formatCauseLabel(cause)));
   const isSame = (comparison?.rows ?? []).every(
     ({ environmentDowntimePerYear: other, isBaselineOnly }) =>

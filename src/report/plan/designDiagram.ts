@@ -17,7 +17,8 @@ import type { DesignDiagram, DiagramNode } from "../html/reportDocument.js";
 type Recommendation = NonNullable<PlanResult["recommendation"]>;
 
 /** Up to this many nodes are drawn one by one, and up to this many sites side by side. */
-const [MAX_SINGLE_NODES, MAX_SITES] = [6, 3];
+const MAX_SINGLE_NODES = 6;
+const MAX_SITES = 3;
 
 /** Builds the diagram of one copy of the recommended design. */
 export function buildDesignDiagram(recommendation: Recommendation, services: number): DesignDiagram {

@@ -42,7 +42,8 @@ export function describeInconclusive(
 function describeCheaperOption(plan: PlanSummary, measure: Message | undefined): Message | undefined {
   const nearMiss = plan.recommendation?.nearMiss;
   if (nearMiss) return say`${nearMiss.text} ${measure!}`;
-  const [open, own] = [findCheaperInconclusive(plan), findRecommendedResult(plan)];
+  const open = findCheaperInconclusive(plan);
+  const own = findRecommendedResult(plan);
   if (!open) return undefined;
   const why = toSentence(open.fewObservations ?? open.why[0] ?? "the result is inconclusive");
   if (!own) return `The cheapest that may meet them is ${describeCandidate(open)}. ${why}`;

@@ -68,7 +68,8 @@ export function describeExposure(plan: PlanResult, rows: readonly StrategyRow[])
 function weighCoveringRow({ notCovered }: PlanResult, rows: readonly StrategyRow[]): string | undefined {
   const id = notCovered?.find((gap) => gap.class === "region")?.design?.id;
   const index = rows.findIndex(({ option }) => option.id === id);
-  const [own, cover] = [rows.find(({ isRecommended }) => isRecommended)?.option, rows[index]?.option];
+  const own = rows.find(({ isRecommended }) => isRecommended)?.option;
+  const cover = rows[index]?.option;
   const [before, after] = [own, cover].map((option) => option?.disasterRecovery?.costPerLoss);
   if (before === undefined || after === undefined) return undefined;
   const extra = roundCostParts(cover!).total - roundCostParts(own!).total;

@@ -35,7 +35,8 @@ const describeRecommended = ({ recommendation }: PlanResult): string | null =>
   recommendation && describeCandidate(recommendation.candidate);
 
 function describeRecommendationChange(before: PlanResult, after: PlanResult): string {
-  const [then, now] = [describeRecommended(before), describeRecommended(after)];
+  const then = describeRecommended(before);
+  const now = describeRecommended(after);
   if (then === now)
     return now === null ? "Still no option meets the requirements." : `The recommendation is still ${now}.`;
   if (now === null) return `No option meets the requirements any more. The recommendation was ${then}.`;
@@ -47,7 +48,8 @@ export function buildChangedInputsSection(
   before: Pick<PlanResult, "asked" | "release">,
   after: Pick<PlanResult, "asked">,
 ): Section {
-  const [then, now] = [flattenToValuesByPath(before.asked), flattenToValuesByPath(after.asked)];
+  const then = flattenToValuesByPath(before.asked);
+  const now = flattenToValuesByPath(after.asked);
   const changes = [...new Set([...then.keys(), ...now.keys()])]
     .filter((path) => then.get(path) !== now.get(path) && !path.startsWith("expect"))
     .map((path) => `${path}: ${then.get(path) ?? "not set"} → ${now.get(path) ?? "not set"}`);
@@ -61,7 +63,8 @@ export function buildChangedInputsSection(
 }
 
 function listMetricRows(before: PlanResult, after: PlanResult): string[][] {
-  const [then, now] = [findRecommendedResult(before), findRecommendedResult(after)];
+  const then = findRecommendedResult(before);
+  const now = findRecommendedResult(after);
   if (!then && !now) return [];
   const row = (what: string, format: (result: CandidateResult, currency: string) => string) => [
     what,

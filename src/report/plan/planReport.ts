@@ -183,7 +183,8 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
 }
 
 /** How many characters a list has room for: in a column of the first page, and on the second. */
-const [FIRST_PAGE_LIST_ROOM, SECOND_PAGE_LIST_ROOM] = [720, 1500];
+const FIRST_PAGE_LIST_ROOM = 720;
+const SECOND_PAGE_LIST_ROOM = 1500;
 /** The height of the chart's plot, in pixels. */
 const PLOT_HEIGHT = 110;
 

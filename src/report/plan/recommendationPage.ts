@@ -21,7 +21,8 @@ import { describeAssumedDataSize } from "./recoveryText.js";
 type Recommendation = NonNullable<PlanResult["recommendation"]>;
 
 /** How many characters each of the four lists has room for: with the decision map below them, and without. */
-const [ROOM_WITH_MAP, ROOM_WITHOUT_MAP] = [480, 900];
+const ROOM_WITH_MAP = 480;
+const ROOM_WITHOUT_MAP = 900;
 /** The risks matter most, so their list has more room. */
 const EXTRA_RISK_ROOM = 120;
 

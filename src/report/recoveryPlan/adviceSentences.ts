@@ -46,7 +46,8 @@ const describeSaving = ({ currency }: SiteRecovery, { savingPerYear }: RecoveryF
 
 /** Names a bottleneck with the limits that remove it, and says which RTOs they meet, or else what they save. */
 export function describeFix(plan: SiteRecovery, fix: RecoveryFix): string {
-  const [{ event, meets }, { names, values }] = [fix, nameLimits(fix)];
+  const { event, meets } = fix;
+  const { names, values } = nameLimits(fix);
   const lead = plan.survive?.[1] ? `For ${event === "site" ? `the ${plan.lostPlace}` : event}, the` : "The";
   if (!meets[0]) return `${lead} bottleneck is ${names}: ${values} would ${describeSaving(plan, fix)}.`;
   const helped = plan.tiers[1] ? ` of ${nameTiers(meets.map((name) => ({ name })))}` : "";

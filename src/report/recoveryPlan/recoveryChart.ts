@@ -20,9 +20,11 @@ import {
 import { capitalize } from "../format/labels.js";
 import { countAllSystems, covers, getCoveredRansomware, nameTier } from "./recoveryWords.js";
 
-const [WIDTH, HEIGHT] = [MAX_CHART_WIDTH - 80, 230];
+const WIDTH = MAX_CHART_WIDTH - 80;
+const HEIGHT = 230;
 /** The most RTOs that are marked, and the height of a row of their labels in pixels. */
-const [MAX_MARKS, LABEL_HEIGHT] = [6, 14];
+const MAX_MARKS = 6;
+const LABEL_HEIGHT = 14;
 /** A tier with a wider name, in pixels, is counted instead of named. */
 const MAX_NAME_WIDTH = WIDTH - 80;
 
@@ -67,7 +69,8 @@ function listCurves(plan: SiteRecovery): Curve[] {
 function describeCurves(plan: SiteRecovery): string {
   const { tiers, restoreOnly, today = restoreOnly, lostPlace } = plan;
   const format = ({ recoveryTime }: Pick<TimedTier, "recoveryTime">): string => formatJudgedDuration(recoveryTime);
-  const [last, ransomware] = [format(tiers.at(-1)!), getCoveredRansomware(plan)];
+  const last = format(tiers.at(-1)!);
+  const ransomware = getCoveredRansomware(plan);
   return ransomware
     ? `Everything is back ${covers(plan, "site") ? `${last} after a lost ${lostPlace}, and ` : ""}${format(ransomware)} after ransomware`
     : `Everything is back after ${last} with the plan, and after ${format(today)} today`;
@@ -98,7 +101,8 @@ function labelRtos(tiers: readonly TimedTier[], toPixels: (seconds: number) => n
 /** Creates the chart of the share of systems that are back over time, today and with the plan. */
 export function createRecoveryChart(plan: SiteRecovery): Chart {
   const { systemKind, share, lostPlace } = plan;
-  const [drawn, ransomware] = [listCurves(plan), getCoveredRansomware(plan)];
+  const drawn = listCurves(plan);
+  const ransomware = getCoveredRansomware(plan);
   const tiers: readonly TimedTier[] = covers(plan, "site") ? plan.tiers : ransomware!.tiers;
   const total = countAllSystems(plan);
   const times = drawn.flatMap(({ progress }) => progress.flatMap(({ early, late }) => [early, late]));

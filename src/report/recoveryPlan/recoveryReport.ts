@@ -42,11 +42,15 @@ import {
 import { covers, describeEvents, formatTierData, listRunbooks } from "./recoveryWords.js";
 
 /** The tiers that each page has room for, and the characters of the list of limits. */
-const [FIRST_PAGE_ROWS, SECOND_PAGE_ROWS, LIMITS_ROOM] = [8, 12, 1300];
+const FIRST_PAGE_ROWS = 8;
+const SECOND_PAGE_ROWS = 12;
+const LIMITS_ROOM = 1300;
 /** The characters that the first page has room for, and those that a tier takes. If they run out, the findings move to the second. */
-const [FIRST_PAGE_ROOM, ROW_ROOM] = [1900, 100];
+const FIRST_PAGE_ROOM = 1900;
+const ROW_ROOM = 100;
 /** A conclusion is never cut. If it makes the first page longer than these, that is set in smaller type, and then loses its chart. */
-const [CROWDED_PAGE_ROOM, SMALL_TYPE_ROOM] = [1500, 2300];
+const CROWDED_PAGE_ROOM = 1500;
+const SMALL_TYPE_ROOM = 2300;
 /** The characters that the list of limits gains without the table of chances above it. */
 const CHANCE_TABLE_ROOM = 900;
 

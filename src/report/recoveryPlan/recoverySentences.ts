@@ -37,7 +37,8 @@ export function describeToday(plan: SiteRecovery): string {
   if (!covers(plan, "site")) return "";
   const unprotected = restoreOnly.tiers.filter(({ dataLoss }) => dataLoss === null);
   if (unprotected[0]) return `Today, a lost ${lostPlace} loses the data of ${nameTiers(unprotected)}.`;
-  const [lead, ready] = [`Today, a lost ${lostPlace} takes`, formatJudgedDuration(restoreOnly.recoveryTime)];
+  const lead = `Today, a lost ${lostPlace} takes`;
+  const ready = formatJudgedDuration(restoreOnly.recoveryTime);
   if (today?.hasHosts) return `${lead} ${ready}.`;
   const hosts = today?.missingHosts ? formatCountWithNoun(today.missingHosts, "more host") : "hosts";
   return `${lead} ${today ? `${formatJudgedDuration(today.recoveryTime)}, or ` : ""}${ready} with ${hosts} ready elsewhere.`;
@@ -256,10 +257,8 @@ export const describeBasis = (plan: SiteRecovery): string =>
 /** Says what the times rest on. */
 function describeRecoveryAssumptions({ restoreRate, dailyChange, storageBytes }: SiteRecovery): string {
   const { bytesPerSecond, source, measured } = restoreRate;
-  const [rate, change] = [
-    `${formatRate(bytesPerSecond)} for all restores together${BESIDES_ASSUMED_RATE},`,
-    `${formatPercent(dailyChange.share, 2)} of change a day`,
-  ];
+  const rate = `${formatRate(bytesPerSecond)} for all restores together${BESIDES_ASSUMED_RATE},`;
+  const change = `${formatPercent(dailyChange.share, 2)} of change a day`;
   const assumed = flattenAndDropFalsy(source === "assumed" && rate, dailyChange.isAssumed && change);
   const hasData = storageBytes > 0;
   return flattenAndDropFalsy(

@@ -96,7 +96,8 @@ function listRansomwareColumns(plan: SiteRecovery): TierColumn[] {
 /** Builds the table of the tiers. Of too many, it keeps those that miss a target, then those that change. */
 export function buildTierTable(plan: SiteRecovery, maxRows: number): Section {
   const { systemKind } = plan;
-  const [coversSite, ransomware] = [covers(plan, "site"), getCoveredRansomware(plan)];
+  const coversSite = covers(plan, "site");
+  const ransomware = getCoveredRansomware(plan);
   const tiers = coversSite
     ? plan.tiers
     : ransomware!.tiers.map(({ name }) => plan.tiers.find((tier) => tier.name === name)!);

@@ -96,6 +96,7 @@ function describeConfidence({ unavailability: { level }, solver, isClosedForm, a
 export function formatDowntimeRangeOverPresets({ inputUncertainty }: RunResult): string | undefined {
   if (!inputUncertainty) return undefined;
   const { low, high } = inputUncertainty;
-  const [min, max] = [formatRoughDuration(low * YEAR), formatRoughDuration(high * YEAR)];
+  const min = formatRoughDuration(low * YEAR);
+  const max = formatRoughDuration(high * YEAR);
   return min === max ? undefined : `${low > 0 ? min : "nearly zero"} to ${max} per year`;
 }

@@ -14,7 +14,8 @@ export function buildStorageGroupsSection({ storageGroups, figures }: RunResult)
   if (!storageGroups || !(figures.missionDataLoss ?? figures.timeToDataLoss)) return [];
   const { count, horizon, each } = storageGroups;
   const row = (label: string, key: keyof typeof each, format: (estimate: Estimate) => string, suffix = "") => {
-    const [any, one] = [figures[key], each[key]];
+    const any = figures[key];
+    const one = each[key];
     return any ? [[label, format(any) + suffix + (count > 1 && one ? ` (${format(one)} for one group)` : "")]] : [];
   };
   const groups = formatInteger(count);

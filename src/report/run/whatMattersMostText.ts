@@ -23,7 +23,8 @@ const formatChance = (chance: number): string =>
 export function describeWhatMattersMost(found: WhatMattersMost): string {
   const { metric, lostPlace, what, seconds, share, alternative, failure } = found;
   const assumed = found.value + (found.isStated ? "" : qualifyDefault(what));
-  const [name, value] = [describeDefaultName(what), describeDefaultValue(what, assumed)];
+  const name = describeDefaultName(what);
+  const value = describeDefaultValue(what, assumed);
   if (metric === "downtime" && alternative && alternative.seconds > seconds) {
     const factor = alternative.seconds / seconds;
     const [, effect] = describeInfluentialDefault({ what, value: assumed, worst: alternative.value, factor });

@@ -120,7 +120,8 @@ function describeEnvironment({ assessment: { scope: deciding, causes } }: StackR
     sumBy(causes, ({ cause, scope, downtimePerYear }) =>
       cause !== "partition" && isWithinScope(scope, deciding) === isCounted ? downtimePerYear : 0,
     );
-  const [counted, added] = [sum(true), sum(false)];
+  const counted = sum(true);
+  const added = sum(false);
   return joinMessages(
     flattenAndDropFalsy(
       counted > 0 &&

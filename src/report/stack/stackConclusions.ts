@@ -38,7 +38,8 @@ export function describeServiceVerdicts({ objectives, assessment }: StackResult)
       rows.filter(({ verdict }) => verdict === wanted),
       ({ service }) => service!,
     );
-  const [missed, inconclusive] = [select("missed"), select("undecided")];
+  const missed = select("missed");
+  const inconclusive = select("undecided");
   const nameTargets = (own: readonly { name: string }[]): string =>
     `${joinWithAnd(own.map(({ name }) => formatTargetName(name)))} target${own.length > 1 ? "s" : ""}`;
   const all = unique(rows.map(({ service }) => service!));
@@ -73,7 +74,8 @@ export function describeServiceVerdicts({ objectives, assessment }: StackResult)
 function describeApplications({ seen, services }: StackResult): string {
   const getDown = (name: string): number => services[name]!.unavailability.mean ?? 0;
   const format = (name: string): string => POINT_FORMATTERS.upTime(services[name]!.unavailability);
-  const [worst, best] = [maxBy(seen, getDown), minBy(seen, getDown)];
+  const worst = maxBy(seen, getDown);
+  const best = minBy(seen, getDown);
   return format(worst) === format(best)
     ? `Each application has an availability of ${format(worst)}.`
     : `Availability ranges from ${format(worst)} (${worst}) to ${format(best)} (${best}).`;

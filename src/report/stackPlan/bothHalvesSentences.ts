@@ -28,7 +28,8 @@ export const findLocalChanges = (plan: PlanWithRecovery) =>
 /** States the verdict and the cost of both halves together. */
 function describeOverall(plan: PlanWithRecovery): string {
   const { overall, disasterRecovery, currency, budget, today, closest } = plan;
-  const [server, place] = ["a failed server", `a lost ${disasterRecovery.lostPlace}`];
+  const server = "a failed server";
+  const place = `a lost ${disasterRecovery.lostPlace}`;
   const amount = formatRoughMoney(Math.abs(overall.costPerYear), currency);
   const cost =
     Math.abs(overall.costPerYear) < 0.5

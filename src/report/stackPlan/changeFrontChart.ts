@@ -21,7 +21,8 @@ import { isPortfolio } from "./stackPlanSentences.js";
 
 type FrontPoint = StackPlanResult["front"][number];
 
-const [WIDTH, HEIGHT] = [MAX_CHART_WIDTH - 90, 170];
+const WIDTH = MAX_CHART_WIDTH - 90;
+const HEIGHT = 170;
 
 const ALTERNATIVE_SHAPES = ["triangle-up", "triangle-down", "cross", "triangle-right"];
 
@@ -54,7 +55,8 @@ export function createChangeFrontChart(plan: StackPlanResult): Chart {
   const allowed = target && measure.read({ ...today, downtimePerYear: (1 - target.target) * YEAR });
   const costs = [budget ?? 0, ...sets.map(({ extraCost }) => extraCost)];
   const margin = 0.04 * (Math.max(...costs) - Math.min(...costs)) || 100;
-  const [left, right] = [Math.min(...costs) - margin, Math.max(...costs) + margin];
+  const left = Math.min(...costs) - margin;
+  const right = Math.max(...costs) + margin;
   const top = 1.18 * Math.max(allowed ?? 0, ...sets.map(measure.read)) || 1;
   const locate = (cost: number, value: number) => ({
     cost,

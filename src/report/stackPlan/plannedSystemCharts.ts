@@ -28,7 +28,8 @@ function toPicture(plan: StackPlanResult, set: DetailedChangeSetResult): SystemP
   const before = new Map(Object.entries(plan.today.services));
   // A service that gets a fallback moves to a new name, and its old name stands for both.
   for (const [name, { kind, dependsOn }] of Object.entries(set.services)) {
-    const [old, primary] = [before.get(name), dependsOn[0]?.of[0]];
+    const old = before.get(name);
+    const primary = dependsOn[0]?.of[0];
     if (kind === "group" && old && old.kind !== "group" && primary !== undefined) before.set(primary, old);
   }
   const services = Object.entries(set.services).map(([name, service]): [string, PicturedService] => {

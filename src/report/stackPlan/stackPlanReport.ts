@@ -61,7 +61,8 @@ import {
 import { buildBreakEvenSection, describeStackSearch } from "./stackPlanText.js";
 
 /** How many characters the first page has room for: in the list of changes, and in each of the two lists at its foot. */
-const [CHANGES_ROOM, FOOT_ROOM] = [640, 560];
+const CHANGES_ROOM = 640;
+const FOOT_ROOM = 560;
 
 /**
  * Builds the report of `plan` for a stack as a decision paper of two printed pages, for readers who do not know hasim.
@@ -133,7 +134,8 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
 }
 
 /** The rows that page two has room for: in one table, and in all tables if it also has the picture of the system. */
-const [MAX_PRINTED_ROWS, MAX_ROWS_WITH_PICTURE] = [6, 5];
+const MAX_PRINTED_ROWS = 6;
+const MAX_ROWS_WITH_PICTURE = 5;
 /** A taller picture, in pixels, would be unreadable on page two. */
 const MAX_PICTURE_HEIGHT = 480;
 

@@ -94,7 +94,8 @@ export function findAddressesInEnvironment(
   found: readonly CalledAddress[] = findAddressesInVariable(entry),
 ): CalledAddress[] {
   const { key, text, at } = entry;
-  const [words, setting] = [toKeyWords(key), key.slice(0, 100)];
+  const words = toKeyWords(key);
+  const setting = key.slice(0, 100);
   const evidence = createVariableEvidence(setting, at);
   const isAddress =
     ADDRESS_KEY.test(words) &&
@@ -139,7 +140,8 @@ function classifyEndpoint(
 ): CalledAddress[] {
   if (host !== undefined && (isLoopbackOrWildcardHost(host) || PLATFORM_HOST.test(host))) return [];
   if (scheme === undefined && IDENTIFIER.test(host ?? "")) return [];
-  const [byScheme, byKey] = [findStoreKind(scheme), findStoreKind(key)];
+  const byScheme = findStoreKind(scheme);
+  const byKey = findStoreKind(key);
   if ((OTHER_VALUE_KEY.test(key) || SECRET_KEY.test(key)) && scheme === undefined) return [];
   const isAddressKey = ADDRESS_KEY.test(key);
   const isClusterHost = /\.svc(?:\.|$)/.test(host ?? "");

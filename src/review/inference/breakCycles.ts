@@ -28,7 +28,8 @@ function findComponents(starts: readonly string[], listNext: (name: string) => r
   const order = listPostorder(starts, listNext);
   const callers = new Map<string, string[]>();
   for (const name of order) for (const target of listNext(name)) getOrCompute(callers, target, () => []).push(name);
-  const [seen, components] = [new Set<string>(), new Map<string, string>()];
+  const seen = new Set<string>();
+  const components = new Map<string, string>();
   for (const root of order.reverse())
     for (const name of listPostorder([root], (target) => callers.get(target) ?? [], seen)) components.set(name, root);
   return components;

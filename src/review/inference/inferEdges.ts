@@ -45,7 +45,8 @@ function mergeUnknownStores(services: readonly Service[]): Service[] {
   const kinds = new Map(services.map((service) => [service.name, getStoreKind(service)]));
   const unknown = new Set(services.filter(isUnnamedStore).map(({ name }) => name));
   const isSameStore = (vague: ImportedDependency, known: ImportedDependency): boolean => {
-    const [one, other] = [kinds.get(vague.name), kinds.get(known.name)];
+    const one = kinds.get(vague.name);
+    const other = kinds.get(known.name);
     const isPair = unknown.has(vague.name) && !unknown.has(known.name) && !known.isSoft;
     return Boolean(isPair && one && other && one.family !== "cloud API" && mayMeanSameStore(one, other));
   };

@@ -77,7 +77,8 @@ function findConflicts(
   paths = Object.keys(other.fields),
 ): ConfigFinding[] {
   const conflicts = paths.flatMap((path): ConfigFinding[] => {
-    const [used, value] = [first.fields[path], other.fields[path]];
+    const used = first.fields[path];
+    const value = other.fields[path];
     if (!used || !value || used.isAssumed || value.isAssumed || typeof value.value === "object") return [];
     if (used.value === value.value || !(used.at ?? value.at)) return [];
     const text = `${value.origin} is ${importedValueToScenarioNotation(value)} here, but ${importedValueToScenarioNotation(used)} in ${formatSourceLocation(used.at ?? first.at)}. The estimates use ${importedValueToScenarioNotation(used)}.`;

@@ -21,7 +21,8 @@ export function dropFindingsOfCopies(services: readonly Service[], entryPoints: 
   const statedNames = new Set(stated.flat());
   const sets = new Map([...listAlternatives(services), ...stated].map((names) => [names.join(), names]));
   if (sets.size === 0) return [...services];
-  const [covered, shared] = [new Set<string>(), new Set<string>()];
+  const covered = new Set<string>();
+  const shared = new Set<string>();
   for (const names of sets.values()) {
     const needs = names.map((name) => listNeededServices(services, [name]));
     for (const name of needs.flatMap((set) => [...set]))

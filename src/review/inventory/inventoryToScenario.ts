@@ -80,7 +80,8 @@ export function inventoryToSystem(
 function mayAskForMore(other: Inventory | undefined, clusters: readonly InventoryCluster[]): boolean {
   return clusters.some(({ name, workloads }) => {
     const twin = other?.clusters.find((cluster) => cluster.name === name);
-    const [read, most] = [sumResources(workloads), twin && sumResources(twin.workloads)];
+    const read = sumResources(workloads);
+    const most = twin && sumResources(twin.workloads);
     return !most || (["count", "cores", "memoryBytes"] as const).some((size) => most[size] > read[size]);
   });
 }

@@ -86,7 +86,8 @@ export class ImportDiagnostics {
       typeof write === "string"
         ? write
         : write((names) => (new Set(names).size > max ? formatDistinctNames : joinDistinctNames)(names));
-    const [text, shortText] = [format(Number.POSITIVE_INFINITY), format(MAX_LISTED_NAMES)];
+    const text = format(Number.POSITIVE_INFINITY);
+    const shortText = format(MAX_LISTED_NAMES);
     this.omissions.push({ at, text, ...(shortText !== text && { shortText }), ...(kind && { kind }) });
   }
 

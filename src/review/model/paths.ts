@@ -29,7 +29,8 @@ export const isInFolder = (path: string, folder: string): boolean => folder === 
 
 /** Counts the leading parts that two paths share. */
 export function countSharedParts(a: string, b: string): number {
-  const [parts, others] = [a.split("/"), b.split("/")];
+  const parts = a.split("/");
+  const others = b.split("/");
   const different = parts.findIndex((part, i) => part !== others[i]);
   return different < 0 ? parts.length : different;
 }

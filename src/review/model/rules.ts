@@ -37,7 +37,9 @@ const withSeverity =
     remedy,
     ...traits,
   });
-const [error, warning, note] = [withSeverity("error"), withSeverity("warning"), withSeverity("note")];
+const error = withSeverity("error");
+const warning = withSeverity("warning");
+const note = withSeverity("note");
 
 /** The rules by code. A released code never changes, because saved checks and code scanning alerts refer to it. */
 export const RULES = {

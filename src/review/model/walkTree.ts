@@ -135,7 +135,8 @@ const IGNORED_VALUES_REASON =
 
 function walkTree(tree: FileTree, extraRules: Ignore) {
   const files = new Map<string, { readonly target: string; readonly entry: TreeEntry }>();
-  const [links, skipped]: [string[], SkippedFile[]] = [[], []];
+  const links: string[] = [];
+  const skipped: SkippedFile[] = [];
   const visited = new Map<
     string,
     { readonly entries: readonly TreeEntry[]; readonly scopes: readonly IgnoreScope[] }

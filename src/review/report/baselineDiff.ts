@@ -50,7 +50,8 @@ const hasCurrentWording = ({ text }: ConfigReviewFinding): boolean => text.endsW
  * If several match, equal text decides, and then an equal location.
  */
 function diffFindings(before: readonly ConfigReviewFinding[], now: readonly ConfigReviewFinding[]): string[] {
-  const [resolved, added] = [new Set(before), new Set(now)];
+  const resolved = new Set(before);
+  const added = new Set(now);
   const takePairs = (matches: (old: ConfigReviewFinding, current: ConfigReviewFinding) => boolean) =>
     [...added].flatMap((current) => {
       const old = [...resolved].find((candidate) => hasSameRule(candidate, current) && matches(candidate, current));
@@ -80,7 +81,8 @@ function diffFindings(before: readonly ConfigReviewFinding[], now: readonly Conf
 function diffService(old: Service, now: Service, isSameRelease: boolean): string[] {
   const change = (what: string, from: string, to: string) => from !== to && `${now.name}: ${what} ${from} → ${to}`;
   const metric = (what: string, key: "downtimePerYear" | "failover", format: (metric: Estimate) => string) => {
-    const [from, to] = [old[key], now[key]];
+    const from = old[key];
+    const to = now[key];
     return change(what, from ? format(from) : "not estimated", to ? format(to) : "not estimated");
   };
   return flattenAndDropFalsy(

@@ -133,7 +133,8 @@ const MIN_SUMMARIZED_NEEDS = 5;
 
 /** Maps each service that only repeats the dependencies of an earlier one to that one. */
 function findSameNeeds(roots: readonly TreeNode[], isFolded: (node: TreeNode) => boolean): Map<TreeNode, TreeNode> {
-  const [byNeeds, sameNeeds] = [new Map<string, TreeNode>(), new Map<TreeNode, TreeNode>()];
+  const byNeeds = new Map<string, TreeNode>();
+  const sameNeeds = new Map<TreeNode, TreeNode>();
   const visit = (node: TreeNode): void => {
     const needs = node.children.map((child) => `${formatAlternatives(child)} ${child.isOptional}`).sort();
     const first = getOrCompute(byNeeds, needs.join(), () => node);
@@ -355,7 +356,8 @@ export function buildDependencySections(
   );
   const hasImpacts = endToEnd.downtimePerYear !== null;
   const { roots, size } = buildTrees(endToEnd, (name) => {
-    const [impact, downtime] = [impacts.get(name), alone.get(name)];
+    const impact = impacts.get(name);
+    const downtime = alone.get(name);
     return impact !== undefined
       ? formatSeconds(impact)
       : downtime && !hasImpacts

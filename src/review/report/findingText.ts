@@ -109,7 +109,8 @@ function describeEffectOnService({ service, code: rule }: ConfigReviewFinding, e
  * @param isRepeated whether another finding of the same rule is shown.
  */
 function formatTitle(finding: ConfigReviewFinding, names: readonly string[], isRepeated: boolean): string {
-  const [title, missing] = [getRuleTitle(finding.code), findRule(finding.code)?.missing];
+  const title = getRuleTitle(finding.code);
+  const missing = findRule(finding.code)?.missing;
   const subject = names.length > 2 ? `${names[0]} and ${names.length - 1} others` : joinWithAnd(names);
   if (subject && missing) return `${subject} ${names.length > 1 ? "have" : "has"} no ${missing}`;
   const label = finding.service ? names[0] : formatSourceLocation(finding).split("/").slice(-2).join("/");

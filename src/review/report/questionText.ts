@@ -60,7 +60,8 @@ export function listMaterialQuestions({ questions, downtimeRange }: EndToEndRevi
 
 /** Formats where the evidence of a question is, with as much of its path and its description as fits in `room` columns. */
 function formatEvidence(question: OpenQuestion, room: number): string {
-  const [place, evidence] = [formatSourceLocation(question), ` (${question.evidence})`];
+  const place = formatSourceLocation(question);
+  const evidence = ` (${question.evidence})`;
   const short = formatSourceLocation({ ...question, file: getFileName(question.file) });
   return [place + evidence, short + evidence, place, short].find(({ length }) => length <= room) ?? "";
 }

@@ -151,7 +151,9 @@ function buildFindingSections(
   if (isDetailed) return explained.map(build);
   const listed = new Set([...explained, ...named].flat());
   const hidden = findings.filter((finding) => !listed.has(finding));
-  const [assumed, { leftOut }, skipped] = [listAssumptions(review), review, review.repository?.skipped ?? []];
+  const assumed = listAssumptions(review);
+  const { leftOut } = review;
+  const skipped = review.repository?.skipped ?? [];
   const rest = flattenAndDropFalsy<string>(
     named.length > 0 && `the ${named.length > 1 ? "fixes for these" : "fix for this"}`,
     hidden.length > 0 &&
@@ -189,7 +191,8 @@ function buildScopeSection({ assessment, endToEnd }: ConfigReview): Section {
 
 /** Builds the opening of `check`: the downtime with its caveats, the count of findings, and the open questions. */
 export function buildAnswerSections(review: ConfigReview, style: TerminalStyle, isDetailed: boolean): Section[] {
-  const [downtime, found] = [describeDowntime(review, isDetailed), describeFindingCount(review)];
+  const downtime = describeDowntime(review, isDetailed);
+  const found = describeFindingCount(review);
   const caveats = flattenAndDropFalsy(
     describeDevelopmentCompose(review),
     review.endToEnd && describeGaps(review.endToEnd, isDetailed),

@@ -109,7 +109,8 @@ export function createDeployableReader(
         settings,
       ),
     choose(deployables, requested) {
-      const [manifests, cloud] = [deployables.filter(rendersManifests), deployables.filter(isCloudProject)];
+      const manifests = deployables.filter(rendersManifests);
+      const cloud = deployables.filter(isCloudProject);
       const compared = new Set([...manifests, ...(cloud.length > MAX_COMPARED_CLOUD_PROJECTS ? [] : cloud)]);
       if (compared.size < 2) return [];
       return chooseInstallations(

@@ -87,8 +87,10 @@ export function findDeployables({ roots, files }: Repository, formats: readonly 
   };
   const deployables: RepositoryDeployable[] = [];
   const unsupported: RepositoryContents["unsupported"][number][] = [];
-  const [unreadable, scenarios]: [Problem[], string[]] = [[], []];
-  const [unused, omissions]: [SkippedFile[], UnmodeledConfigItem[]] = [[], []];
+  const unreadable: Problem[] = [];
+  const scenarios: string[] = [];
+  const unused: SkippedFile[] = [];
+  const omissions: UnmodeledConfigItem[] = [];
   // A workflow's `services` only look like those of a Compose file.
   const claimed = new Set(files.paths.filter((path) => /(?:^|\/)\.github\/workflows\/[^/]+$/.test(path)));
   for (const { name: format, find } of formats) {

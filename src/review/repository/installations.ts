@@ -205,7 +205,8 @@ const listApplicationImages = ({ services }: Footprint): string[] =>
 function isSameApplication(named: Candidate, other: Candidate): boolean {
   const isOverlay = named.members.some(({ environment, format }) => environment && format === "Kustomize");
   if (!isOverlay || hasEnvironment(other) || isGitOps(other)) return false;
-  const [own, others] = [listApplicationImages(named), listApplicationImages(other)];
+  const own = listApplicationImages(named);
+  const others = listApplicationImages(other);
   const shared = own.filter((image) => others.includes(image) && !WEB_SERVER_IMAGE.test(image));
   return shared.length > 0 && 2 * shared.length >= others.length;
 }

@@ -129,7 +129,8 @@ const listLeaves = (value: unknown, path: string): [path: string, value: unknown
     : [[path, value]];
 
 function recheckSentinels({ fields, findings = [], at }: ImportedService): readonly ConfigFinding[] {
-  const [sentinels, quorum] = [fields[`${SETTINGS}.sentinels`], fields[`${SETTINGS}.quorum`]];
+  const sentinels = fields[`${SETTINGS}.sentinels`];
+  const quorum = fields[`${SETTINGS}.quorum`];
   if (!sentinels || !quorum) return findings;
   return flattenAndDropFalsy<ConfigFinding>(
     checkSentinelCount(sentinels as ImportedValueWithOrigin<number>, Number(quorum.value), at),

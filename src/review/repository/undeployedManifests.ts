@@ -73,7 +73,8 @@ export function findLocalManifests(
   files: RepositoryFiles,
   measure: Measure,
 ): Map<RepositoryDeployable, string> {
-  const [manifests, others] = [deployables.filter(isLoose), deployables.filter((item) => !isLoose(item))];
+  const manifests = deployables.filter(isLoose);
+  const others = deployables.filter((item) => !isLoose(item));
   const listed = manifests[0] && others[0] ? listToolManifests(files) : [];
   const local = explainWithCompanions(others[0] ? manifests : [], files, ({ file }) => {
     const text = readWithoutComments(file, files);

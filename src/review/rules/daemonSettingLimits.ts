@@ -87,7 +87,8 @@ export const adviseStartupProbe = (startSeconds: number): string =>
 function checkStatedStartTime<Service extends ImportedService>(service: Service, settings: object): Service {
   const path = "platform.settings.startupBudget";
   const { name, fields, findings = [] } = service;
-  const [budget, start] = [fields[path], settings as ContainerStart];
+  const budget = fields[path];
+  const start = settings as ContainerStart;
   const success = budget ? computeStartSuccess(start) : 1;
   if (!budget || success === 1) return service;
   const outcome =

@@ -89,7 +89,8 @@ export const withHosts = (pool: ImportedPool, hosts: ImportedValueWithOrigin<num
 /** Returns a pool with as many hosts as it takes to hold these services, if it has fewer. */
 export function withRoomFor(pool: ImportedPool, services: readonly ImportedService[]): ImportedPool {
   if (pool.isFixed) return pool;
-  const [hosts, needed] = [Number(pool.fields.hosts!.value), countHostsForServices(pool, services)];
+  const hosts = Number(pool.fields.hosts!.value);
+  const needed = countHostsForServices(pool, services);
   if (needed <= hosts) return pool;
   const origin = `${needed} nodes, because the pods do not fit on ${formatCountWithNoun(hosts, "node")}`;
   return withRoomFor(withHosts(pool, createAssumedValue(needed, origin)), services);

@@ -78,7 +78,8 @@ export function selectStrictestSlo(
   const percents = values.map((value) => (value!.percent === 100 ? 0 : value!.percent));
   const best = percents.reduce((first, percent, i) => (percent > percents[first]! ? i : first), 0);
   const text = `SLOs of 100%, which no system can meet: ${listNames(perfect, all)}.`;
-  const [chosen, { percent, window }] = [candidates[best]!, values[best]!];
+  const chosen = candidates[best]!;
+  const { percent, window } = values[best]!;
   const others = candidates.filter((value) => value !== chosen && !perfect.includes(value));
   const skipped = named.filter((value) => !isAboutAvailability(value));
   return {

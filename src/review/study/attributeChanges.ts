@@ -69,9 +69,11 @@ const listAll = ({ services, unmodeled }: EstimatedSystem): ImportedService[] =>
 
 /** Lists the changes in an order in which each step leaves a valid system: additions first, removals last. */
 function listChanges(before: EstimatedSystem, after: EstimatedSystem): SystemChange[] {
-  const [old, now] = [indexByName(listAll(before)), indexByName(listAll(after))];
+  const old = indexByName(listAll(before));
+  const now = indexByName(listAll(after));
   const oldPools = indexByName(listImportedPools(before.services));
-  const [oldEntries, entries] = [indexByName(before.entryPoints), indexByName(after.entryPoints)];
+  const oldEntries = indexByName(before.entryPoints);
+  const entries = indexByName(after.entryPoints);
   const withEntry = (name: string, entry: ImportedEntryPoint | undefined) => (system: EstimatedSystem) => ({
     ...system,
     entryPoints: flattenAndDropFalsy(

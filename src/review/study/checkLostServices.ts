@@ -18,7 +18,8 @@ type Loss = Pick<ConfigReviewFinding, "file" | "line" | "text" | "change">;
  * downtime and findings leave the estimate with them, so the change would otherwise look like an improvement.
  */
 export function checkLostServices(base: ImportedRepository, system: ImportedRepository): ConfigReviewFinding[] {
-  const [needed, stillNeeded] = [listServicesThatUsersNeed(base), listServicesThatUsersNeed(system)];
+  const needed = listServicesThatUsersNeed(base);
+  const stillNeeded = listServicesThatUsersNeed(system);
   const old = new Set([...base.services, ...base.unmodeled].map(({ name }) => name));
   const current = new Map(system.services.map((service) => [service.name, service]));
   const oldUnmodeled = new Set(base.unmodeled.map(({ name }) => name));
@@ -38,7 +39,8 @@ export function checkLostServices(base: ImportedRepository, system: ImportedRepo
       return targets.every((target) => old.has(target)) && (remains(edge) || (isCarrier(caller) && !targets[0]));
     });
 
-  const [before, after] = [findWaysIn(base), findWaysIn(system)];
+  const before = findWaysIn(base);
+  const after = findWaysIn(system);
 
   function describeLoss({ name, at, isBackground, auxiliaryRole }: ImportedService): Loss | undefined {
     const scaled = system.omissions.find(({ kind, service }) => kind === "scaledToZero" && service === name);

@@ -23,7 +23,9 @@ export interface BackendLoad extends Pick<RequestSettings, "concurrency" | "time
 }
 
 /** One server is down for `OUTAGE` seconds, and the run goes on for `AFTERMATH` seconds. */
-const [OUTAGE, AFTERMATH, RUNS] = [600, 60, 5];
+const OUTAGE = 600;
+const AFTERMATH = 60;
+const RUNS = 5;
 const TOLERATED_ERROR_RATE = 0.01;
 /** If this many times the servers that the load fills still collapse, the cause is not their number. */
 const MAX_OVERPROVISIONING = 4;

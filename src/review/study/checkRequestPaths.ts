@@ -30,7 +30,8 @@ interface Versions {
  * need but that a change cuts off. Such a service still runs, so no estimate would show it.
  */
 export function checkRequestPaths(base: ServiceGraph, system: ServiceGraph): PathBreak[] {
-  const [before, after] = [findWaysIn(base), findWaysIn(system)];
+  const before = findWaysIn(base);
+  const after = findWaysIn(system);
   const needs = classifyServices(system);
   return [...after.byName].flatMap(([name, now]) => {
     const isNeeded = before.needed.has(name) || after.needed.has(name);
@@ -107,7 +108,8 @@ function checkRoutes(versions: Versions): Break | undefined {
     const { emptyRoutes = [] } = after.byName.get(caller.name)!;
     if (edge.name === now.name && edge.paths?.some(({ start }) => emptyRoutes.includes(start))) return true;
     if (isRouted) return false;
-    const [targets, oldTargets] = [listRouted(after, caller.name), listRouted(before, caller.name)];
+    const targets = listRouted(after, caller.name);
+    const oldTargets = listRouted(before, caller.name);
     if (targets.some((name) => listTargets(edge).includes(name) || !oldTargets.includes(name))) return false;
     // A load balancer that nothing uses any more may be left without targets.
     return !hops[0] || (!targets[0] && after.needed.has(caller.name));
@@ -151,7 +153,8 @@ function checkPorts({ old, now, before, after }: Versions): Break | undefined {
   const known = [...entrances, ...hops.flatMap(({ edge }) => edge.paths ?? [])];
   if (worst || known.some(({ port }) => port) || !after.needed.has(now.name)) return toBreak(worst);
 
-  const [oldPorts, ports] = [old.servicePorts ?? [], now.servicePorts ?? []];
+  const oldPorts = old.servicePorts ?? [];
+  const ports = now.servicePorts ?? [];
   const main = oldPorts.filter(({ isSecondary }) => !isSecondary);
   const isMoved = main[0] && ports[0] && !main.some((one) => ports.some(({ start }) => start === one.start));
   const moved: Break | undefined =

@@ -90,7 +90,8 @@ export function classifyServices(given: ServiceGraph): Map<string, ServiceNeed> 
     const isInDoubt = own.some((link) => possible.has(link.caller.name) && !link.edge.isSoft && !link.isConfirmed);
     const getWeakness = ({ caller, isConfirmed }: (typeof own)[number]): number =>
       2 * [needed, reached, possible].filter((set) => !set.has(caller.name)).length + Number(!isConfirmed);
-    const [entry, best] = [entryPoints.get(name), own.length > 0 ? minBy(own, getWeakness) : undefined];
+    const entry = entryPoints.get(name);
+    const best = own.length > 0 ? minBy(own, getWeakness) : undefined;
     return {
       service,
       status,

@@ -66,7 +66,8 @@ function comparePath(old: RequestPath, path: RequestPath): PathChange | undefine
     return !old.fault || (isContradiction(path) && !isContradiction(old)) ? report(path.fault, true) : undefined;
   if (old.hasGateway && path.hasGateway === false) return report("noGateway");
   if (old.fault || path.port === undefined) return undefined;
-  const [shown, shownBefore] = [listShownPorts(path), listShownPorts(old)];
+  const shown = listShownPorts(path);
+  const shownBefore = listShownPorts(old);
   const isShown = shown.includes(path.port);
   const showsNewPort = shown.some((port) => !shownBefore.includes(port));
   // To stop declaring a port does not close it.

@@ -95,9 +95,11 @@ function compareWithBase(
   );
   const listCutOff = (isCertain: boolean): string[] =>
     breaks.flatMap((one) => (one.isCertain === isCertain ? one.service : []));
-  const [cutOff, maybeCutOff] = [listCutOff(true), listCutOff(false)];
+  const cutOff = listCutOff(true);
+  const maybeCutOff = listCutOff(false);
   const review = { ...current, findings: [...lost, ...breaks.map(describePathBreak), ...current.findings] };
-  const [before, after] = [earlier.endToEnd!, review.endToEnd!];
+  const before = earlier.endToEnd!;
+  const after = review.endToEnd!;
   const [old, now] = hasMoved ? [baseSystem, system] : withSamePrices(baseSystem, system);
   const estimateCost = (version: EstimatedSystem): number | null => {
     if (version.services.length === 0) return 0;

@@ -19,7 +19,8 @@ export function listSettingsChanges(...versions: [ImportedRepository, ImportedRe
     ({ repository }) => new Map(listValues(repository.settings?.getNotation([]) ?? {}).filter(isStatement)),
   );
   return unique([...old!.keys(), ...now!.keys()]).flatMap((key) => {
-    const [before, after] = [old!.get(key), now!.get(key)];
+    const before = old!.get(key);
+    const after = now!.get(key);
     const show = (text: string | undefined) => (text === undefined ? null : key.startsWith("variables.") ? "…" : text);
     return before === after ? [] : { key, before: show(before), after: show(after) };
   });

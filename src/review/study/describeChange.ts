@@ -42,7 +42,8 @@ const REDUNDANCY_PATHS = ["managed", "replicas", "nodes", "pods.count", "hosts"]
 
 /** Lists the values that differ, with the setting's name and its line if a file sets it. */
 function listChangedFields(before: Described, after: Described) {
-  const [old, now] = [listValues(before), listValues(after)];
+  const old = listValues(before);
+  const now = listValues(after);
   return unique([...REDUNDANCY_PATHS, ...now.keys(), ...old.keys()])
     .filter((path) => old.get(path) !== now.get(path))
     .map((path) => {
@@ -69,7 +70,8 @@ export const describeModel = (service: ImportedService): string =>
 export function describePoolChange(before: ImportedPool, after: ImportedPool): ChangeDescription | undefined {
   if (describeValues(before) === describeValues(after)) return undefined;
   const fields = listChangedFields(before, after);
-  const [oldSize, size] = [before.replaces?.size, after.replaces?.size];
+  const oldSize = before.replaces?.size;
+  const size = after.replaces?.size;
   const known = flattenAndDropFalsy(
     before.summary !== after.summary && `${before.summary} → ${after.summary}`,
     oldSize && size && oldSize !== size && `${oldSize} → ${size}`,
@@ -94,14 +96,17 @@ export function describeServiceChange(before: ImportedService, after: ImportedSe
     (from.dependsOn ?? []).filter(
       (edge) => !other.dependsOn?.some((known) => describeEdge(known) === describeEdge(edge)),
     );
-  const [gained, lost] = [listMissing(after, before), listMissing(before, after)];
+  const gained = listMissing(after, before);
+  const lost = listMissing(before, after);
   // What follows from a change of the pool is that change's effect.
   const pool = before.pool?.name === after.pool?.name ? after.pool : before.pool;
-  const [old, now] = [getEffectiveValues({ ...before, pool }), getEffectiveValues(after)];
+  const old = getEffectiveValues({ ...before, pool });
+  const now = getEffectiveValues(after);
   const fields = listChangedFields(old, now);
   const isSameModel = before.design === after.design && describeValues(old) === describeValues(now);
   if (isSameModel && gained.length + lost.length === 0) return undefined;
-  const [oldSummary, summary] = [summarizeImportedService(before), summarizeImportedService(after)];
+  const oldSummary = summarizeImportedService(before);
+  const summary = summarizeImportedService(after);
   // A summary gives counts and redundancy, but no instance type.
   const resized = fields.filter(({ path, setting, at }) => /(^|\.)size$/.test(path) && setting && at);
   const hasMoved =
@@ -142,7 +147,8 @@ const getEffectiveValues = (service: ImportedService): Described => ({
 
 /** Shortens "Kubernetes Deployment with 3 pods" and "Kubernetes Deployment with 1 pod" to "3 pods → 1 pod". */
 function describeTextChange(before: string, after: string): string {
-  const [old, now] = [before.split(PHRASE_START), after.split(PHRASE_START)];
+  const old = before.split(PHRASE_START);
+  const now = after.split(PHRASE_START);
   const common = old.findIndex((phrase, i) => phrase !== now[i]);
   const start = common > 0 && common < now.length && old[0]!.includes(" ") ? common : 0;
   return [old, now]

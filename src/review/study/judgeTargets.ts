@@ -78,10 +78,8 @@ export function judgeTargets(
 
 /** Lists the targets of a system that has no estimate, by judging services that never fail in its place. */
 function listStatedTargets({ services, scenarioFields }: ImportedSystem, estimateSystem: SystemEstimator) {
-  const [at, availability] = [
-    { file: "", line: 1 },
-    { value: "100%", origin: "" },
-  ];
+  const at = { file: "", line: 1 };
+  const availability = { value: "100%", origin: "" };
   const perfect = [undefined, ...services.filter(({ stackFields }) => stackFields?.objectives)].map((one) => {
     const fields = { availability, objectives: one?.stackFields?.objectives };
     return { name: one?.name ?? "the system", ...createSettingsEvidence(at), summary: "", fields };

@@ -14,11 +14,10 @@ export function matchRenames<System extends ImportedSystem>(
   before: System,
   after: ImportedSystem,
 ): { readonly system: System; readonly oldNames: ReadonlyMap<string, string> } {
-  const [oldPools, newPools] = [listImportedPools(before.services), listImportedPools(after.services)];
-  const [[oldPool, ...moreOld], [newPool, ...moreNew]] = [
-    listOnlyIn(oldPools, newPools),
-    listOnlyIn(newPools, oldPools),
-  ];
+  const oldPools = listImportedPools(before.services);
+  const newPools = listImportedPools(after.services);
+  const [oldPool, ...moreOld] = listOnlyIn(oldPools, newPools);
+  const [newPool, ...moreNew] = listOnlyIn(newPools, oldPools);
   const pool = oldPool && newPool && moreOld.length + moreNew.length === 0 && { ...oldPool, name: newPool.name };
   let system: System = {
     ...before,
@@ -27,7 +26,8 @@ export function matchRenames<System extends ImportedSystem>(
   const oldNames = new Map<string, string>();
   // First the services that are otherwise unchanged, then those of the same kind in the same place of the graph.
   for (const isExact of [true, false]) {
-    const [removed, added] = [groupUnmatched(system, after, isExact), groupUnmatched(after, system, isExact)];
+    const removed = groupUnmatched(system, after, isExact);
+    const added = groupUnmatched(after, system, isExact);
     const pairs = [...removed].flatMap(([key, olds]) => {
       const news = added.get(key) ?? [];
       if (!isExact && olds.length + news.length > 2) return [];
@@ -60,7 +60,8 @@ function groupUnmatched(system: ImportedSystem, other: ImportedSystem, isExact: 
   const edges = [...system.services, ...system.unmodeled].flatMap(({ name: from, dependsOn = [] }) =>
     dependsOn.flatMap(({ name, fallbacks = [] }) => [name, ...fallbacks].map((to) => ({ from, to }))),
   );
-  const [incoming, outgoing] = [groupBy(edges, ({ to }) => to), groupBy(edges, ({ from }) => from)];
+  const incoming = groupBy(edges, ({ to }) => to);
+  const outgoing = groupBy(edges, ({ from }) => from);
   const entries = new Set(system.entryPoints.map(({ name }) => name));
   const candidates = unmatched.filter(({ name }) => isExact || incoming.has(name) || entries.has(name));
   return groupBy(candidates, ({ name, auxiliaryRole }) =>

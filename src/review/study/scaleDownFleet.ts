@@ -12,7 +12,8 @@ const MAX_FLEET_SIZE = 24;
 export function scaleDownFleet(service: ImportedService): ImportedService {
   const { fields, domains = [], pool } = service;
   const path = fields["service.need"] ? "service.need" : "pods.need";
-  const [nodes, need] = [Number(fields.nodes?.value), fields[path]];
+  const nodes = Number(fields.nodes?.value);
+  const need = fields[path];
   const countNodes = (zones: typeof domains): number => sumBy(zones, (zone) => zone.nodes);
   const half = Math.floor(nodes / 2);
   const isFleet = need?.value === half && !fields["pods.count"] && !pool && countNodes(domains) === nodes;

@@ -85,7 +85,8 @@ export function createStackServiceEstimator(
       evaluateStack(neighbors(undefined).map((other) => (other.name === name ? { ...other, pool: latest } : other))),
     )?.(name);
     if (service === original && inStack !== undefined) return inStack;
-    const [before, after] = [evaluateAlone({ ...original, pool }), evaluateAlone(service)];
+    const before = evaluateAlone({ ...original, pool });
+    const after = evaluateAlone(service);
     if (before === undefined || after === undefined || inStack === undefined) return after;
     // Identical workloads share the risks of their zones, so the stack's figure can be the lower one.
     return inStack < before ? (after * inStack) / before : after + inStack - before;

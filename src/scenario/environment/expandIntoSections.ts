@@ -63,7 +63,8 @@ export function expandEnvironmentToSections(
 ): EnvironmentAsScenarioSections {
   const name = nameEnvironment(raw, facts.isRented);
   const scope = resolveScope(raw);
-  const [modeled, other] = [createPresetDefaultsTracker(catalog), createPresetDefaultsTracker(catalog)];
+  const modeled = createPresetDefaultsTracker(catalog);
+  const other = createPresetDefaultsTracker(catalog);
   const getDefaults = (of: DowntimeScope) => (isWithinScope(of, scope) ? modeled : other);
   const calibrate = (outage: ScopedOutage) => scaleOutageRateAndDuration(outage, raw.calibration);
   const releases = raw.changes ? [calibrate(buildPresetEnvironmentOutage("release", raw, modeled))] : [];

@@ -41,7 +41,8 @@ export function checkGpus(raw: RawScenario): ValidationFinding[] {
       `describes a training job, but the architecture is ${architecture}; keep one of them, or give the demand and the capacity per node of inference`,
     );
   const each = countGpusPerServer(raw);
-  const [workers, spares] = [Math.ceil(gpus / each), service?.spares ?? 0];
+  const workers = Math.ceil(gpus / each);
+  const spares = service?.spares ?? 0;
   if (nodes === workers + spares) return [];
   const message = `${gpus} GPUs are ${workers} servers with ${each} each, and there are ${spares} spares`;
   return [{ path: ["nodes"], message, suggestion: `${workers + spares}` }];

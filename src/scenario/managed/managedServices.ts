@@ -54,7 +54,9 @@ const defineKind =
   });
 
 const database = (kind = "relational database") => defineKind(kind, { defaultSize: SERVER_SIZE, hasStorage: true });
-const [relational, sqlServer, mysql] = [database(), database("SQL Server database"), database("MySQL database")];
+const relational = database();
+const sqlServer = database("SQL Server database");
+const mysql = database("MySQL database");
 const cache = defineKind("cache", { defaultSize: SERVER_SIZE });
 const containers = (title: string, kind = "containers", rate = "container"): ManagedProduct =>
   defineKind(kind, { defaultSize: { cores: 1, gigabytes: 2 }, isRescheduled: true })(

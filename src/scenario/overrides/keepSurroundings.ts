@@ -42,7 +42,8 @@ export function keepSurroundings(
     return { ...overrides, replication: "{mode: async}" };
   for (let length = 1; length < path.length; length++) {
     const block = joinOverridePath(path.slice(0, length));
-    const [value, key] = [getValueAtPath(document, path.slice(0, length)), SHORTHAND_KEYS.get(block)];
+    const value = getValueAtPath(document, path.slice(0, length));
+    const key = SHORTHAND_KEYS.get(block);
     if (key !== undefined && value !== undefined && !isObject(value))
       return { ...filterOverrides(overrides, (other) => other !== block), [`${block}.${key}`]: String(value) };
   }

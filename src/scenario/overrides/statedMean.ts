@@ -16,7 +16,8 @@ export function expandStatedMean(name: string, text: string, catalog: PresetCata
   const bare = toPresetName(stem.replace(/^defaults\./, ""));
   const id = findPresetId(catalog, bare) ?? findPresetId(catalog, `operations.${bare}`);
   const usual = id && catalog.presets.get(id)!.value;
-  const [notation, mean] = [distributionSchema.safeParse(usual).data, durationSchema.safeParse(text).data];
+  const notation = distributionSchema.safeParse(usual).data;
+  const mean = durationSchema.safeParse(text).data;
   if (notation === undefined) return [name, text];
   const factor = (mean ?? 0) / buildDistribution(notation).mean;
   const scaled = JSON.stringify(scaleDurations(usual, factor));

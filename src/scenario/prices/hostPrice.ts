@@ -29,7 +29,8 @@ export function scaleHostPrice(
   const presets = createPresetDefaultsTracker(catalog);
   if (items.instance) {
     const threads = cores * (overcommit > 1 ? presets.count("hosts.threadsPerCore") : 1);
-    const [gigabytes, usual] = [memoryBytes / 2 ** 30, USUAL_INSTANCE.gigabytes / USUAL_INSTANCE.cores];
+    const gigabytes = memoryBytes / 2 ** 30;
+    const usual = USUAL_INSTANCE.gigabytes / USUAL_INSTANCE.cores;
     const size = { cores: threads || gigabytes / usual, gigabytes: gigabytes || threads * usual };
     const getRent = (shape: typeof size) => priceInstance(shape, { rate: "instance" }, "cloud", catalog).price.amount;
     return getRent(size) / getRent(USUAL_INSTANCE) || 1;

@@ -132,7 +132,8 @@ export function checkHost({ host, size }: RawScenario, lists: readonly string[])
   const reject = (message: Message): ValidationFinding[] => [
     { path: ["host"], ...toProblemText(message), dependsOn: ["prices"] },
   ];
-  const [isRented, isOwned] = [lists.includes("cloud"), lists.some((list) => list !== "cloud")];
+  const isRented = lists.includes("cloud");
+  const isOwned = lists.some((list) => list !== "cloud");
   if (size !== undefined) return reject("describes the same machine as size; keep one of them");
   if (host.price && isRented && isOwned)
     return reject("has a price that fits only one of the price lists; remove it, or keep one list");

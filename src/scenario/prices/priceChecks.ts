@@ -117,7 +117,8 @@ function checkPriceList(
   catalog: PresetCatalog,
   raw: RawScenario,
 ): ValidationFinding[] {
-  const [sizes, isStack] = [listSizeNames(raw), raw.stack !== undefined];
+  const sizes = listSizeNames(raw);
+  const isStack = raw.stack !== undefined;
   const lists = listPresetNames(catalog, "prices");
   const name = getPriceListName(given);
   if (name === undefined) {

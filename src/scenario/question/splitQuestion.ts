@@ -47,7 +47,8 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
     leavesDisasters ? splitOffDisasters(key, findUse(key)) : [{ key, use: findUse(key) }],
   );
   const select = (...uses: KeyUse[]) => keys.filter(({ use }) => uses.includes(use)).map(({ key }) => key);
-  const [read, removed] = [select("read"), select("flag", "unused", "replaced")];
+  const read = select("read");
+  const removed = select("flag", "unused", "replaced");
   const isRemoved = ({ source }: StatedKey): boolean => removed.some((key) => key.source === source);
   // The parser would not see these in a key that is removed.
   const problems =

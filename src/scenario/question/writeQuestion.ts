@@ -94,7 +94,8 @@ function applyChanges(
   schemas: Schemas,
   prefix: string,
 ): void {
-  const [old, now] = [Object(before), Object(after)];
+  const old = Object(before);
+  const now = Object(after);
   for (const key of Object.keys({ ...old, ...now })) {
     if (isSame(old[key], now[key])) continue;
     const step = stepIntoSchemas(schemas, key);

@@ -72,7 +72,8 @@ export function checkPlacedSites(
   }
   for (const { name, inside } of domains) {
     if (!inside || !names.includes(name)) continue;
-    const [outer, inner] = [quoteValueForMessage(name), listFailureDomainNames(inside)];
+    const outer = quoteValueForMessage(name);
+    const inner = listFailureDomainNames(inside);
     if (hasNodes)
       return [{ path, message: `${outer} contains other failure domains; choose among those (${inner.join(", ")})` }];
     const nested = inner.find((other) => names.includes(other));

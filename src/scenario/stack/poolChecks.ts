@@ -148,7 +148,9 @@ function checkWorkloadSize(
     `${path.join(".")}.${key}`,
   ]);
   const findings = RESOURCES.flatMap((resource): ValidationFinding[] => {
-    const [size, capacity, at] = [service[resource], pool[resource], [...path, resource]];
+    const size = service[resource];
+    const capacity = pool[resource];
+    const at = [...path, resource];
     if (size === undefined) return [];
     if (capacity === undefined) {
       const message = `has no effect, because ${poolName} does not limit ${resource}; set ${resource} on the pool, or remove this key`;

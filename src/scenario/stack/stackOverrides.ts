@@ -43,7 +43,8 @@ export function resolveStackOverrides(
   catalog: PresetCatalog,
 ): ResolvedStackOverrides {
   const spellings = new Map<string, string>();
-  const [problems, warnings]: Problem[][] = [[], []];
+  const problems: Problem[] = [];
+  const warnings: Problem[] = [];
   const stack = toBlock(document).stack;
   if (!isObject(stack) || Object.keys(given).length === 0)
     return { data: document, overrides: given, spellings, problems, warnings };
@@ -113,7 +114,8 @@ function listNamedParts({ services, pools, sites }: Block): NamedPart[] {
     }));
   const listSites = (domains: unknown, above: Path): NamedPart[] =>
     listEntries(domains).flatMap(([index, domain]) => {
-      const [block, path] = [toBlock(domain), [...above, index]];
+      const block = toBlock(domain);
+      const path = [...above, index];
       return [{ noun: "site", name: String(block.name), path, block }, ...listSites(block.inside, [...path, "inside"])];
     });
   return [...listBlock("service", services), ...listBlock("pool", pools), ...listSites(sites, ["stack", "sites"])];

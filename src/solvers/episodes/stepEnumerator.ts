@@ -41,7 +41,10 @@ export interface TrackedOutage extends OpenOutage {
 }
 
 /** The outage tracker sees only two moments: the step itself, and any time before it. */
-const [NEVER, BEFORE, NOW, HORIZON] = [-1, 1, 2, 3];
+const NEVER = -1;
+const BEFORE = 1;
+const NOW = 2;
+const HORIZON = 3;
 
 /** Lost heartbeats are independent, so the time to a false suspicion is geometric. */
 const isMemoryless = ({ kind }: Distribution): boolean => kind === "exponential" || kind === "falseSuspicion";

@@ -79,7 +79,9 @@ export function compareDesigns(
   const evaluations = evaluateContenders(contenders, options, extent);
   const rows = evaluations.map(({ result }) => toComparableResult(result));
   const differences = rows.slice(1).map((row, i) => {
-    const [first, sample, firstSample] = [rows[0]!, evaluations[i + 1]!.sample, evaluations[0]!.sample];
+    const first = rows[0]!;
+    const sample = evaluations[i + 1]!.sample;
+    const firstSample = evaluations[0]!.sample;
     const isExact = row.method === "exact" && first.method === "exact";
     const impacts = listServiceImpactDifferences(row, first);
     return {
@@ -103,7 +105,8 @@ export function compareDesigns(
     differences,
     unit,
     purchases: bought.map((count) => {
-      const [query, result] = [contenders[count.design]!, results[count.design]!];
+      const query = contenders[count.design]!;
+      const result = results[count.design]!;
       const outages = listModeledEnvironmentOutages(query.scenario);
       const limits = findDesignLimits(query.scenario);
       const splitBrain = describeSplitBrain(query);

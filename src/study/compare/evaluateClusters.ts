@@ -84,7 +84,8 @@ function evaluateTogether(
     options,
   );
   return contenders.map(({ scenario, design }, i) => {
-    const [{ choice, result }, sample] = [partials[i]!, samples[i] ?? null];
+    const { choice, result } = partials[i]!;
+    const sample = samples[i] ?? null;
     const limited = withShareOfRemainingTime(options, 1 / (contenders.length - i));
     if (result) return { result, sample };
     const measurement = measureFromMonteCarlo(choice, sample!, scenario, design, limited);

@@ -9,7 +9,8 @@ import { findStoredShare, type RetainedBackup } from "../dataThreats/backupProte
 /** Turns quantities of the items of a price list into purchases. Items that the list lacks cost nothing. */
 export function buyFromPriceList({ items }: PriceList, quantities: Readonly<Record<string, number>>): Purchase[] {
   return Object.entries(quantities).flatMap(([name, quantity]): Purchase[] => {
-    const [price, duration] = [items[name], name === "server" ? items.writtenOff : undefined];
+    const price = items[name];
+    const duration = name === "server" ? items.writtenOff : undefined;
     if (!price || quantity * price.amount === 0) return [];
     if (price.unit !== "seconds") return [{ name, quantity, price, lifetime: duration?.amount, duration }];
     return [{ name, quantity: (quantity * price.amount) / HOUR, price: items.staffHour!, duration: price }];

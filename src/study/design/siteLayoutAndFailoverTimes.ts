@@ -20,7 +20,8 @@ export function summarizeClusterLayout({ sites = [], network, nodes }: ClusterSp
   }));
   let next = 1;
   const racks = (network?.racks ?? []).map(({ name, nodes: count }) => {
-    const [first, last] = [next, next + count - 1];
+    const first = next;
+    const last = next + count - 1;
     next += count;
     const same = places.find((place) => place.first === first && place.last === last);
     if (same) return same.name;

@@ -18,7 +18,9 @@ export function computePartitionDataLoss(
   const columns = [...WRITER_REWARD_NAMES, "twoWriters"].map((name) => levels.indexOf(name));
   let lost = 0;
   /** The node that has unreplicated writes, for how long it has been cut off, and how much of that is not yet lost. */
-  let [ahead, isolated, atRisk] = [0, 0, 0];
+  let ahead = 0;
+  let isolated = 0;
+  let atRisk = 0;
   for (const [i, row] of rows.entries()) {
     const [writer = 0, isolatedWriter = 0, copies = 0, returned = 0, rivals = 0] = columns.map((column) => row[column]);
     const twoWriters = returned + (isUnplugged ? 0 : rivals);

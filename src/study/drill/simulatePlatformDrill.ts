@@ -263,7 +263,11 @@ const runTrialsTask = registerTaskFunction(
     const { drill } = seeded;
     const simulation = getSimulation(seeded);
     const times = () => new Float64Array(trials);
-    const [detected, restored, reached, down, kept] = [times(), times(), times(), times(), times()];
+    const detected = times();
+    const restored = times();
+    const reached = times();
+    const down = times();
+    const kept = times();
     const inPlace = getPlatform(drill.platform).inPlace?.includes(drill.fault) ?? false;
     let failovers = 0;
     let riddenOut = 0;

@@ -48,7 +48,9 @@ export function applyStatedTimes<Trials extends TrialTimes>(
 ): Trials {
   const recoveries = [false, true].map((isKept) => selectStatedRecovery(scenario, drill, isKept));
   const random = new NamedRandomStreams(deriveRngKeyFromSeed(scenario.seed), ["stated times"]).stream(0);
-  const [restored, reached, down] = [trials.restored.slice(), trials.reached.slice(), trials.down.slice()];
+  const restored = trials.restored.slice();
+  const reached = trials.reached.slice();
+  const down = trials.down.slice();
   const hasOwnClients = describesClients(drill);
   for (const [trial, own] of trials.restored.entries()) {
     const { afterDetection, start } = recoveries[trials.kept[trial]!]!;

@@ -65,7 +65,8 @@ const ALL_TRIALS_BUDGET = 30_000_000;
 const MIN_TRIAL_BUDGET = 5000;
 /** The simulated requests that the runs of a single trial share, and the range of their number. */
 const SINGLE_TRIAL_BUDGET = 2_000_000;
-const [MIN_RUNS, MAX_RUNS] = [4, 20];
+const MIN_RUNS = 4;
+const MAX_RUNS = 20;
 
 /** Returns undefined if the scenario has no load. */
 export function planRequests(
@@ -73,7 +74,8 @@ export function planRequests(
   experiment: ChaosExperimentSpec,
   { cluster }: FaultInjectionModel,
 ): RequestPlan | undefined {
-  const [{ spec, seed }, { lasts, trials, faults }] = [scenario, experiment];
+  const { spec, seed } = scenario;
+  const { lasts, trials, faults } = experiment;
   if (!spec.load) return undefined;
   const { demand, capacityPerNode, minimum } = spec.load;
   const load = { demand, capacityPerNode, policy: resolveDrillRequestPolicy(scenario, experiment) };
@@ -120,9 +122,11 @@ function createRequestShares(
   { times, rows, end }: RewardTrajectory,
   { levels, cluster }: FaultInjectionModel,
 ): TrialRequests {
-  const [column, offered] = [levels.indexOf(REACHED_REWARD_NAME), countRequestStreams(cluster.config)];
+  const column = levels.indexOf(REACHED_REWARD_NAME);
+  const offered = countRequestStreams(cluster.config);
   const intervals = times.flatMap((from, i): RequestOutcomeRateInterval[] => {
-    const [to, served] = [times[i + 1] ?? end, offered * rows[i]![column]!];
+    const to = times[i + 1] ?? end;
+    const served = offered * rows[i]![column]!;
     return to > from ? [{ from, to, offered, served, failed: offered - served, queued: 0, latency: null }] : [];
   });
   const summarize = (from: number, to: number): RequestOutcomes => {

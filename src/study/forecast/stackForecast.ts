@@ -34,7 +34,8 @@ export function addEnvironmentOutagesToStack(scenario: Scenario, given: ServiceS
     outage,
     isEnvironment: true,
   } as const;
-  const [seen, skipped] = [new Set(stack.seen), new Set(listTargetsWithoutEnvironment(stack))];
+  const seen = new Set(stack.seen);
+  const skipped = new Set(listTargetsWithoutEnvironment(stack));
   const isObserved = (i: number): boolean => seen.has(i) || (isAssessed(stack.members[i]!) && !skipped.has(i));
   const dependency = { of: [stack.members.length], need: 1, hard: true, takesDown: 0 };
   return {
@@ -75,7 +76,8 @@ const findSimulatedCauses = ({ own }: StackServiceSpec): SimulatedCause[] =>
 
 /** Makes each cluster depend on a service for each of its simulated causes. */
 function addSimulatedCauses(stack: ServiceStackSpec): ServiceStackSpec {
-  const [members, services] = [[...stack.members], [...stack.services]];
+  const members = [...stack.members];
+  const services = [...stack.services];
   for (const [i, member] of stack.members.entries())
     for (const { cause, own } of findSimulatedCauses(member)) {
       services[i] = [...services[i]!, { of: [members.length], need: 1, hard: true, takesDown: 0 }];

@@ -147,8 +147,10 @@ function predictPeriods(
   hours: ServiceHours | undefined,
 ): { downtimePerYear: number; outagesPerYear: number; periods: Float64Array } {
   const metrics = "perService" in result ? result.perService : result;
-  const [downtimePerYear, outagesPerYear] = [meanOrBound(metrics.downtimePerYear), meanOrBound(metrics.outagesPerYear)];
-  const [count, mean] = [outagesPerYear * years, downtimePerYear / outagesPerYear];
+  const downtimePerYear = meanOrBound(metrics.downtimePerYear);
+  const outagesPerYear = meanOrBound(metrics.outagesPerYear);
+  const count = outagesPerYear * years;
+  const mean = downtimePerYear / outagesPerYear;
   const durations = selectOutageDurations(result, mean);
   if (!hours)
     return {

@@ -194,7 +194,8 @@ function drawDowntime(
   const variance = sigma * sigma;
   const batch = Math.max(1, exposure / (1 / rate + exp(mu + variance / 2)) / MAX_OUTAGES);
   const batchVariance = log1p(expm1(variance) / batch);
-  const [batchMu, batchSigma] = [mu + log(batch) + (variance - batchVariance) / 2, Math.sqrt(batchVariance)];
+  const batchMu = mu + log(batch) + (variance - batchVariance) / 2;
+  const batchSigma = Math.sqrt(batchVariance);
   const meanUptime = batch / rate;
   let downtime = 0;
   for (let now = meanUptime * stream.exponential(); now < exposure; now += meanUptime * stream.exponential()) {

@@ -38,7 +38,8 @@ export function fitOutageHistory({
 }: FilteredOutageHistory): OutageHistoryFitResult {
   const secondsPerYear = YEAR * serviceHoursShare(serviceHours);
   const outages = timelines.flatMap((timeline) => timeline.outages);
-  const [observed, down] = [sumTimeSpanDurations(timelines), sumTimeSpanDurations(outages)];
+  const observed = sumTimeSpanDurations(timelines);
+  const down = sumTimeSpanDurations(outages);
   const meanLength = down > 0 ? down / outages.length : HOUR;
   const share = estimateUnavailability(outages, observed, meanLength);
   const life = fitTimeBetweenOutages(timelines);

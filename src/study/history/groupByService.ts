@@ -49,7 +49,8 @@ export function groupIncidentsByService(
   const isGlobal = ({ services }: OutageIncident): boolean =>
     known.length === 0 && services.some((name) => EVERY_SERVICE.test(name) && toLabelComparisonKey(name) !== wanted);
   const hasNames = incidents.some((incident) => incident.services.length > 0 && !isGlobal(incident));
-  const [global, unnamed] = [incidents.filter(isGlobal), incidents.filter(({ services }) => services.length === 0)];
+  const global = incidents.filter(isGlobal);
+  const unnamed = incidents.filter(({ services }) => services.length === 0);
   for (const incident of incidents) {
     if (hasNames && isGlobal(incident)) continue;
     const names = incident.services.length === 0 && cells.size > 0 ? [UNNAMED] : incident.services.flatMap(split);
@@ -100,7 +101,8 @@ export function groupIncidentsByService(
 
 /** Checks whether another service's name contains the selected one, or is a likely typo of it. */
 function isSimilar(name: string, selected: string): boolean {
-  const [key, wanted] = [toLabelComparisonKey(name), toLabelComparisonKey(selected)];
+  const key = toLabelComparisonKey(name);
+  const wanted = toLabelComparisonKey(selected);
   if (key === wanted) return false;
   const isTypo = wanted.length > 3 && editDistance(key, wanted) === 1 && !/\d/.test(key + wanted);
   return isTypo || ` ${normalizeColumnHeader(name)} `.includes(` ${normalizeColumnHeader(selected)} `);

@@ -28,7 +28,8 @@ export function describeCountedIncidents(
     (incident) => !incident.isPlanned && isIncidentBelowMinSeverity(incident, choices),
   );
   const rest = incidents.filter((incident) => !incident.isPlanned && !isIncidentBelowMinSeverity(incident, choices));
-  const [minor, open] = [rest.filter(({ impact }) => impact === "minor"), rest.filter(({ isOpen }) => isOpen)];
+  const minor = rest.filter(({ impact }) => impact === "minor");
+  const open = rest.filter(({ isOpen }) => isOpen);
   return flattenAndDropFalsy(
     planned.length > 0 &&
       (choices.planned

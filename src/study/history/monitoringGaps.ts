@@ -42,7 +42,8 @@ export function removeUnobservedGaps({ gaps, ...timeline }: OutageTimeline): Out
   if (!gaps) return timeline;
   const edges = new Set([timeline, ...gaps].flatMap(({ from, to }) => [from, to]));
   const outages: ObservedOutage[] = [];
-  let [next, skipped] = [0, 0];
+  let next = 0;
+  let skipped = 0;
   for (const outage of timeline.outages) {
     for (; next < gaps.length && gaps[next]!.to <= outage.from; next++) skipped += timeSpanDuration(gaps[next]!);
     const isCensored = outage.isCensored || edges.has(outage.from) || edges.has(outage.to);

@@ -105,7 +105,8 @@ function createQuantileSampler(
       return ends[i]! * pow(ends[i + 1]! / ends[i]!, pow((score - scores[i]!) / (scores[i + 1]! - scores[i]!), bend));
     });
   const tabulate = (bend: number) => {
-    const [body, tail] = [lengths(0, 1 - TAIL_SHARE, bend), lengths(1 - TAIL_SHARE, TAIL_SHARE, bend)];
+    const body = lengths(0, 1 - TAIL_SHARE, bend);
+    const tail = lengths(1 - TAIL_SHARE, TAIL_SHARE, bend);
     return {
       body,
       tail,

@@ -109,7 +109,8 @@ export function alignLoadTestLog(
   const faultAt = Math.min(...faults.map(({ at }) => at));
   const faultOffset = options.faultAt === undefined ? faultAt : parseFaultOffset(options.faultAt, log, origin + start);
   const shift = start + faultOffset - faultAt;
-  const [from, to] = [first - shift, last - shift];
+  const from = first - shift;
+  const to = last - shift;
   const faultsEnd = Math.min(lasts, Math.max(...faults.map(({ at, lasts: duration = 0 }) => at + duration)));
   // The first and the last request may come a moment after the test starts and before it ends.
   if (from > faultAt + 1 || to <= faultAt || to < faultsEnd - 1) {
@@ -125,7 +126,8 @@ export function alignLoadTestLog(
 }
 
 function findTimeRange(forEach: LoadTestLog["forEach"]): [number, number] {
-  let [first, last] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let first = Number.POSITIVE_INFINITY;
+  let last = Number.NEGATIVE_INFINITY;
   forEach((time) => {
     first = Math.min(first, time);
     last = Math.max(last, time);

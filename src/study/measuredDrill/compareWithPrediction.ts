@@ -45,7 +45,8 @@ export function compareDrillWithLog(
     policy.proxy?.clientTimeout ?? policy.timeout,
   );
   const slack = Math.max(1, 0.02 * experiment.lasts);
-  const [from, to] = [log.from < slack ? 0 : log.from, log.to > experiment.lasts - slack ? experiment.lasts : log.to];
+  const from = log.from < slack ? 0 : log.from;
+  const to = log.to > experiment.lasts - slack ? experiment.lasts : log.to;
   const simulated = { ...experiment, lasts: to, trials: Math.max(MIN_TRIALS, experiment.trials) };
   const requests = countRequests(binRequests(log, from, to, to - from));
   const rate = requests / (to - from);
@@ -159,7 +160,8 @@ function compare(
 ): MeasuredComparison {
   if (trials.length === 0) return { metric, measured, predicted: null };
   const band = findBand(trials);
-  const [low, high] = [Math.max(0, band.low - margin), band.high + margin];
+  const low = Math.max(0, band.low - margin);
+  const high = band.high + margin;
   const containsMeasurement = measured >= low && measured <= high;
   return { metric, measured, predicted: { low, median: band.median, high, containsMeasurement } };
 }

@@ -94,8 +94,10 @@ const MIN_REQUESTS_DUE = 20;
 
 /** Lists the ways in which a log lacks requests, so that it may hide errors. */
 export function listMissingRequests(log: AlignedLog, { bins }: LogMetrics, lasts: number, dropped: number): string[] {
-  const [from, to] = [bins[0]!.from, bins.at(-1)!.to];
-  const [all, before] = [countRequests(bins), countRequests(bins.filter((bin) => bin.to <= log.faultAt))];
+  const from = bins[0]!.from;
+  const to = bins.at(-1)!.to;
+  const all = countRequests(bins);
+  const before = countRequests(bins.filter((bin) => bin.to <= log.faultAt));
   const gap = findLongestGap(bins.filter((bin) => bin.to > log.faultAt));
   const hasGap = gap.to - gap.from > Math.max(2, (MIN_REQUESTS_DUE * (to - from)) / all);
   const rateChange = (all - before) / (to - log.faultAt) / (before / (log.faultAt - from));

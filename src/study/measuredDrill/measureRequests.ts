@@ -41,7 +41,8 @@ export function measureLatency(
     log.forEach((time, latency, succeeded) => {
       if (time >= from && time < to && latency >= (succeeded ? 0 : timeout)) use(latency);
     });
-  let [count, total] = [0, 0];
+  let count = 0;
+  let total = 0;
   visit(() => count++);
   if (count === 0) return undefined;
   const sorted = new Float32Array(count);
@@ -60,7 +61,8 @@ export function measureLatency(
  * Stray errors long afterward do not move it. Undefined if they never exceed that share.
  */
 export function findEndOfErrors(bins: readonly RequestBin[], tolerated: number): number | undefined {
-  let [excess, most] = [0, 0];
+  let excess = 0;
+  let most = 0;
   let end: number | undefined;
   for (const { to, requests, failed } of bins) {
     excess = Math.max(0, excess + failed - tolerated * requests);
@@ -75,7 +77,8 @@ const MIN_CLEAR_ERRORS = 8;
 /** Returns the start of the first run of errors that is neither chance nor negligible among all failures. */
 export function findStartOfErrors(bins: readonly RequestBin[]): number | undefined {
   const needed = Math.max(MIN_CLEAR_ERRORS, 0.005 * sumBy(bins, ({ failed }) => failed));
-  let [excess, start] = [0, 0];
+  let excess = 0;
+  let start = 0;
   for (const { from, requests, failed } of bins) {
     if (excess === 0) start = from;
     excess = Math.max(0, excess + failed - CLEAR_ERROR_RATE * requests);

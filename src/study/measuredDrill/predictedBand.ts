@@ -27,7 +27,8 @@ export const summarizePredictedBins = (runs: PredictedBins): NonNullable<Measure
   });
 
 /** The seconds by which a log's errors may start before or after those of every run, since logs are timed by hand. */
-const [EARLY_MARGIN, LATE_MARGIN] = [3, 5];
+const EARLY_MARGIN = 3;
+const LATE_MARGIN = 5;
 
 /**
  * Warns if the errors of a log clearly start earlier or later than those of every simulated run. Queues take time to

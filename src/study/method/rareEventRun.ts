@@ -272,10 +272,8 @@ function checkWorthAccelerating(
     events,
     column: (index: number) => rows.column(index),
   };
-  const [crude, own] = [
-    predictMonteCarloEventsNeeded(sample, eventsPerSecond, precision),
-    predictRareEventStepsNeeded(sample, precision),
-  ];
+  const crude = predictMonteCarloEventsNeeded(sample, eventsPerSecond, precision);
+  const own = predictRareEventStepsNeeded(sample, precision);
   if (!(crude < own)) return [];
   return [
     `outages are frequent: Monte Carlo needs about ${formatRoughCount(crude)} events and rare-event sampling about ${formatRoughCount(own)}`,
@@ -368,7 +366,8 @@ function listDoubts(
   if (terms.largest > ((MAX_TERM_SHARE * MIN_EFFECTIVE) / min) * terms.sum)
     list.push(`a single sample accounts for ${formatPercent(terms.largest / terms.sum, 2)} of the downtime`);
   const half = (parity: number): Float64Array => getDownSeconds(rows).filter((_, r) => r % 2 === parity);
-  const [even, odd] = [meanAndError(half(0), observation), meanAndError(half(1), observation)];
+  const even = meanAndError(half(0), observation);
+  const odd = meanAndError(half(1), observation);
   const gap = Math.abs(even.mean - odd.mean);
   const sigma = Math.sqrt(even.error * even.error + odd.error * odd.error);
   if (!(gap <= HALVES_SIGMAS * sigma))

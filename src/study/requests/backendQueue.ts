@@ -34,7 +34,8 @@ export class BackendQueue {
     this.freeAt = new Float64Array(workers);
     this.state = periods[0]!.backends[index]!;
     for (const { from, backends } of periods) {
-      const [last, next] = [this.changes.at(-1), backends[index]!];
+      const last = this.changes.at(-1);
+      const next = backends[index]!;
       if (last?.speed === next.speed && last.isRunning === next.isRunning) continue;
       this.changeTimes.push(from);
       this.changes.push(next);

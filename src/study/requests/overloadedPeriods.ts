@@ -49,7 +49,8 @@ export function createOverloadFinder(
   batchSize: number,
   minimum: number,
 ): (log: RequestLog) => RequestBin[] {
-  const [{ periods, end }, { demand }] = [timeline, load];
+  const { periods, end } = timeline;
+  const { demand } = load;
   const width = Math.max(1, end / MAX_PERIODS, Math.floor((batchSize * Math.min(demand, REQUESTS_TO_JUDGE)) / demand));
   const losses = listDirectLosses(timeline, load);
   const omitDirectLosses = (bin: RequestBin): RequestBin => {

@@ -61,7 +61,8 @@ export class RequestLog {
 
   /** Returns the share of a period's requests that failed, in the stream with the most failures. */
   findWorstErrorRate(from: number, to: number): number {
-    const [first, end] = [this.countUntil(from), this.countUntil(to)];
+    const first = this.countUntil(from);
+    const end = this.countUntil(to);
     const failures = new Int32Array(this.streams);
     for (let i = first; i < end; i++) if (this.failedStream[i]! >= 0) failures[this.failedStream[i]!]!++;
     const most = failures.reduce((a, b) => Math.max(a, b));
@@ -81,7 +82,8 @@ export class RequestLog {
     let i = 0;
     for (const bin of bins) {
       const first = i;
-      let [failed, latency] = [0, 0];
+      let failed = 0;
+      let latency = 0;
       for (; i < this.count && this.sentAt[i]! < bin.to; i++) {
         if (this.failedStream[i]! >= 0) failed++;
         else latency += this.took[i]!;
@@ -94,7 +96,8 @@ export class RequestLog {
   /** @param timeout a request that failed after this long has timed out; one that failed sooner was refused. */
   summarize(from: number, to: number, timeout: number): RequestOutcomes {
     const { took, failedStream } = this;
-    const [first, end] = [this.countUntil(from), this.countUntil(to)];
+    const first = this.countUntil(from);
+    const end = this.countUntil(to);
     const histogram = new DurationHistogram();
     let total = 0;
     for (let i = first; i < end; i++) {

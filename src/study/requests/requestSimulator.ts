@@ -176,7 +176,8 @@ export class RequestSimulator {
     const { stream, delivery, speed } = queue.state;
     const { demand, capacityPerNode } = this.load;
     const nodes = this.rotations[stream]?.length ?? 1;
-    const [arrivals, capacity] = [(demand * delivery) / nodes, capacityPerNode * speed];
+    const arrivals = (demand * delivery) / nodes;
+    const capacity = capacityPerNode * speed;
     const pooled = this.picksLeastBusy ? nodes : 1;
     const servers = pooled * this.policy.concurrency;
     const idleness = capacity / arrivals - 1;

@@ -82,7 +82,8 @@ export function sampleSteps({ steps, manual }: RecoveryPhases, from = 0, to = st
 
 /** Adds the detection of the loss and the decision to recover to a sample of steps. */
 export function addDecision({ detect, declare }: RecoveryPhases, steps: Float64Array): Float64Array {
-  const [detected, declared] = [drawTimes("detect", detect), drawTimes("declare", declare)];
+  const detected = drawTimes("detect", detect);
+  const declared = drawTimes("declare", declare);
   return steps.map((time, i) => time + detected[i]! + declared[i]!);
 }
 

@@ -78,7 +78,9 @@ function raceRecoveries(
   const detections = drawTimes("outage found", found);
   const repairs = drawStratified(mended);
   const lengths = new Float64Array(RECOVERIES);
-  let [moved, sumOfLengths, sumOfWaits] = [0, 0, 0];
+  let moved = 0;
+  let sumOfLengths = 0;
+  let sumOfWaits = 0;
   // The recoveries are sorted, and the waits are in a random order.
   for (let i = 0; i < RECOVERIES; i++) {
     const wait = repairs[i]! + detections[i]!;

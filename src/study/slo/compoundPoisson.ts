@@ -46,7 +46,9 @@ export function computeSloMissProbability(
   // Proportional to the probabilities of 0, 1, 2… grid steps of downtime from the outages that fit into the budget.
   const mass = new Float64Array(REACH * grid + 1);
   mass[0] = 1;
-  let [within, over, recent] = [1, 0, 0];
+  let within = 1;
+  let over = 0;
+  let recent = 0;
   for (let k = 1; k < mass.length; k++) {
     let sum = 0;
     for (let size = Math.min(k, largest); size > 0; size--) sum += weights[size]! * mass[k - size]!;
@@ -71,7 +73,9 @@ export function computeSloMissProbability(
  * refined as far as the work limit allows.
  */
 function chooseGrid(outages: readonly OutageLengthFrequency[], budget: number): number {
-  let [count, squares, longest] = [0, 0, 0];
+  let count = 0;
+  let squares = 0;
+  let longest = 0;
   for (const { seconds, rate } of outages) {
     const size = Math.min(seconds / budget, 1);
     [count, squares] = [count + rate, squares + rate * size * size];

@@ -58,7 +58,8 @@ export function solveDowntimeQuantile(
   tail: number,
   estimate: number,
 ): number | null {
-  let [before, seconds] = [1.01 * estimate, estimate];
+  let before = 1.01 * estimate;
+  let seconds = estimate;
   let atBefore = solveDowntimeExceedance(solved, window, before);
   for (let step = 0; step < 8 && atBefore !== null; step++) {
     const at = solveDowntimeExceedance(solved, window, seconds);

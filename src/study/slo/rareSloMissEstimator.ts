@@ -104,7 +104,8 @@ export class RareOutageProbabilityEstimator {
   private sampleRareEvents(): OutageSample | null {
     if (this.rareSample !== undefined) return this.rareSample;
     const { model, observation, seed } = this.subject;
-    const [precision, maxEvents] = [PRECISION_FACTOR * this.options.precision, EVENTS_FACTOR * this.options.maxEvents];
+    const precision = PRECISION_FACTOR * this.options.precision;
+    const maxEvents = EVENTS_FACTOR * this.options.maxEvents;
     const plan = { ...this.options, replications: "auto", precision, maxEvents } as const;
     const run = new ImportanceSamplingRun(model, observation, seed).runUntil(plan);
     this.rareSample =

@@ -94,7 +94,8 @@ export function simulateSloWindows(
     missed.push(runner.missed);
     long.push(runner.withLongOutage);
     for (let i = 0; i < sums.length; i++) sums[i]! += runner.row[i]!;
-    const [work, windows] = [sums[ReplicationResultColumn.EVENTS]! + START_EVENTS * done, done * runner.windows];
+    const work = sums[ReplicationResultColumn.EVENTS]! + START_EVENTS * done;
+    const windows = done * runner.windows;
     if (done >= 2 && work >= MIN_EVENTS && isOutOfTime(options)) break;
     if (done >= requested && work >= allowed * (windows < MIN_WINDOWS ? OVERRUN : 1)) break;
     if (done === check) {

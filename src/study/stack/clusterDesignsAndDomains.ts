@@ -61,7 +61,8 @@ export const buildWholeStackModel = defineReplayableFactory(
     for (const [index, spec] of (stack.pools ?? []).entries()) {
       const members = listPoolMembers(stack, index);
       if (members.length === 0) continue;
-      const [failures, byWorkload] = [getPoolFailures(spec.scenario), listWorkloadFailures(spec)];
+      const failures = getPoolFailures(spec.scenario);
+      const byWorkload = listWorkloadFailures(spec);
       const observed = stack.seen.length === 1 ? members.indexOf(stack.seen[0]!) : undefined;
       const deployed = members.flatMap((member) => {
         const { own } = stack.members[member]!;

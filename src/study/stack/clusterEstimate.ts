@@ -46,7 +46,9 @@ const evaluateRoughly: (cluster: ScenarioWithDesign) => RoughMetrics = memoize((
   const metrics = solved ?? computeMonteCarloMetrics(model, sample, null, LEVEL);
   const { sum, sumOfSquares } = getSystemOutageStats(sample);
   const seconds = sample.replications * sample.observation.horizon;
-  const [observed, error, mean] = [sum / seconds, Math.sqrt(sumOfSquares) / seconds, metrics.unavailability.mean ?? 0];
+  const observed = sum / seconds;
+  const error = Math.sqrt(sumOfSquares) / seconds;
+  const mean = metrics.unavailability.mean ?? 0;
   // A noisy sample is consistent with almost any mean, so it confirms one only if it is also close to it.
   const allowed = ACCEPTED_ERROR * mean + Math.min(2 * error, ACCEPTED_ERROR * mean);
   const unseen = boundUnseenDowntime(model, seconds, LEVEL).system;
@@ -124,7 +126,8 @@ export function estimateClusterFailures(cluster: ScenarioWithDesign, tolerance: 
   const { core, outages } = separateDisruptions(cluster);
   const metrics = estimateClusterMetrics(core, tolerance);
   return getOrCompute(describedMetrics, metrics, () => {
-    const [down, added] = [metrics.unavailability.mean ?? 0, combineOutageUnavailability(outages)];
+    const down = metrics.unavailability.mean ?? 0;
+    const added = combineOutageUnavailability(outages);
     const ownRate = (metrics.outagesPerYear.mean ?? 0) * (1 - added);
     const rates = outages.map(({ rate }) => rate * YEAR * (1 - down));
     const total = ownRate + sumBy(rates, (rate) => rate);

@@ -56,7 +56,8 @@ export function formatStackSizeSummary(query: ServiceStackWithDesigns): string {
   const ofKind = (kind: string) => members.filter(({ own }) => own?.kind === kind).length;
   const managed = members.filter(getManagedFacts).length;
   const guests = members.filter(isClusterOnPool).length;
-  const [clusters, external] = [ofKind("cluster") - guests, ofKind("external") - managed];
+  const clusters = ofKind("cluster") - guests;
+  const external = ofKind("external") - managed;
   if (managed === members.length)
     return `${formatCountWithNoun(managed, "managed service")}${managed > 1 ? describeDefaultRegion(query.stack) : ""}`;
   const nodes = countStackNodes(query);

@@ -142,7 +142,8 @@ function combineSteadyState(
     episodes.share(baseline.degraded(whole), "degraded"),
     Object.fromEntries(
       services.flatMap(({ down }, s) => {
-        const [share, perYear] = [baseline.timeShare(down), baseline.perYear(down)];
+        const share = baseline.timeShare(down);
+        const perYear = baseline.perYear(down);
         const [saved, others] = avoidableDowntimeRewardNames(s);
         return [
           [saved, episodes.share(exactEstimate(baseline.improvementPotential(whole.down, s)), saved)],

@@ -47,7 +47,8 @@ export function findSinglePointsOfFailure(
   limit: WallClockLimit = {},
 ): { readonly points: SinglePointOfFailure[]; readonly unchecked: string[]; readonly warnings: RunResult["warnings"] } {
   const { members } = query.stack;
-  let [searched, skipped] = [0, 0];
+  let searched = 0;
+  let skipped = 0;
   const search = (cluster: ScenarioWithDesign, sharesSites: boolean): SingleFaults => {
     if (searched++ < ALWAYS_SEARCHED || !isOutOfTime(limit)) return findSingleFaults(cluster, sharesSites);
     skipped++;

@@ -44,7 +44,8 @@ const isForSites = ({ name }: Purchase): boolean => SHARED_SITE_PURCHASES.includ
 function createSiteCostSharer(all: readonly Purchase[]): (items: readonly Purchase[]) => readonly Purchase[] {
   const needs = new Map<string, { largest: number; sum: number }>();
   for (const item of all.filter(isForSites)) {
-    const [name, quantity] = [identifySharedPurchase(item), item.quantity];
+    const name = identifySharedPurchase(item);
+    const quantity = item.quantity;
     const { largest = 0, sum = 0 } = needs.get(name) ?? {};
     needs.set(name, { largest: Math.max(largest, quantity), sum: sum + quantity });
   }

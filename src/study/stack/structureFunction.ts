@@ -231,7 +231,9 @@ export class StackStructureFunction {
    */
   private addTimingOfMember(tooFew: StackCondition, member: number): BddNode {
     const { bdd } = this;
-    let [node, interrupted, perYear] = [bdd.never, 0, 0];
+    let node = bdd.never;
+    let interrupted = 0;
+    let perYear = 0;
     for (const failure of this.failures) {
       const effect = failure.getTimingEffect({ service: member, part: "down" });
       if (!effect) continue;

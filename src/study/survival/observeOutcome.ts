@@ -89,7 +89,8 @@ const mindsTwoWriters = (scenario: Scenario): boolean =>
 
 function runTrial({ solver, model }: PreparedChaosExperiment, trial: number, mindsRivals: boolean): FaultOutcome {
   const { simulation } = solver;
-  let [served, struckAt]: [boolean[], number] = [[], -1];
+  let served: boolean[] = [];
+  let struckAt: number = -1;
   const { faults, trajectory } = solver.runTrial(trial, {
     before(activity, _, world) {
       if (activity === model.INJECT && simulation.now > struckAt)

@@ -27,7 +27,8 @@ function summarizeInputs({ spec, prices }: Scenario): GpuJobInputs {
 export function describeGpuJob(gpus: number, scenario: Scenario): GpuJobOption {
   const { spec, gpusPerServer } = scenario;
   const { nodes, spares = 0 } = spec;
-  const [servers, load] = [nodes - spares, measureRepairLoad(spec)];
+  const servers = nodes - spares;
+  const load = measureRepairLoad(spec);
   const waitingShare = computeWaitingShare(servers, spares, load);
   return {
     gpus,

@@ -26,7 +26,8 @@ function findCollapseDemand(
 ): number {
   if (!policy) return Number.POSITIVE_INFINITY;
   // Pods may fill only part of a node.
-  const [up, down] = [Math.ceil(survivors), Math.ceil(lost)];
+  const up = Math.ceil(survivors);
+  const down = Math.ceil(lost);
   const utilization = computeSafeLoad(policy, capacityPerNode, up + down, down || up)! / (up * capacityPerNode);
   const shedsLoad = (policy.queueLimit ?? policy.queueTimeout) !== undefined || policy.dropExpired;
   return shedsLoad && utilization * ROUNDING >= 1

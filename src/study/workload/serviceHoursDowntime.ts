@@ -33,7 +33,9 @@ export function cumulativeServiceHourSeconds({ hours, days }: ServiceHours, time
 /** Creates a tracker of the downtime within service hours, for models in which repairs depend on the hour. */
 export function createServiceHoursTracker(hours: ServiceHours): WorkloadTracker {
   let row: Float64Array = new Float64Array(0);
-  let [at, start, end] = [0, 0, 0];
+  let at = 0;
+  let start = 0;
+  let end = 0;
   const share = serviceHoursShare(hours);
   const down = ({ column, horizon, level, unseenDowntime = 0 }: WorkloadTrackerSums): ConfidenceInterval =>
     allowForUnseen(timeFractionConfidenceInterval(column(0), horizon * share, level), unseenDowntime);
@@ -45,7 +47,8 @@ export function createServiceHoursTracker(hours: ServiceHours): WorkloadTracker 
     },
     advance(levels, from, to) {
       const isDown = levels[SERVICE_DOWN_SHARE_REWARD_INDEX]!;
-      const [begins, ends] = [Math.max(from, start), Math.min(to, end)];
+      const begins = Math.max(from, start);
+      const ends = Math.min(to, end);
       if (isDown > 0 && ends > begins)
         row[at]! +=
           isDown *

@@ -52,7 +52,8 @@ interface DisplayedAssessment {
 function displayRoughAssessment(assessment: Assessment, own: string): DisplayedAssessment {
   const untargeted = { ...assessment, targets: [] };
   const scopes = listScopeRows(untargeted, own).map((row) => {
-    const [mean, { high }] = [assessment.downtimePerYear[row.scope], assessment.intervals[row.scope]];
+    const mean = assessment.downtimePerYear[row.scope];
+    const { high } = assessment.intervals[row.scope];
     return { ...row, downtime: formatPreliminaryDuration({ mean: mean > 0 || high === 0 ? mean : null, high }) };
   });
   return { assessment, scopes, legend: explainScopes(untargeted, undefined) };

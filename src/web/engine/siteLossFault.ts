@@ -8,7 +8,8 @@ import type { ScheduledFault } from "../shareLink.js";
 import type { UnvalidatedScenarioObject } from "./parseScenarioText.js";
 
 /** A loss lasts so long that any design which can recover without a repair does. */
-export const [FAULT_AT, FAULT_SECONDS] = [2, 2 * DAY];
+export const FAULT_AT = 2;
+export const FAULT_SECONDS = 2 * DAY;
 
 /**
  * Describes the loss of the first site. Zones count as sites, unless the targets or a recovery are about a wider loss. A
@@ -18,7 +19,8 @@ export function describeSiteLoss(
   { spec, objectives, siteLoss }: Scenario,
   cluster: UnvalidatedScenarioObject,
 ): ScheduledFault {
-  const [at, lasts] = [`${FAULT_AT}s`, `${FAULT_SECONDS}s`];
+  const at = `${FAULT_AT}s`;
+  const lasts = `${FAULT_SECONDS}s`;
   const stated = objectives.lostPlaces?.[0] ?? (siteLoss.recovery.isStated ? "site" : undefined);
   const [site] = (stated ? [stated] : (["site", "zone"] as const)).flatMap((place) => listOccupiedPlaces(spec, place));
   if (!site) return { at, kind: "zoneDown", target: "all", destroys: true };

@@ -31,7 +31,8 @@ function findName(shared: string, form: FormName | undefined): string | undefine
 const rename = (values: Form, from: FormName | undefined, to: FormName | undefined): Form =>
   Object.fromEntries(
     SHARED_NAMES.flatMap((shared) => {
-      const [old, name] = [findName(shared, from), findName(shared, to)];
+      const old = findName(shared, from);
+      const name = findName(shared, to);
       return old !== undefined && name !== undefined && old in values ? [[name, values[old]]] : [];
     }),
   );

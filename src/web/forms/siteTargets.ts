@@ -40,9 +40,11 @@ export function splitHostTarget(
   hint: string,
   siteLabel: string,
 ): [host: Field, site: Field] {
-  const [name, site] = [`host-${flagName}`, nameSiteTarget(flagName)];
+  const name = `host-${flagName}`;
+  const site = nameSiteTarget(flagName);
   const getValue = (form: Form): string => {
-    const [ofHost = "", ofSite = ""] = [form[name]?.trim(), form[site]?.trim()];
+    const ofHost = form[name]?.trim() ?? "";
+    const ofSite = form[site]?.trim() ?? "";
     return ofHost ? joinTargets(ofHost.includes("=") ? ofHost : `node=${ofHost}`, ofSite) : ofSite;
   };
   // By itself, the second field is written without its class.

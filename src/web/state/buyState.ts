@@ -51,7 +51,8 @@ function askPurchase(subject: typeof buySubject.value) {
   if (activeTab.value !== "buy" || buySubject.value !== subject || !opened) return undefined;
   const { subject: read, ...others } = opened.tables;
   if (subject === "inventory" && read?.kind !== "inventory") return undefined;
-  const [form, model] = [buyForms[subject].value, hostModel.value];
+  const form = buyForms[subject].value;
+  const model = hostModel.value;
   const clusters = read?.kind === "inventory" ? read.clusters : [];
   const cluster = clusters.some(({ name }) => name === chosenCluster.value) ? chosenCluster.value : "";
   const question: PurchaseQuestion = {

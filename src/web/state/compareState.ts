@@ -28,7 +28,8 @@ const isDownloading = signal(false);
 const comparison = new LiveResult<ComparisonAnswer>(
   () => {
     if (activeTab.value !== "compare" && !isDownloading.value) return undefined;
-    const [form, scenarios] = [compareForm.value, getScenarios()];
+    const form = compareForm.value;
+    const scenarios = getScenarios();
     const extent = isDownloading.value ? "all" : "charts";
     return {
       key: `${extent} ${toKey("compare", form, scenarios)}`,
@@ -60,7 +61,8 @@ export const shownComparison = {
 };
 
 export const failedClusters = new LiveResult(() => {
-  const [clusters, fault] = [shownComparison.result.value?.clusters, sharedFault.value];
+  const clusters = shownComparison.result.value?.clusters;
+  const fault = sharedFault.value;
   if (!clusters || !fault) return undefined;
   return { key: JSON.stringify([clusters, fault]), run: (worker) => worker.call("failClusters", clusters, fault) };
 });

@@ -88,7 +88,8 @@ export function openPastedText(text: string): Promise<void> {
 
 /** Returns the lines that an edit inserted, if there are enough of them to be a file. */
 function findInsertedFile(original: string, edited: string): string[] {
-  const [old, lines] = [original.split("\n"), edited.split("\n")];
+  const old = original.split("\n");
+  const lines = edited.split("\n");
   const start = lines.findIndex((line, i) => line !== old[i]);
   const end = lines.findLastIndex((line, i) => line !== old[i + old.length - lines.length]);
   return start >= 0 && end - start >= MIN_INSERTED_LINES ? [lines.slice(start, end + 1).join("\n")] : [];

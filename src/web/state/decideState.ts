@@ -150,7 +150,9 @@ export const siteTables = new OpenTables("site", SITE_EXAMPLE_FILES, ["inventory
 
 export const siteRecovery = new LiveResult(
   () => {
-    const [form, rows, opened] = [siteForm.value, tierRows.value, siteTables.opened.value];
+    const form = siteForm.value;
+    const rows = tierRows.value;
+    const opened = siteTables.opened.value;
     if (!isShown("site") || !opened?.tables.subject) return undefined;
     return {
       key: toKey("site", form, rows, opened.key),

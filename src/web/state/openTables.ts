@@ -46,7 +46,9 @@ export class OpenTables {
     this.files.value = example;
     this.reading = new LiveResult<OpenedTables>(
       () => {
-        const [files, loadUnit, key] = [this.files.value, this.loadUnit.value, `${this.version.value}${this.loadUnit}`];
+        const files = this.files.value;
+        const loadUnit = this.loadUnit.value;
+        const key = `${this.version.value}${this.loadUnit}`;
         const run = async (worker: EngineWorker) => {
           const tables = await worker.call("readTables", files, takes, loadUnit || undefined);
           return { key, tables, names: nameTables(files.filter((_, i) => tables.accounts[i].problems.length === 0)) };

@@ -35,7 +35,8 @@ export async function fillTabs(text: string, files: readonly TableFile[], design
   const scenario = design ?? tabs.scenario;
   opened = { text, tabs, design: scenario };
   const select = (...kinds: TableKind[]) => tabs.files.filter(({ kind }) => kinds.includes(kind));
-  const [subjects, hasLoad] = [select("subject"), "tables.load" in tables];
+  const subjects = select("subject");
+  const hasLoad = "tables.load" in tables;
   const isLoad = ({ name }: TableFile) => tables["tables.load"]?.some((path) => path.endsWith(name));
   batch(() => {
     shareValues(shared, "simulate");
@@ -85,7 +86,8 @@ let shownScenario: string | undefined;
 
 // A scenario that is played beside the one before is an edit of it.
 effect(() => {
-  const [before, now] = [shownScenario, currentPlayback.value?.setting.scenario];
+  const before = shownScenario;
+  const now = currentPlayback.value?.setting.scenario;
   shownScenario = now;
   if (!before || !now || now === before || now === writtenScenario) return;
   if (previousPlayback.peek()?.setting.scenario !== before) return;

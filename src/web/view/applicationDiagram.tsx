@@ -34,7 +34,9 @@ function describeState({ downUntil, degradedUntil, isHit }: OutageEffect, now: n
 
 /** Text is not scaled beyond these factors. A diagram that is still too wide scrolls, or on a phone becomes a column. */
 const SCALE = { min: 0.78, max: 1.4 };
-const [PREFERRED_HEIGHT, PHONE_WIDTH, MARGIN] = [380, 560, 24];
+const PREFERRED_HEIGHT = 380;
+const PHONE_WIDTH = 560;
+const MARGIN = 24;
 
 function chooseLayout({ wide, narrow }: ApplicationLayouts, room: number): ApplicationLayout {
   const fitting = wide.filter(({ width }) => room / width >= SCALE.min);
@@ -147,7 +149,8 @@ function FailButton(props: {
 }
 
 /** The hosts of a location and the services on a host that are listed. The rest are counted. */
-const [MAX_HOSTS, MAX_SERVICES] = [12, 6];
+const MAX_HOSTS = 12;
+const MAX_SERVICES = 6;
 
 const formatList = (names: readonly string[]): string =>
   names.slice(0, MAX_SERVICES).join(", ") +

@@ -40,7 +40,8 @@ describe("--set", () => {
 
   it("reaches the clusters of config files", async () => {
     const check = `check ${import.meta.dirname}/../../../scenarios/files/patroni.yml`;
-    const [usual, slow] = [await ask(check), await ask(`${check} --set failover=30m`)];
+    const usual = await ask(check);
+    const slow = await ask(`${check} --set failover=30m`);
     expect(slow.review.assessment.downtimePerYear.cluster).toBeGreaterThan(
       2 * usual.review.assessment.downtimePerYear.cluster,
     );

@@ -23,10 +23,8 @@ afterEach(() => vi.unstubAllEnvs());
 
 it("worker threads compute blocks without changing the output", { tags: "release" }, async () => {
   vi.stubEnv("HASIM_DEBUG", "1");
-  const [one, three] = [
-    await runHasim([...run(60_000), "--workers", "1"]),
-    await runHasim([...run(60_000), "--workers", "3"]),
-  ];
+  const one = await runHasim([...run(60_000), "--workers", "1"]);
+  const three = await runHasim([...run(60_000), "--workers", "3"]);
   expect(three.stdout).toBe(one.stdout);
   expect(one.stderr).toContain('"elsewhere":0');
   expect(three.stderr).toMatch(/"elsewhere":[1-9].*"failed":0/);
@@ -68,7 +66,8 @@ it(`a run that is killed ${KILLS} times still gives identical output`, {
   tags: "release",
   timeout: 30_000 * KILLS,
 }, async () => {
-  const [keep, args] = [createTempFolder(), run(4_000 * KILLS)];
+  const keep = createTempFolder();
+  const args = run(4_000 * KILLS);
   const kept = [...args, "--keep", keep, "--workers", "2"];
   await runHasim([...run(100), "--keep", keep]);
   let killed = 0;

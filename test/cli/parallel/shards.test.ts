@@ -19,7 +19,9 @@ test("a sweep may have more shards than points", () =>
   expectMergeMatchesRun("sweep n+1 --vary nodes=3,4 --method monte-carlo --runs 2", ["--csv a.csv"], { shards: 3 }));
 
 describe("shard files", () => {
-  let [first, second, unsharded] = ["", "", ""];
+  let first = "";
+  let second = "";
+  let unsharded = "";
   beforeAll(async () => {
     [first = "", second = ""] = Object.values(await runShards(DRILL, 2, files));
     unsharded = (await runHasim(DRILL.split(" "), files)).stdout;

@@ -256,10 +256,8 @@ describe("the same input", () => {
     "vms.csv --host cores=4,memory=96GB,price=$5k --growth 60% --max-utilization 70%",
   ])("gets one size, also from the file of --out: %s", { tags: "deep" }, async (flags) => {
     const { hasim, read } = createFolder();
-    const [first, again] = [
-      await hasim(`capacity ${flags} --json --out c.yaml`),
-      await hasim("capacity c.yaml --json"),
-    ];
+    const first = await hasim(`capacity ${flags} --json --out c.yaml`);
+    const again = await hasim("capacity c.yaml --json");
     expect(JSON.parse(again.stdout).purchase.hosts).toBe(JSON.parse(first.stdout).purchase.hosts);
     expect(capacity(read("c.yaml")).purchase.hosts).toBe(JSON.parse(first.stdout).purchase.hosts);
     expect((await hasim("check c.yaml")).code).toBe(0);
@@ -268,10 +266,8 @@ describe("the same input", () => {
   it("turns a cause off with never", async () => {
     const solve = async (...flags: string[]) =>
       JSON.parse((await runHasim(["solve", "--arch", "single", "--json", ...flags])).stdout).outagesPerYear.mean;
-    const [withYearly, without] = [
-      await solve("--set", "failures.os.mtbf=1y"),
-      await solve("--set", "failures.os.mtbf=never"),
-    ];
+    const withYearly = await solve("--set", "failures.os.mtbf=1y");
+    const without = await solve("--set", "failures.os.mtbf=never");
     expect(withYearly - without).toBeCloseTo(1, 2);
   });
 

@@ -171,7 +171,8 @@ it("pays for rack space and for power, whatever the quote", { tags: "release" },
       disasterRecovery.purchases.reduce((total, one) => total + (item.test(one.item) ? one.costPerYear : 0), 0);
     return [sum(/^(siteSpace|colocation)$/), sum(/power/)];
   };
-  const [[space, power], inEuros] = [await listCosts("$14k"), await listCosts("€14k")];
+  const [space, power] = await listCosts("$14k");
+  const inEuros = await listCosts("€14k");
   expect([space, power]).toEqual([expect.closeTo(2 * 1200), expect.closeTo(2 * 0.5 * 8766 * 0.15)]);
   expect(inEuros).toEqual([expect.closeTo(0.9 * space), expect.closeTo(0.9 * power)]);
 });

@@ -19,7 +19,8 @@ function simulateCycles(link: GilbertElliottLink, misses: number, count: number,
   const dead: number[] = [];
   const runs = new Array<number>(misses).fill(0);
   let bad = happens(link.toBad / (link.toBad + link.toGood));
-  let [run, beats] = [0, 0];
+  let run = 0;
+  let beats = 0;
   while (dead.length < count) {
     const isLost = happens(bad ? link.lossBad : link.lossGood);
     if (happens(bad ? link.toGood : link.toBad)) bad = !bad;

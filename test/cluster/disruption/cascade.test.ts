@@ -60,14 +60,17 @@ coverage: 100%
   it("affects the node that takes over like any other, because a coming relapse is invisible", {
     tags: "deep",
   }, () => {
-    const [seldom, soon, again] = [1 / 400, 1 / 50, 0.3];
+    const seldom = 1 / 400;
+    const soon = 1 / 50;
+    const again = 0.3;
     // The state is whether the active server will relapse (a) and how many of the two standbys will (s). It is iterated
     // hour by hour.
     let share = Array.from({ length: 6 }, () => 1 / 6);
     for (let hour = 0; hour < 20_000; hour++) {
       const next = share.slice();
       for (const [state, now] of share.entries()) {
-        const [a, s] = [state % 2, Math.floor(state / 2)];
+        const a = state % 2;
+        const s = Math.floor(state / 2);
         const turns = (rate: number, works: number, standBy: number) => {
           next[state]! -= now * rate;
           next[works + 2 * (standBy + 1)]! += now * rate * again;

@@ -44,7 +44,9 @@ const choose = (n: number, k: number): number => (k === 0 ? 1 : (choose(n, k - 1
 
 describe("the beta factor: a share of the failures hits all nodes at once", () => {
   // Solved by hand, with states for two, one and no working nodes. λ = 1/1000 h, μ = 1/10 h, β = 10%.
-  const [lambda, mu, beta] = [1e-3, 0.1, 0.1];
+  const lambda = 1e-3;
+  const mu = 0.1;
+  const beta = 0.1;
   const one = (lambda * (2 - beta)) / mu;
   const none = (beta * lambda + one * lambda) / (2 * mu);
   const known = none / (1 + one + none);
@@ -91,7 +93,10 @@ standby: cold
 });
 
 describe("a shock that hits each working node with some probability", () => {
-  const [lambda, mu, sigma, p] = [1e-3, 0.1, 1 / 400, 0.3];
+  const lambda = 1e-3;
+  const mu = 0.1;
+  const sigma = 1 / 400;
+  const p = 0.3;
   const shock =
     "commonCause: {every: {exponential: 400h}, perNode: 30%, detection: immediate, mttr: {exponential: 10h}}";
   const rate = (from: number, to: number) => {

@@ -60,7 +60,9 @@ describe("a fixed dwell time", () => {
     const rate = 365.25 / (3652.5 + daysDown);
     expect(incidentsPerYear).toBeCloseTo(rate, 12);
     expect(noCleanCopy.inPeriod).toBeCloseTo(1 - Math.exp(-5 * 0.4 * rate), 12);
-    const [downtime, lostWrites, allData] = [rate * daysDown * 2400, rate * 0.6 * (240 + 3 + 12) * 50, rate * 0.4e6];
+    const downtime = rate * daysDown * 2400;
+    const lostWrites = rate * 0.6 * (240 + 3 + 12) * 50;
+    const allData = rate * 0.4e6;
     expect(expectedLoss.downtime).toBeCloseTo(downtime, 6);
     expect(expectedLoss.lostWrites).toBeCloseTo(lostWrites, 6);
     expect(expectedLoss.allData).toBeCloseTo(allData, 6);

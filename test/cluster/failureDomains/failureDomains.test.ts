@@ -74,7 +74,10 @@ failover: immediate
 coverage: 100%
 sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
 `;
-      const [l, m, d, b] = [1 / 100, 1 / 20, 1 / 150, 1 / 30];
+      const l = 1 / 100;
+      const m = 1 / 20;
+      const d = 1 / 150;
+      const b = 1 / 30;
       // p(broken) with p(up) = 1: l·up (+ b·darkBroken) = (m + d)·broken, b·darkBroken = d·broken.
       const broken = destroys ? l / (m + d) : l / m;
       const darkBroken = (d * broken) / b;

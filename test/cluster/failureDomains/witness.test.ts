@@ -3,7 +3,9 @@ import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 
 // Only the zones fail. They are unavailable 5%, 10% and 20% of the time, and two votes of three are a quorum.
-const [A, B, C] = [0.05, 0.1, 0.2];
+const A = 0.05;
+const B = 0.1;
+const C = 0.2;
 const across = (zone: string) => `horizon: 30d
 architecture: active-passive
 nodes: 2

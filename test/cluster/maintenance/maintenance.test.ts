@@ -24,7 +24,8 @@ describe("planned maintenance", () => {
     const { downtimePerYear, planned, unplanned, downtimeByPhase, downtimeByOrigin } = evaluate(text);
     // Relative to uptime: 1 h of work per 100 h and 10 h of repair per 1000 h. In one repair of eleven the work becomes
     // due and follows at once.
-    const [work, repair] = [0.01 + 0.001 / 11, 0.01];
+    const work = 0.01 + 0.001 / 11;
+    const repair = 0.01;
     expect(hoursAYear(planned)).toBeCloseTo((YEAR * work) / (1 + work + repair), 6);
     expect(hoursAYear(unplanned)).toBeCloseTo((YEAR * repair) / (1 + work + repair), 6);
     expect(downtimePerYear.mean).toBeCloseTo(planned.mean! + unplanned.mean!, 4);
@@ -189,7 +190,8 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
   });
 
   it("reports that failed moves are not modeled, and finds spares with latent failures", () => {
-    const [fails, repair] = [1e-7, 10];
+    const fails = 1e-7;
+    const repair = 10;
     const pair = `${patched("active-passive\nnodes: 2", "mtbf: {exponential: 10000000h}")}standby: {factor: 1, latent: 100%, test: 1000000y}\n`;
     // A failed spare is found by the next round or by the takeover that needs it; then both nodes are in repair.
     const unseen = fails / (1 / 100 + fails);
@@ -290,7 +292,8 @@ maintenance: [{kind: replacement, every: ${every}, takes: {exponential: 1h}, rep
     const steps = 10_000;
     let up = 0;
     for (let i = 0; i < steps; i++) up += (survives((500 * (i + 0.5)) / steps) * 500) / steps;
-    const [planned, unplanned] = [survives(500), 10 * (1 - survives(500))];
+    const planned = survives(500);
+    const unplanned = 10 * (1 - survives(500));
     const cycle = up + planned + unplanned;
     const seen = evaluate(replaced("{weibull: {mean: 1000h, shape: 3}}", "500h"), MONTE_CARLO);
     expectCovered(seen.planned, (planned / cycle) * YEAR * HOUR);
@@ -307,7 +310,10 @@ maintenance: [{kind: replacement, every: ${every}, takes: {exponential: 1h}, rep
 });
 
 describe("a redundant component that can be replaced only while its node is down", () => {
-  const [fails, comes, goesIn, repaired] = [1 / 1000, 1 / 20, 1, 1 / 10];
+  const fails = 1 / 1000;
+  const comes = 1 / 20;
+  const goesIn = 1;
+  const repaired = 1 / 10;
   const doubled = (design: string, takeover = "immediate") => `architecture: ${design}
 node:
   failures:
@@ -325,7 +331,8 @@ crews: unlimited
     // Relative to the time with both disks: the time with one, the time to install the new one, and the time after the
     // second has failed.
     const one = (2 * fails) / (fails + comes);
-    const [planned, unplanned] = [(one * comes) / goesIn, (one * fails) / repaired];
+    const planned = (one * comes) / goesIn;
+    const unplanned = (one * fails) / repaired;
     const whole = 1 + one + planned + unplanned;
     const exact = evaluate(doubled("single"));
     expect(hoursAYear(exact.planned)).toBeCloseTo((YEAR * planned) / whole, 6);

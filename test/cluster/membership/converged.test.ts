@@ -35,9 +35,11 @@ interface SamplePath {
 
 function recordPath(model: ClusterModel, seed: number, events: number): SamplePath {
   const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(String(seed)));
-  const [rewards, causes] = [new Float64Array(model.levels.length), new Float64Array(model.causes.length)];
+  const rewards = new Float64Array(model.levels.length);
+  const causes = new Float64Array(model.causes.length);
   const steps: string[] = [];
-  let [united, unitedUndetected] = [0, 0];
+  let united = 0;
+  let unitedUndetected = 0;
   let marks: number[] = [];
   simulation.listener = { onMark: (mark, subject) => marks.push(mark, subject) };
   simulation.reset(0);
@@ -80,7 +82,8 @@ describe("reevaluating only the changed nodes", () => {
   it("matches a full evaluation event by event, over many topologies, policies and seeds", {
     tags: "deep",
   }, () => {
-    let [events, united] = [0, 0];
+    let events = 0;
+    let united = 0;
     fc.assert(
       fc.property(larger, (draft) => {
         const model = findArchitecture(draft.architecture)!.design(draftToSpec(draft)).model as ClusterModel;
@@ -182,7 +185,8 @@ describe("a thousand nodes that are always connected", () => {
     "behave like a cluster without a network: %s",
     (design) => {
       const text = `nodes: 1000\narchitecture: ${design}\n`;
-      const [partitionable, centralized] = [recordServed(`${text}network: {}\n`), recordServed(text)];
+      const partitionable = recordServed(`${text}network: {}\n`);
+      const centralized = recordServed(text);
       expect(partitionable.length).toBeGreaterThan(10_000);
       expect(partitionable.findIndex((step, i) => step !== centralized[i])).toBe(-1);
       expect(partitionable.length).toBe(centralized.length);

@@ -107,7 +107,8 @@ quorum: {policy: dynamic, stop: immediate, witness: {mtbf: {exponential: 1000000
 `;
     // The states are 2 nodes up, 1 (the only member), 0, and only the non-member up, which may not start before the
     // member returns.
-    const [fail, repair] = [1 / 100, 1 / 8];
+    const fail = 1 / 100;
+    const repair = 1 / 8;
     const leaving = 2 * repair - (fail * repair) / (repair + fail);
     const none = (2 * fail) / (repair * (leaving / fail + repair / (repair + fail)));
     const one = (none * leaving) / fail;
@@ -136,7 +137,8 @@ quorum: {policy: dynamic, stop: immediate, witness: {mtbf: {exponential: 1000000
       "node: {failures: {hardware: {mtbf: 100h, mttr: {exponential: 8h}}}}\n",
       `nodeClasses:\n${["a", "b", "c"].map((name) => `  - {name: ${name}, count: 1, failures: {hardware: {mtbf: 100h, mttr: {exponential: 8h}}}}\n`).join("")}`,
     );
-    const [alike, apart] = [solveScenario(buildQuorumScenario([3], dynamic)), solveScenario(named)];
+    const alike = solveScenario(buildQuorumScenario([3], dynamic));
+    const apart = solveScenario(named);
     expect(apart.down! / alike.down!).toBeCloseTo(1, 9);
   });
 });

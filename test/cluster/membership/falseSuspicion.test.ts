@@ -39,7 +39,8 @@ describe("false suspicion in the long-run model matches individually simulated h
     const years = simulateLongRun(model, 2000, 40);
     const drill = simulateLongRun(withSimulatedHeartbeats(model) as unknown as ClusterModel, 2000, 40, "beats");
     for (const reward of ["down", "served", "twoWriters", "nodesUp"]) {
-      const [a, b] = [years.of(reward), drill.of(reward)];
+      const a = years.of(reward);
+      const b = drill.of(reward);
       const error = Math.sqrt(a.error ** 2 + b.error ** 2);
       expect(Math.abs(a.mean - b.mean), `${reward}: ${a.mean} and ${b.mean}`).toBeLessThanOrEqual(3.5 * error + 1e-12);
     }
@@ -68,7 +69,8 @@ it("the Markov chain treats all times as exponential with the same mean, and mat
   const { config } = model.cluster;
   const { network } = config.membership!;
   const { first, heard } = network.suspicion!;
-  const [until, back] = [exponential({ mean: first.mean }), exponential({ mean: heard.mean })];
+  const until = exponential({ mean: first.mean });
+  const back = exponential({ mean: heard.mean });
   const suspicion = { ...network.suspicion!, first: until, again: until, heard: back };
   const memoryless = buildClusterModel({
     ...config,

@@ -46,7 +46,8 @@ export function solveScenario(text: string): Record<string, number> {
  * `ignoredPrefix`.
  */
 export function expectSameSteadyState(first: string, second: string, ignoredPrefix = "-"): void {
-  const [a, b] = [solveScenario(first), solveScenario(second)];
+  const a = solveScenario(first);
+  const b = solveScenario(second);
   expect(Object.keys(a)).toEqual(Object.keys(b));
   for (const [name, value] of Object.entries(a).filter(([name]) => !name.startsWith(ignoredPrefix))) {
     expect(Math.abs(value - b[name]!), name).toBeLessThanOrEqual(Math.max(1e-12, 1e-9 * Math.abs(value)));

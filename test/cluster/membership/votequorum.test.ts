@@ -57,7 +57,8 @@ coverage: 100%
 quorum: {policy: votequorum, stop: immediate, twoNode: true${extra}}
 `;
     // The states are 2, 1 or 0 nodes up, and one node up that waits for the other (w). Solve their balance equations.
-    const [fail, repair] = [1 / 100, 1 / 8];
+    const fail = 1 / 100;
+    const repair = 1 / 8;
     const two = 1;
     const lone = (2 * fail * two) / (2 * repair);
     // With w: two·2f = (one + w)·r; none·2r = (one + w)·f; w·(f + r) = none·2r; and so on.

@@ -46,7 +46,8 @@ const NONE: NetworkConnectivitySnapshot["partitions"] = { kinds: [], on: new Int
 
 /** Returns a split, a one-way partition and a ring partition, each randomly active. The first two have random sides. */
 function threePartitions(nodes: number, seed: readonly boolean[]): NetworkConnectivitySnapshot["partitions"] {
-  const [first, second] = [drawFlags(2 * nodes, seed, 1), drawFlags(2 * nodes, seed, 4)];
+  const first = drawFlags(2 * nodes, seed, 1);
+  const second = drawFlags(2 * nodes, seed, 4);
   const sides = Int32Array.from({ length: 3 * nodes }, (_, i) => {
     const node = Math.floor(i / 3);
     return i % 3 === 2 ? node + 1 : first[2 * node + (i % 3)] + second[2 * node + (i % 3)];
@@ -61,7 +62,10 @@ function isBlocked(
   b: number,
   nodes: number,
 ): boolean {
-  const [splitA, oneWayA, splitB, oneWayB] = [sides[3 * a], sides[3 * a + 1], sides[3 * b], sides[3 * b + 1]];
+  const splitA = sides[3 * a];
+  const oneWayA = sides[3 * a + 1];
+  const splitB = sides[3 * b];
+  const oneWayB = sides[3 * b + 1];
   if (on[0] === 1 && splitA * splitB === 2) return true;
   if (on[1] === 1 && oneWayA === 1 && oneWayB === 2) return true;
   const steps = Math.min((a - b + nodes) % nodes, (b - a + nodes) % nodes);

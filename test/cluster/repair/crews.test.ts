@@ -48,13 +48,16 @@ describe("gotcha 13: realistic repair", () => {
   });
 
   it("specialist crews are separate: software crews do not replace disks", () => {
-    const [nodes, disks, software] = [4, 10 / 100, 5 / 50];
+    const nodes = 4;
+    const disks = 10 / 100;
+    const software = 5 / 50;
     const text = servers(nodes, "100h", "{exponential: 10h}, crews: 1", "crews: 1").replace(
       "hardware:",
       "os: {mtbf: {exponential: 50h}, mttr: {exponential: 5h}, crew: true}, hardware:",
     );
     // A closed network of single-server queues has a product-form solution (Gordon and Newell 1967).
-    let [whole, down] = [0, 0];
+    let whole = 0;
+    let down = 0;
     for (let i = 0; i <= nodes; i++) {
       for (let j = 0; i + j <= nodes; j++) {
         const working = nodes - i - j;
@@ -142,7 +145,8 @@ describe("gotcha 13: realistic repair", () => {
         .replace(/service.*\n/, "")
         .replace("failover: immediate", "failover: {exponential: 1h}");
       const worked = `${text}maintenance: [{kind: patching, every: {exponential: 200h}, takes: {exponential: 2h}}]\n`;
-      const [exact, seen] = [evaluate(worked), evaluate(worked, { ...MONTE_CARLO, maxEvents: 1e5 })];
+      const exact = evaluate(worked);
+      const seen = evaluate(worked, { ...MONTE_CARLO, maxEvents: 1e5 });
       expectCovered(seen.unavailability, exact.unavailability.mean!);
       expectCovered(seen.planned, exact.planned.mean!);
       expectCovered(seen.figures.nodesUp!, exact.figures.nodesUp!.mean!);

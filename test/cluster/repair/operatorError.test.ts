@@ -27,7 +27,9 @@ operator: {${operator}, mttr: {exponential: 2h}}
  * mistake needs no crew.
  */
 function byHand(error: number) {
-  const [l, m, o] = [1 / 100, 1 / 10, 1 / 2];
+  const l = 1 / 100;
+  const m = 1 / 10;
+  const o = 1 / 2;
   // The transition rates between 0 = up, 1 = hardware, 2 = mistake, 3 = hardware twice and 4 = one of each.
   const rates = [
     [0, 2 * l * (1 - error), 0, 0, 2 * l * error],

@@ -13,7 +13,8 @@ crews: 1
 
 /** Checks that two scenarios have the same metrics, up to the solver's precision. */
 function expectSame(one: string, other: string): void {
-  const [a, b] = [solveRewards(one), solveRewards(other)];
+  const a = solveRewards(one);
+  const b = solveRewards(other);
   expect(a.down).toBeGreaterThan(0);
   for (const name of Object.keys(a)) expect(Math.abs(a[name]! - b[name]!), name).toBeLessThanOrEqual(1e-9 * a[name]!);
 }

@@ -7,7 +7,8 @@ import { listScenarioProblems, parseValidScenario } from "../../scenario/fixture
 
 const YEAR = 8766 * 3600;
 // Only the sites fail. They are unavailable 5% and 10% of the time.
-const [A, B] = [0.05, 0.1];
+const A = 0.05;
+const B = 0.1;
 const sites = (more = "") => `architecture: multi-site
 nodes: 4
 node: {failures: {hardware: {mtbf: {exponential: 1000000000y}, mttr: {exponential: 1h}}}}

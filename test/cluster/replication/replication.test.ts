@@ -29,7 +29,9 @@ ${more}`;
  * the one that served alone can, and a standby that returns earlier waits for it.
  */
 function byHand(life: number, repair: number, stall: number, old = false) {
-  const [l, m, s] = [1 / life, 1 / repair, 1 / stall];
+  const l = 1 / life;
+  const m = 1 / repair;
+  const s = 1 / stall;
   // Relative to both working. Writes wait: S(m + s + l) = l. Both lost while writes waited: N·2m = l·S.
   const waits = l / (m + s + l);
   const alike = (l * waits) / (2 * m);
@@ -146,7 +148,9 @@ describe("a standby with its own replica", () => {
   });
 
   it("loses at most maxLag automatically, and more if an operator promotes it before the server returns", () => {
-    const [life, lag, coverage] = [1e7, 60, 0.7];
+    const life = 1e7;
+    const lag = 60;
+    const coverage = 0.7;
     const text = (rpo: number) =>
       pair("mode: async, lag: {exponential: 60s}, maxLag: 60s", `objectives: {rpo: ${rpo}s}`)
         .replace("exponential: 100h", `exponential: ${life}h`)

@@ -29,7 +29,9 @@ describe("a replica behind a link that is sometimes cut", () => {
   });
 
   it("has the lag of a simulation of each cut, including cuts that come before it has caught up", () => {
-    const [life, repair, used] = [100, 10, 0.75];
+    const life = 100;
+    const repair = 10;
+    const used = 0.75;
     let state = 12345;
     const draw = (mean: number) => {
       state = (state * 48271) % 2147483647;
@@ -37,9 +39,11 @@ describe("a replica behind a link that is sometimes cut", () => {
     };
     const limits = [0, 10, 30];
     const above = limits.map(() => 0);
-    let [age, total] = [0, 0];
+    let age = 0;
+    let total = 0;
     for (let i = 0; i < 300_000; i++) {
-      const [up, cut] = [draw(life), draw(repair)];
+      const up = draw(life);
+      const cut = draw(repair);
       // The lag falls by a third of an hour per hour, because new writes take three quarters of the link.
       for (const [k, limit] of limits.entries()) {
         above[k] += Math.min(up, Math.max(0, age - limit) * 3);

@@ -174,7 +174,10 @@ sites:
 recovery: {detect: immediate, declare: immediate, steps: [{name: verify, takes: immediate, success: 100%}], failback: never, comeBack: immediate, lag: {exponential: 60s}}
 objectives: {rpo: 60s}
 `;
-    const [la, ma, lb, mb] = [1 / 100, 1 / 20, 1 / 50, 1 / 10];
+    const la = 1 / 100;
+    const ma = 1 / 20;
+    const lb = 1 / 50;
+    const mb = 1 / 10;
     // A state is the last active site, whether a works and whether b works: A11, A10, A00, B11, B01, B00. With
     // everything immediate, the service moves when the active site is lost and the other works, or when the other
     // returns first.

@@ -19,7 +19,9 @@ const single = (storage: string, more = "") =>
 
 describe("shared storage", () => {
   it("loses data if too many units fail or the last copy is unreadable, matching two disks solved by hand", () => {
-    const [l, m, pu] = [1 / 1000, 1 / 20, 0.1];
+    const l = 1 / 1000;
+    const m = 1 / 20;
+    const pu = 0.1;
     // m0 = 1/2λ + (1 − p)·m1, m1 = 1/(λ + μ) + μ/(λ + μ)·m0.
     const back = m / (l + m);
     const known = (1 / (2 * l) + (1 - pu) / (l + m)) / (1 - (1 - pu) * back);

@@ -4,7 +4,9 @@ import type { Estimate } from "../../../src/results/runResult.js";
 import { evaluateLongRun, evaluateScenarioText } from "../../scenario/evaluateScenario.js";
 
 const HOUR = 3600;
-const [FAILS, REBUILT, RESTORED] = [1 / 100_000, 1 / 20, 1 / 50];
+const FAILS = 1 / 100_000;
+const REBUILT = 1 / 20;
+const RESTORED = 1 / 50;
 
 const scenario = (storage: string, more = "") => `architecture: single
 environment: none

@@ -109,7 +109,8 @@ describe("a storage unit that is only temporarily down", () => {
 
   it("reduces redundancy without a rebuild, so availability is binomial k of n if no unit is lost", () => {
     const calm = { ...QUICK, life: 1e15, out: 1e15 };
-    const [up, down] = [100 / 105, 5 / 105];
+    const up = 100 / 105;
+    const down = 5 / 105;
     const { unavailability, figures } = solve(storageYaml(3, 2, 2, calm));
     expect(unavailability.mean! / (3 * up * down ** 2 + down ** 3)).toBeCloseTo(1, 6);
     expect(figures.dataLost!.mean!).toBeLessThan(1e-12);

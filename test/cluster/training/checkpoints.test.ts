@@ -64,7 +64,9 @@ it.each([
   const age = checkpointAgeAtInterruption(plan, between);
   const step = 0.5;
   const segment = plan.every + plan.stall;
-  let [mean, half, longest] = [0, 0, 0];
+  let mean = 0;
+  let half = 0;
+  let longest = 0;
   for (let run = step / 2; run < 60 * between; run += step) {
     const lost = run - countCompletedCheckpoints(plan, run) * segment;
     const chance = (step / between) * Math.exp(-run / between);

@@ -51,7 +51,8 @@ async function force(free: Answer, flag: string, { planner }: Pick<AnsweredSyste
   const chosen = forced?.outcome.chosen;
   if (chosen?.verdict !== "met") return [];
   if (needsConsent(chosen.candidate, free.result.outcome.requirements)) return [];
-  const [own, other] = [free.isMet ? free.result.cost.total.low : Number.POSITIVE_INFINITY, forced!.cost!.total.high];
+  const own = free.isMet ? free.result.cost.total.low : Number.POSITIVE_INFINITY;
+  const other = forced!.cost!.total.high;
   if (own <= INDIFFERENCE * other) return [];
   const problem = `The free search costs ${own.toFixed()} a year, and ${chosen.candidate.id} ${other.toFixed()}.`;
   return [{ problem, commands: [free.command, formatCommand(question)] }];

@@ -78,7 +78,8 @@ export const checkForcedPurchase: Law = ({ answers }) => {
 
 /** Says what a purchase has lost against the one for which downtime has no price, if anything. */
 function findLoss(priced: Pick<Answer, "result" | "isMet">, unpriced: Pick<Answer, "result" | "isMet">) {
-  const [own, other] = [priced.result.purchase, unpriced.result.purchase];
+  const own = priced.result.purchase;
+  const other = unpriced.result.purchase;
   const hasSpare = ({ sizes, hosts }): boolean => sizes.find((size) => size.hosts === hosts).spares > 0;
   const isSameDesign = own.model === other.model && own.designs?.[0].kind === other.designs?.[0].kind;
   if (unpriced.isMet && !priced.isMet) return "a target";

@@ -74,7 +74,8 @@ function pairWithTargets(row: Row, { rto, serverRto = rto, siteRto, rpo, unavail
   return Object.entries(row).flatMap(([header, cell]): Pair[] => {
     const hasOwnTick = cell.startsWith("✓");
     if (!hasOwnTick && !isRowTicked) return [];
-    const [time, loss] = [readTime(cell, START), readTime(cell, "loses ")];
+    const time = readTime(cell, START);
+    const loss = readTime(cell, "loses ");
     if (header === "Downtime/yr") return [[time, unavailability && unavailability * YEAR]];
     if (header === "Loses") return [[time, rpo]];
     const limit = readTime(row.RTO) ?? (/lost/i.test(header) ? (siteRto ?? rto) : serverRto);

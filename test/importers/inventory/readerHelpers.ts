@@ -4,7 +4,9 @@ import { extractInputProblems } from "../../../src/input/diagnostics/inputError.
 import { formatInputError } from "../../../src/input/diagnostics/inputProblem.js";
 import type { Rows } from "./workbook.js";
 
-export const [MIB, GIB, DAY] = [2 ** 20, 2 ** 30, 86400];
+export const MIB = 2 ** 20;
+export const GIB = 2 ** 30;
+export const DAY = 86400;
 export const toFile = (
   content: string | Uint8Array,
   name = typeof content === "string" ? "list.csv" : "list.xlsx",

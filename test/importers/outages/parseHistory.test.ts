@@ -6,7 +6,10 @@ import { toPublicJson } from "../../../src/results/json.js";
 import { outageHistoryFitResultSchema } from "../../../src/results/outageHistoryFitResult.js";
 import { getImportErrors, readExampleFile, testWithRealSample } from "../../review/importHelpers.js";
 
-const [A, B, C, D] = ["2024-01-13 23:45", "2024-01-14 00:15", "2024-02-03 10:00", "2024-02-03 11:00"];
+const A = "2024-01-13 23:45";
+const B = "2024-01-14 00:15";
+const C = "2024-02-03 10:00";
+const D = "2024-02-03 11:00";
 const YEAR = { since: "2024-01-01", until: "2024-12-31" };
 const incident = (started_at: string, resolved_at: string | null, impact: string) => ({
   created_at: D,

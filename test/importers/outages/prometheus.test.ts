@@ -3,7 +3,9 @@ import { fit as fitHistory } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
 import { testWithRealSample } from "../../review/importHelpers.js";
 
-const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
+const MINUTE = 60;
+const HOUR = 3600;
+const DAY = 86_400;
 /** Monday, 1 January 2024. */
 const START = 1_704_067_200;
 

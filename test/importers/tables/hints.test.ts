@@ -74,7 +74,8 @@ it.each([
 });
 
 it("follows the hints about the column of tiers", { tags: "release" }, async () => {
-  const [vms, tiers] = [`${VM},Disk (GB),Tier,DR Tier\na,2,8,50,1,2`, "Tier,RTO\n1,4h\n2,8h"];
+  const vms = `${VM},Disk (GB),Tier,DR Tier\na,2,8,50,1,2`;
+  const tiers = "Tier,RTO\n1,4h\n2,8h";
   const first = await planTables(vms, tiers);
   const second = await planTables(vms, tiers, { columns: findHint(first.answer) });
   expect([first.tierOf.a.name, second.tierOf.a.name]).toEqual(["2", "1"]);

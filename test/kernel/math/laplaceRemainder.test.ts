@@ -12,7 +12,8 @@ const logUniform = (min, max) => fc.double({ min, max, noNaN: true }).map((power
 it("gives the Laplace remainder of a sum, and of a restore that may be repeated, as in closed form", () => {
   fc.assert(
     fc.property(logUniform(0, 5), logUniform(0, 5), logUniform(-9, 0), (a, b, s) => {
-      const [x, y] = [exponential({ mean: a }), exponential({ mean: b })];
+      const x = exponential({ mean: a });
+      const y = exponential({ mean: b });
       expect(laplaceSecondOrderRemainder(convolve(x, y), s) / closedForm(a, b, s)).toBeCloseTo(1, 9);
       const retried = restoreDistributionWithRetry(x, { success: 0.9 });
       // The transform of a geometric sum is p·L / (1 − (1 − p)·L), which for L = 1/(1 + sa) is 1/(1 + sa/p).

@@ -72,7 +72,10 @@ describe("the M/M/c sojourn time", () => {
   it("matches a customer-by-customer simulation", () => {
     const random = lehmer(42);
     const exponential = (rate: number) => -Math.log(random()) / rate;
-    const [servers, service, arrivals, customers] = [3, 1, 2.4, 400_000];
+    const servers = 3;
+    const service = 1;
+    const arrivals = 2.4;
+    const customers = 400_000;
     const free = [0, 0, 0];
     let now = 0;
     const took: number[] = [];

@@ -33,7 +33,8 @@ function chiSquareStatistic(counts: ArrayLike<number>): number {
 
 function correlation(xs: number[], ys: number[]): number {
   const mean = (a: number[]) => a.reduce((s, x) => s + x, 0) / a.length;
-  const [mx, my] = [mean(xs), mean(ys)];
+  const mx = mean(xs);
+  const my = mean(ys);
   const covariance = (a: number[], ma: number, b: number[], mb: number) =>
     a.reduce((s, x, i) => s + (x - ma) * (b[i] - mb), 0);
   return covariance(xs, mx, ys, my) / Math.sqrt(covariance(xs, mx, xs, mx) * covariance(ys, my, ys, my));
@@ -50,7 +51,10 @@ describe("RandomStream", () => {
   });
 
   it("implements sfc32 as PractRand defines it", () => {
-    let [a, b, c, d] = [20n, 7n, 19n, 69n];
+    let a = 20n;
+    let b = 7n;
+    let c = 19n;
+    let d = 69n;
     const word = (x: bigint) => BigInt.asUintN(32, x);
     const next = () => {
       const out = word(a + b + d);
@@ -249,7 +253,8 @@ describe("named streams", () => {
         const r = Math.floor(random.uniform() * 2 ** 53);
         const power = 2 ** bit;
         const other = Math.floor(r / power) % 2 === 0 ? r + power : r - power;
-        const [one, two] = [first(r), first(other)];
+        const one = first(r);
+        const two = first(other);
         for (let k = 0; k < 128; k++) flips[k] += ((one[k >> 5] ^ two[k >> 5]) >>> (k & 31)) & 1;
       }
       for (const count of flips) expect(Math.abs(count - trials / 2)).toBeLessThan(5.5 * Math.sqrt(trials / 4));

@@ -38,7 +38,8 @@ function listWays(platform: string, needs: object, prices?: string): string[] {
 }
 
 describe("a plan offers only what its platform can do", () => {
-  const [region, site] = [{ survive: "region" }, { survive: "site" }];
+  const region = { survive: "region" };
+  const site = { survive: "site" };
 
   test.each([
     ["rds", region, "cloud", ["standby async"]],

@@ -57,7 +57,8 @@ describe("SLA credits", () => {
     steps: [{ down, credit: 1 }],
   });
   const poissonAbove = (mean: number, max: number): number => {
-    let [term, sum] = [Math.exp(-mean), 0];
+    let term = Math.exp(-mean);
+    let sum = 0;
     for (let k = 0; k <= max; term *= mean / ++k) sum += term;
     return 1 - sum;
   };

@@ -60,7 +60,8 @@ describe("the changes from today", () => {
     expect(added[0]).toMatchObject({ key: "nodes", count: 1 });
     expect(removed).toEqual([]);
     expect(settings[0]).toMatchObject({ key: "architecture", before: "single", after: "active-passive" });
-    const [recommended, today] = [plan.options[0]!, plan.options.at(-1)!];
+    const recommended = plan.options[0]!;
+    const today = plan.options.at(-1)!;
     expect(worse.at(-1)).toMatchObject({
       key: "cost",
       before: today.infrastructure,

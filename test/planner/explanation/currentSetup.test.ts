@@ -40,7 +40,8 @@ it("claims the saving if the contract and the safeguards are stated", async () =
 it("claims the part of a saving that holds with the cheapest contract", async () => {
   const flags = `${PLAN} --rto 2m --today active-passive/4`;
   const amountOf = (text) => Number(/\$([\d,]+) less than today/.exec(text)![1].replace(",", ""));
-  const [assumed, stated] = [await read(flags), await read(`${flags}/next-business-day`)];
+  const assumed = await read(flags);
+  const stated = await read(`${flags}/next-business-day`);
   expect(assumed).toMatch(/at least \$[\d,]+ less than today/);
   expect(amountOf(assumed)).toBe(amountOf(stated));
 });

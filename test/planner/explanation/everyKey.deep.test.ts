@@ -169,11 +169,9 @@ function evaluateAll(document: unknown) {
   const parsed = parsePlanRequest({ text: JSON.stringify(document), fileName: "x.yaml", catalog: shippedCatalog });
   if ("problems" in parsed) return parsed;
   const context = chooseExternalOutageSources(parsed);
-  const [{ candidates }, requirements, evaluator] = [
-    generateCandidates(context),
-    extractPlanRequirements(context),
-    createCandidateEvaluator(),
-  ];
+  const { candidates } = generateCandidates(context);
+  const requirements = extractPlanRequirements(context);
+  const evaluator = createCandidateEvaluator();
   const figures = candidates.map((tested) => {
     const { metrics, feasible } = assessCandidate(evaluator, tested, requirements);
     return [tested.id, feasible, computeCandidateCost(tested, metrics, requirements).total.high];

@@ -114,10 +114,8 @@ describe("properties", () => {
     fc.assert(
       fc.property(smallRequest, fc.constantFrom("single", "active-passive"), (request, architecture) => {
         const text = formatSmallRequest(request, `  budget: $50k/y\n  today: {architecture: ${architecture}}`);
-        const [withCurrent, withoutCurrent] = [
-          cachedPlan(text),
-          cachedPlan(formatSmallRequest(request, "  budget: $50k/y")),
-        ];
+        const withCurrent = cachedPlan(text);
+        const withoutCurrent = cachedPlan(formatSmallRequest(request, "  budget: $50k/y"));
         expect(withCurrent.recommendation?.candidate).toEqual(withoutCurrent.recommendation?.candidate);
         const best = findOption(withCurrent, "bestForBudget");
         // A model without correlated failures cannot distinguish anything beyond five nines.

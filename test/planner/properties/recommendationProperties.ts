@@ -132,7 +132,8 @@ export function recommendFrom(candidateSet: CandidatesWithEvaluator, requirement
 /** Asserts that a higher downtime cost neither raises the recommended downtime nor changes feasibility. */
 export function expectMonotoneInDowntimeCost({ candidateSet }: SelectionProblem, requirements: PlanRequirements): void {
   const costlier = { ...requirements, downtimeCost: 2 * requirements.downtimeCost + 0.001 };
-  const [now, then] = [recommendFrom(candidateSet, requirements), recommendFrom(candidateSet, costlier)];
+  const now = recommendFrom(candidateSet, requirements);
+  const then = recommendFrom(candidateSet, costlier);
   expect(then.down).toBeLessThanOrEqual(now.down * TOLERANCE);
   expect(then.id === null).toBe(now.id === null);
 }

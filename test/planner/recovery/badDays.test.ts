@@ -15,8 +15,11 @@ import { readFirstPage } from "../../report/html/reportHelpers.js";
 import { byName, HOUR, planSite, sites } from "./recoveryHelpers.js";
 
 const DAY = 24 * HOUR;
-const [RATE, PEOPLE, RTO] = ["needs.data.restoreRate", "recovery.people", "objectives.rto"];
-const [ALONE, BOTH] = [{ "needs.survive": "ransomware" }, { "needs.survive": "site,ransomware" }];
+const RATE = "needs.data.restoreRate";
+const PEOPLE = "recovery.people";
+const RTO = "objectives.rto";
+const ALONE = { "needs.survive": "ransomware" };
+const BOTH = { "needs.survive": "site,ransomware" };
 const NO_OVERHEAD = {
   "ransomware.contain": "0s",
   "ransomware.rebuildFirstTier": "0s",
@@ -80,7 +83,8 @@ describe("without overhead", () => {
 
   it("adds 16 hours for 32,000 replicas at 2,000 an hour", async () => {
     const overrides = { "recovery.strategy": "pilot-light", "recovery.startRate": "2000/h" };
-    const [one, many] = [await ask(1, 1, overrides), await ask(32_000, 3000, overrides)];
+    const one = await ask(1, 1, overrides);
+    const many = await ask(32_000, 3000, overrides);
     expect((many.tiers[0].recoveryTime - one.tiers[0].recoveryTime) / HOUR).toBeCloseTo(16, 2);
     expect([one.bottleneck, many.bottleneck]).toEqual(["steps", "starts"]);
   });
@@ -102,7 +106,9 @@ it("agrees with a recovery from ransomware that is played VM by VM", async () =>
     p50 * (p95 / p50) ** ((Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random())) / 1.645);
   const played = range(2000).map(() => {
     let loaded = draw(2 * DAY, 14 * DAY) + draw(DAY, 5 * DAY);
-    const [check, free, back] = [draw(HOUR, 6 * HOUR), [0, 0, 0, 0], []];
+    const check = draw(HOUR, 6 * HOUR);
+    const free = [0, 0, 0, 0];
+    const back = [];
     for (const [tier, { count, terabytes }] of FOUR.entries())
       for (let vm = 0; vm < count; vm++) {
         loaded += (terabytes * 1e12) / count / 4e8;
@@ -201,7 +207,8 @@ it("weighs downtime costs in their currency, restores the costlier tier first, a
       `Tier,Ransomware RTO,Downtime cost\nCore,60d,${other}/h\nERP,60d,${cost}/h`,
       { ...ALONE, [RTO]: "{corruption: 2d}" },
     );
-  const [dollars, yen] = [await plan("$50000", "$1"), await plan("¥50000", "¥1")];
+  const dollars = await plan("$50000", "$1");
+  const yen = await plan("¥50000", "¥1");
   const { tiers, costPerYear, optionalCostPerYear } = dollars.disasterRecovery.ransomware;
   expect(tiers.map(({ name }) => name)).toEqual(["ERP", "Core"]);
   expect(optionalCostPerYear).toBeGreaterThan(0);
@@ -242,11 +249,9 @@ it("raises two limits together if neither is enough", async () => {
 });
 
 it("waits for hardware today, unless enough hosts are owned", async () => {
-  const [none, few, enough] = [
-    await askSite(FOUR),
-    await askSite(FOUR, {}, { owned: 1 }),
-    await askSite(FOUR, {}, { owned: 9 }),
-  ];
+  const none = await askSite(FOUR);
+  const few = await askSite(FOUR, {}, { owned: 1 });
+  const enough = await askSite(FOUR, {}, { owned: 9 });
   // The p90 of the delivery is 50 days.
   expect(Math.abs((none.today.recoveryTime - none.restoreOnly.recoveryTime) / DAY - 51)).toBeLessThan(1.5);
   expect(few.today).toMatchObject({ recoveryTime: none.today.recoveryTime, missingHosts: 2 });

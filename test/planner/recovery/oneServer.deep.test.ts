@@ -154,7 +154,8 @@ it("bills only the owned hosts that the recovery needs", async () => {
 it.each(["--rto 4d --rpo 1h", "--rto 4d --rpo 2d", "--survive site --rto 4d"])(
   "a waived backup is still bought if %s needs it",
   async (targets) => {
-    const [usual, waived] = [await choosePlan(`plan ${targets}`), await choosePlan(`plan ${targets} --waive backup`)];
+    const usual = await choosePlan(`plan ${targets}`);
+    const waived = await choosePlan(`plan ${targets} --waive backup`);
     expect(usual.purchases).toContainEqual(expect.objectContaining({ what: "backupStorage" }));
     expect(waived.purchases).toEqual(usual.purchases);
   },

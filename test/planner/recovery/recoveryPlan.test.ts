@@ -161,7 +161,8 @@ it("takes the cheaper place, unless hosts are stated and within the budget", {
   tags: ["deep", "release"],
 }, async () => {
   const ask = async (overrides, options) => (await planSite(THREE, undefined, overrides, options)).disasterRecovery;
-  const [open, onSite] = [await ask(), await ask({ "recovery.place": "second-site" })];
+  const open = await ask();
+  const onSite = await ask({ "recovery.place": "second-site" });
   expect(open.purchases.reduce((sum, item) => sum + item.costPerYear, 0)).toBeCloseTo(open.costPerYear);
   expect(open.costPerYear).toBeLessThan(onSite.costPerYear);
   expect(open).toMatchObject({

@@ -172,9 +172,12 @@ function playRecovery(site, strategies, success, random, people = Infinity) {
     minutes *
     Math.exp(sigma * Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random()) - sigma ** 2 / 2);
   const mayFail = (time, works) => time + (random() < works ? 0 : lognormal(180, 0.6));
-  const [heap, actions, back] = [new PendingEventHeap(64), [], []];
+  const heap = new PendingEventHeap(64);
+  const actions = [];
+  const back = [];
   const after = (delay, action) => heap.schedule(heap.takenTime + delay, actions.push(action) - 1, actions.length);
-  const [loaded, started] = [new Set(), new Set()];
+  const loaded = new Set();
+  const started = new Set();
   const startReady = () => {
     for (const i of loaded) {
       if (started.has(i) || site[i].after.some((other) => back[other] === undefined)) continue;

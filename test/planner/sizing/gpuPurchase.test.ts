@@ -5,7 +5,8 @@ import { createTempFolder, runHasim } from "../../cli/runCli.js";
 /** The p99 of the response time in an M/M/c queue: Erlang C from its sums, and the wait added to the service by integration. */
 function computeErlangP99(workers: number, takes: number, demand: number): number {
   const load = demand * takes;
-  let [term, below] = [1, 0];
+  let term = 1;
+  let below = 0;
   for (let k = 1; k <= workers; k++) [below, term] = [below + term, (term * load) / k];
   const waits = term / (term + below * (1 - load / workers));
   const drain = workers / takes - demand;
@@ -16,7 +17,8 @@ function computeErlangP99(workers: number, takes: number, demand: number): numbe
       late += (step / takes) * Math.exp(-at / takes) * waits * Math.exp(-drain * (seconds - at));
     return late;
   };
-  let [low, high] = [0, 100];
+  let low = 0;
+  let high = 100;
   while (high - low > 1e-6)
     [low, high] = findSlower((low + high) / 2) > 0.01 ? [(low + high) / 2, high] : [low, (low + high) / 2];
   return high;

@@ -2,7 +2,8 @@ import { planJob } from "../../../src/jobs/plan.js";
 import { sizeJob } from "../../../src/jobs/size.js";
 import { shippedCatalog as catalog } from "../../scenario/fixtures.js";
 
-export const [GIB, TB] = [2 ** 30, 1e12];
+export const GIB = 2 ** 30;
+export const TB = 1e12;
 export const HOST = "name=hci,cores=32,memory=384GiB,storage=15TB,price=$18k";
 export const DISKLESS = "name=san,cores=32,memory=384GiB,price=$12k";
 
@@ -23,11 +24,9 @@ export const listHosts = (count, cores, gib, tb) =>
     storageBytes: tb * TB,
   }));
 
-export const [TEN, SMALL, SIXTY] = [
-  [vms(10, 2, 8, 200)],
-  [vms(20, 2, 8, 200), vms(4, 8, 32, 1000)],
-  [vms(60, 4, 12, 300)],
-];
+export const TEN = [vms(10, 2, 8, 200)];
+export const SMALL = [vms(20, 2, 8, 200), vms(4, 8, 32, 1000)];
+export const SIXTY = [vms(60, 4, 12, 300)];
 
 export const toInventory = (...clusters) => ({
   kind: "inventory",

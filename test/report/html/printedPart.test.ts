@@ -35,7 +35,8 @@ describe.each(Object.keys(PLAN_SOURCES) as StoredPlanName[])("the decision paper
     expect(rows.flatMap(({ total, ...parts }) => Object.values(parts)).every(isRough)).toBe(true);
     const derived = rows.flatMap((a) =>
       rows.flatMap((b) => {
-        const [total, cost] = [a.total - b.total, a.infrastructure - b.infrastructure];
+        const total = a.total - b.total;
+        const cost = a.infrastructure - b.infrastructure;
         return [a.total, total, cost, total - cost];
       }),
     );

@@ -170,7 +170,8 @@ azurerm_linux_web_app.web { service_plan_id = azurerm_service_plan.plan.id; site
       const text = `resource "google_spanner_instance" "main" {\nconfig = "${config}"\n}`;
       return (await checkAsJson(writeRepository({ "main.tf": text }))).review;
     };
-    const [regional, multiple] = [await review("regional-us-central1"), await review("nam6")];
+    const regional = await review("regional-us-central1");
+    const multiple = await review("nam6");
     const own = regional.services[0].downtimePerYear.mean;
     expect(regional.endToEnd.downtimePerYear - own).toBeCloseTo(30 * MINUTE, -1);
     expect(multiple.endToEnd.downtimePerYear / own).toBeCloseTo(1, 3);

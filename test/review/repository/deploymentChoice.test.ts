@@ -44,7 +44,8 @@ describe("folders of cloud code", () => {
       .join("")}`;
   const listRead = async (files: Files): Promise<string[]> =>
     (await review(files)).files.map(({ file }: { file: string }) => file);
-  const [ecs, lambda] = [root("orders", "users", "carts"), root("votes", "polls", "tags").replace('"front"', '"edge"')];
+  const ecs = root("orders", "users", "carts");
+  const lambda = root("votes", "polls", "tags").replace('"front"', '"edge"');
 
   it("for different platforms are alternatives only if two of them define the same services", async () => {
     const files = { "ecs/main.tf": ecs, "lambda/main.tf": lambda };

@@ -49,7 +49,8 @@ describe("a diagram that may be incomplete", () => {
   it("asks about three of the services without a path, and about all with --details", async () => {
     const tables = [..."abcdefg"].map((name) => `resource "aws_dynamodb_table" "${name}" {}\n`);
     const files = { "main.tf": CDN + tables.join("") };
-    const [short, detailed] = [await check(files), await check(files, "--details")];
+    const short = await check(files);
+    const detailed = await check(files, "--details");
     expect([short, detailed].map((text) => text.match(/Do users need /g)!.length)).toEqual([3, 7]);
     expect(detailed).not.toMatch(/and \d+ more/);
   });

@@ -73,7 +73,9 @@ describe("a large fleet", () => {
   it("is priced in full, and has the downtime of a small one", { tags: "release" }, async () => {
     const check = async (count: number) =>
       (await checkAsJson(writeRepository({ "main.tf": toHcl(write(count)) }))).review.endToEnd;
-    const [small, medium, large] = [await check(4), await check(40), await check(400)];
+    const small = await check(4);
+    const medium = await check(40);
+    const large = await check(400);
     expect(large.downtimePerYear).toBe(small.downtimePerYear);
     expect((large.costPerYear - small.costPerYear) / 396).toBeCloseTo((medium.costPerYear - small.costPerYear) / 36);
     expect(medium.costPerYear).toBeGreaterThan(5 * small.costPerYear);

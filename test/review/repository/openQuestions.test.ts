@@ -232,7 +232,8 @@ describe("generated repositories", () => {
   }
 
   it.each([...cases.keys()])("stay in the range, which no answer widens (case %i)", async (n) => {
-    const [{ choices }, files] = [cases[n]!, writeFiles(cases[n]!, n % 2 === 1)];
+    const { choices } = cases[n]!;
+    const files = writeFiles(cases[n]!, n % 2 === 1);
     const estimateWith = (settings: string) =>
       estimate({ ...files, "hasim.yaml": `scope: ${["cluster", "infrastructure", "production"][n % 3]}\n${settings}` });
     let { open, endToEnd } = await estimateWith("");

@@ -143,7 +143,8 @@ describe("check --base", () => {
   });
 
   it("does not report a broken file as an improvement", async () => {
-    const [good, broken] = [workload("api", 1), `${workload("api", 1)}x: [`];
+    const good = workload("api", 1);
+    const broken = `${workload("api", 1)}x: [`;
     const folder = change({ "k8s/api.yaml": broken }, { ...SHOP, "k8s/api.yaml": good });
     const { code, stdout } = await comment(folder, "--fail-on new-finding");
     expect([code, stdout]).toEqual([1, expect.stringMatching(/^### hasim: no comparison with main, because k8s.api/)]);

@@ -45,7 +45,9 @@ const listVariables = ({ calls }: Workload) =>
 /** Writes a workload as the Kubernetes API documents it. */
 function writeManifests(workload: Workload) {
   const { name, isStateful, probePeriod, antiAffinity, spreadBy, zone, settingsIn, exposure, minAvailable } = workload;
-  const [metadata, labels, variables] = [{ name }, { app_name: name }, listVariables(workload)];
+  const metadata = { name };
+  const labels = { app_name: name };
+  const variables = listVariables(workload);
   const term = { topologyKey: HOST, labelSelector: { matchLabels: labels } };
   const probe = probePeriod && { httpGet: { path: "/", port: 80 }, periodSeconds: probePeriod };
   const container = {
@@ -106,7 +108,9 @@ type Resource = readonly [type: string, name: string, values: object];
 function writeResources(workload: Workload): Resource[] {
   const { name, isStateful, probePeriod, antiAffinity, spreadBy, zone, settingsIn, exposure, minAvailable } = workload;
   const blockIf = (condition: unknown, block: object): object[] => (condition ? [block] : []);
-  const [metadata, labels, variables] = [[{ name }], { app_name: name }, listVariables(workload)];
+  const metadata = [{ name }];
+  const labels = { app_name: name };
+  const variables = listVariables(workload);
   const selector = [{ match_labels: labels, match_expressions: [] }];
   const term = { topology_key: HOST, label_selector: selector };
   const probe = blockIf(probePeriod, { http_get: [{ path: "/", port: "80" }], period_seconds: probePeriod });
@@ -198,7 +202,8 @@ const writeYaml = (manifests: readonly object[]): string =>
 
 /** Writes the files of an application in each notation. */
 function writeNotations({ hasCluster, workloads }: Application) {
-  const [cluster, manifests] = [hasCluster ? CLUSTER : [], workloads.flatMap(writeManifests)];
+  const cluster = hasCluster ? CLUSTER : [];
+  const manifests = workloads.flatMap(writeManifests);
   const resources = [...cluster, ...workloads.flatMap(writeResources)];
   const wrap = (type: string, write: (manifest: object) => object) =>
     manifests.map(

@@ -148,7 +148,8 @@ it("gives a generated expression the value that OpenTofu does, or declares it un
   const expressions = [
     ...new Set(Array.from({ length: 4000 }, (_, i) => generate("NSBPLMA"[i % 7]!, 1 + (i % 3), random))),
   ];
-  const [expected, values] = [evaluateWithTofu(expressions), evaluateWithHasim(expressions)];
+  const expected = evaluateWithTofu(expressions);
+  const values = evaluateWithHasim(expressions);
   const actual = values.map(toJson);
   const valid = [...expressions.keys()].filter((i) => expected[i] !== REJECTED);
   const known = valid.filter((i) => !containsMarker(actual[i]!) && !values[i]!.assumptions);

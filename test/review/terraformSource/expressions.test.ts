@@ -9,7 +9,8 @@ import { createValue } from "../../../src/review/formats/terraform/source/values
 import { parser } from "./sourceHelpers.js";
 import { TOFU_RESULTS } from "./tofuResults.js";
 
-const [UNKNOWN, HOST] = ["⟦|!var.u⟧", '⟦aws_db_instance.a["x"]|address⟧'];
+const UNKNOWN = "⟦|!var.u⟧";
+const HOST = '⟦aws_db_instance.a["x"]|address⟧';
 const NAMES = new Map([
   ["u", createValue(UNKNOWN)],
   ["host", createValue(HOST)],
@@ -99,7 +100,8 @@ const conditional = <Result>(test: fc.Arbitrary<Sample<boolean>>, branch: fc.Arb
 const { number } = fc.letrec<{ number: Sample<number>; flag: Sample<boolean> }>((tie) => {
   const options = { maxDepth: 4, depthIdentifier: "expression" };
   const atom = <Result>(value: Result): Sample<Result> => ({ text: String(value), level: 8, value });
-  const [numbers, flags] = [tie("number"), tie("flag")];
+  const numbers = tie("number");
+  const flags = tie("flag");
   return {
     number: fc.oneof(
       options,

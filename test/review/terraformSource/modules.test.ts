@@ -70,7 +70,8 @@ const [ORDERS, USERS] = ["orders", "users"].map((key) => `module.db["${key}"].aw
 describe("a root module", () => {
   it("gives the values of a plan, with markers for what is computed", () => {
     const { values, outputs, problems } = evaluateFiles(SHOP);
-    const [region, database] = ["eu-west-1", { engine: "postgres", backup_retention_period: "7", region: "us-west-2" }];
+    const region = "eu-west-1";
+    const database = { engine: "postgres", backup_retention_period: "7", region: "us-west-2" };
     expect(problems).toEqual([]);
     expect(values).toEqual({
       "aws_dynamodb_table.carts": { name: "carts", region },

@@ -68,7 +68,8 @@ describe("the episode solver", () => {
   });
 
   it("keeps the mean and the variance of a long tail, also within other distributions", () => {
-    const [long, short] = [lognormal({ mean: DAY, sigma: 2 }), lognormal({ mean: 3600, sigma: 1 })];
+    const long = lognormal({ mean: DAY, sigma: 2 });
+    const short = lognormal({ mean: 3600, sigma: 1 });
     const rarelyLong = mixture({
       parts: [
         { weight: 1, distribution: short },

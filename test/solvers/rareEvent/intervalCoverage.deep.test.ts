@@ -11,7 +11,8 @@ import { RARE_EVENT_ORACLES } from "./rareOracles.js";
  * in twenty; about a hundred runs decide. `npm run bench -- rare` uses a thousand or more.
  */
 function covers(hold: (run: number) => boolean): { accepted: boolean; runs: number } {
-  const [good, bad] = [0.95, 0.88];
+  const good = 0.95;
+  const bad = 0.88;
   let evidence = 0;
   for (let runs = 0; ; runs++) {
     if (evidence > Math.log(1 / 0.001)) return { accepted: false, runs };

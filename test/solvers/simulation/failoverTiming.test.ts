@@ -47,7 +47,8 @@ function sampleTiming({ classes }: FailoverTimeDistributions): Pair[] {
 /** Returns the two-sample Kolmogorov–Smirnov distance, ignoring differences from rounding. */
 function ksDistance(one: readonly number[], other: readonly number[]): number {
   const rounded = (times: readonly number[]) => times.map((time) => Math.round(time * 1e6)).sort((a, b) => a - b);
-  const [a, b] = [rounded(one), rounded(other)];
+  const a = rounded(one);
+  const b = rounded(other);
   const below = (times: readonly number[], value: number) => {
     let low = 0;
     let high = times.length;
@@ -69,7 +70,8 @@ const CRITICAL = 2.23 * Math.sqrt(2 / INCIDENTS);
 
 function correlation(pairs: readonly Pair[]): number {
   const n = pairs.length;
-  const [mx, my] = [pairs.reduce((s, p) => s + p.ttd, 0) / n, pairs.reduce((s, p) => s + p.rest, 0) / n];
+  const mx = pairs.reduce((s, p) => s + p.ttd, 0) / n;
+  const my = pairs.reduce((s, p) => s + p.rest, 0) / n;
   const sum = (of: (p: Pair) => number) => pairs.reduce((s, p) => s + of(p), 0);
   const spread = Math.sqrt(sum((p) => (p.ttd - mx) ** 2) * sum((p) => (p.rest - my) ** 2));
   return spread < 1e-9 ? 0 : sum((p) => (p.ttd - mx) * (p.rest - my)) / spread;

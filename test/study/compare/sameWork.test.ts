@@ -84,7 +84,8 @@ describe("compare puts every architecture to the same work", () => {
       const { stdout } = await runHasim(["run", "--arch", "active-active", "--state", state, ...QUICK, "--json"]);
       return JSON.parse(stdout).cost.lines.map(({ what }: { what: string }) => what);
     };
-    const [stateful, stateless] = [await listCosts("stateful"), await listCosts("stateless")];
+    const stateful = await listCosts("stateful");
+    const stateless = await listCosts("stateless");
     expect(stateful.filter((what) => !stateless.includes(what))).toEqual(["3 × clusterLicence", "70 × staffHour"]);
   });
 

@@ -51,7 +51,8 @@ describe("independent copies of a design", () => {
 
   it("two pairs in series have U = 1 − (1 − u)² and f = 2f(1 − u)", () => {
     const pair = solved(independent("active-passive", 2));
-    const [u, f] = [pair.unavailability.mean!, pair.outagesPerYear.mean!];
+    const u = pair.unavailability.mean!;
+    const f = pair.outagesPerYear.mean!;
     const { allUp } = evaluateIdenticalClusters(copiesSpec(2), [pair]);
     expect(allUp.unavailability.mean).toBeCloseTo(u * (2 - u), 15);
     expect(allUp.outagesPerYear.mean! / (2 * f * (1 - u))).toBeCloseTo(1, 12);

@@ -36,7 +36,8 @@ const isIn = (hours: number, days: number) => (hour: number) => hour % 24 < hour
  */
 function integrate(price: (hour: number, elapsed: number) => number): number {
   const STEP = 0.25;
-  let [cost, down] = [0, 0];
+  let cost = 0;
+  let down = 0;
   for (let start = STEP / 2; start < WEEK; start += STEP) {
     // Use half steps, because an outage starts in the middle of a step.
     for (let hour = start + STEP / 4, worked = 0; worked < 1; hour += STEP / 2) {
@@ -113,7 +114,8 @@ coverage: 100%
 service: {demand: 150/s, capacityPerNode: 100/s}
 ${pattern}
 downtimeCost: ${cost}`;
-  const [atPeak, offPeak] = [1 - 0.99 ** 2, 0.01 ** 2];
+  const atPeak = 1 - 0.99 ** 2;
+  const offPeak = 0.01 ** 2;
 
   it.each([
     ["busy hours", "{busy: {costs: $100/h, hours: 6}}", 100, 0],

@@ -20,7 +20,8 @@ function price(fields: string, word = ""): number {
 
 /** Sums E[(X − stock)⁺] for a Poisson X term by term. */
 function sumBackorders(mean: number, stock: number): number {
-  let [probability, sum] = [exp(-mean), 0];
+  let probability = exp(-mean);
+  let sum = 0;
   for (let k = 1; k < 1000; k++) {
     probability *= mean / k;
     sum += Math.max(0, k - stock) * probability;

@@ -115,7 +115,8 @@ describe("SLA credits", () => {
   );
 
   it("are bounded by the months that an unobserved outage might last", () => {
-    const [fee, years] = [40_000, 10 * 20];
+    const fee = 40_000;
+    const years = 10 * 20;
     const never = SINGLE.replace("996h", "1000000000y").replace("{exponential: 4h}", "{exponential: 2922h}");
     const found = buildDesignFromScenario(parseValidScenario(never));
     if ("validationErrors" in found) throw new Error(found.validationErrors[0]?.message);

@@ -44,7 +44,8 @@ describe("heartbeats that change nothing", () => {
     [`${PAIR}\nmtbf: 10min\nmttr: 1min`, `${HOST_LOSS}, background: true, lasts: 30min`],
   ])("are skipped without any effect on a trial: %j with %s", { tags: "release" }, (cluster, experiment) => {
     for (const every of ["1s", "700ms"]) {
-      const [skipping, complete] = [prepare(cluster, experiment, every), prepare(cluster, experiment, every)];
+      const skipping = prepare(cluster, experiment, every);
+      const complete = prepare(cluster, experiment, every);
       vi.spyOn(complete.solver.simulation, "skipRepetitions").mockImplementation(() => {});
       for (let trial = 0; trial < 5; trial++) {
         expect(runAndRecordExperimentTrial(skipping, trial)).toEqual(runAndRecordExperimentTrial(complete, trial));

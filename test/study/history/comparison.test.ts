@@ -3,7 +3,8 @@ import { describe, expect, it } from "vitest";
 import { compareWithHistory, fit as fitHistory, type RunResult, simulate } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
 
-const [HOUR, YEAR] = [3600, 8766 * 3600];
+const HOUR = 3600;
+const YEAR = 8766 * 3600;
 const START = 1_704_067_200;
 const SERVER = `architecture: single
 state: stateless
@@ -68,7 +69,8 @@ describe("the environment updated by a record", () => {
     { tags: "release" },
     (perYear, length) => {
       const [short, long] = [1, 20].map((years) => compare(SERVER, years, perYear, length));
-      const [typical, recorded] = [short.forecast!.downtimePerYear.mean, perYear * length];
+      const typical = short.forecast!.downtimePerYear.mean;
+      const recorded = perYear * length;
       const [afterOne, afterTwenty] = [short, long].map(
         ({ history }) => (history.updatedEnvironment!.downtimePerYear - typical) / (recorded - typical),
       );

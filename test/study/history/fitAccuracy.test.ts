@@ -66,7 +66,10 @@ it("gives confidence intervals with the nominal coverage, over many trials", { t
 
 function expectCoverage(trials: number): void {
   const random = seedrandom("cover");
-  const [since, until, life, repair] = [1704067200, 1735689600, 15 * 86400, 3600];
+  const since = 1704067200;
+  const until = 1735689600;
+  const life = 15 * 86400;
+  const repair = 3600;
   const fits = many(trials, () => {
     const rows = ["start,end"];
     for (let at = since + life * exponential(random); at < until; at += life * exponential(random)) {

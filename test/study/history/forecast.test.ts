@@ -7,7 +7,9 @@ import { forecastDowntimeFromHistory } from "../../../src/study/history/downtime
 import { runHasim } from "../../cli/runCli.js";
 import { readExampleFile } from "../../review/importHelpers.js";
 
-const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
+const MINUTE = 60;
+const HOUR = 3600;
+const DAY = 86_400;
 /** Monday, 1 January 2024. */
 const START = 1_704_067_200;
 const RECORD = { since: String(START), until: String(START + 364 * DAY) };
@@ -160,9 +162,11 @@ it("covers the next year of simulated drifting services, with a median near the 
   const normal = () => Math.sqrt(2 * exponential()) * Math.cos(2 * Math.PI * random());
   const shapes = [exponential, () => exponential() ** 2 / 2, () => Math.exp(1.3 * normal() - 0.845)];
   const trials = 400;
-  let [covered, above] = [0, 0];
+  let covered = 0;
+  let above = 0;
   for (let trial = 0; trial < trials; trial++) {
-    const [rate, mean] = [3 * 10 ** random(), 20 * MINUTE * 20 ** random()];
+    const rate = 3 * 10 ** random();
+    const mean = 20 * MINUTE * 20 ** random();
     const drawYear = (drift: number): number[] => {
       const lengths: number[] = [];
       for (let at = exponential(); at < rate * drift; at += exponential())

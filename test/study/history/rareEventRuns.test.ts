@@ -14,10 +14,8 @@ it.each(["single", "active-passive"])(
   "rare-event sampling predicts a similar range of downtime for %s as Monte Carlo",
   { tags: "release" },
   async (arch) => {
-    const [weighted, plain] = [
-      await predict(arch, "rare-event", "20000"),
-      await predict(arch, "monte-carlo", "1000000"),
-    ];
+    const weighted = await predict(arch, "rare-event", "20000");
+    const plain = await predict(arch, "monte-carlo", "1000000");
     expect(weighted.high).toBeGreaterThan(weighted.downtimePerYear);
     // The tail beyond p99 is interpolated up to each sample's longest outage, so the two agree only roughly.
     expect(weighted.high / plain.high).toBeGreaterThan(1 / 2);

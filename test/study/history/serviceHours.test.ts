@@ -36,7 +36,8 @@ describe("fit with service hours", () => {
     ["Australia/Sydney", 1, 4, 7],
   ])("agrees with an hour-by-hour count in %s, across a daylight saving change", (timezone, opens, closes, days) => {
     const random = seedrandom(timezone);
-    const [first, count] = [Date.UTC(2024, 2, 1) / 1000, 45 * 24];
+    const first = Date.UTC(2024, 2, 1) / 1000;
+    const count = 45 * 24;
     const local = new Intl.DateTimeFormat("en-US", {
       timeZone: timezone,
       weekday: "short",
@@ -47,7 +48,8 @@ describe("fit with service hours", () => {
     const expected = { needed: 0, down: 0 };
     for (let time = first; time < first + count * HOUR; time += HOUR) {
       const [, name = "", clock] = /(\w+)\D+(\d+)/.exec(local.format(1000 * time))!;
-      const [day, hour] = ["MonTueWedThuFriSatSun".indexOf(name) / 3, Number(clock)];
+      const day = "MonTueWedThuFriSatSun".indexOf(name) / 3;
+      const hour = Number(clock);
       const isNeeded =
         opens < closes
           ? day < days && hour >= opens && hour < closes

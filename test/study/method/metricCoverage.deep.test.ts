@@ -8,7 +8,8 @@ import { COVERAGE_MODELS, computeReferenceValues, measureIntervalCoverage } from
  * Checks part of the table that `npm run bench -- coverage` prints (bench/coverage.md): 95% intervals contain the known
  * value in 92.6 to 97.5% of runs. An interval that always does is too wide, which is as wrong as one that seldom does.
  */
-const [MIN, MAX] = [0.926, 0.975];
+const MIN = 0.926;
+const MAX = 0.975;
 /** The event budget of a run, which takes about a tenth of a second. */
 const WORK = { maxEvents: 120_000 };
 /** Coverage counts as outside the band only if chance would explain that at most once in five hundred. */

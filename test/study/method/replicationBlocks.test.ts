@@ -18,7 +18,8 @@ function read(ends: readonly { until: number; read: number }[], each: number) {
   }));
   return withTaskPool(eager, () => {
     const numbers: number[] = [];
-    let [ready, local]: [number[], number] = [[], 0];
+    let ready: number[] = [];
+    let local: number = 0;
     for (const { until, read } of ends) {
       blocks.until = until;
       while (numbers.length < read) {

@@ -72,7 +72,8 @@ node: {failures: {board: {mtbf: {exponential: 100h}, mttr: {exponential: 10h}}}}
 crews: 3
 ${quick}objectives: {rto: 1h}
 `;
-    const [fails, repairs] = [1 / 100, 1 / 10];
+    const fails = 1 / 100;
+    const repairs = 1 / 10;
     const second = (2 * fails) / (2 * fails + repairs);
     // The service is up with three nodes or with two, and a disruption can occur in either state.
     const perFirst = 1 / (1 - second);
@@ -119,7 +120,8 @@ objectives: {rpo: ${rpo}}
     );
     const solved = computeExactMetrics(model, 0, { insight: false, onlyMeans: true });
     for (const of of DISRUPTION_CLASSES.filter((kind) => solved.incidents(kind).high > 0)) {
-      const [exact, { low, high }] = [solved.incidents(of).mean!, simulated.incidents(of)];
+      const exact = solved.incidents(of).mean!;
+      const { low, high } = simulated.incidents(of);
       expect(exact, of).toBeGreaterThan(0.98 * low);
       expect(exact, of).toBeLessThan(1.02 * high);
     }

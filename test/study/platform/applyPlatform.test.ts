@@ -66,7 +66,8 @@ platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rto
       const played = simulatePlatformClients(platform, fault, {}, 20_000);
       const times = (of: "detected" | "restored" | "reached") =>
         played.map((incident) => incident[of]).sort((a, b) => a - b);
-      const [ttd, ttr] = [times("detected"), times(end === "clients" ? "reached" : "restored")];
+      const ttd = times("detected");
+      const ttr = times(end === "clients" ? "reached" : "restored");
       // A client that retries on its own schedule offsets an earlier detection. Within a class of incidents the two are
       // treated as independent, so their sum is blurred by the width of a class.
       const edges = Array.from({ length: 17 }, (_, i) => ttd[Math.min(ttd.length - 1, (i * ttd.length) / 16)]!);

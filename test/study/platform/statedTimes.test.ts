@@ -25,7 +25,9 @@ import { warnOfFailoverWithoutOutage } from "../../../src/study/warnings/failove
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
-const [FAILOVER, RESTART, START] = [1800, 900, 600];
+const FAILOVER = 1800;
+const RESTART = 900;
+const START = 600;
 const TIMES = `failover: ${FAILOVER}s\nstartTime: ${START}s`;
 const STANDBYS = "architecture: active-passive\nnodes: 3";
 /** Failures are so rare that they never overlap. */

@@ -68,7 +68,8 @@ describe("one node", () => {
   });
 
   it("with a limited queue refuses the share of an M/M/1/K queue", () => {
-    const [load, places] = [1.2, 5];
+    const load = 1.2;
+    const places = 5;
     const figure = simulate(createTimeline(1, 200), 120, 100, { queueLimit: places - 1 });
     expectClose(figure(errors), ((1 - load) * load ** places) / (1 - load ** (places + 1)));
   });

@@ -5,9 +5,11 @@ import { runHasim } from "../../cli/runCli.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { assessLoss } from "./siteLossHelpers.js";
 
-const [HOUR, DAY] = [3600, 86400];
+const HOUR = 3600;
+const DAY = 86400;
 /** 2 TB at the restore rate of 100 MB/s, and over the link of 100 Mbit/s. */
-const [AT_RATE, OVER_LINK] = [20_000, 160_000];
+const AT_RATE = 20_000;
+const OVER_LINK = 160_000;
 const DATA = { size: "2TB", restoreRate: "100MB/s", link: "100Mbit/s", dailyChange: "1%" };
 const withBackup = (backup, more = {}) => ({
   architecture: "backup-and-restore",
@@ -49,7 +51,8 @@ describe("a copy of the backups", () => {
     });
     const check = ({ hours, writePeak, megabits }) => {
       // The worst case: the day's 100 GB are written from the start of an interval, or up to the end of one.
-      const [stretch, perDay] = [24 / writePeak, 100e9];
+      const stretch = 24 / writePeak;
+      const perDay = 100e9;
       const waits = [0, hours * Math.ceil(stretch / hours) - stretch].flatMap((start) => {
         let free = 0;
         return Array.from({ length: 24 / hours }, (_, i) => {

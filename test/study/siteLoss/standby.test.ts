@@ -78,7 +78,8 @@ describe.each(NOTATIONS)("a standby that is written as %s", (_, design) => {
     const { scenario } = build({ ...design, ...FIXED, environment: "datacenter" });
     const { duration } = listEnvironmentOutages(scenario).find(({ cause }) => cause === "rack");
     // A rack is out for 1 to 6 hours, uniformly, and its servers boot in 3 minutes.
-    const [shortest, recovery] = [63 * MINUTE, 2 * HOUR];
+    const shortest = 63 * MINUTE;
+    const recovery = 2 * HOUR;
     const waits = (recovery - shortest) / (5 * HOUR);
     const expected = (waits * (shortest + recovery)) / 2 + (1 - waits) * (recovery + 10 * MINUTE);
     expect(duration.mean / expected).toBeCloseTo(1, 3);

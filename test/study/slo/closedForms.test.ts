@@ -3,7 +3,9 @@ import { describe, expect, test } from "vitest";
 import { type Estimate, type SolverRunOptions, simulate, solve, stack } from "../../../src/index.js";
 import type { SloResult } from "../../../src/results/sloResultSchema.js";
 
-const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
+const MINUTE = 60;
+const HOUR = 3600;
+const DAY = 86_400;
 const WINDOW = 30 * DAY;
 const YEAR = 8766 * HOUR;
 const QUICK: Partial<SolverRunOptions> = { maxEvents: 150_000, mttfEvents: 1000 };
@@ -37,7 +39,8 @@ const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
  * the repairs completed in x of downtime are fewer than the failures in w − x of uptime, counting one more if it starts down.
  */
 function twoStateTail(mtbf: number, mttr: number, x: number, window = WINDOW): number {
-  const [failures, repairs] = [poisson((window - x) / mtbf), poisson(x / mttr)];
+  const failures = poisson((window - x) / mtbf);
+  const repairs = poisson(x / mttr);
   const down = mttr / (mtbf + mttr);
   return sum(failures.map((p, n) => p * (sum(repairs.slice(0, n)) + down * (repairs[n] ?? 0))));
 }

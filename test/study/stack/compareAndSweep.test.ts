@@ -77,7 +77,8 @@ describe("comparing stacks", () => {
 
   it("names copies of a file by their file names, and writes every kind of output", async () => {
     const files = [save("today.json", shop(server(99))), save("new.json", shop(server(999)))];
-    const [csv, chart] = [join(folder, "compare.csv"), join(folder, "compare.svg")];
+    const csv = join(folder, "compare.csv");
+    const chart = join(folder, "compare.svg");
     const { stdout, code } = await runHasim([
       "compare",
       ...files,

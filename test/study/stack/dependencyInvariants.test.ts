@@ -32,7 +32,9 @@ it("the switches and recoveries of a stack always match the services that are do
   const delayed = query.stack.services.flatMap((list, service) =>
     list.filter(hasDelay).map((entry) => ({ ...entry, service })),
   );
-  const [DOWN, RECOVERING, BLOCKING] = [1, 2, 2];
+  const DOWN = 1;
+  const RECOVERING = 2;
+  const BLOCKING = 2;
   const violations = new Set<string>();
   const phasesSeen = new Set<number>();
   const check = (invariant: string, holds: boolean) => holds || violations.add(invariant);

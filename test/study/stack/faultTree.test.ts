@@ -20,7 +20,8 @@ const expectRatio = (actual: number | null, expected: number, tolerance = 1e-9) 
 
 /** A service that is down 1% of the time, for an exponential 2 hours. While it is up, it fails at `RATE` per hour. */
 const FLAKY = "availability: 99%, outage: {exponential: 2h}";
-const [U, RATE] = [0.01, 0.01 / 0.99 / 2];
+const U = 0.01;
+const RATE = 0.01 / 0.99 / 2;
 /** The probability that it has been up for the last `hours`. */
 const upFor = (hours: number) => (1 - U) * Math.exp(-RATE * hours);
 

@@ -21,7 +21,8 @@ describe("a thousand services", { tags: "deep" }, () => {
     const { availability } = solved(
       stackScenario(1000, DEPENDENCY_SHAPES.layers, () => "architecture: single") + EXPONENTIAL_SERVERS,
     );
-    const [a, u] = [0.999, 0.001];
+    const a = 0.999;
+    const u = 0.001;
     expect(availability.mean).toBeCloseTo(a ** 5 * (a ** 5 + 5 * a ** 4 * u + 10 * a ** 3 * u ** 2) ** 199, 11);
   });
 

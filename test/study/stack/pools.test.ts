@@ -38,8 +38,10 @@ describe("the number of hosts under repair", () => {
 
   it("follows Takács's formula with one crew and repairs of fixed length", () => {
     // 1/p₀ = 1 + Nρ Σ C(N − 1, j) Π (e^iρ − 1), and the crew completes as many repairs as machines fail.
-    const [machines, load] = [5, 0.15];
-    let [sum, product] = [0, 1];
+    const machines = 5;
+    const load = 0.15;
+    let sum = 0;
+    let product = 1;
     for (let j = 0; j < machines; j++, product *= Math.expm1(j * load)) sum += choose(machines - 1, j) * product;
     const idle = 1 / (1 + machines * load * sum);
     const solved = solveMachineRepair(machines, load, deterministic({ value: 1 }), 1);

@@ -26,7 +26,8 @@ describe("availability in service hours", () => {
           const began = at - ((at - from + 24 * 7) % 24);
           return (at - from + 24 * 7) % 24 < length && ((Math.floor(began / 24) % 7) + 7) % 7 < days;
         };
-        const [first, last] = [Math.min(a, b), Math.max(a, b)];
+        const first = Math.min(a, b);
+        const last = Math.max(a, b);
         let counted = 0;
         for (let at = first; at < last; at++) counted += isServed(at) ? 1 : 0;
         const hours = { hours: { from: from * HOUR, to: to * HOUR }, days };

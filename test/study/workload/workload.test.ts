@@ -79,7 +79,10 @@ describe("a batch deadline on a server that fails", () => {
     Array.from({ length: n }, (_, k) => poisson(k, x)).reduce((a, b) => a + b, 0);
 
   it("is missed when outages use up the slack: a compound Poisson sum", () => {
-    const [life, repair, takes, slack] = [100, 2, 5, 3];
+    const life = 100;
+    const repair = 2;
+    const takes = 5;
+    const slack = 3;
     const result = evaluate(
       server(
         `${life}h`,
@@ -97,7 +100,10 @@ describe("a batch deadline on a server that fails", () => {
   });
 
   it("is missed more often if an outage restarts the job, which must then fit after the last outage", () => {
-    const [life, repair, takes, slack] = [100, 1, 5, 3];
+    const life = 100;
+    const repair = 1;
+    const takes = 5;
+    const slack = 3;
     const batch = `batch: {takes: ${takes}h, deadline: ${takes + slack}h, startsOver: true}`;
     const result = evaluate(server(`${life}h`, `${repair}h`, `${batch}\nhorizon: 5y`));
     // The job is on time if n failures and their repairs fit into the slack and none follows while it runs.
@@ -189,7 +195,8 @@ detection: {exponential: 1h}
 failover: immediate
 coverage: 100%
 requests: {takes: 10ms, p99: 100ms}`;
-  const [up, inRepair] = [100 / 105, 4 / 105];
+  const up = 100 / 105;
+  const inRepair = 4 / 105;
   const slow = 1 - (up ** 4 + 4 * up ** 3 * inRepair);
 
   it("are a quarter of all and miss the latency limit, in both the exact solution and the simulation", {

@@ -18,7 +18,9 @@ export function withDeployOutages(
 ): ServiceGroupModel<PoolWorld> {
   const { length } = services;
   if (length === 0) return pool;
-  const [firstCell, group, starts] = [pool.layout.size, pool.layout.groups.length, pool.activities.length];
+  const firstCell = pool.layout.size;
+  const group = pool.layout.groups.length;
+  const starts = pool.activities.length;
   const ends = starts + 1;
   const layout = appendGroupToStateLayout(pool.layout, {
     name: "deploy",

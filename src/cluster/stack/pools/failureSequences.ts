@@ -23,7 +23,8 @@ export function listFailureSequences({ pool: { hosts }, workloadOf }: CompiledPo
 
 function generateSequences(hosts: number, length: number, limit: number): Sequences {
   const all = range(hosts);
-  let [enumerated, orders] = [0, 1];
+  let enumerated = 0;
+  let orders = 1;
   while (enumerated < length && orders * (hosts - enumerated) <= limit) orders *= hosts - enumerated++;
   const count = enumerated === length ? orders : limit - (limit % orders);
   return range(count).map((index) => {

@@ -46,7 +46,8 @@ function packTightly(compiled: CompiledPool): TightestPacking {
       packDecreasing(compiled, hosts, "first") ??
       packSingles(compiled, hosts),
   );
-  let [failed, hosts] = [lowerBound - 1, lowerBound];
+  let failed = lowerBound - 1;
+  let hosts = lowerBound;
   for (let step = 1; !pack(hosts); step *= 2) [failed, hosts] = [hosts, hosts + step];
   hosts = bisectFirstTrueInteger(failed, hosts, (count) => pack(count) !== undefined);
   const tighter = hosts > lowerBound && !pool.sizes ? packFullestHostsFirst(compiled, hosts - 1) : undefined;
@@ -88,7 +89,8 @@ function packDecreasing(
 ): Int32Array | undefined {
   const { cores, memory, getCores, getMemory, workloadOf, firstReplica, pool } = compiled;
   const home = new Int32Array(order.length).fill(WAITING);
-  const [usedCores, usedMemory] = [new Int32Array(hosts), new Int32Array(hosts)];
+  const usedCores = new Int32Array(hosts);
+  const usedMemory = new Int32Array(hosts);
   // A workload's replicas are adjacent in the order, so it is enough to remember the last workload on each host.
   const lastWorkload = new Int32Array(hosts).fill(-1);
   const siblings = new Int32Array(hosts);
@@ -98,7 +100,8 @@ function packDecreasing(
     const { perHost = 1 } = pool.workloads[workload]!;
     if (i > 0 && workloadOf[order[i - 1]!] !== workload) inSite.fill(0);
     const together = replica - firstReplica[workload]! < perHost ? home[firstReplica[workload]!]! : WAITING;
-    let [best, bestCost] = [-1, Number.POSITIVE_INFINITY];
+    let best = -1;
+    let bestCost = Number.POSITIVE_INFINITY;
     for (let host = 0; host < hosts; host++) {
       const here = lastWorkload[host] === workload ? siblings[host]! : 0;
       if (here >= perHost || usedCores[host]! + cores[replica]! > getCores(host)) continue;

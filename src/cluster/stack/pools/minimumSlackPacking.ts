@@ -15,7 +15,8 @@ export function packFullestHostsFirst(compiled: CompiledPool, maxHosts: number):
   const sizes = [...groupBy(sizeOrder, (replica) => `${cores[replica]} ${memory[replica]}`).values()] as number[][];
   if (sizes.length > SEARCH_LIMITS.sizes) return undefined;
   // The scarcer resource counts for more.
-  const [coreWeight, memoryWeight] = [sum(cores) / hostCores / hostCores, sum(memory) / hostMemory / hostMemory];
+  const coreWeight = sum(cores) / hostCores / hostCores;
+  const memoryWeight = sum(memory) / hostMemory / hostMemory;
   const home = new Int32Array(sizeOrder.length).fill(-1);
   const countLater = (replica: number) => firstReplica[workloadOf[replica]! + 1]! - replica;
   for (let host = 0; host < maxHosts; host++) {
@@ -25,7 +26,9 @@ export function packFullestHostsFirst(compiled: CompiledPool, maxHosts: number):
       .map((workloads) => workloads.map(([first]) => first).sort((a, b) => countLater(b) - countLater(a)))
       .filter((replicas) => replicas.length > 0);
     const counts = candidates.map(() => 0);
-    let [best, bestValue, steps] = [counts, -1, 0];
+    let best = counts;
+    let bestValue = -1;
+    let steps = 0;
     const search = (size: number, usedCores: number, usedMemory: number): void => {
       if (size === candidates.length) {
         const value = usedCores * coreWeight + usedMemory * memoryWeight;

@@ -49,7 +49,8 @@ export interface PoolWorld extends WorldState, PlacementState {
 
 const { DETECTED, RELEASED, STARTED, RETURNED, RESUMED } = PoolActivity;
 const Phase = { SETTLED: 0, UNDETECTED: 1, HELD: 2 } as const;
-const [NOTHING, CAPACITY] = [0, -1];
+const NOTHING = 0;
+const CAPACITY = -1;
 const toEvent = (activity: number, batch: number): number => batch * (RESUMED + 1) + activity;
 
 const toIncidentMark = (effect: number, disruption: DisruptionClass): number =>

@@ -11,7 +11,10 @@ import type { PoolFailures } from "./poolFailures.js";
 import { PoolActivity, PoolHandlers, type PoolWorld } from "./poolHandlers.js";
 import { listPoolDomains } from "./poolSites.js";
 
-const [HOST, DOMAIN, UNIT, REPLICA] = [1, 2, 3, 4];
+const HOST = 1;
+const DOMAIN = 2;
+const UNIT = 3;
+const REPLICA = 4;
 
 /** The activities, in the order of `PoolActivity`. Those of domains are named like a cluster's, so they can be shared. */
 const ACTIVITIES: readonly ActivityOrChoiceKind[] = [

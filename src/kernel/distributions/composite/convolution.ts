@@ -39,7 +39,8 @@ export const convolve = defineReplayableFactory("sum", (x: Distribution, y: Dist
   }
   const inverseHazard = (hazard: number): number => {
     const points = getPoints();
-    const [low, high] = [x.inverseHazard(0) + points[0]!, x.inverseHazard(hazard) + points[QUADRATURE_POINTS - 1]!];
+    const low = x.inverseHazard(0) + points[0]!;
+    const high = x.inverseHazard(hazard) + points[QUADRATURE_POINTS - 1]!;
     return hazard === Number.POSITIVE_INFINITY || !(high > low)
       ? high
       : invertMonotoneBetween(cumulativeHazard, hazard, low, high);

@@ -121,11 +121,9 @@ export class DurationHistogram extends LogLinearHistogramBins {
           left -= count;
           continue;
         }
-        const [min, max, minCount] = [
-          octave[at + BIN_MIN_FIELD_OFFSET],
-          octave[at + BIN_MAX_FIELD_OFFSET],
-          octave[at + BIN_COUNT_AT_MIN_OFFSET],
-        ];
+        const min = octave[at + BIN_MIN_FIELD_OFFSET];
+        const max = octave[at + BIN_MAX_FIELD_OFFSET];
+        const minCount = octave[at + BIN_COUNT_AT_MIN_OFFSET];
         if (left === count) return max;
         return left <= minCount ? min : min + ((max - min) * (left - minCount)) / (count - minCount);
       }

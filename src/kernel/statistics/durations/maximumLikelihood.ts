@@ -104,11 +104,14 @@ function fitWeibullShape(logs: readonly number[], censoredLogs: readonly number[
  */
 function fitLognormal(logs: readonly number[], censoredLogs: readonly number[]): Curve {
   const count = logs.length + censoredLogs.length;
-  const [total, squares] = [sum(logs), sum(logs.map((y) => y * y))];
+  const total = sum(logs);
+  const squares = sum(logs.map((y) => y * y));
   const logPdf = (z: number) => (-z * z) / 2 - LN_ROOT_TWO_PI;
-  let [mu, sigma] = [total / logs.length, 1];
+  let mu = total / logs.length;
+  let sigma = 1;
   for (let round = 0; round < 500; round++) {
-    let [first, second] = [total, squares];
+    let first = total;
+    let second = squares;
     for (const y of censoredLogs) {
       const excess = sigma * exp(logPdf((y - mu) / sigma) - lnNormalSurvival((y - mu) / sigma));
       first += mu + excess;
@@ -137,7 +140,8 @@ function ksDistance(
   step: number,
 ): number {
   const all = [...complete.map((x) => ({ x, isComplete: true })), ...censored.map((x) => ({ x, isComplete: false }))];
-  let [empirical, distance] = [0, 0];
+  let empirical = 0;
+  let distance = 0;
   for (const [i, { x, isComplete }] of all.sort((a, b) => a.x - b.x).entries()) {
     if (!isComplete) continue;
     const before = empirical;

@@ -83,7 +83,8 @@ export function comparePracticesWithHardware(
 
 /** Scores how much two clusters differ, apart from their size. */
 function countDifferences(candidate: PlanCandidate, other: PlanCandidate): number {
-  const [own, others] = [candidate.features, other.features];
+  const own = candidate.features;
+  const others = other.features;
   const settings = subtractFeatures(own, others).length + subtractFeatures(others, own).length;
   return 100 * Number(candidate.architecture !== other.architecture) + settings;
 }

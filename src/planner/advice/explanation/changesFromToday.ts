@@ -35,7 +35,8 @@ export function listChangesFromToday(
     candidate,
     row: rows.find(({ id }) => id === candidate.id)!,
   });
-  const [today, recommended] = [judge(current.candidate), judge(chosen)];
+  const today = judge(current.candidate);
+  const recommended = judge(chosen);
   const { added, removed, settings } = compareDesigns(current.candidate, chosen);
   return {
     added: [...added, ...listExtraLink(recommended, today)],
@@ -80,7 +81,8 @@ export const findLongestMeanRepair = ({ scenario }: PlanCandidate): number =>
 function listDrawbacks(today: JudgedDesign, chosen: JudgedDesign): Drawback[] {
   const place = chosen.row.disasterRecovery?.lostPlace;
   const compare = ({ key, read, format, describe, isMoreBetter = false }: Measure): Drawback | false => {
-    const [before, after] = [read(today), read(chosen)];
+    const before = read(today);
+    const after = read(chosen);
     // A difference that the rounded figures hide is none for a reader.
     if (before === undefined || after === undefined || format(before) === format(after)) return false;
     const rises = (after ?? Number.POSITIVE_INFINITY) > (before ?? Number.POSITIVE_INFINITY);

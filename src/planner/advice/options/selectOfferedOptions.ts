@@ -201,7 +201,8 @@ interface MigrationSteps {
  */
 function listMigrationSteps(from: DesignSummary, to: DesignSummary): MigrationSteps {
   const nodes = to.copies * to.nodes - from.copies * from.nodes;
-  const [removed, added] = [subtractSettings(from, to), subtractSettings(to, from)];
+  const removed = subtractSettings(from, to);
+  const added = subtractSettings(to, from);
   const isNewDesign = to.architecture !== from.architecture;
   const contracts = [to.repairContract, from.repairContract].flatMap((name) => name ?? []);
   const isNewContract = new Set(contracts).size > 1;

@@ -103,7 +103,8 @@ export function findDataSizeBreakEvens(plan: SizedPlan): DataSizeBreakEven[] {
     const differs = (i: number): boolean => recommendAt(i)?.id !== chosen.id;
     if (!differs(sizes.length - 1)) return [];
     const first = bisectFirstTrueInteger(-1, sizes.length - 1, differs);
-    const [size, next] = [sizes[first]!, recommendAt(first)];
+    const size = sizes[first]!;
+    const next = recommendAt(first);
     const outcome = next ? `choose ${describeAlternative(next, chosen)}` : "no option meets the targets";
     const text = `With ${formatDataSize(size)} or ${direction === "above" ? "more" : "less"}, ${outcome}.`;
     return [{ direction, size, to: next?.id ?? null, text }];

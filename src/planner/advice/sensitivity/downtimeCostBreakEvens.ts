@@ -123,7 +123,8 @@ function confirmBreakEven(
     midpoint: geometricMean,
     isNarrow: (a, b) => Math.abs(a / b - 1) < 3 * CHECK_OFFSET,
   });
-  const [at, other] = [geometricMean(low, high), recommendAt(high)];
+  const at = geometricMean(low, high);
+  const other = recommendAt(high);
   const text = `If downtime costs ${describePriceLimit(chosen, direction, at)}, choose ${describeAlternative(other, chosen)}.`;
   return { input: "downtimeCost", direction, value: at, surelyAt: high, to: other.id, text };
 }

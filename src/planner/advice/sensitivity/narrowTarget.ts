@@ -56,7 +56,8 @@ export function narrowTarget(
 /** Returns the stated time if it is met, and otherwise the shortest that is. */
 function findShortestTime(stated: number, relaxed: number, isMet: (seconds: number) => boolean): number {
   if (stated === relaxed || isMet(stated)) return stated;
-  const [shortest, longest] = [Math.max(1, stated), relaxed / MIN_SPEEDUP];
+  const shortest = Math.max(1, stated);
+  const longest = relaxed / MIN_SPEEDUP;
   const found = shortest < longest && findThresholdByBisection(isMet, shortest, longest);
   return found ? roundThreshold(found.at, isMet) : relaxed;
 }

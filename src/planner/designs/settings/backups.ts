@@ -103,7 +103,8 @@ export const backupIntervalSetting: TunableSetting = {
   costs: "none; backups are incremental",
   helps: "data",
   apply(target) {
-    const [meetsRpo, schedule] = [createRpoTest(target), readTunedSchedule(target)];
+    const meetsRpo = createRpoTest(target);
+    const schedule = readTunedSchedule(target);
     const { backup } = target.candidate.scenario.spec;
     if (meetsRpo(backup.isWaived ? backup : schedule)) return undefined;
     // The backup itself comes first, and then each copy that has an interval of its own.

@@ -163,7 +163,8 @@ export function sampleYearOfExternalOutages(
   stream: RandomStream,
 ): { readonly down: number; readonly cost: number } {
   const periods = new Float64Array(slaCredit ? Math.round(YEAR / slaCredit.period) : 1);
-  let [down, cost] = [0, 0];
+  let down = 0;
+  let cost = 0;
   for (const { perYear, disruption } of outages) {
     for (let at = stream.exponential() / perYear; at < 1; at += stream.exponential() / perYear) {
       const seconds = disruption.found.sample(stream) + disruption.mended.sample(stream);

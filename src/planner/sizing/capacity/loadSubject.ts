@@ -39,7 +39,9 @@ export function createLoadSubject(
   costs: SizeCosts,
 ): LoadSubject {
   const { spec, objectives, downtimeCost } = context.base;
-  const [load, curve, { spread }] = [spec.load!, context.demand!, sizes];
+  const load = spec.load!;
+  const curve = context.demand!;
+  const { spread } = sizes;
   const hasLatencyTarget = p99LatencyObjective.readTarget({ needs: context.needs, spec }) !== undefined;
   const derated = derateLoad(curve, spec, { zones, isSharded: spread !== "shared" });
   const sizeFor = (factor: number, rule: Redundancy): SizeForLoad => {

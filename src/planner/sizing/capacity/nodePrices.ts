@@ -91,7 +91,8 @@ export function priceNodes(
     };
   }
   const [nodes, more] = [size, larger].map(({ copies, scenario }) => copies * scenario.spec.nodes) as [number, number];
-  const [now, then] = [listItems(size), listItems(larger)];
+  const now = listItems(size);
+  const then = listItems(larger);
   const each = now.map((item) => {
     const quantity = then.find((other) => other.item === item.item)?.quantity ?? item.quantity;
     return { ...item, quantity: Math.max(0, quantity - item.quantity) / (more - nodes) };

@@ -84,7 +84,9 @@ export function planCapacity(
     getTargetSpares,
   } = found;
   const { base } = context;
-  const [load, curve, availability] = [base.spec.load!, context.demand!, base.objectives.availability!];
+  const load = base.spec.load!;
+  const curve = context.demand!;
+  const availability = base.objectives.availability!;
   const isShared = sizes.spread === "shared";
 
   const usual = Math.max(getTargetSpares(serving), isShared ? (zones ?? 1) : 0);

@@ -246,7 +246,8 @@ function planPool(
 }
 
 function listTiers(stack: ServiceStackSpec, index: number): PoolSizing["tiers"] {
-  const [members, { workloads }] = [listPoolMembers(stack, index), stack.pools![index]!.pool];
+  const members = listPoolMembers(stack, index);
+  const { workloads } = stack.pools![index]!.pool;
   return [...groupBy(range(members.length), (workload) => workloads[workload]!.priority)]
     .sort(([a], [b]) => b - a)
     .map(([priority, tier]) => ({ priority, services: unique(tier.map((w) => stack.members[members[w]!]!.name)) }));

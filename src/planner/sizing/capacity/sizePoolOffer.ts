@@ -78,7 +78,8 @@ export function sizePoolOffer(
     const size = getSize(hosts);
     if (hosts >= MAX_POOL_HOSTS || (hasGoal && size.missed.length === 0)) return true;
     // A target that is out of reach gets no fewer hosts than one that is barely within it.
-    const [ample, ratio] = [getAmple(), hasGoal ? 1 + NEGLIGIBLE_GAIN : NEARLY_LEAST];
+    const ample = getAmple();
+    const ratio = hasGoal ? 1 + NEGLIGIBLE_GAIN : NEARLY_LEAST;
     const isNearlyLeast = listDowntimes(size).every((down, i) => down <= ratio * listDowntimes(ample)[i]! + 1);
     return hosts >= ample.hosts || (size.missed.length <= ample.missed.length && isNearlyLeast);
   };

@@ -65,7 +65,8 @@ const MIN_SAVING = 0.01;
 
 const describeSizes = (model: SizedModel): PurchaseSize[] =>
   model.sizes.map((size, i) => {
-    const [cost, smaller] = [priceHosts(model, size.hosts), model.sizes[i - 1] ?? size];
+    const cost = priceHosts(model, size.hosts);
+    const smaller = model.sizes[i - 1] ?? size;
     const saved = smaller.downtimePerYear - size.downtimePerYear;
     const extra = cost.costPerYear - priceHosts(model, smaller.hosts).costPerYear;
     return { ...size, ...cost, paysAbovePerMinute: saved > MIN_SAVING ? (extra * MINUTE) / saved : null };

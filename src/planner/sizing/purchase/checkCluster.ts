@@ -45,7 +45,8 @@ function checkSpare(sized: ClusterToSize, terms: PurchaseTerms): ClusterCapacity
   const { fleet } = createOffer(sized.rules);
   const density = sizeAtTodaysDensity(sized, createOffer, { spares: 1 });
   const countHosts = (factor: number) => fleet.countHosts(factor, { spares: 1, mayFill: true });
-  const [present, needed] = [cluster.hosts.length, fleet.countHosts(1, { spares: 1 })];
+  const present = cluster.hosts.length;
+  const needed = fleet.countHosts(1, { spares: 1 });
   const hasSpare = countHosts(1) <= present && fleet.storage?.tolerated !== 0;
   const factor = hasSpare ? findLargestFactor(countHosts, present) : null;
   const lastsFor =

@@ -140,7 +140,8 @@ function sizeForRule(subject: SizingSubject, request: RedundancyRequest, firstFa
   const countHosts = memoize((factor: number) =>
     factor > 1 ? Math.max(today, countForTarget(factor, rule, extra)) : today,
   );
-  const [grown, safeHosts] = [countHosts(firstFactor), countFloor(1, safe)];
+  const grown = countHosts(firstFactor);
+  const safeHosts = countFloor(1, safe);
   const hosts = Number.isFinite(grown) ? grown : today;
   const shown = [...range(3).map((count) => countFloor(1, { spares: count, mayFill: true })), safeHosts, today, hosts]
     .concat(subject.alsoShown ?? [])

@@ -62,7 +62,8 @@ function listNeeds(fleet: HostFleet, hosts: number): SizedModel["needs"] {
     ? { cores: spec.overcommit, memory: spec.memoryOvercommit }
     : {};
   const packed = (Object.keys(UNITS) as ResourceName[]).flatMap((resource) => {
-    const [[key, unit, bytes], overcommit] = [UNITS[resource], overcommits[resource] ?? 1];
+    const [key, unit, bytes] = UNITS[resource];
+    const overcommit = overcommits[resource] ?? 1;
     const usableShare =
       resource === "storage"
         ? storage && (storage.data / storage.width) * findNetShare(storage, hosts)

@@ -154,10 +154,12 @@ export class HostFleet {
     const fits = (hosts: number) => this.listSurvivors(hosts, redundancy).every((left) => this.fits(left, factor));
     // Earlier answers bracket this one, which saves most of the packing when the factor is bisected.
     const known = getOrCompute(this.counts, JSON.stringify(redundancy), () => new Map<number, number>());
-    let [least, most] = [
-      Math.max(redundancy.spares + Math.max(1, this.mostApart), redundancy.zones ?? 1, this.storage?.minHosts ?? 1),
-      this.maxHosts + 1,
-    ];
+    let least = Math.max(
+      redundancy.spares + Math.max(1, this.mostApart),
+      redundancy.zones ?? 1,
+      this.storage?.minHosts ?? 1,
+    );
+    let most = this.maxHosts + 1;
     for (const [other, count] of known) {
       if (other <= factor) least = Math.max(least, count);
       if (other >= factor) most = Math.min(most, count);
@@ -356,7 +358,8 @@ function countLeftOut(groups: readonly PackingGroup[], bins: readonly ResourceVe
 
 /** Finds the first number from `first` up for which a monotone condition holds. It is taken to hold at `last`. */
 function findFirst(first: number, holds: (count: number) => boolean, last: number): number {
-  let [failed, count] = [first - 1, first];
+  let failed = first - 1;
+  let count = first;
   for (let step = 1; count < last && !holds(count); step *= 2) [failed, count] = [count, Math.min(last, count + step)];
   return bisectFirstTrueInteger(failed, count, holds);
 }

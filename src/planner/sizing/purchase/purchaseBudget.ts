@@ -56,7 +56,8 @@ function listEfficientCombinations(offers: readonly (readonly SizedModel[])[], b
   let front: Combination[] = [{ models: [], spending: 0, score: 0 }];
   for (const models of offers) {
     const all = models.flatMap((model) => {
-      const [spending, score] = [findSpending(model, model.hosts, budget), scoreModel(model)];
+      const spending = findSpending(model, model.hosts, budget);
+      const score = scoreModel(model);
       return front.map((one) => ({
         models: [...one.models, model],
         spending: one.spending + spending,

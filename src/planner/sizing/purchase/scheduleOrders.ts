@@ -72,7 +72,8 @@ export function scheduleOrders(
   let inService = ownedHosts;
   const order = (arrivesAfter: number, needed: number): void => {
     const totalHosts = Math.max(inService, needed);
-    const [after, hosts] = [Math.max(0, arrivesAfter - delivery), totalHosts - inService];
+    const after = Math.max(0, arrivesAfter - delivery);
+    const hosts = totalHosts - inService;
     const cost = hosts * sumCostItems(items, false) + (arrivesAfter === 0 ? sumCostItems(clusterItems, false) : 0);
     if (hosts > 0 || cost > 0)
       orders.push({ after, date: dateAfter?.(after) ?? null, arrivesAfter, hosts, totalHosts, cost });
@@ -103,7 +104,8 @@ export function listBillOfMaterials(
   return [owned, ...orders.map((order) => ({ ...order, paid: order.hosts > 0 ? items : [] }))].flatMap(
     ({ after, date, arrivesAfter, hosts, paid }) =>
       paid.map(({ item, kind, quantity: each, unitPrice, isYearly }) => {
-        const [quantity, years] = [hosts * each, isYearly ? (horizon - arrivesAfter) / YEAR : null];
+        const quantity = hosts * each;
+        const years = isYearly ? (horizon - arrivesAfter) / YEAR : null;
         return { after, date, item, kind, quantity, unitPrice, years, cost: quantity * unitPrice * (years ?? 1) };
       }),
   );

@@ -77,7 +77,8 @@ export function findStorageAfterLoss(
   const { minHosts, rebuildHosts, tolerated } = getStorageRules(layout);
   const all = zones.flat();
   const lost = all.length - left.length;
-  const [canRebuild, staysDegraded] = [left.length >= rebuildHosts, mayDegrade || layout.isPair];
+  const canRebuild = left.length >= rebuildHosts;
+  const staysDegraded = mayDegrade || layout.isPair;
   if (
     left.length + tolerated < minHosts ||
     lost > countLossesWithQuorum(layout, all.length) ||

@@ -65,7 +65,8 @@ export function findProductForPair(context: StorageContext): StorageProduct | un
 
 /** Says so if the stated product is not one of the platform. */
 function warnOfForeignProduct(context: StorageContext): ScenarioWarning[] {
-  const [{ product }, { platform }] = [getStated(context), context];
+  const { product } = getStated(context);
+  const { platform } = context;
   if (!product || !platform || PRODUCTS_BY_PLATFORM[platform]?.includes(product) !== false) return [];
   return [
     {

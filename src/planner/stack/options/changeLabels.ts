@@ -11,7 +11,8 @@ import { getDomainKind, listOccupiedDomains } from "./servicePlacement.js";
 /** Lists what distinguishes a design from today's, in phrases: ["add a third node", "spread over 3 zones"]. */
 export function describeDesign(service: ServiceAlone, candidate: PlanCandidate): string[] {
   const { today, document } = service;
-  const [before, after] = [listOccupiedDomains(document), listOccupiedDomains(candidate.changes)];
+  const before = listOccupiedDomains(document);
+  const after = listOccupiedDomains(candidate.changes);
   const kind = getDomainKind(after.at(-1) ?? { name: "" });
   const wider = after.length > Math.max(1, before.length) && formatCountWithNoun(after.length, kind);
   const details = listNamedFeatures(service, candidate);

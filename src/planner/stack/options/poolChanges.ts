@@ -59,13 +59,15 @@ function listHostCountOptions(request: ParsedStackPlanRequest, spec: StackPoolSp
 
 /** A pool keeps a spare, unless it costs more than the downtime that it prevents, with that from patching the hosts. */
 function countFewestHosts({ today, request }: ParsedStackPlanRequest, spec: StackPoolSpec): number {
-  const [bare, safe] = [countSafeHosts(spec.pool, 0), countSafeHosts(spec.pool)];
+  const bare = countSafeHosts(spec.pool, 0);
+  const safe = countSafeHosts(spec.pool);
   const index = today.stack.pools!.indexOf(spec);
   const isPriced = [today.scenario, ...today.stack.members].some(({ downtimeCost }) => downtimeCost);
   if (!isPriced || holdsClusters(today.stack, index)) return safe;
   const patching = getHostPatching(createPresetDefaultsTracker(request.catalog));
   const evaluate = (hosts: number) => evaluatePoolSize(today, index, hosts, patching).size;
-  const [without, withSpare] = [evaluate(bare), evaluate(safe)];
+  const without = evaluate(bare);
+  const withSpare = evaluate(safe);
   return without.cost.total < withSpare.cost.total && without.missed.length <= withSpare.missed.length ? bare : safe;
 }
 

@@ -28,7 +28,8 @@ export function listPodOptions(service: ServiceAlone): ServiceOption[] {
  * offer: most virtual machines cannot simply be run twice.
  */
 export function listPooledReplicaOptions(entry: ServiceFields, statedPrice: number | undefined): ServiceOption[] {
-  const [replicas, need] = [Number(entry.replicas), Number(entry.need ?? 1)];
+  const replicas = Number(entry.replicas);
+  const need = Number(entry.need ?? 1);
   if (entry.replicas === undefined || replicas - need >= ENOUGH_SPARE_REPLICAS) return [];
   const label = describeAddition(1, replicas + 1, "replica");
   // Without a stated price, a replica costs only the capacity that it takes on the pool.

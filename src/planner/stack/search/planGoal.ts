@@ -22,7 +22,8 @@ export interface PlanGoal {
 }
 
 /** Tolerances for rounding errors: of money, and of a target's allowance. */
-const [MONEY_ROUNDING, TARGET_ROUNDING] = [1e-6, 1e-7];
+const MONEY_ROUNDING = 1e-6;
+const TARGET_ROUNDING = 1e-7;
 
 /** Removing less than this share of the remaining downtime or loss is not worth a change. */
 const NEGLIGIBLE_SHARE = 1e-3;

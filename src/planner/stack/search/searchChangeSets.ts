@@ -28,7 +28,8 @@ export interface SearchEffort {
 /** The most selections around which the effects are measured anew. */
 const MAX_LINEARIZATIONS = 12;
 /** How many of the predictions are evaluated: the best for each goal, and a sample along the Pareto front. */
-const [CHECKED_PER_GOAL, CHECKED_ON_FRONT] = [8, 24];
+const CHECKED_PER_GOAL = 8;
+const CHECKED_ON_FRONT = 24;
 
 /**
  * Searches for the best set of changes for each goal. The first goal matters most.
@@ -151,7 +152,8 @@ class ChangeSetSearch<Change, Outcome extends ChangeSetFigures> {
     const effects = this.problem.decisions.map((alternatives, decision) =>
       alternatives.map((_, i) => {
         const selection = this.withAlternative(anchor, decision, i);
-        const [taken, undone] = [this.evaluate(selection), this.evaluate(selection.with(decision, UNCHANGED))];
+        const taken = this.evaluate(selection);
+        const undone = this.evaluate(selection.with(decision, UNCHANGED));
         return taken && undone && addFigures(taken, undone, -1);
       }),
     );

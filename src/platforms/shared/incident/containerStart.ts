@@ -43,7 +43,9 @@ const LISTED_ATTEMPTS = 12;
 /** Builds the time lost to the starts that are killed, whose number is geometric. The tail is replaced by its mean. */
 function buildCrashLoop(success: number, budget: number): Distribution {
   const parts: { weight: number; distribution: Distribution }[] = [];
-  let [remaining, lost, backoff] = [1, 0, BACKOFF.first];
+  let remaining = 1;
+  let lost = 0;
+  let backoff = BACKOFF.first;
   for (let killed = 0; killed < LISTED_ATTEMPTS; killed++) {
     parts.push({ weight: remaining * success, distribution: deterministic({ value: lost }) });
     remaining *= 1 - success;

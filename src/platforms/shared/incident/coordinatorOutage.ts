@@ -51,7 +51,9 @@ export function withCoordinatorOutages(
   const group = layout.groups.length - 1;
   const DECISION = inner.activities.findIndex(({ name }) => name === decides);
   const LOST = inner.activities.length;
-  const [RETURNS, REPLACED, READY] = [LOST + 1, LOST + 2, LOST + 3];
+  const RETURNS = LOST + 1;
+  const REPLACED = LOST + 2;
+  const READY = LOST + 3;
   const replacements = memberOutages.map(replacement);
 
   function lose(memberOutage: number, world: CoordinatedModelState, scheduler: ActivityScheduler): void {

@@ -12,7 +12,8 @@ const SLICES = 64;
  */
 export function nthShortestWaitDistribution(rank: number, waits: readonly Distribution[]): Distribution {
   const bound = (hazard: number) => waits.map((wait) => wait.inverseHazard(hazard)).sort((a, b) => a - b)[rank - 1]!;
-  const [min, max] = [bound(0), bound(Number.POSITIVE_INFINITY)];
+  const min = bound(0);
+  const max = bound(Number.POSITIVE_INFINITY);
   const edges = [...new Set(Array.from({ length: SLICES + 1 }, (_, i) => min + ((max - min) * i) / SLICES))];
   if (edges.length === 1) return deterministic({ value: min });
   const survival = [1, ...edges.slice(1, -1).map((age) => probabilityFewerEnded(rank, waits, age)), 0];

@@ -51,7 +51,8 @@ export function validatePlatformSettings(
  */
 function toFinding(refusal: PlatformRejectedSetting, wasGiven: boolean, path: FieldPathSegment[]): ValidationFinding {
   const { name, given, accepted, unit, why, source } = refusal;
-  const [refused, instead] = [formatSetting(given, unit), formatSetting(accepted, unit)];
+  const refused = formatSetting(given, unit);
+  const instead = formatSetting(accepted, unit);
   const because = `is rejected: ${why} (${source})`;
   return wasGiven
     ? { path: [...path, ...name.split(".")], message: `${refused} ${because}`, suggestion: instead }

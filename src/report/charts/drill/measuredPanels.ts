@@ -29,7 +29,8 @@ export function createMeasuredPanels({ timeline, predictedTimeline }: MeasuredDr
   );
   const listBand = (metric: Metric) =>
     predictedTimeline.flatMap((period) => {
-      const [at, until] = [period.from / window.unit.seconds, period.to / window.unit.seconds];
+      const at = period.from / window.unit.seconds;
+      const until = period.to / window.unit.seconds;
       return period[metric] ? [{ at, until, [metric]: period[metric].low, high: period[metric].high }] : [];
     });
   const createPanel = (y: { field: Metric; title: string; axis: object }, isLast: boolean) => ({

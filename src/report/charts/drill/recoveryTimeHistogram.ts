@@ -11,7 +11,8 @@ import {
   MAX_CHART_WIDTH,
 } from "../vegaLitePrimitives.js";
 
-const [PLOT_WIDTH, PLOT_HEIGHT] = [MAX_CHART_WIDTH - 70, 200];
+const PLOT_WIDTH = MAX_CHART_WIDTH - 70;
+const PLOT_HEIGHT = 200;
 /** The height of a marker's label, in pixels. */
 const LABEL_HEIGHT = 16;
 /** An RTO greater than this multiple of the longest recovery is not marked, because it would squeeze the histogram. */

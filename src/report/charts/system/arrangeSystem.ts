@@ -21,7 +21,8 @@ const ARRANGEMENTS: readonly { readonly direction: FlowDirection; readonly colum
 ];
 
 const MIN_FRAMED_CARDS = 3;
-const [GRID_GAP, FRAME_PADDING] = [12, 10];
+const GRID_GAP = 12;
+const FRAME_PADDING = 10;
 
 /** Lays out a system in the first arrangement that fits `page`, or else in the one that exceeds it least. */
 export function arrangeSystem(graph: SystemGraph, page: Size): SystemLayout {

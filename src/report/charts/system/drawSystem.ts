@@ -27,7 +27,10 @@ const EDGE_LABELS: Readonly<Record<DependencyStyle, string>> = {
 
 const ARROWHEADS = { down: "M-1-1L1-1L0 1Z", right: "M-1-1L-1 1L1 0Z" };
 const ARROWHEAD_RADIUS = 3.5;
-const [SECTION_GAP, HEADING_HEIGHT, LEGEND_ROW_HEIGHT, SAMPLE_WIDTH] = [22, 24, 22, 26];
+const SECTION_GAP = 22;
+const HEADING_HEIGHT = 24;
+const LEGEND_ROW_HEIGHT = 22;
+const SAMPLE_WIDTH = 26;
 
 /** Draws a system, with the cards of what its services share and a legend below it. It is at least `minWidth` wide. */
 export function drawSystem(layout: SystemLayout, shared: readonly Card[], minWidth: number) {
@@ -102,11 +105,13 @@ function drawLegend(entries: readonly LegendEntry[], top: number, width: number)
   const cards: PlacedCard[] = [];
   const frames: DiagramBox[] = [];
   const paths: { points: DiagramPoint[]; style: DependencyStyle }[] = [];
-  let [x, y] = [0, top + 7];
+  let x = 0;
+  let y = top + 7;
   const labels = entries.map(({ text, sample }) => {
     const length = SAMPLE_WIDTH + 10 + estimateTextWidth(text, SMALL_FONT_SIZE);
     if (x + length > width) [x, y] = [0, y + LEGEND_ROW_HEIGHT];
-    const [left, right] = [x, x + SAMPLE_WIDTH];
+    const left = x;
+    const right = x + SAMPLE_WIDTH;
     if (sample === "frame") frames.push({ left, right, top: y - 8, bottom: y + 8 });
     else if (typeof sample === "string") paths.push({ style: sample, points: [left, right].map((end) => [end, y]) });
     else cards.push({ card: { ...sample, lines: [] }, corner: [left, y - 7], width: SAMPLE_WIDTH, height: 14 });

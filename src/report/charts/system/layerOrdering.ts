@@ -76,7 +76,8 @@ function assignLayers(count: number, edges: readonly GraphEdge<unknown>[]): numb
     getOrCompute(depths, node, () => Math.max(0, ...(incoming.get(node) ?? []).map(({ from }) => getDepth(from) + 1)));
   const layers = range(count).map(getDepth);
   for (const node of range(count).sort((a, b) => layers[b]! - layers[a]!)) {
-    const [before = [], after = []] = [incoming.get(node), outgoing.get(node)];
+    const before = incoming.get(node) ?? [];
+    const after = outgoing.get(node) ?? [];
     if (before.length > 0 && after.length > before.length)
       layers[node] = Math.min(...after.map(({ to }) => layers[to]!)) - 1;
   }
@@ -104,7 +105,8 @@ function reduceCrossings(layers: Vertex[][]): Vertex[][] {
   function swapNeighbors(layer: Vertex[]): boolean {
     let isImproved = false;
     for (let i = 1; i < layer.length; i++) {
-      const [left, right] = [layer[i - 1]!, layer[i]!];
+      const left = layer[i - 1]!;
+      const right = layer[i]!;
       if (countAround(right, left) >= countAround(left, right)) continue;
       layer.splice(i - 1, 2, right, left);
       isImproved = true;

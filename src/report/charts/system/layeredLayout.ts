@@ -19,14 +19,16 @@ export interface GraphLayout<Style> extends Size {
 }
 
 /** The space between two nodes of a layer, and the width of the lane of an edge that passes between them. */
-const [NODE_GAP, LANE] = [14, 9];
+const NODE_GAP = 14;
+const LANE = 9;
 /** The space between two layers grows with the distance that edges travel across it. */
 const LAYER_GAP = { min: 34, max: 76, perPixel: 0.13 };
 /** The largest distance between the ends of two edges at one node. */
 const PORT_SPACING = 14;
 /** The straight end of an edge, on which its arrowhead lies. */
 const STRAIGHT_END = 8;
-const [ALIGNMENT_SWEEPS, CURVE_STEPS] = [41, 20];
+const ALIGNMENT_SWEEPS = 41;
+const CURVE_STEPS = 20;
 
 /**
  * Lays out an acyclic graph in layers. Edges bend only between layers, so none runs through a node.
@@ -48,7 +50,8 @@ export function layOutInLayers<Style extends string>(
 
   const linksByLayer = groupBy(links, ({ from }) => from.layer);
   const bands = new Map<number, { start: number; end: number }>();
-  let [start, length] = [0, 0];
+  let start = 0;
+  let length = 0;
   for (const layer of layers) {
     length = start + Math.max(...layer.map(getLength));
     bands.set(layer[0]!.layer, { start, end: length });
@@ -69,8 +72,10 @@ export function layOutInLayers<Style extends string>(
     return getCenter(link[end]) + spacing * (siblings.indexOf(link) - (siblings.length - 1) / 2);
   }
   const paths = links.map((link) => {
-    const [from, to] = [getPort(link, "from"), getPort(link, "to")];
-    const [top, bottom] = [bands.get(link.from.layer)!.end, bands.get(link.to.layer)!.start - STRAIGHT_END];
+    const from = getPort(link, "from");
+    const to = getPort(link, "to");
+    const top = bands.get(link.from.layer)!.end;
+    const bottom = bands.get(link.to.layer)!.start - STRAIGHT_END;
     // A cubic Bézier curve that leaves and arrives in the direction of the flow.
     const curve = range(CURVE_STEPS + 1).map((step) => {
       const t = step / CURVE_STEPS;

@@ -41,11 +41,14 @@ const CARD_MARKS = {
   pill: { style: "place", strokeWidth: 1, cornerRadius: 14 },
 } as const;
 
-const [LINE_HEIGHT, PADDING, BAR_HEIGHT] = [15, 7, 5];
+const LINE_HEIGHT = 15;
+const PADDING = 7;
+const BAR_HEIGHT = 5;
 /** A highlight covers the last line and the bar. */
 const HIGHLIGHT_HEIGHT = LINE_HEIGHT + BAR_HEIGHT + PADDING + 1;
 /** Text is wrapped at this width. A single word may be up to `MAX_WORD_WIDTH` wide before it is split. */
-const [WRAP_WIDTH, MAX_WORD_WIDTH] = [126, 156];
+const WRAP_WIDTH = 126;
+const MAX_WORD_WIDTH = 156;
 
 const measureLine = ({ text, role }: CardLine): number => estimateTextWidth(text, SMALL_FONT_SIZE, role === "name");
 

@@ -36,9 +36,12 @@ const API_EVENTS = new Map([
 ]);
 
 function listEventResources(functionId: string, event: YamlConfigNode, refer: Refer): ImpliedResource[] {
-  const [id, { at }, properties] = [`${functionId}.${event.key}`, event, event.get("Properties")];
+  const id = `${functionId}.${event.key}`;
+  const { at } = event;
+  const properties = event.get("Properties");
   const route = API_EVENTS.get(event.get("Type").text ?? "");
-  const [function_name, label] = [refer(functionId), `event ${event.key}`];
+  const function_name = refer(functionId);
+  const label = `event ${event.key}`;
   if (route) {
     const { type, api, uri } = route.integration;
     const request = `${properties.get("Method").text?.toUpperCase() ?? "ANY"} ${properties.get("Path").text}`;
@@ -98,7 +101,8 @@ export function listImpliedResources(
       attributes: { target_group_arn: refer(id), target_id: target.get("Id") },
     }));
   if (type !== "Serverless::Function") return [];
-  const [url, policies] = [properties.get("FunctionUrlConfig"), properties.get("Policies")];
+  const url = properties.get("FunctionUrlConfig");
+  const policies = properties.get("Policies");
   const attributes = { function_name: refer(id), authorization_type: url.get("AuthType") };
   return [
     { id: `${id}Role`, type: "aws_iam_role", at: policies.at, attributes: { inline_policy: [{ policy: policies }] } },

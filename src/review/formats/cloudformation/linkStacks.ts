@@ -146,7 +146,8 @@ function indexTemplates(templates: readonly Template[]): TemplateFinder {
 
 /** Counts the parts at the end of two paths that are equal. */
 function countCommonParts(path: string, url: string): number {
-  const [parts, others] = [path.split("/").reverse(), url.split("/").reverse()];
+  const parts = path.split("/").reverse();
+  const others = url.split("/").reverse();
   const different = parts.findIndex((part, i) => !others[i]?.endsWith(part));
   return different < 0 ? parts.length : different;
 }

@@ -21,7 +21,8 @@ export function listProperties(stack: Stack, declaration: YamlConfigNode, type: 
 }
 
 function addGlobals(own: YamlConfigNode, globals: YamlConfigNode): YamlConfigNode {
-  const [shared, added] = [globals.get("Environment", "Variables"), own.get("Environment", "Variables")];
+  const shared = globals.get("Environment", "Variables");
+  const added = own.get("Environment", "Variables");
   const environment = createYamlMapping(own.get("Environment"), [withYamlEntries(shared, added.entries)]);
   return withYamlEntries(globals, [...own.entries, environment]);
 }

@@ -15,7 +15,8 @@ export function parseSamOverrides({ file, text }: ImportedTextFile): Map<string,
   let isInOverrides = false;
   const lines = text.split("\n").map((line) => line.trim());
   for (const [i, line] of lines.entries()) {
-    const [section, key] = [SECTION.exec(line), /^(\w{1,100})(?: +=|= *["'[])/.exec(line)];
+    const section = SECTION.exec(line);
+    const key = /^(\w{1,100})(?: +=|= *["'[])/.exec(line);
     if (section) environment = section[2] && section[1];
     if (section || key) isInOverrides = key?.[1] === "parameter_overrides";
     if (!environment || !isInOverrides || line.startsWith("#")) continue;

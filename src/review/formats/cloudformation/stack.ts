@@ -116,7 +116,8 @@ export class Stack {
   private evaluateCondition(name: string): EvaluatedValue {
     const definition = this.template.root.get("Conditions", name);
     return this.evaluateOnce(`condition ${name}`, definition, () => {
-      const [assumptions, causes] = [new Set<string>(), [] as string[]];
+      const assumptions = new Set<string>();
+      const causes = [] as string[];
       const node = this.createScope(assumptions, causes).evaluate(definition);
       const cause = definition.exists ? causes[0] : "it is not defined";
       if (cause) assumptions.add(`The condition ${name} is assumed to be ${node.text === "true"}, because ${cause}`);

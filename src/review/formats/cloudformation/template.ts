@@ -49,7 +49,8 @@ const ROUTE_KEYS = ["DefinitionBody.paths", "DefinitionBody.Fn::Transform", "Def
 
 /** Chalice merges a template into its own, which defines `RestAPI` and routes it to `APIHandler`. */
 function completeChaliceApi(root: YamlConfigNode): YamlConfigNode {
-  const [api, handler] = [root.get("Resources", "RestAPI"), root.get("Resources", "APIHandler")];
+  const api = root.get("Resources", "RestAPI");
+  const handler = root.get("Resources", "APIHandler");
   if (!api.exists || !handler.exists || handler.get("Properties", "Events").exists) return root;
   if (ROUTE_KEYS.some((path) => api.get("Properties", ...path.split(".")).exists)) return root;
   const event = "APIHandler.Properties.Events.Chalice";

@@ -78,7 +78,8 @@ function translateResource(stack: Stack, declaration: YamlConfigNode, assumed: r
   const aboutParameters = evaluated.flatMap((value) =>
     value.assumptions.filter((text) => stack.links.parameterAssumptions.has(text)),
   );
-  const [assumptions, translated] = [[...assumed, ...aboutParameters], new Set<string>()];
+  const assumptions = [...assumed, ...aboutParameters];
+  const translated = new Set<string>();
   const get: PropertyReader = (path, defaultValue) => {
     const keys = path.split(".");
     const node = properties.get(...keys);

@@ -236,7 +236,8 @@ export function connectComposeGroups(
     for (const name of edges.keys())
       for (const edge of jobsByName.has(name) ? listDeclaredDependencies(jobsByName.get(name)!) : [])
         if (!edges.has(edge.name)) edges.set(edge.name, edge);
-    const [route, proxy] = [routes.get(group), getProxy(group)];
+    const route = routes.get(group);
+    const proxy = getProxy(group);
     return flattenAndDropFalsy<ImportedDependency>(
       [...edges.values()].flatMap((edge) => {
         const needed = byHost.get(edge.name.toLowerCase());

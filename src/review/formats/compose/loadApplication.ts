@@ -134,7 +134,8 @@ export function loadComposeApplication(
     ): YamlConfigNode => {
       const service = normalizeService(node, context);
       const reference = service.get("extends");
-      const [name = "", path] = [reference.text ?? reference.get("service").text, reference.get("file").text];
+      const name = reference.text ?? reference.get("service").text ?? "";
+      const path = reference.get("file").text;
       if (!reference.exists || chain.includes(node) || chain.length >= MAX_REFERENCE_DEPTH) return service;
       const other =
         path === undefined ? source : open(joinHostPath(getFolder(source.file), path), reference.at, chain.length);

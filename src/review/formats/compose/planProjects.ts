@@ -66,7 +66,8 @@ export function planComposeProjects(paths: readonly string[], applications: Appl
  * `single-node` to `multi-node`. Numbered folders are the hosts of one cluster.
  */
 function findAlternatives(paths: readonly string[], listServices: ServiceLister): Map<string, string> {
-  const [owners, alternatives] = [new Map<string, string>(), new Map<string, string>()];
+  const owners = new Map<string, string>();
+  const alternatives = new Map<string, string>();
   const candidates = paths
     .filter((path) => !/\d$/.test(getFolder(path)) && !inferEnvironment(getFolder(path).split("/").slice(-2)))
     .sort((a, b) => listServices(b).length - listServices(a).length);

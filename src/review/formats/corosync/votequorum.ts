@@ -37,7 +37,8 @@ export function parseVotequorum(file: ConfigFileDirective, nodes: number, notes:
     const flag = notes.parseFlag(option(key));
     if (!flag?.value) return undefined;
     if (!device && !ignored) return flag;
-    const [at, change] = [flag.at!, `Remove \`${key}\`.`];
+    const at = flag.at!;
+    const change = `Remove \`${key}\`.`;
     findings.push(
       device
         ? daemonRejectsConfigFinding(at, `${key} cannot be combined with a quorum device.`, change)
@@ -88,7 +89,8 @@ function parseQuorumDevice(
   notes: ImportDiagnostics,
 ): ImportedValueWithOrigin<string> | undefined {
   if (!device?.get("model")) return undefined;
-  const [algorithm, heuristics] = [device.get("net", "algorithm"), device.get("heuristics")];
+  const algorithm = device.get("net", "algorithm");
+  const heuristics = device.get("heuristics");
   if (heuristics) notes.omit(heuristics.at, "The quorum device's heuristics.");
   if (algorithm && !/^(ffsplit|(2node)?lms)$/.test(algorithm.text)) return notes.reject(algorithm, "ffsplit or lms");
   return { value: algorithm?.text.endsWith("lms") ? "lms" : "ffsplit", origin: "quorum device", at: device.at };

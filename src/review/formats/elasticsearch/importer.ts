@@ -87,7 +87,8 @@ function countMasters(file: NodeFile, files: number): ImportedValueWithOrigin<nu
   const type = file.entries.get("discovery.type");
   if (type?.text === "single-node") return { value: 1, origin: type.key, at: type.at };
   const count = (keys: readonly string[]) => Math.max(...keys.map((key) => listValues(file, key).length));
-  const [initial, seeds] = [count(FIRST_MASTERS), count(SEEDS)];
+  const initial = count(FIRST_MASTERS);
+  const seeds = count(SEEDS);
   const entry = FIRST_MASTERS.map((key) => file.entries.get(key)).find(Boolean);
   const isOpenEnded =
     file.entries.has("discovery.seed_providers") ||

@@ -75,7 +75,8 @@ function buildService(options: ReadonlyMap<string, LocatedConfigEntry>, notes: I
   ];
   const providerOptions = new Map(parseKeyValueLines(parts).map((entry) => [entry.key, entry]));
   const time = (key: string, fallback: number) => parsePeriod(key, providerOptions.get(key), fallback, notes);
-  const [suspect, inactive] = [time("evs.suspect_timeout", 5), time("evs.inactive_timeout", 15)];
+  const suspect = time("evs.suspect_timeout", 5);
+  const inactive = time("evs.inactive_timeout", 15);
   const voters =
     hosts.length > 1
       ? { value: hosts.length, origin: address.key, at }

@@ -12,7 +12,8 @@ const MEANT_AS_SECONDS = 0.06;
 export function listHaproxyBackendFindings(pool: HaproxyServerPool): ConfigFinding[] {
   const { proxy, servers, check, software, findsPrimary, isBalanced } = pool;
   if (servers.length < 2) return [];
-  const [{ at }, name] = [proxy, proxy.text];
+  const { at } = proxy;
+  const name = proxy.text;
   const hasOnePrimary = software === "Patroni" || software === "Redis Sentinel";
   const asksRole = /httpchk|external-check|role:|send-binary/.test(check?.request ?? "");
   const isForReading = /read|replica|slave|standby|(^|[_-])ro($|[_-])/i.test(name);

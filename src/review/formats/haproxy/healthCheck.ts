@@ -44,7 +44,8 @@ export function parseHaproxyHealthCheck(
   const count = (key: string, value: number) =>
     notes.parseCount(options.get(key), 1) ?? { value, origin: `default for ${key}` };
   const inter = time("inter") ?? createDurationWithUnit("inter", 2);
-  const [fastinter, fall] = [time("fastinter"), count("fall", 3)];
+  const fastinter = time("fastinter");
+  const fall = count("fall", 3);
   const timeoutConnect = parseHaproxyDuration(proxy.findAny("timeout connect", "contimeout"), notes);
   const timeoutCheck = parseHaproxyDuration(proxy.get("timeout check"), notes);
   const rules = [...proxy.findAll("tcp-check"), ...proxy.findAll("http-check")];

@@ -74,7 +74,9 @@ export function resolveForEnvironment(
   const decide = (condition: string): boolean | undefined => isTruthy(evaluate(condition, read));
   /** For each open block: whether its current branch applies, and whether a later one still can. */
   const blocks: { isActive: boolean; isOpen: boolean }[] = [];
-  let [text, position, isComplete] = ["", 0, true];
+  let text = "";
+  let position = 0;
+  let isComplete = true;
   const emit = (part: string): void => {
     text += blocks.at(-1)?.isActive === false ? part.replace(/[^\n]+/g, "") : part;
   };

@@ -182,7 +182,8 @@ function readRelease(
   if (chart) {
     // Helm cannot read a template, so that and the files after it are passed as one tree.
     const count = templates[0] ? valuesFiles.indexOf(templates[0]) : valuesFiles.length;
-    const [passed, inlinedFiles] = [valuesFiles.slice(0, count), valuesFiles.slice(count)];
+    const passed = valuesFiles.slice(0, count);
+    const inlinedFiles = valuesFiles.slice(count);
     const inlineValues = [...listValues(inlinedFiles), inline].reduce(mergeValues);
     const local = { chart, valuesFiles: passed, inlineValues, inlinedFiles, namespace, releaseName: name };
     return { valuesFiles, isPartial, local };

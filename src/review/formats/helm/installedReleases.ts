@@ -135,9 +135,11 @@ function readHelmReleases(
   return [...byEnvironment].flatMap(([environment, own]) => {
     const [first, ...patches] = [...new Set([base ?? own.find(locate) ?? own[0], ...own])].slice(0, MAX_PATCHES);
     const tree = patches.reduce(mergeValues, first!);
-    const [chart, spec] = [locate(tree)?.chart, tree.get("spec")];
+    const chart = locate(tree)?.chart;
+    const spec = tree.get("spec");
     if (!chart) return [];
-    const [name, namespace] = [tree.get("metadata", "name").text, readNamespace(spec.get("targetNamespace"))];
+    const name = tree.get("metadata", "name").text;
+    const namespace = readNamespace(spec.get("targetNamespace"));
     const paths = spec.get("chart", "spec", "valuesFiles").items.map(({ text = "" }) => joinPath(top, text));
     const folders = [first!, ...patches].map(({ at }) => getFolder(at.file)).reverse();
     const references = spec
@@ -198,7 +200,8 @@ function readApplication(
   charts: ReadonlyMap<string, Chart>,
   files: RepositoryFiles,
 ): InstalledRelease | undefined {
-  const [helm, found] = [source.get("helm"), findChart(source.get("path"), charts)];
+  const helm = source.get("helm");
+  const found = findChart(source.get("path"), charts);
   if (!found || findSideFolder(listFolders(file, found.top))) return undefined;
   const { chart, top } = found;
   // `/values.yaml` and `$repository/values.yaml` start at the top.

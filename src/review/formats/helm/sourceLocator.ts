@@ -69,7 +69,8 @@ export class SourceLocator {
   /** Resolves Helm's name of a template, `shop/charts/redis/templates/service.yaml`. */
   findTemplate(source: string): { scope: ChartScope; file: string | undefined } {
     const parts = source.split("/").slice(1);
-    let [scope, i] = [this.root, 0];
+    let scope = this.root;
+    let i = 0;
     for (; parts[i] === "charts"; i += 2) scope = this.enter(scope, parts[i + 1] ?? "");
     const file = scope.chart && joinPath(scope.chart.folder, parts.slice(i).join("/"));
     return { scope, file: file && this.files.has(file) ? file : undefined };

@@ -67,7 +67,8 @@ function findOutsideValuesFiles(
     const index = parts.findLastIndex((part, i) => i >= shared && inferEnvironment([part]));
     // Pipelines keep the values that they deploy with beside their workflows.
     if (index < 0 || findSideFolder(parts.slice(shared, index), (folder) => folder === ".github")) return [];
-    const [keys, defaults] = [[...listKeys(file)], listKeys(chart.defaults)];
+    const keys = [...listKeys(file)];
+    const defaults = listKeys(chart.defaults);
     const known = keys.filter((key) => defaults.has(key)).length;
     const isBeside = [chart.folder, ...(charts.length === 1 ? [getFolder(chart.folder)] : [])].includes(
       getFolder(file),

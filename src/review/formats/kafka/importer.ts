@@ -138,7 +138,8 @@ function mergeBrokerSettings(files: readonly KafkaNode[]): KafkaSettings {
 /** Builds the dedicated controllers, or a stub for ZooKeeper. */
 function buildCoordinator(nodes: readonly [KafkaNode, ...KafkaNode[]], notes: ImportDiagnostics): ImportedService {
   const { entries, quorum, coordinators, at } = nodes.find(({ isController }) => isController) ?? nodes[0];
-  const [where, hosts] = [quorum?.at ?? at, coordinators.map(extractHost)];
+  const where = quorum?.at ?? at;
+  const hosts = coordinators.map(extractHost);
   if (!entries.has("process.roles"))
     return {
       name: "ZooKeeper",
@@ -166,7 +167,8 @@ function countBrokers(
   const factors = [...KAFKA_REPLICATION_SETTINGS.keys()].map(
     (key) => notes.parseCount(entries.get(key), 1)?.value ?? 1,
   );
-  const [needed, given] = [Math.max(...factors), files.length];
+  const needed = Math.max(...factors);
+  const given = files.length;
   if (voters >= Math.max(needed, given)) return { value: voters, origin: quorum!.key, at: quorum!.at };
   if (given > 1 && given >= needed) return assumeNodeCount(given, "one per config file");
   if (needed > 1) return assumeNodeCount(needed, "as many as the replication factor needs");

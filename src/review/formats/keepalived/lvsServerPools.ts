@@ -43,7 +43,9 @@ export function parseLvsServerPools(
 }
 
 function buildService(virtual: ConfigFileDirective, notes: ImportDiagnostics): ImportedService {
-  const [{ at }, servers, hosts] = [virtual, listRealServers(virtual), listHosts(virtual)];
+  const { at } = virtual;
+  const servers = listRealServers(virtual);
+  const hosts = listHosts(virtual);
   const [down] = servers
     .flatMap((server) => computeRemovalTime(server, virtual, notes) ?? [])
     .sort((a, b) => b.max - a.max);
@@ -93,7 +95,8 @@ function computeRemovalTime(
   const setting = (...keys: string[]) =>
     checker.findAny(...keys) ?? server.findAny(...keys) ?? virtual.findAny(...keys);
   const time = (...keys: string[]) => notes.parseTime(setting(...keys), "s")?.value;
-  const [isHttp, isDns] = [checker.key.endsWith("_GET"), checker.key === "DNS_CHECK"];
+  const isHttp = checker.key.endsWith("_GET");
+  const isDns = checker.key === "DNS_CHECK";
   const loop = time("delay_loop") || 60;
   const defaultRetries = isDns ? 3 : checker.key === "MISC_CHECK" ? 0 : 1;
   const retries =

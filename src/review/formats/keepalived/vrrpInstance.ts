@@ -64,11 +64,9 @@ export function listVrrpInstanceFindings({ file, block, startsAsMaster }: VrrpIn
     severity: ConfigFinding["severity"] = "warning",
   ): ConfigFinding => createFinding("setting-ignored", { severity, at, text, change });
   const findLiteral = (key: string) => block.findAll(key).findLast(({ text }) => !isTemplatePlaceholder(text));
-  const [state, priority, preemptOption] = [
-    findLiteral("state"),
-    findLiteral("priority"),
-    block.findAny("nopreempt", "preempt_delay"),
-  ];
+  const state = findLiteral("state");
+  const priority = findLiteral("priority");
+  const preemptOption = block.findAny("nopreempt", "preempt_delay");
   const strict = block.get("strict_mode") ?? file.get("global_defs", "vrrp_strict");
   return flattenAndDropFalsy(
     block

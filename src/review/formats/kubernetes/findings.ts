@@ -254,7 +254,8 @@ function checkSingleHost(workload: PlacedWorkload): MaybeFinding {
     };
   }
   if (!crowdedNode) return false;
-  const [pods, there] = [observed!.nodes.length, observed!.nodes.filter((node) => node === crowdedNode).length];
+  const pods = observed!.nodes.length;
+  const there = observed!.nodes.filter((node) => node === crowdedNode).length;
   const text =
     there === pods
       ? `All ${pods < observed!.wanted ? "ready " : ""}pods of ${name} currently run on ${crowdedNode}. If that node fails, they all go down.`

@@ -32,7 +32,8 @@ export function findLocalState(
   // Beside a database server, a folder that is only called `data` is a working folder.
   const hasDatabase = variables.some(({ key, text }) => text && DATABASE_HOST.test(key));
   const names = listMounts(main!).flatMap((mount) => {
-    const [name, path = ""] = [mount.get("name").text, mount.get("mountPath").text];
+    const name = mount.get("name").text;
+    const path = mount.get("mountPath").text ?? "";
     if (hasDatabase && /\/data\/?$/.test(path)) return [];
     return DATA_FOLDER.test(path) && !SCRATCH_FOLDER.test(`${name} ${path}`) && !shared.has(name) ? [name] : [];
   });

@@ -94,7 +94,8 @@ function observeWorkload({ manifest, replicas }: KubernetesWorkload, all: readon
     (count("replicas") > 0 && ["observedGeneration", "readyReplicas"].some((key) => status.get(key).exists));
   const found = listLivePods(manifest, all);
   const pods = unique(found.map(({ namespace }) => namespace)).length > 1 ? [] : found;
-  const [serving, unready] = [pods.filter(isReady), pods.filter((pod) => !isReady(pod))];
+  const serving = pods.filter(isReady);
+  const unready = pods.filter((pod) => !isReady(pod));
   const isComplete = pods.length > 0 && pods.length >= ((isReported && count("replicas")) || wanted);
   const reported = isReported ? count("readyReplicas") || count("availableReplicas") : wanted - unready.length;
   const at: SourceLocation = (unready[0] ?? manifest).status.at;
@@ -120,9 +121,7 @@ export function addObservedPods(workload: ResolvedWorkload, all: readonly Kubern
 /** Counts the nodes that pods run on, if a DaemonSet's pods are among them, because those run on all. */
 export function countNodesOfPods(all: readonly KubernetesManifest[]) {
   const pods = [...indexPods(all).byController.values()].flat();
-  const [daemon, value] = [
-    pods.find((pod) => findController(pod).kind === "DaemonSet"),
-    unique(listNodeNames(pods)).length,
-  ];
+  const daemon = pods.find((pod) => findController(pod).kind === "DaemonSet");
+  const value = unique(listNodeNames(pods)).length;
   return daemon && value > 0 ? { value, origin: "the nodes on which pods run", at: daemon.metadata.at } : undefined;
 }

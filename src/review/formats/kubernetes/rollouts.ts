@@ -42,7 +42,8 @@ function findRolloutGap({ manifest, replicas, volume, at }: KubernetesWorkload):
     return { at: strategy.get("type").at, cause: "has the strategy Recreate", change, waitsForExit: true };
   }
   const rolling = firstExistingConfigNode(strategy.get("rollingUpdate"), strategy.get("rollingParams"));
-  const [surge, unavailable] = [rolling.get("maxSurge"), rolling.get("maxUnavailable")];
+  const surge = rolling.get("maxSurge");
+  const unavailable = rolling.get("maxUnavailable");
   const allowed = countPods(unavailable, replicas.value, Math.floor);
   // ResolveFenceposts in the Deployment controller stops one pod if both limits round to 0.
   const stopped = allowed === 0 && countPods(surge, replicas.value, Math.ceil) === 0 ? 1 : allowed;

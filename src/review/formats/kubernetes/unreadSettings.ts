@@ -76,7 +76,8 @@ function listUnreadInPod(workload: KubernetesWorkload, hasNodes: boolean): YamlC
   const { pod, labels } = workload;
   const affinity = pod.get("affinity");
   const terms = listRequiredTerms(pod);
-  const [pin, mistaken] = [findAffinityToOwnNode(workload), findSelectorNotMatchingOwnPods(workload)];
+  const pin = findAffinityToOwnNode(workload);
+  const mistaken = findSelectorNotMatchingOwnPods(workload);
   const isAboutOthers = (selector: YamlConfigNode) => selector !== mistaken && !matchesLabelSelector(selector, labels);
   const namesPlace = (term: YamlConfigNode) =>
     ["matchExpressions", "matchFields"]

@@ -76,7 +76,8 @@ export function findVolume(
     return [{ at, isShared, isLocal: LOCAL_STORAGE.test(`${className} ${provisioner}`) }];
   };
   const named = listDataVolumes(pod).flatMap((volume): Volume[] => {
-    const [name, hostPath] = [volume.get("persistentVolumeClaim", "claimName"), volume.get("hostPath")];
+    const name = volume.get("persistentVolumeClaim", "claimName");
+    const hostPath = volume.get("hostPath");
     const claim = list("PersistentVolumeClaim").find((manifest) => manifest.name === name.text);
     if (claim) return claimed(claim, name.at, true);
     // Several pods that use a claim missing from the files, or a folder of their node, are not tied to one node.

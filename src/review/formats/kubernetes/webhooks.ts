@@ -49,7 +49,8 @@ export function findSelfBlockingWebhook(
     const service = listSameNamespaceManifests(manifest, all, "Service").find((other) => other.name === name);
     const selector = service?.spec.get("selector");
     const serves = selector ? selector.entries.length > 0 && hasAllLabels(selector, labels) : name === manifest.name;
-    const [byNamespace, byObject] = [webhook.get("namespaceSelector"), webhook.get("objectSelector")];
+    const byNamespace = webhook.get("namespaceSelector");
+    const byObject = webhook.get("objectSelector");
     const own = manifest.namespace ?? namespace;
     const declared = all.find((other) => other.kind === "Namespace" && other.name === own)?.metadata.get("labels");
     return (

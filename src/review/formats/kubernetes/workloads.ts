@@ -188,7 +188,8 @@ export function sumPodRequests(pod: YamlConfigNode, notes: ImportDiagnostics): C
     const read = (tree: YamlConfigNode, kind: string) =>
       parseCpuOrMemoryQuantity(tree.get("resources", kind, resource), notes);
     const request = (tree: YamlConfigNode) => read(tree, "requests") ?? read(tree, "limits") ?? 0;
-    let [sidecars, peak] = [0, 0];
+    let sidecars = 0;
+    let peak = 0;
     for (const tree of pod.get("initContainers").items) {
       const amount = request(tree);
       peak = Math.max(peak, sidecars + amount);

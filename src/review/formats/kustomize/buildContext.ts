@@ -95,7 +95,8 @@ export class BuildContext {
     const parsed = getOrCompute(this.shared.parsed, path, () =>
       catchUnparsable(() => {
         const source = createImportedTextFile(path, blankDefinitions(text));
-        const [documents, isKustomization] = [parseBounded(source), KUSTOMIZATION_NAMES.includes(getFileName(path))];
+        const documents = parseBounded(source);
+        const isKustomization = KUSTOMIZATION_NAMES.includes(getFileName(path));
         return { source, documents: isKustomization ? documents.map(normalizeFieldNames) : documents };
       }),
     );
@@ -171,7 +172,8 @@ function describeMissingReference(reference: string): string {
   const word = reference.trim().split(/\s/)[0]!;
   const isRemote = REMOTE.test(word);
   const address = word.split(/[?#]/)[0]!.replace(/^(git::)?(\w+:\/\/)?(.*@)?/, "");
-  const [path, half] = [isRemote ? address : word, MAX_QUOTED_PATH_LENGTH / 2];
+  const path = isRemote ? address : word;
+  const half = MAX_QUOTED_PATH_LENGTH / 2;
   const name = path.length > MAX_QUOTED_PATH_LENGTH ? `${path.slice(0, half)}…${path.slice(-half)}` : path;
   return isRemote
     ? `The remote resource ${name}, because hasim fetches nothing.`

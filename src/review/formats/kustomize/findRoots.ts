@@ -86,7 +86,8 @@ export function findBuildRoots(context: BuildContext, index: FolderIndex): Kusto
     ...gitOpsFiles.map((file) => survey(file, false)),
   ];
   // Flux's objects form cycles, so the root is whichever reaches most.
-  const [deployed, reached] = [new Set<string>(), new Set<string>()];
+  const deployed = new Set<string>();
+  const reached = new Set<string>();
   const tops = candidates
     .toSorted((a, b) => b.files.size - a.files.size)
     .filter(({ path, files }) => {

@@ -112,7 +112,8 @@ export function inlineValueFiles(
   const sources = tree.get("spec", "sources");
   if (getKind(tree) !== "Application" || !sources.isList) return tree;
   const inline = (source: YamlConfigNode): YamlConfigNode => {
-    const [helm, paths] = [source.get("helm"), findValueFiles(source, context)];
+    const helm = source.get("helm");
+    const paths = findValueFiles(source, context);
     if (!paths.some(Boolean)) return source;
     const layers = paths.flatMap((path) => {
       if (!path) return [];

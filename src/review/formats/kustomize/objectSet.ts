@@ -61,7 +61,8 @@ export class ObjectSet {
     }
     this.context.spend(10, tree.at);
     object.tree = tree;
-    const [name, namespace] = [getName(tree), getNamespace(tree)];
+    const name = getName(tree);
+    const namespace = getNamespace(tree);
     const last = object.ids.at(-1);
     if (last?.name === name && last.namespace === namespace) return;
     this.context.spend(name.length, tree.at);
@@ -85,7 +86,8 @@ export class ObjectSet {
    * earlier versions did not, so the only object of that kind and name is accepted too.
    */
   findSame(tree: YamlConfigNode): BuiltObject | undefined {
-    const [name, namespace] = [getName(tree), getNamespace(tree)];
+    const name = getName(tree);
+    const namespace = getNamespace(tree);
     const named = this.listByName(name, tree.at).filter((object) => getKind(object.tree) === getKind(tree));
     const exact = named.find(({ ids }) => ids.some((id) => id.name === name && id.namespace === namespace));
     return exact ?? (named.length === 1 ? named[0] : undefined);

@@ -117,7 +117,7 @@ function setImages(objects: ObjectSet, entries: readonly YamlConfigNode[]): void
   const byName = groupBy(entries.entries(), ([, entry]) => entry.get("name").text);
   // Entries apply in order, so a later one may match the name that an earlier one set.
   const change = (image: YamlConfigNode): YamlConfigNode => {
-    for (let [current, applied] = [image, -1]; ; ) {
+    for (let current = image, applied = -1; ; ) {
       const candidates = byName.get(parseImage(current.text ?? "").name) ?? [];
       objects.context.spend(candidates.length, image.at);
       const next = candidates.find(([index]) => index > applied);

@@ -64,7 +64,8 @@ function extractConfigs(source: ImportedTextFile): YamlConfigNode[] {
     );
   return matches.flatMap(({ index }) => {
     const start = findOpeningBrace(text, index);
-    let [json, depth] = [text.slice(0, start).replace(/[^\n]/g, ""), 0];
+    let json = text.slice(0, start).replace(/[^\n]/g, "");
+    let depth = 0;
     for (const [token] of text.slice(start).replaceAll('\\"', '"').matchAll(TOKEN)) {
       json += toJsonToken(token);
       depth += token === "{" ? 1 : token === "}" ? -1 : 0;

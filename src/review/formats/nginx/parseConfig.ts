@@ -63,7 +63,8 @@ export function collectNginxBlocks(files: readonly ConfigFileDirective[]): {
   upstreams: ConfigFileDirective[];
   routes: NginxRoute[];
 } {
-  const [upstreams, routes]: [ConfigFileDirective[], NginxRoute[]] = [[], []];
+  const upstreams: ConfigFileDirective[] = [];
+  const routes: NginxRoute[] = [];
   const index = (blocks: readonly ConfigFileDirective[]) =>
     new Map(blocks.flatMap(({ children }) => children).map((child) => [getScopeKey(child), child]));
   const visit = (block: ConfigFileDirective, outer: readonly ReadonlyMap<string, ConfigFileDirective>[]): void => {

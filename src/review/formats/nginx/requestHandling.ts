@@ -84,7 +84,8 @@ export function readNginxRequestHandling(
 function readRetries(route: NginxRoute | undefined, servers: number, notes: ImportDiagnostics) {
   const read = parseTime(route?.get("read_timeout"), notes);
   const timeout = read?.value ? read : createDurationWithUnit("proxy_read_timeout", DEFAULT_TIMEOUT);
-  const [conditions, tries] = [route?.get("next_upstream"), route?.get("next_upstream_tries")];
+  const conditions = route?.get("next_upstream");
+  const tries = route?.get("next_upstream_tries");
   const within = parseTime(route?.get("next_upstream_timeout"), notes)?.value || Number.POSITIVE_INFINITY;
   const allowed = Math.min(servers, notes.parseCount(tries)?.value || servers);
   const stated = tries ?? conditions;

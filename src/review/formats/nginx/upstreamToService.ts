@@ -46,7 +46,8 @@ export function nginxUpstreamToService(
       backups[0].at,
       `Backup servers (${formatDistinctNames(backups.map(getNginxServerHost))}), which get traffic only when all others are down.`,
     );
-  const [name, { at }] = [extractLeadingIdentifier(upstream.text) ?? "upstream", upstream];
+  const name = extractLeadingIdentifier(upstream.text) ?? "upstream";
+  const { at } = upstream;
   const hosts = servers.map(getNginxServerHost);
   const nodes = { value: servers.length, origin: `servers of ${name}`, at: servers[0]!.at };
   const service = { name, at, hosts, design: isBalanced ? "sharesLoad" : "standbysFollow" } as const;
@@ -107,7 +108,8 @@ export function nginxUpstreamToService(
 }
 
 function findDisabledRetry({ get }: NginxRoute): ConfigFileDirective | undefined {
-  const [conditions, tries] = [get("next_upstream"), get("next_upstream_tries")];
+  const conditions = get("next_upstream");
+  const tries = get("next_upstream_tries");
   if (conditions && !conditions.args.some((word) => word === "error" || word === "on")) return conditions;
   return tries?.text === "1" ? tries : undefined;
 }

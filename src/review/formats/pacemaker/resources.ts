@@ -69,7 +69,9 @@ function findUnrelatedResources(
   resources: readonly ConfigFileDirective[],
 ): Record<"unplaced" | "unordered", ConfigFileDirective[]> {
   const listIds = (...keys: string[]) => new Set(keys.flatMap((key) => cib.findAll(key)).flatMap(({ args }) => args));
-  const [contained, colocated, ordered] = [listIds("group", "clone"), listIds("colocation"), listIds("order")];
+  const contained = listIds("group", "clone");
+  const colocated = listIds("colocation");
+  const ordered = listIds("order");
   const isFileSystem = ({ args }: ConfigFileDirective) => args[2] === "Filesystem";
   const isSupport = (block: ConfigFileDirective) => isFileSystem(block) || ADDRESS_AGENT.test(block.args[2] ?? "");
   const hasService = resources.some((block) => !isSupport(block) && !INDEPENDENT_AGENT.test(block.args[2] ?? ""));

@@ -42,7 +42,8 @@ export function describeQuorumCluster(cluster: QuorumCluster): ImportedCluster {
 /** Builds the service for such a cluster. `hosts` has that of each voter, or is empty if the file does not name them. */
 export function buildImportedQuorumService(given: QuorumCluster & { name: string; hosts: string[] }): ImportedService {
   const { name, at, hosts, voters } = given;
-  const [cluster, shared] = [describeQuorumCluster(given), detectNodesOnSameHost(hosts, at, voters.value < 3)];
+  const cluster = describeQuorumCluster(given);
+  const shared = detectNodesOnSameHost(hosts, at, voters.value < 3);
   return { ...cluster, name, at, hosts, domains: shared.domains, findings: [...cluster.findings!, ...shared.findings] };
 }
 

@@ -5,7 +5,8 @@ import { firstExistingConfigNode, type YamlConfigNode } from "../../../input/con
  * @param bound "min" or "max".
  */
 export function pickStricterLimit(bound: string, revision: YamlConfigNode, service: YamlConfigNode): YamlConfigNode {
-  const [own, shared] = [Number(revision.text), Number(service.text)];
+  const own = Number(revision.text);
+  const shared = Number(service.text);
   const isStricter = shared > 0 && (bound === "min" ? shared > own : own === 0 || shared < own);
   return isStricter ? service : firstExistingConfigNode(revision, service);
 }

@@ -232,7 +232,8 @@ function readBeanstalkEnvironment(resource: TerraformResource): TerraformMachine
     const { at, text } = option.get("value");
     return new YamlConfigNode(name, at, text);
   };
-  const [type, minimum] = [getOption("EnvironmentType"), getOption("MinSize")];
+  const type = getOption("EnvironmentType");
+  const minimum = getOption("MinSize");
   const isSingle = type.text === "SingleInstance";
   const mayBeSetElsewhere = values.get("template_name").text || settings.text;
   const unstated = mayBeSetElsewhere ? readNodeCount() : createProviderDefault(minimum, 1);

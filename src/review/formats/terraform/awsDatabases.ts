@@ -197,7 +197,8 @@ function readCacheCluster(resource: TerraformResource, inventory: TerraformInven
     return "additional member of a replication group";
   if (findReferringResources(inventory, resource, /_replication_group$/, "primary_cluster_id")[0])
     return "primary of a replication group";
-  const [engine, count] = [readEngine(resource, "redis"), values.get("num_cache_nodes")];
+  const engine = readEngine(resource, "redis");
+  const count = values.get("num_cache_nodes");
   const mode = readChoice(values.get("az_mode"), "single-az");
   const zones = getAwsAvailabilityZones(resource);
   const isMemcached = engine === "memcached";

@@ -163,7 +163,8 @@ const REDIS_GIGABYTES = [0.25, 1, 2.5, 6, 13, 26, 53];
 
 function readRedisCache(resource: TerraformResource): TerraformMachineGroup {
   const { values } = resource;
-  const [sku, capacity] = [readChoice(values.get("sku_name"), "Standard"), values.get("capacity")];
+  const sku = readChoice(values.get("sku_name"), "Standard");
+  const capacity = values.get("capacity");
   const gigabytes = REDIS_GIGABYTES[Number(capacity.text) + (sku.value === "Premium" ? 2 : 0)] ?? Number.NaN;
   const hasReplica = sku.value !== "Basic";
   return {
@@ -184,7 +185,8 @@ function readRedisCache(resource: TerraformResource): TerraformMachineGroup {
  * documentation of `azurerm_managed_redis`. The number in its SKU is roughly its memory in GB. */
 function readManagedRedis(resource: TerraformResource): TerraformMachineGroup {
   const { values } = resource;
-  const [sku, replica] = [values.get("sku_name"), readChoice(values.get("high_availability_enabled"), "true")];
+  const sku = values.get("sku_name");
+  const replica = readChoice(values.get("high_availability_enabled"), "true");
   const gigabytes = Math.max(0.5, Number(/_[A-Z](\d+)$/.exec(sku.text ?? "")?.[1]));
   const nodes = countNodesWithStandby(replica, replica.value === "true");
   return {
@@ -261,7 +263,8 @@ export function readWebApp(resource: TerraformResource, inventory: TerraformInve
 
 function readContainerApp(resource: TerraformResource, inventory: TerraformInventory): TerraformMachineGroup {
   const template = (...path: string[]) => getAttribute(resource.values, "template", ...path);
-  const [min, max] = [readCount(2, template("min_replicas")), readCount(2, template("max_replicas"))];
+  const min = readCount(2, template("min_replicas"));
+  const max = readCount(2, template("max_replicas"));
   const cpu = template("container", "cpu");
   const key = "container_app_environment_id";
   const [environment] = findReferencedResources(inventory, resource, "azurerm_container_app_environment", key);
@@ -287,7 +290,8 @@ function readContainerApp(resource: TerraformResource, inventory: TerraformInven
 /** Reads a container group, which Azure restarts on another host of its zone. */
 function readContainerGroup(resource: TerraformResource): TerraformMachineGroup {
   const { values, at } = resource;
-  const [cpu, memory] = [getAttribute(values, "container", "cpu"), getAttribute(values, "container", "memory")];
+  const cpu = getAttribute(values, "container", "cpu");
+  const memory = getAttribute(values, "container", "memory");
   return {
     label: "Container Instances",
     role: "containers",

@@ -141,7 +141,8 @@ function listDrafts(root: TerraformRoot, notes: ImportDiagnostics): Draft[] {
   });
   const others = [...byBlock].map(([block, same]) => {
     const resources = same.map(({ resource }) => resource);
-    const [{ type }, label] = [same[0], findTierWithoutSla(same[0].resource)];
+    const { type } = same[0];
+    const label = findTierWithoutSla(same[0].resource);
     return { root, address: block, resources, groups: [], type: label ? { kind: type.kind, label } : type };
   });
   return [...grouped, ...others];

@@ -160,7 +160,8 @@ function readCloudSql(resource: TerraformResource, inventory: TerraformInventory
 
 function readMemorystore(resource: TerraformResource): TerraformMachineGroup {
   const { values } = resource;
-  const [tier, memory] = [readChoice(values.get("tier"), "BASIC"), values.get("memory_size_gb")];
+  const tier = readChoice(values.get("tier"), "BASIC");
+  const memory = values.get("memory_size_gb");
   const hasReplica = tier.value === "STANDARD_HA";
   return {
     label: "Memorystore",
@@ -206,7 +207,8 @@ function readCloudRun({ values, type }: TerraformResource): TerraformMachineGrou
       : template("metadata", "annotations", `autoscaling.knative.dev/${bound}Scale`),
   ) as [YamlConfigNode, YamlConfigNode];
   const limit = (key: string) => template(...(isV2 ? [] : ["spec"]), "containers", "resources", "limits", key);
-  const [cpu = "1", memory = "512Mi"] = [limit("cpu").text, limit("memory").text];
+  const cpu = limit("cpu").text ?? "1";
+  const memory = limit("memory").text ?? "512Mi";
   return {
     label: "Cloud Run",
     role: "containers",

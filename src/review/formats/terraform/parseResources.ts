@@ -120,7 +120,8 @@ function buildResource(
   { text: index }: YamlConfigNode,
   values: YamlConfigNode,
 ): TerraformResource {
-  const [type = "", isData] = [tree.get("type").text, tree.get("mode").text === "data"];
+  const type = tree.get("type").text ?? "";
+  const isData = tree.get("mode").text === "data";
   const name = [module.text, isData && "data", type, tree.get("name").text].filter(Boolean).join(".");
   const key = index === undefined ? "" : /^\d+$/.test(index) ? `[${index}]` : `["${index}"]`;
   return { address: name + key, type, at: values.at, values, isData };
@@ -159,7 +160,8 @@ const listStateResources = (tree: YamlConfigNode): TerraformResource[] =>
  */
 function parseLogLine(line: YamlConfigNode): TerraformResource[] {
   const resource = firstExistingConfigNode(line.get("change", "resource"), line.get("hook", "resource"));
-  const [address, type = ""] = [resource.get("addr").text, resource.get("resource_type").text];
+  const address = resource.get("addr").text;
+  const type = resource.get("resource_type").text ?? "";
   const isData = resource.get("resource").text?.startsWith("data.") === true;
   return address ? [{ address, type, at: line.at, values: resource.get("values"), isData }] : [];
 }

@@ -41,7 +41,8 @@ export function checkStoreRedundancy(resource: TerraformResource, name: string):
     }
     case "google_bigtable_instance": {
       const [cluster, other] = values.get("cluster").items;
-      const [text, change] = [`${name} has one cluster, ${oneZone}`, "Add a `cluster` in another zone."];
+      const text = `${name} has one cluster, ${oneZone}`;
+      const change = "Add a `cluster` in another zone.";
       return cluster && !other ? [createFinding("zonal-storage", { at: cluster.at, text, change })] : [];
     }
     case "google_filestore_instance": {

@@ -30,7 +30,8 @@ const MAX_FILE_LENGTH = 100_000;
 const PLACEHOLDER_WITH_DEFAULT = /\$\{[\w.-]{1,100}:([^${}\n]{1,300})\}/g;
 
 function readCalls(file: string, files: RepositoryFiles): CalledAddress[] {
-  const [key, text = ""] = [getFileName(file), ignoreUnparsable(() => files.read(file, "verbatim"))];
+  const key = getFileName(file);
+  const text = ignoreUnparsable(() => files.read(file, "verbatim")) ?? "";
   if (text.length > MAX_FILE_LENGTH) return [];
   return findAddressesInFile({ key, text: text.replace(PLACEHOLDER_WITH_DEFAULT, "$1"), at: { file, line: 1 } }).filter(
     ({ host }) => host,

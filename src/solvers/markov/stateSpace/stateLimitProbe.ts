@@ -49,7 +49,9 @@ export function probeExceedsStateLimit<W extends WorldState>(
   /** For each state, the number of walks that visited it and the last one that did. */
   const visits: number[] = [];
   const last: number[] = [];
-  let [walk, once, twice] = [0, 0, 0];
+  let walk = 0;
+  let once = 0;
+  let twice = 0;
   const visit = (state: number): void => {
     if (last[state] === walk) return;
     last[state] = walk;

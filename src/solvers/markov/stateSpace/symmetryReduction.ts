@@ -72,7 +72,9 @@ export class StateCanonicalizer {
    * they contain. A link target belongs to another record and never counts as interchangeable.
    */
   areEquivalent(group: number, first: number, second: number): boolean {
-    let [g, a, b] = [group, first, second];
+    let g = group;
+    let a = first;
+    let b = second;
     while (a !== b) {
       if (this.linked[g]![a] === 1 || this.linked[g]![b] === 1 || this.records[g]![a] !== this.records[g]![b])
         return false;

@@ -37,10 +37,8 @@ export function computeBirnbaumImportance(
     const anyMode = { fault: null, count: modes[0]!.count, failed: sumVectors(modes.map(({ failed }) => failed)) };
     const kinds = modes.length === 1 ? [anyMode] : [anyMode, ...modes];
     return kinds.flatMap(({ fault, count, failed }) => {
-      const [whenFailed, whenWorking] = [
-        sumConditional(pi, down, failed, count),
-        sumConditional(pi, down, countWorking(anyMode.failed, count), count),
-      ];
+      const whenFailed = sumConditional(pi, down, failed, count);
+      const whenWorking = sumConditional(pi, down, countWorking(anyMode.failed, count), count);
       if (!(whenFailed.time > 0 && whenWorking.time > 0)) return [];
       const birnbaum = whenFailed.down / whenFailed.time - whenWorking.down / whenWorking.time;
       return [{ component: name, fault, count, failed: whenFailed.time, birnbaum }];
@@ -59,7 +57,8 @@ function sumVectors(vectors: readonly Float64Array[]): Float64Array {
  * by the reward.
  */
 function sumConditional(pi: Float64Array, reward: Float64Array, counted: Float64Array, count: number) {
-  let [time, down] = [0, 0];
+  let time = 0;
+  let down = 0;
   for (let s = 0; s < pi.length; s++) {
     const share = (pi[s]! * counted[s]!) / count;
     time += share;

@@ -90,9 +90,12 @@ function measureCompetingFaults(
   const active = [...ending.keys()].filter((s) => ending[s]! > 0);
   const valueUntilEnd = accumulateUntilEnd(chain, active, ending, leaving, value);
   const longer = createResidualExcess(distribution);
-  let [time, faults, effect] = [0, 0, 0];
+  let time = 0;
+  let faults = 0;
+  let effect = 0;
   for (const s of active) {
-    let [clockRate, lost] = [0, 0];
+    let clockRate = 0;
+    let lost = 0;
     for (let e = firstEdge[s]!; e < firstEdge[s + 1]!; e++) {
       const step = steps[stepOf[e]!]!;
       if (step.law === distribution) continue;

@@ -38,7 +38,8 @@ function solveIrreducible(chain: SparseRateMatrix): Float64Array {
  * probabilities do not sum to exactly 1.
  */
 export function steadyStateMean(pi: Float64Array, values: Float64Array): number {
-  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
   for (let s = 0; s < values.length; s++) {
     const value = values[s]!;
     if (value < min) min = value;

@@ -159,7 +159,8 @@ class Integrator {
 function extrapolate(rows: Float64Array[], row: Float64Array): void {
   rows.push(row);
   for (let l = rows.length - 2; l >= 0; l--) {
-    const [to, from] = [rows[l]!, rows[l + 1]!];
+    const to = rows[l]!;
+    const from = rows[l + 1]!;
     const factor = (l + 1) / (rows.length - l - 1);
     for (let i = 0; i < to.length; i++) to[i] = from[i]! + (from[i]! - to[i]!) * factor;
   }

@@ -83,7 +83,8 @@ export class ImplicitEulerStepper {
     for (let i = 0; i < set.length; i++) {
       const s = set[i]!;
       let flow = 0;
-      const [begin, end] = [firstEdge[s]!, firstEdge[s + 1]!];
+      const begin = firstEdge[s]!;
+      const end = firstEdge[s + 1]!;
       for (let e = begin; e < end; e++) flow += x[source[e]!]! * rate[e]!;
       edges += end - begin;
       const updated = (rightSide[s]! + h * flow) * inverseDiagonal[s]!;

@@ -99,7 +99,8 @@ function reachesSteadyStateWithin(
   for (let step = 1; step <= STEPS_TAKEN; step++) {
     if (!stepper.advance(probabilities, time / TIME_DIVISIONS)) return false;
     const now = relativeDeviations(probabilities, limit);
-    const [oldMax, newMax] = [maxAbs(before), maxAbs(now)];
+    const oldMax = maxAbs(before);
+    const newMax = maxAbs(now);
     if (newMax < ROUNDING_NOISE) return true;
     const contraction = Math.min(oldMax / newMax, weightedDot(limit, before, now) / weightedDot(limit, now, now));
     if (step > 1 && TIME_DIVISIONS * (contraction - 1) > timeConstants) return true;

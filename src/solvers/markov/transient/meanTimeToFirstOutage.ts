@@ -28,7 +28,8 @@ function buildRestartedChain(chain: MarkovChain, up: readonly number[], outage: 
   const target = new Int32Array(subchain.target.length + up.length);
   const rate = new Float64Array(target.length);
   for (let s = 0; s < up.length; s++) {
-    const [from, to] = [subchain.firstEdge[s]!, subchain.firstEdge[s + 1]!];
+    const from = subchain.firstEdge[s]!;
+    const to = subchain.firstEdge[s + 1]!;
     target.set(subchain.target.subarray(from, to), firstEdge[s]);
     rate.set(subchain.rate.subarray(from, to), firstEdge[s]);
     // State 0 needs no edge to itself. For other states the added edge leads to 0, the default value in a new array.

@@ -40,7 +40,9 @@ export function computeOutageRatesByLength(
       inflow[chain.target[edge]!]! += pi[from]! * chain.rate[edge]!;
   }
   const restrict = (values: Float64Array) => Float64Array.from(downStates, (state) => values[state]!);
-  const [entering, present, leaving] = [restrict(inflow), restrict(pi), restrict(exitRates(chain))];
+  const entering = restrict(inflow);
+  const present = restrict(pi);
+  const leaving = restrict(exitRates(chain));
   const inside = restrictChainToStates(chain, downStates);
   const width = span / BINS;
   const fastest = leaving.reduce((max, rate) => Math.max(max, rate), 1 / span);
@@ -49,11 +51,13 @@ export function computeOutageRatesByLength(
   if (BINS * steps * countTerms(jumps) * (inside.target.length + inside.states) > MAX_WORK) return null;
   // By state: the probability of still being down after the time so far.
   let survival: Float64Array = new Float64Array(inside.states).fill(1);
-  let [longer, timeBeyond] = [weightedStateSum(entering, survival), weightedStateSum(present, survival)];
+  let longer = weightedStateSum(entering, survival);
+  let timeBeyond = weightedStateSum(present, survival);
   const rates: OutageLengthFrequency[] = [];
   for (let bin = 0; bin < BINS; bin++) {
     for (let i = 0; i < steps; i++) survival = advance(inside, leaving, fastest, jumps, survival);
-    const [nextLonger, nextBeyond] = [weightedStateSum(entering, survival), weightedStateSum(present, survival)];
+    const nextLonger = weightedStateSum(entering, survival);
+    const nextBeyond = weightedStateSum(present, survival);
     const rate = longer - nextLonger;
     const offset = (timeBeyond - nextBeyond - width * nextLonger) / rate;
     if (rate > 0) rates.push({ seconds: bin * width + Math.min(width, Math.max(0, offset)), rate });
@@ -74,7 +78,8 @@ function advance(
   values: Float64Array,
 ): Float64Array {
   const result = new Float64Array(states);
-  let [power, next] = [values.slice(), new Float64Array(states)];
+  let power = values.slice();
+  let next = new Float64Array(states);
   for (let k = 0, terms = countTerms(jumps), weight = exp(-jumps); k < terms; weight *= jumps / ++k) {
     for (let state = 0; state < states; state++) {
       result[state]! += weight * power[state]!;

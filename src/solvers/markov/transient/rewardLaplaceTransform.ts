@@ -54,7 +54,8 @@ function shortStep(
     for (let e = chain.firstEdge[s]!; e < chain.firstEdge[s + 1]!; e++)
       generator.re[s * n + chain.target[e]!]! += chain.rate[e]! * step;
   }
-  const [matrix, lost] = [complexZeros(n * n), complexZeros(n)];
+  const matrix = complexZeros(n * n);
+  const lost = complexZeros(n);
   let power = complexZeros(n * n);
   for (let s = 0; s < n; s++) power.re[s * n + s] = 1;
   let losing = complexZeros(n);
@@ -71,17 +72,21 @@ function shortStep(
 /** Scales each row to sum to 1 minus its lost mass. Rows with almost nothing left are not changed. */
 function renormalizeRows(matrix: ComplexArray, lost: ComplexArray, n: number): void {
   for (let s = 0; s < n; s++) {
-    let [re, im] = [0, 0];
+    let re = 0;
+    let im = 0;
     for (let i = s * n; i < (s + 1) * n; i++) {
       re += matrix.re[i]!;
       im += matrix.im[i]!;
     }
     const size = re * re + im * im;
     if (size < 1e-6) continue;
-    const [x, y] = [1 - lost.re[s]!, -lost.im[s]!];
-    const [factorRe, factorIm] = [(x * re + y * im) / size, (y * re - x * im) / size];
+    const x = 1 - lost.re[s]!;
+    const y = -lost.im[s]!;
+    const factorRe = (x * re + y * im) / size;
+    const factorIm = (y * re - x * im) / size;
     for (let i = s * n; i < (s + 1) * n; i++) {
-      const [a, b] = [matrix.re[i]!, matrix.im[i]!];
+      const a = matrix.re[i]!;
+      const b = matrix.im[i]!;
       matrix.re[i] = a * factorRe - b * factorIm;
       matrix.im[i] = a * factorIm + b * factorRe;
     }

@@ -220,7 +220,8 @@ export class FaultInjectionSimulator<W extends WorldState> {
 
   private begin(injection: number): void {
     const { now } = this.simulation;
-    const [carried, previous] = [this.row[this.setup.carried]!, this.faults.at(-1)];
+    const carried = this.row[this.setup.carried]!;
+    const previous = this.faults.at(-1);
     // Faults at one instant are one outage, and a fault during an outage is not over before the service is back.
     const before =
       previous?.at === now

@@ -81,7 +81,8 @@ export function derivePartitionResponseTiming({
 
   const step = Math.max(...failovers.map(([, { restored }]) => restored)) / GRID;
   const lasting = memoize((lengthInSteps: number) => simulate(servers(lengthInSteps * step)));
-  let [steps, lag] = [0, 0];
+  let steps = 0;
+  let lag = 0;
   const trials = failovers.map(([trial, incident]): Trial => {
     const { detected, [end]: ended } = incident;
     const failsOver = (lengthInSteps: number) => !simulateFailoverIncident(lasting(lengthInSteps), trial).kept;
@@ -103,7 +104,8 @@ export function derivePartitionResponseTiming({
 
 /** The first of 1 to GRID for which a monotone predicate holds. The guesses are tried first, then it bisects. */
 function findFirst(holds: (steps: number) => boolean, guesses: readonly number[]): number {
-  let [below, first] = [0, GRID];
+  let below = 0;
+  let first = GRID;
   const probe = (steps: number): void => {
     if (steps <= below || steps >= first) return;
     if (holds(steps)) first = steps;

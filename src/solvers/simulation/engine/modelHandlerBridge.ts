@@ -18,7 +18,9 @@ const { START_IMMEDIATE, START_EXPONENTIAL, START_DETERMINISTIC, START_UNIFORM, 
 const { CANCEL, SCALE, MARK, MARK_RENUMBERED, EXCHANGE } = HandlerActionOpcode;
 
 /** Approximate sizes in a script, in bytes. */
-const [ACTION_BYTES, CHOICE_BYTES, WEIGHT_BYTES] = [64, 300, 16];
+const ACTION_BYTES = 64;
+const CHOICE_BYTES = 300;
+const WEIGHT_BYTES = 16;
 
 /** One replication of thousands of nodes can take many seconds, so it reports a step of work after this many events. */
 const EVENTS_PER_STEP = 1024;

@@ -44,13 +44,16 @@ export function simulateRansomware(
   const free = new Float64Array(RECOVERIES);
   for (const tier of order) {
     const { after, share, start } = tiers[tier]!;
-    const [restored, all, boot] = [getRestored(tier), countSystems(tiers[tier]!), drawTimes("boot", start)];
+    const restored = getRestored(tier);
+    const all = countSystems(tiers[tier]!);
+    const boot = drawTimes("boot", start);
     const begin = free.slice();
     raiseTo(begin, restored.sampleUpTo({ systems: 0, part: 0 }).loaded.values);
     for (const other of after) raiseTo(begin, simulated[other]!.back.values);
     const sampleUpTo = (portion: TierPortion) => {
       const { loaded } = restored.sampleUpTo(portion);
-      const [rounds, starts] = [Math.floor((portion.systems - 1) / people), (portion.systems - 1) / startRate];
+      const rounds = Math.floor((portion.systems - 1) / people);
+      const starts = (portion.systems - 1) / startRate;
       const back = loaded.values.slice();
       for (let i = 0; i < RECOVERIES; i++)
         back[i] = Math.max(back[i]!, begin[i]! + Math.max(rounds * check[i]!, starts)) + boot[i]! + check[i]!;

@@ -28,7 +28,8 @@ export function accumulateBacklog(
   order: readonly number[],
   work: readonly TierWork[],
 ): Record<"ahead" | "through", Backlog[]> {
-  const [ahead, through]: Backlog[][] = [[], []];
+  const ahead: Backlog[] = [];
+  const through: Backlog[] = [];
   let backlog: Backlog = { starts: 0, checks: 0 };
   for (const tier of order) {
     ahead[tier] = backlog;
@@ -52,7 +53,8 @@ export function addChecksAhead(
   people: number,
   first: number,
 ): Float64Array {
-  const [count, { length }] = [ahead - (ahead % people), checks];
+  const count = ahead - (ahead % people);
+  const { length } = checks;
   const times = event.slice();
   let total = 0;
   for (let i = 0; i < count; i++) total += checks[(first + i) % length]!;
@@ -72,7 +74,8 @@ export interface Turn {
 /** Creates a queue of restored tiers, first come first served and with mean times (Lindley's recursion). Each call adds a tier and its transfer time. */
 export function createRestoreQueue({ startRate, people }: RecoveryLimits): (work: TierWork, transfer: number) => Turn {
   const checked: number[] = [];
-  let [loaded, started] = [0, 0];
+  let loaded = 0;
+  let started = 0;
   return ({ starts, checkTime }, transfer) => {
     const free = checked[checked.length - people] ?? 0;
     const turn = { start: started - loaded, person: Math.max(0, free - loaded) };

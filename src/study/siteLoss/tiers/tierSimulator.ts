@@ -193,7 +193,8 @@ export class TierSimulator {
   ): SimulatedTier {
     const { ready, start, check } = this.sampleOwnSteps(tier)(strategy);
     const { share } = this.tiers[tier]!;
-    const [all, work] = [countSystems(this.tiers[tier]!), this.findWork(tier)(strategy)];
+    const all = countSystems(this.tiers[tier]!);
+    const work = this.findWork(tier)(strategy);
     const transfer = sumRestoredBytes(this.tiers[tier]!, this.timing) / this.timing.restoreRate;
     const { startRate, people } = this.timing;
     const attended = awaited
@@ -271,14 +272,17 @@ export class TierSimulator {
       (before.bytes + part * sumRestoredBytes(this.tiers[tier]!, this.timing)) / restoreRate,
     );
     for (const other of [...before.repeating, tier]) {
-      const [repeated, weight] = [this.sampleRepeatedBytes(other), (other === tier ? part : 1) / restoreRate];
+      const repeated = this.sampleRepeatedBytes(other);
+      const weight = (other === tier ? part : 1) / restoreRate;
       if (repeated) for (let i = 0; i < RECOVERIES; i++) seconds[i]! += weight * repeated[i]!;
     }
     const factors = slowdown && drawTimes("slowdown", slowdown);
     if (factors) for (let i = 0; i < RECOVERIES; i++) seconds[i]! *= factors[i]!;
     if (usualRestore) {
       const usual = drawTimes("restore 0", usualRestore);
-      let [transfer, factor, shift] = [-1, 1, 0];
+      let transfer = -1;
+      let factor = 1;
+      let shift = 0;
       for (let i = 0; i < RECOVERIES; i++) {
         if (seconds[i] !== transfer) {
           transfer = seconds[i]!;
@@ -299,7 +303,8 @@ export class TierSimulator {
     const { systems, backup } = this.tiers[tier]!;
     const { success = 1 } = backup;
     if (success === 1) return undefined;
-    const [luck, repeated] = [drawShares(`restore of tier ${tier} works`), new Float64Array(RECOVERIES)];
+    const luck = drawShares(`restore of tier ${tier} works`);
+    const repeated = new Float64Array(RECOVERIES);
     const withLogs = 1 + (this.timing.findLogShare?.(this.tiers[tier]!) ?? 0);
     let offset = 0;
     for (const { count, bytes } of systems) {

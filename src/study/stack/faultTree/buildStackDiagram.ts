@@ -36,7 +36,8 @@ export function buildStackDiagram(
     if (own?.kind === "external")
       return { ...createOutageSource(own.unavailability, own.outage), degraded: exactEstimate(0) };
     if (own?.kind === "pooled") return getWorkloadFailures(query.stack, own);
-    const [cluster, known] = [baselines[service], metrics[service]];
+    const cluster = baselines[service];
+    const known = metrics[service];
     return cluster && known ? describeCluster(cluster, known) : null;
   });
   const { causes, jointLosses } = listSiteFailures(query, baselines, lossTrials);

@@ -147,7 +147,8 @@ class DomainLossExperiment {
   /** Moves on to a later moment at which the cluster is up and no domain is lost, unless such moments are rare. */
   advance(): void {
     const { trunk } = this;
-    const [recovers, sites] = [this.findActivity("domainMended"), this.cluster.scenario.spec.sites!];
+    const recovers = this.findActivity("domainMended");
+    const sites = this.cluster.scenario.spec.sites!;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       const eventsPerSecond = trunk.events / Math.max(1, this.time);
       this.time += Math.min(SPACING.seconds, SPACING.events / eventsPerSecond, this.time + 1);
@@ -161,7 +162,8 @@ class DomainLossExperiment {
     const { copy, trunk } = this;
     const sites = this.cluster.scenario.spec.sites!;
     const outage = OUTAGE_MULTIPLE * Math.max(...domains.map((domain) => sites[domain]!.fails!.repair.mean));
-    const [fails, recovers] = [this.findActivity("domainFails"), this.findActivity("domainMended")];
+    const fails = this.findActivity("domainFails");
+    const recovers = this.findActivity("domainMended");
     const start = this.time;
     copy.restore(trunk.snapshot(++this.trials));
     for (const domain of domains) this.injected.add(domain);

@@ -39,14 +39,16 @@ export function describeMultipleFailures(
   const down = bdd.probability(node, probabilities);
   const importances = bdd.importance(node, probabilities);
   const total = sumBy(events, ({ perYear }, e) => (perYear.mean ?? 0) * importances[e]!);
-  let [perYear, logUp] = [total, log1p(-down)];
+  let perYear = total;
+  let logUp = log1p(-down);
   const completing: { source: OutageSource; perYear: number }[] = [];
   for (const failure of known) {
     const share = failure.getStructuralShare(condition);
     const importance = importances[eventOfFailure.get(failure) ?? -1] ?? 0;
     if (share === 0 && importance === 0) continue;
     const source = failure.getSource();
-    const [unavailability, rate] = [source.unavailability.mean ?? 0, source.outagesPerYear.mean ?? 0];
+    const unavailability = source.unavailability.mean ?? 0;
+    const rate = source.outagesPerYear.mean ?? 0;
     const alone = (rate * share * (1 - down)) / (1 - share * unavailability);
     perYear -= alone;
     logUp -= log1p(-share * unavailability);

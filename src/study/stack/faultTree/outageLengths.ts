@@ -39,7 +39,8 @@ export const getOutageLengths: (distribution: Distribution) => OutageLengths = m
 
 /** Returns the lengths of observed outages, given as distinct ascending lengths with their counts. */
 export function createObservedLengths(seconds: readonly number[], counts: readonly number[]): OutageLengths {
-  const [shorter, shorterSeconds] = [[0], [0]];
+  const shorter = [0];
+  const shorterSeconds = [0];
   for (const [i, count] of counts.entries()) {
     shorter.push(shorter[i]! + count);
     shorterSeconds.push(shorterSeconds[i]! + count * seconds[i]!);

@@ -89,7 +89,8 @@ export class SingleFailureOutages {
     const { algebra, origin } = this;
     const own = responses ? algebra.choose(responses.map(toOutageCase)) : algebra.never;
     const tooFew = new Map<number, RandomOutage>();
-    const [gone, harms]: [RandomOutage[], RandomOutage[]] = [[], []];
+    const gone: RandomOutage[] = [];
+    const harms: RandomOutage[] = [];
     for (const [d, { of, need, hard, takesDown, failover, recoveryTime }] of this.graph.services[service]!.entries()) {
       const isOrigin = "dependency" in origin && origin.service === service && origin.dependency === d;
       if (!isOrigin && !of.some((target) => this.services.has(target))) continue;

@@ -199,7 +199,8 @@ export function listStackFailures(
   const rows: FailureRow[] = [];
   const others: TrackedFailure[] = [];
   for (const failure of diagram.failures) {
-    const [member, cluster] = [stack.members[failure.service], clusters[failure.service]];
+    const member = stack.members[failure.service];
+    const cluster = clusters[failure.service];
     const isOutside = member !== undefined && isEnvironmentService(member);
     const cases = failure.listCases(of).filter(({ probability }) => probability > 0);
     if (cases.length === 0 || (isOutside && !withEnvironment)) continue;

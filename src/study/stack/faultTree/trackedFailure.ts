@@ -81,7 +81,10 @@ export class TrackedFailure {
   /** Returns what this failure adds to a condition; null if nothing. */
   getTimingEffect(condition: StackCondition): TimingEffect | null {
     if (!this.isTimed) return null;
-    let [structural, interrupting, within, beyond] = [0, 0, 0, 0];
+    let structural = 0;
+    let interrupting = 0;
+    let within = 0;
+    let beyond = 0;
     for (const { probability, spans, isStructural } of this.listCases(condition)) {
       if (isStructural) structural += probability;
       else interrupting += probability;
@@ -93,7 +96,8 @@ export class TrackedFailure {
     }
     if (interrupting === 0 && beyond === 0) return null;
     const { unavailability, outagesPerYear } = this.getSource();
-    const [down, perSecond] = [unavailability.mean ?? 0, (outagesPerYear.mean ?? 0) / YEAR];
+    const down = unavailability.mean ?? 0;
+    const perSecond = (outagesPerYear.mean ?? 0) / YEAR;
     if (perSecond === 0 || down >= 1) return null;
     const during = Math.min(down * interrupting, perSecond * within);
     return { structural, interrupting, during, after: (perSecond * Math.max(0, beyond)) / (1 - down) };

@@ -70,7 +70,8 @@ export function sampleShortages(pool: HostPool, depth: number, broken: readonly 
   const afterRepair = (down: number) =>
     down > 0 && down < length && flowUp(down) > 0 ? flowUp(down) / (flowUp(down) + flowUp(down - 1)) : 0;
   const sequences = listFailureSequences(compiled, length);
-  const [state, repaired] = [scheduler.createState(), scheduler.createState()];
+  const state = scheduler.createState();
+  const repaired = scheduler.createState();
   for (const sequence of sequences) {
     resetPlacement(scheduler, state);
     for (const [before, host] of sequence.entries()) {
@@ -106,7 +107,8 @@ export function sampleSiteShortage(
   if (lost.length === pool.hosts) return { alone: workloads.map(() => 1), withOthers };
   const scheduler = getPoolScheduler(pool);
   const { compiled } = scheduler;
-  const [first, state] = [scheduler.createState(), scheduler.createState()];
+  const first = scheduler.createState();
+  const state = scheduler.createState();
   resetPlacement(scheduler, first);
   failHosts(scheduler, first, lost);
   const isDown = workloads.map((w) => isShortOfHosts(compiled, first, w));

@@ -7,7 +7,8 @@ export function addDeployOutages(own: OwnFailures, { every, mended }: Disruption
   const share = mended.mean / (every.mean + mended.mean);
   if (share === 0) return own;
   const deploys = createOutageSource(share, mended);
-  const [failures, planned] = [own.outagesPerYear.mean! * (1 - share), deploys.outagesPerYear.mean!];
+  const failures = own.outagesPerYear.mean! * (1 - share);
+  const planned = deploys.outagesPerYear.mean!;
   const total = failures + planned;
   return {
     ...own,

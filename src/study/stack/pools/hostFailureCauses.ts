@@ -75,7 +75,8 @@ function computeWaits({ pool, failures, hostsDown, shortages }: PoolAnalysis): r
       arrivals: sumBy(down, (probability, k) => probability * (pool.hosts - k) * rate * added(k)),
     };
   };
-  const [broken, all] = [measure(hostsDown.broken, repairs.rate), measure(hostsDown.all, repairs.rate + reboots.rate)];
+  const broken = measure(hostsDown.broken, repairs.rate);
+  const all = measure(hostsDown.all, repairs.rate + reboots.rate);
   // By Little's law, the mean wait is the number waiting over the rate at which they begin to.
   const toMean = (waiting: number, arrivals: number, { repair }: HostFailureGroup) =>
     waiting > 0 && arrivals > 0 ? waiting / arrivals : repair.mean;
@@ -124,8 +125,9 @@ function distributeWaits({ pool }: PoolAnalysis, waits: Waits, unit: number, bas
         length > width * own.length
           ? unique([...own, ...range(pool.hosts).map((i) => (own[0]! + i) % pool.hosts)])
           : own;
-      for (let [i, left] = [0, length]; i < hosts.length && left > ROUNDING * length; i++, left -= width) {
-        const [host, size] = [hosts[i]!, Math.min(width, left)];
+      for (let i = 0, left = length; i < hosts.length && left > ROUNDING * length; i++, left -= width) {
+        const host = hosts[i]!;
+        const size = Math.min(width, left);
         const turn = turns.get(host) ?? 0;
         const from = Math.min(width - size, (turn % Math.ceil(width / size - ROUNDING)) * size);
         turns.set(host, turn + 1);

@@ -29,6 +29,7 @@ export function estimatePatchingLoss(
   const overlap = sumBy(groupHostFailures(failures), ({ rate, repair }) =>
     rate > 0 ? ((hosts - 1) * rate) / (1 / repair.mean + 2 / takes) : 0,
   );
-  const [one, two] = [getLoss(1), getLoss(Math.min(2, hosts))];
+  const one = getLoss(1);
+  const two = getLoss(Math.min(2, hosts));
   return Math.min(1, (hosts * takes) / every) * (one + Math.min(1, overlap) * (two - one));
 }

@@ -17,7 +17,8 @@ import { getHostScenario, getPoolFailures } from "./poolAnalysis.js";
 const MEMORY_UNITS = ["MiB", "GiB", "TiB"];
 
 export function formatMemory(bytes: number): string {
-  let [amount, unit] = [bytes / (1024 * 1024), 0];
+  let amount = bytes / (1024 * 1024);
+  let unit = 0;
   for (; unit < MEMORY_UNITS.length - 1 && amount >= 1024; unit++) amount /= 1024;
   return `${Number(amount.toFixed(amount < 100 ? 2 : 0))} ${MEMORY_UNITS[unit]}`;
 }
@@ -80,7 +81,8 @@ export const listPoolNotes = ({ pools = [], members }: ServiceStackSpec): string
     const { modes } = spec.classes[0]!;
     const listModes = (ofReplicas: boolean) =>
       joinWithAnd(modes.filter((mode) => isReplicaCrash(mode) === ofReplicas).map((mode) => mode.name));
-    const [ofHosts, ofReplicas] = [listModes(false), listModes(true)];
+    const ofHosts = listModes(false);
+    const ofReplicas = listModes(true);
     return flattenAndDropFalsy(
       flattenAndDropFalsy(
         ofHosts !== "" && `A host's ${ofHosts} failures take down everything on it.`,

@@ -85,7 +85,8 @@ export function computeReplicaOverlaps(
   const scheduler = getPoolScheduler(pool);
   return listWorkloadClasses(pool).map(({ workload: { replicas, need }, copies }, c) => {
     const first = copies[0]!;
-    const [failures, ofSites] = [byWorkload[first]!, bySites(first)];
+    const failures = byWorkload[first]!;
+    const ofSites = bySites(first);
     const modes = groupHostFailures(failures);
     const hosts = {
       rate: ofSites.rate + sumBy(modes, ({ rate }) => rate),
@@ -109,7 +110,8 @@ export function computeReplicaOverlaps(
       return total;
     };
     const groups = countReplicasByHost(scheduler, first).map(([, count]) => count);
-    const [byHosts, all] = [average(groups, NO_INTERRUPTION), average(groups, crashes)];
+    const byHosts = average(groups, NO_INTERRUPTION);
+    const all = average(groups, crashes);
     const dispensable = groups.filter((size) => size <= spare);
     const share = crashes.load > 0 ? Math.max(0, all.share - byHosts.share) / (1 - byHosts.share) : 0;
     return {

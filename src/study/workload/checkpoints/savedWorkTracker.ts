@@ -88,7 +88,8 @@ export function createCheckpointedWorkTracker(spec: JobCheckpointSpec, model: Mo
       const hangs = speed >= 0 && levels[speed] === 0;
       hung = hangs ? hung + to - from : 0;
       if (hangs) since += to - from;
-      const [a, b] = [clamp(from), clamp(to)];
+      const a = clamp(from);
+      const b = clamp(to);
       if (b <= a) return;
       add(RUNNING, b - a);
       if (hangs) return add(SLOW, b - a);

@@ -25,9 +25,11 @@ type Edges = SystemGraph["edges"];
 /** With more cards, the lines are impossible to follow, and are left out. */
 const MAX_CONNECTED_CARDS = 60;
 const ARROWS = { right: "m-6-4 6 4-6 4", down: "m-4-6 4 6 4-6" };
-const [GAP, GRID_COLUMNS] = [10, 5];
+const GAP = 10;
+const GRID_COLUMNS = 5;
 /** In one column, the dependencies are arcs in a gutter beside the cards. */
-const [COLUMN_WIDTH, GUTTER] = [260, 56];
+const COLUMN_WIDTH = 260;
+const GUTTER = 56;
 
 export function layOutApplication(sizes: readonly Size[], edges: Edges): ApplicationLayouts {
   if (sizes.length > MAX_CONNECTED_CARDS) return { wide: [layOutInGrid(sizes)], narrow: layOutInColumn(sizes, []) };
@@ -68,7 +70,8 @@ function layOutInColumn(sizes: readonly Size[], edges: Edges, order = range(size
     height: end - GAP,
     boxes: sizes.map(({ height }, card) => ({ left: GUTTER, top: tops[card], width: COLUMN_WIDTH, height })),
     edges: edges.map(({ from, to, style }) => {
-      const [start, stop] = [tops[from] + 0.7 * sizes[from].height, tops[to] + 0.3 * sizes[to].height];
+      const start = tops[from] + 0.7 * sizes[from].height;
+      const stop = tops[to] + 0.3 * sizes[to].height;
       const bend = Math.max(-12, GUTTER - 20 - (stop - start) / 9);
       const line = `M${GUTTER} ${start}C${bend} ${start} ${bend} ${stop} ${GUTTER - 6} ${stop}h6`;
       return { line, arrow: `M${GUTTER} ${stop}${ARROWS.right}`, style, to };

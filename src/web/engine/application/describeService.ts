@@ -77,7 +77,8 @@ export function describeDependencies({ dependsOn }: StackServiceStructure): stri
         .map(({ of, need }) => (need < of.length ? `${need} of (${of.join(", ")})` : of.join(", "))),
       isHard ? "and" : "or",
     );
-  const [hard, soft] = [listNames(true), listNames(false)];
+  const hard = listNames(true);
+  const soft = listNames(false);
   return flattenAndDropFalsy<string>(
     hard !== "" && `It needs ${hard}.`,
     soft !== "" && `Without ${soft}, it is degraded.`,

@@ -26,7 +26,8 @@ function withRowNames(panel: Spec): Spec {
 }
 
 /** Plots are at least this many pixels wide, and at most this much wider than on paper. */
-const [MIN_PLOT_WIDTH, MAX_STRETCH] = [120, 1.35];
+const MIN_PLOT_WIDTH = 120;
+const MAX_STRETCH = 1.35;
 /** Below this width in pixels, panels are stacked. */
 const MIN_WIDTH_FOR_PANELS = 560;
 /** The height of a plot that is drawn flat to save paper. */

@@ -88,7 +88,8 @@ export type MapCell =
  * @throws InputError
  */
 export function extendMap({ form, needs }: ServiceQuestion, rowField: string): MapCell[][] {
-  const [rows, columns] = [SERVICE_FIELDS.find(({ name }) => name === rowField)!.stops!, RTO.stops!];
+  const rows = SERVICE_FIELDS.find(({ name }) => name === rowField)!.stops!;
+  const columns = RTO.stops!;
   let hasJudged = false;
   return fillGrid(
     rows.length,

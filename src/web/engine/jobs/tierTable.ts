@@ -35,7 +35,8 @@ const formatExactDays = (seconds: number | undefined): string =>
 
 function formatExactRate(rate: MoneyRate | undefined): string {
   if (!rate) return "";
-  const [amount, symbol] = [Number((rate.perSecond * HOUR).toPrecision(12)), CURRENCY_SYMBOLS[rate.currency]];
+  const amount = Number((rate.perSecond * HOUR).toPrecision(12));
+  const symbol = CURRENCY_SYMBOLS[rate.currency];
   return symbol ? `${symbol}${amount}/h` : `${amount} ${rate.currency}/h`;
 }
 

@@ -17,7 +17,8 @@ let lastId = 0;
 const drawing = new LiveResult(
   () => {
     if (!shown.value) return undefined;
-    const [{ source, width }, theme] = [shown.value, isDark.value ? ("dark" as const) : ("light" as const)];
+    const { source, width } = shown.value;
+    const theme = isDark.value ? ("dark" as const) : ("light" as const);
     if (!ids.has(source)) ids.set(source, ++lastId);
     return {
       key: `${ids.get(source)} ${width} ${theme}`,

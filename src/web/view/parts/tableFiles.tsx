@@ -25,7 +25,8 @@ export function FilePicker(props: {
   onExample(): void;
 }) {
   const { tables, hint, hidesExample, onOpen, onExample } = props;
-  const [picker, button] = [useRef<HTMLInputElement>(null), useRef<HTMLButtonElement>(null)];
+  const picker = useRef<HTMLInputElement>(null);
+  const button = useRef<HTMLButtonElement>(null);
   // A control that disappears hands on the focus.
   const withFocusKept = (act: () => void) => () => {
     act();

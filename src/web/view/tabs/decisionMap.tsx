@@ -24,7 +24,8 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
       </LiveCard>
     ) : null;
   const { rowField, cells } = grid;
-  const [rows, columns] = [rowField.stops!, RTO.stops!];
+  const rows = rowField.stops!;
+  const columns = RTO.stops!;
   const own = [rowField, RTO].map((field) => findNearestStop(field, serviceForm.value[field.name]));
   const found = cells.flat().filter((cell) => cell !== null && cell !== undefined);
   const entries = found[0] ? buildMapKey(found, found[0].currency) : [];

@@ -71,7 +71,8 @@ describe("+switch-master of Redis Sentinel 7.0.15", () => {
     };
     // A second after the replica's link goes down, every sentinel sends INFO once a second. The wait is a random part
     // of that, plus a tick.
-    const [second, tick] = [1 + 53.099 / (2 * 713), 0.713 / 10];
+    const second = 1 + 53.099 / (2 * 713);
+    const tick = 0.713 / 10;
     expect(gap(30).mean).toBeCloseTo(second / 2 + tick, 1);
     expect(gap(30).least).toBeGreaterThanOrEqual(0.052);
     expect(gap(30).most).toBeLessThanOrEqual(1 + 0.1 + 0.1);

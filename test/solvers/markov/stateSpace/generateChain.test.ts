@@ -173,7 +173,9 @@ describe("a pair with one crew and any repair distribution", () => {
  * λ/(λ + μ) · E[e^(−μD)].
  */
 describe("a non-exponential detection time", () => {
-  const [lambda, mu, detection] = [1 / (100 * HOUR), 1 / (10 * HOUR), 2 * HOUR];
+  const lambda = 1 / (100 * HOUR);
+  const mu = 1 / (10 * HOUR);
+  const detection = 2 * HOUR;
   const known = (g: number) => {
     const down = detection + ((lambda / (lambda + mu)) * g) / mu;
     return down / (down + 1 / lambda);
@@ -275,7 +277,9 @@ describe("redundant components within a node", () => {
     // One node goes from 2 to 1 working supplies at rate 2a, back at s, and down at a. It is down first with the other
     // supply's swap (s) still running, then without; the repair (m) renews what has failed. x2, x1, xa and xb follow
     // from the balance equations with x1 = 1.
-    const [a, s, m] = [1 / 100, 1 / 5, 1 / 10];
+    const a = 1 / 100;
+    const s = 1 / 5;
+    const m = 1 / 10;
     const xa = a / (s + m);
     const xb = (s * xa) / m;
     const x2 = (s + m * xa + m * xb) / (2 * a);
@@ -325,7 +329,8 @@ describe("a chain with identical nodes lumped", () => {
     ["components that fail together", { nodes: 2, modes: [{ ...supplies, beta: 0.1 }], takeover }],
   ])("has the same steady state and time to first outage as the unlumped chain: %s", (_, overrides) => {
     const model = buildClusterModel(buildConfig(overrides));
-    const [merged, whole] = [generateMarkovChain(model), generateMarkovChain(allDifferent(model))];
+    const merged = generateMarkovChain(model);
+    const whole = generateMarkovChain(allDifferent(model));
     expect(whole.states).toBeGreaterThan(1.5 * merged.states);
     const metrics = (chain: MarkovChain) => {
       const pi = solveSteadyState(chain);
@@ -442,7 +447,8 @@ describe("transient and absorbing states", () => {
  */
 describe("a mission", () => {
   function single(life: number, repair: number, t: number) {
-    const [a, m] = [1 / life, 1 / repair];
+    const a = 1 / life;
+    const m = 1 / repair;
     const r = a + m;
     const downtime = (a / r) * (t + Math.expm1(-r * t) / r);
     return { downtime, outages: a * (t - downtime), unreliability: -Math.expm1(-a * t) };

@@ -167,7 +167,8 @@ describe("elasticities", () => {
   });
 
   it("name a parameter shared by several faults once, after all of them", () => {
-    const [hardware, software] = [mode("hardware", {}), mode("software", { life: 50 })];
+    const hardware = mode("hardware", {});
+    const software = mode("software", { life: 50 });
     const names = solved(
       buildConfig({ nodes: 2, slots: 1 }, [hardware, { ...software, repair: hardware.repair }]),
     ).insight;
@@ -205,7 +206,8 @@ describe("Birnbaum importance", () => {
       membership: { network, quorum, fencing: undefined },
     };
     const { insight, unavailability } = solved(pair);
-    const [q, l] = [10 / 110, 5 / 205];
+    const q = 10 / 110;
+    const l = 5 / 205;
     expect(unavailability).toBeCloseTo(1 - (1 - q) ** 2 * (1 - l), 12);
     const [node, link] = insight.importance.filter(({ fault }) => fault === null);
     expect(node!.birnbaum).toBeCloseTo((1 - q) * (1 - l), 12);
@@ -254,7 +256,8 @@ describe("cut sets", () => {
   });
 
   it("list a common cause as a single point of failure, and distinguish node classes", () => {
-    const [old, young] = [mode("hardware", {}), mode("hardware", { life: 200 })];
+    const old = mode("hardware", {});
+    const young = mode("hardware", { life: 200 });
     const classes = [
       { name: "old", count: 1, modes: [old] },
       { name: "young", count: 1, modes: [young] },

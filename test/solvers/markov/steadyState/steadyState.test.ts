@@ -162,7 +162,8 @@ describe("mean time to the first outage", () => {
   ])(
     "matches the birth–death formula for %i units with %i needed, lifetime %d h, repair %d h",
     (n, k, life, repair) => {
-      let [total, step] = [0, 0];
+      let total = 0;
+      let step = 0;
       for (let broken = 0; broken <= n - k; broken++) {
         const birth = (n - broken) / life;
         step = 1 / birth + (broken / repair / birth) * step;
@@ -174,7 +175,8 @@ describe("mean time to the first outage", () => {
 
   it("also matches on a chain large enough for Gauss–Seidel", () => {
     const n = 600;
-    let [total, step] = [0, 0];
+    let total = 0;
+    let step = 0;
     for (let broken = 0; broken <= 20; broken++) {
       const birth = (n - broken) / 5000;
       step = 1 / birth + (broken / 10 / birth) * step;

@@ -92,7 +92,8 @@ it("a time too short for nine digits still gives five", () => {
     [0, 1, 0.1],
     [1, 0, 0.9],
   ]);
-  const [time, down] = [14, Float64Array.of(0, 1)];
+  const time = 14;
+  const down = Float64Array.of(0, 1);
   const pi = solveSteadyState(chain);
   expect(asymptoticAccumulatedReward(chain, pi, time, [down])).toBeNull();
   const [downtime] = asymptoticAccumulatedReward(chain, pi, time, [down], TIME_CONSTANTS.fiveDigits)!;

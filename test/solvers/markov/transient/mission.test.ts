@@ -246,7 +246,8 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
   it("adds the steady-state downtime and outages for each further year", { tags: "deep" }, () => {
     const pi = solveSteadyState(chain);
     const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
-    const [edgeRate, ten] = [solveMissionReliability(chain, YEAR)!, solveMissionReliability(chain, 1000 * YEAR)!];
+    const edgeRate = solveMissionReliability(chain, YEAR)!;
+    const ten = solveMissionReliability(chain, 1000 * YEAR)!;
     expect(relativeError((ten.downtime - edgeRate.downtime) / (999 * YEAR), steadyStateMean(pi, down))).toBeLessThan(
       1e-9,
     );

@@ -20,7 +20,8 @@ describe("Laplace transform inversion", () => {
     expect(invertLaplace((re, im) => (re + 1) / ((re + 1) ** 2 + im ** 2), t)).toBeCloseTo(Math.exp(-t), 7);
     // 2/(s + 1)³
     const cube = (re: number, im: number) => {
-      const [a, b] = [re + 1, im];
+      const a = re + 1;
+      const b = im;
       return (2 * (a ** 3 - 3 * a * b * b)) / (a * a + b * b) ** 3;
     };
     expect(invertLaplace(cube, t)).toBeCloseTo(t * t * Math.exp(-t), 7);
@@ -63,7 +64,8 @@ function atMost(x: number, T: number, life: number, repair: number): number {
   const U = repair / (life + repair);
   let sum = 0;
   for (let n = 0, weight = Math.exp(-mean); n < mean + 40 * Math.sqrt(mean) + 40; weight *= mean / ++n) {
-    const [up, down] = [n === 0 ? 1 : regularizedGammaP(n, x / repair), regularizedGammaP(n + 1, x / repair)];
+    const up = n === 0 ? 1 : regularizedGammaP(n, x / repair);
+    const down = regularizedGammaP(n + 1, x / repair);
     sum += weight * ((1 - U) * up + U * down);
   }
   return sum;

@@ -254,7 +254,9 @@ function createDowntimeCurve(
     range.kind === "lifetime" ? computeRelativeSeverity(range, value) - 1 : value - range.assumed;
   return (value) => {
     if (value === range.limit) return at(value);
-    const [x, a, b] = [position(value), position(middle), position(range.limit)];
+    const x = position(value);
+    const a = position(middle);
+    const b = position(range.limit);
     const interpolate = (key: keyof typeof UNCHANGED) =>
       Math.max(
         0,

@@ -25,6 +25,7 @@ export function findGatewayAttachment(
 }
 
 function isMeant(listener: YamlConfigNode, parent: YamlConfigNode): boolean {
-  const [section, port] = [parent.get("sectionName").text, parent.get("port").text];
+  const section = parent.get("sectionName").text;
+  const port = parent.get("port").text;
   return (!section || section === listener.get("name").text) && (!port || port === listener.get("port").text);
 }

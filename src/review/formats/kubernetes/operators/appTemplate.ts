@@ -50,7 +50,8 @@ function expandRelease(manifest: KubernetesManifest, written: YamlConfigNode): K
   };
   const create = (kind: string, { item, name }: Named, source: YamlSource): KubernetesManifest =>
     createManifest({ kind, name, namespace }, source, item.at);
-  const [controllers, services] = [listNamed("controllers"), listNamed("service")];
+  const controllers = listNamed("controllers");
+  const services = listNamed("service");
   const getLabels = (controller: string | undefined) => ({
     "app.kubernetes.io/name": release,
     "app.kubernetes.io/instance": release,
@@ -111,7 +112,8 @@ interface Named {
 }
 
 function toContainer(container: YamlConfigNode): YamlConfigNode {
-  const [image, env] = [container.get("image"), container.get("env")];
+  const image = container.get("image");
+  const env = container.get("env");
   const toVariable = (entry: YamlConfigNode) =>
     entry.isMapping
       ? {

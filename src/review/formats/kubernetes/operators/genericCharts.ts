@@ -61,7 +61,8 @@ export function expandGenericChart(
     env: listVariables(values),
     envFrom: values.get("envFrom"),
   };
-  const [ingress, id] = [values.get("ingress"), { name, namespace }];
+  const ingress = values.get("ingress");
+  const id = { name, namespace };
   const route = { ingressClassName: ingress.get("className"), defaultBackend: { service: { name } } };
   // No pod has the key `templates`, so it is among the unread settings.
   const pod = { ...buildScheduling({ scheduling: [values], count }), containers: [container], templates: "unread" };

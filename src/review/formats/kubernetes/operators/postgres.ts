@@ -81,7 +81,8 @@ const cloudNativePgPooler: Operator = {
   kind: "postgresql.cnpg.io/Pooler",
   knownKeys: "cluster instances type pgbouncer template deploymentStrategy",
   read({ name, namespace, spec }, index) {
-    const [pod, cluster] = [spec.get("template", "spec"), spec.get("cluster", "name")];
+    const pod = spec.get("template", "spec");
+    const cluster = spec.get("cluster", "name");
     const resources = pod.get("containers").items[0]?.get("resources") ?? pod.get("resources");
     return [
       {
@@ -110,7 +111,8 @@ const zalando: Operator = {
     const settings = index.list("OperatorConfiguration")[0]?.tree.get("configuration");
     const legacy = index.find("ConfigMap", "postgres-operator")?.tree.get("data");
     const getParameter = (...path: string[]) => settings?.get(...path) ?? (legacy ?? spec).get(path.at(-1)!);
-    const [instances, limit] = [spec.get("numberOfInstances"), getParameter("max_instances")];
+    const instances = spec.get("numberOfInstances");
+    const limit = getParameter("max_instances");
     const hasBackups =
       isTrue(spec.get("enableLogicalBackup")) ||
       spec.get("env").items.some((variable) => /WAL|BACKUP/.test(variable.get("name").text ?? "")) ||
@@ -164,7 +166,8 @@ function readZalandoPooler(
   antiAffinity: NonNullable<OperatedPods["antiAffinity"]>,
   defaultCount: YamlConfigNode,
 ): OperatedStore[] {
-  const [enabled, pooler] = [object.spec.get("enableConnectionPooler"), object.spec.get("connectionPooler")];
+  const enabled = object.spec.get("enableConnectionPooler");
+  const pooler = object.spec.get("connectionPooler");
   if (!(enabled.exists ? isTrue(enabled) : pooler.exists)) return [];
   const own = pooler.get("numberOfInstances").withKey("connectionPooler.numberOfInstances");
   return [

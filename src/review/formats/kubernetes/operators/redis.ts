@@ -9,7 +9,8 @@ const redisFailover: Operator = {
   kind: "databases.spotahome.com/RedisFailover",
   knownKeys: "redis sentinel",
   read({ name, spec }) {
-    const [redis, sentinel] = [spec.get("redis"), spec.get("sentinel")];
+    const redis = spec.get("redis");
+    const sentinel = spec.get("sentinel");
     const defaults = createYamlTree(["down-after-milliseconds 5000", "failover-timeout 10000"], sentinel.at);
     const config = readEmbeddedFiles(firstExistingConfigNode(sentinel.get("customConfig"), defaults).items);
     const storageClass = redis.get("storage", "persistentVolumeClaim", "spec", "storageClassName");

@@ -66,7 +66,8 @@ const eck: Operator = {
       product: "elasticsearch",
       type: "elasticsearch",
       pods: spec.get("nodeSets").items.map((set, i) => {
-        const [pod, config] = [set.get("podTemplate", "spec"), readNestedSettings(set.get("config"))];
+        const pod = set.get("podTemplate", "spec");
+        const config = readNestedSettings(set.get("config"));
         const data = pod.get("volumes").items.find((volume) => volume.get("name").text === "elasticsearch-data");
         return readPods(set, "count", {
           ...readRoles("elasticsearch", name, config),
@@ -90,7 +91,8 @@ const eck: Operator = {
 };
 
 function readPerconaPods(node: YamlConfigNode): OperatedPods {
-  const [topologyKey, volume] = [node.get("affinity", "antiAffinityTopologyKey").text, node.get("volumeSpec")];
+  const topologyKey = node.get("affinity", "antiAffinityTopologyKey").text;
+  const volume = node.get("volumeSpec");
   const advanced = node.get("affinity", "advanced");
   return readPods(node, "size", {
     scheduling: [createYamlTree({ affinity: advanced }, node.at), node],

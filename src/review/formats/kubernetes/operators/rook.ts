@@ -51,7 +51,8 @@ export const rookOperator: Operator = {
     // The pool .mgr holds only the manager's own data.
     const pools = parts.filter((part) => part.spec.get("name").text !== ".mgr").flatMap(listPools);
     const withSize = (size: string) => pools.find((pool) => pool.spec.get("replicated", "size").text === size);
-    const [single, double] = [withSize("1"), withSize("2")];
+    const single = withSize("1");
+    const double = withSize("2");
     const writesAlone = double?.spec.get("parameters", "min_size").text !== "2";
     const byDisk = pools.find((pool) => pool.spec.get("failureDomain").text === "osd");
     const placements = [spec.get("placement", "mon"), spec.get("placement", "all")];

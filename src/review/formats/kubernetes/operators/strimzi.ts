@@ -44,8 +44,10 @@ export const strimziOperator: Operator = {
         .list(kind, namespace)
         .filter(({ metadata }) => metadata.get("labels", "strimzi.io/cluster").text === name)
         .sort((a, b) => (a.name < b.name ? -1 : 1));
-    const [kafka, zookeeper] = [spec.get("kafka"), spec.get("zookeeper")];
-    const [pools, topics] = [listOwn("KafkaNodePool"), listOwn("KafkaTopic")];
+    const kafka = spec.get("kafka");
+    const zookeeper = spec.get("zookeeper");
+    const pools = listOwn("KafkaNodePool");
+    const topics = listOwn("KafkaTopic");
     const usesZooKeeper = zookeeper.exists && !pools.some((pool) => hasRole(pool, "controller"));
     const mode = createYamlTree(usesZooKeeper ? { "zookeeper.connect": name } : {}, zookeeper.at);
     const version = pickKeys(kafka, { "inter.broker.protocol.version": "version" });

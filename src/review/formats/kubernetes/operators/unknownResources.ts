@@ -21,7 +21,8 @@ const COUNT_KEYS = ["replicas", "instances", "numberOfInstances", "members", "no
 
 /** Whether an object is a custom resource that probably runs a data store or a workload. */
 export function looksLikeService(object: KubernetesManifest): boolean {
-  const [group, { kind, spec }] = [getApiGroup(object), object];
+  const group = getApiGroup(object);
+  const { kind, spec } = object;
   if (INFRASTRUCTURE_GROUP.test(group) || ACCESSORY_KIND.test(kind)) return false;
   return (
     STORE_KIND.test(kind) ||

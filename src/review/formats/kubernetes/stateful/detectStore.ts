@@ -64,7 +64,8 @@ export const listensOn = (container: YamlConfigNode, port: string): boolean =>
   container.get("ports").items.some((item) => item.get("containerPort").text === port);
 
 function runsSentinel(container: YamlConfigNode): boolean {
-  const [image, name] = [getImageName(container), container.get("name").text ?? ""];
+  const image = getImageName(container);
+  const name = container.get("name").text ?? "";
   if (INTERMEDIARY.test(image) || !/redis|valkey|keydb/.test(`${image} ${name}`)) return false;
   return (
     /sentinel/.test(`${image} ${name}`) || listensOn(container, "26379") || SENTINEL_COMMAND.test(getCommand(container))

@@ -82,7 +82,8 @@ export function groupStoreMembers(
       return peers && byPeers.get(peers)!.length > 1 ? peers : stripRoleSuffixes(member.workload.manifest.name);
     };
     const byName = [...groupBy(siblings, getKey).values()];
-    const [complete, partial] = [byName.filter(hasPrimary), byName.filter((group) => !hasPrimary(group))];
+    const complete = byName.filter(hasPrimary);
+    const partial = byName.filter((group) => !hasPrimary(group));
     const groups = complete.length === 1 ? [[...complete[0]!, ...partial.flat()]] : byName;
     const toGroup = (items: readonly StoreMember[]): StoreGroup => {
       const sorted = items.toSorted(compareMembers) as [StoreMember, ...StoreMember[]];

@@ -91,7 +91,8 @@ function installsStore({ path, node }: Section): boolean {
 }
 
 function runsPods(section: Section): boolean {
-  const [keys, key] = [findReplicaKeys(section.node), getKey(section)];
+  const keys = findReplicaKeys(section.node);
+  const key = getKey(section);
   return keys !== undefined && section.node.get(...keys).text !== "0" && !findStoreProduct(key) && !isAddOn(key);
 }
 
@@ -123,7 +124,8 @@ export function translateRelease(source: TerraformResource): TerraformResource[]
   if ([chart, release].some((text) => isAddOn(text, namespace))) return [source];
   const values = readValues(source);
   const sections = findStoreProduct(chart) ? [] : listSections(values);
-  const [stores, scaled] = [sections.filter(installsStore), sections.filter(runsPods).slice(0, MAX_RELEASE_WORKLOADS)];
+  const stores = sections.filter(installsStore);
+  const scaled = sections.filter(runsPods).slice(0, MAX_RELEASE_WORKLOADS);
   const serving = scaled.filter((section) => !isWorker({ name: getKey(section) }));
   const front = serving.find((one) => !getKey(one) || FRONT_SECTION.test(toWords(getKey(one)))) ?? serving[0];
   const getHost = (section: Section): string => (getKey(section) ? `${release}-${toWords(getKey(section))}` : release);
@@ -157,12 +159,15 @@ export function translateRelease(source: TerraformResource): TerraformResource[]
     return create("", source.at, { manifest });
   };
   const describeStore = (store: Section): TerraformResource => {
-    const [key, name] = [getKey(store), getHost(store)];
+    const key = getKey(store);
+    const name = getHost(store);
     const installation = { chart: toWords(key), name, release: name, namespace, values: [], installer: "Helm" };
     return create(key, store.node.at, { manifest: createHelmRelease(store.node.at, installation) });
   };
   const describePods = (section: Section): TerraformResource[] => {
-    const [key, name, settings] = [getKey(section), getHost(section), keepOwn(section)];
+    const key = getKey(section);
+    const name = getHost(section);
+    const settings = keepOwn(section);
     const path = [...section.path, ...findReplicaKeys(section.node)!];
     const replicas = values.get(...path).withKey(path.join("."));
     const variables = listResourceSettings(settings)

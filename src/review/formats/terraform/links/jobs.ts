@@ -130,7 +130,8 @@ function addTopicEdges(handlers: readonly CloudComponent[], graph: ServiceGraph,
   for (const trigger of handlers[0] ? graph.links.resources : []) {
     if (!/^aws_(?:lambda_permission|sns_topic_subscription)$/.test(trigger.type)) continue;
     const ends = graph.findRoutes([trigger], []).map(({ to }) => to);
-    const [from, to] = [ends.find((one) => handlers.includes(one)), ends.find(({ kind }) => kind === "topic")];
+    const from = ends.find((one) => handlers.includes(one));
+    const to = ends.find(({ kind }) => kind === "topic");
     if (from && to)
       edges.add(from, { to, at: trigger.at, basis: { kind: "reference" }, origin: "delivers its messages" });
   }

@@ -17,7 +17,8 @@ import type { Route, ServiceGraph } from "./serviceGraph.js";
 
 /** Whether a store whose address is not in the files is most likely one that a service is already linked to. */
 export function isLinkedStore(call: CalledAddress, linked: readonly CloudComponent[]): boolean {
-  const [wanted, variable] = [findStoreKind(call.store), toWords(getVariableName(call))];
+  const wanted = findStoreKind(call.store);
+  const variable = toWords(getVariableName(call));
   return linked.some(({ kind, service }) => {
     if (kind !== "cache" && kind !== "database") return false;
     const found = getStoreKind({ ...service, format: "Terraform" });

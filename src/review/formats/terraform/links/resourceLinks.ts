@@ -102,7 +102,8 @@ export const listModules = ({ address }: TerraformResource): string[] =>
  */
 function pickNearest(namesakes: readonly TerraformResource[], from: TerraformResource): readonly TerraformResource[] {
   if (namesakes.length < 2 || namesakes[0]!.values.get("set_identifier").text) return namesakes;
-  const [region, modules] = [findRegion(from), listModules(from)];
+  const region = findRegion(from);
+  const modules = listModules(from);
   const inRegion = namesakes.filter((other) => region !== undefined && findRegion(other) === region);
   const byShared = groupBy(inRegion.length > 0 ? inRegion : namesakes, (other) =>
     [...listModules(other), ""].findIndex((module, i) => module !== modules[i]),

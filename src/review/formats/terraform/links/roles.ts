@@ -90,7 +90,8 @@ export function findNonProductionCopies(
     [getWords(one), toWords(listModules(one.resources[0]!)[0] ?? "")].some((words) => STAGE.test(words)) &&
     !one.root.file.split("/").some((folder) => STAGE.test(folder));
   const production = components.filter((one) => !isStaged(one) && !findAuxiliaryRole(one));
-  const [kinds, names] = [new Set(production.map(({ kind }) => kind)), new Set(production.map(getWords))];
+  const kinds = new Set(production.map(({ kind }) => kind));
+  const names = new Set(production.map(getWords));
   // A load balancer may serve several environments, unless production has one of the same name.
   const needed = edges.findReachable(production.filter(({ kind }) => kind !== "front"));
   const servesProduction = (one: CloudComponent): boolean =>

@@ -43,7 +43,8 @@ export function readIngressRules(
   const listMembers = (group: TerraformResource): CloudComponent[] =>
     members.get(group) ?? [graph.findOwner(group) ?? []].flat();
   const createRule = (group: TerraformResource, block: YamlConfigNode, sources: ResourceLink[]): IngressRule => {
-    const [port = "", protocol] = [block.get("from_port").text, block.get("protocol").text];
+    const port = block.get("from_port").text ?? "";
+    const protocol = block.get("protocol").text;
     const ranges = [block.get("cidr_blocks"), block.get("cidr_ipv4")].flatMap(listStringValues);
     return {
       group,

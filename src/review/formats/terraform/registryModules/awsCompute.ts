@@ -48,7 +48,8 @@ const eks: ModuleDefinition = {
   main: EKS_CLUSTER,
   listResources(inputs) {
     if (!inputs.isTrue("create_eks", true)) return [];
-    const [cluster, subnets] = [inputs.refer(EKS_CLUSTER, "name"), inputs.get(["subnet_ids", "subnets"])];
+    const cluster = inputs.refer(EKS_CLUSTER, "name");
+    const subnets = inputs.get(["subnet_ids", "subnets"]);
     return [
       {
         address: EKS_CLUSTER,
@@ -88,7 +89,8 @@ const listBlocks = (node: YamlConfigNode): TranslatedValue => (node.entries.leng
 function listEcsServiceResources(service: ModuleInputs, cluster: TranslatedValue, key?: string): ModuleResource[] {
   if (!service.isTrue("create", true) || !service.isTrue("create_service", true)) return [];
   const address = (type: string): string => `${type}.this${key === undefined ? "" : `["${key}"]`}`;
-  const [desired, minimum] = [service.get("desired_count", 1), service.get("autoscaling_min_capacity", 1)];
+  const desired = service.get("desired_count", 1);
+  const minimum = service.get("autoscaling_min_capacity", 1);
   const strategy = service.get("capacity_provider_strategy");
   const resources: Record<string, TranslatedAttributes | false> = {
     aws_ecs_service: {
@@ -162,7 +164,8 @@ const ecs: ModuleDefinition = {
         inputs.each("services").map(([key]) => {
           const refer = (type: string): string => inputs.refer(`${type}.this["${key}"]`);
           const id = refer("aws_ecs_service");
-          const [security_group_id, tasks_iam_role_name] = [refer("aws_security_group"), refer("aws_iam_role")];
+          const security_group_id = refer("aws_security_group");
+          const tasks_iam_role_name = refer("aws_iam_role");
           return [key, { id, name: id, security_group_id, tasks_iam_role_name }];
         }),
       ),

@@ -35,7 +35,8 @@ function describeGkeNodePool(pool: ModuleInputs): TranslatedAttributes {
 const defineGkeCluster = (isAutopilot: boolean): ModuleDefinition => ({
   main: GKE_CLUSTER,
   listResources(inputs) {
-    const [zones, isRegional] = [inputs.get("zones"), inputs.isTrue("regional", true)];
+    const zones = inputs.get("zones");
+    const isRegional = inputs.isTrue("regional", true);
     const pools = inputs.get("node_pools").exists
       ? inputs.each("node_pools")
       : [["0", inputs.enter(inputs.get("node_pools", {}))] as const];

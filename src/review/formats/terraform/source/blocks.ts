@@ -42,7 +42,8 @@ const createObject = (attributes: Readonly<Record<string, Value>>): Value =>
 
 /** Applies `count` or `for_each`. If it is unknown, one instance is assumed. */
 export function expandBlock({ attributes, at }: Block, address: string, scope: Scope): ExpandedBlock {
-  const [count, forEach] = [attributes.get("count"), attributes.get("for_each")];
+  const count = attributes.get("count");
+  const forEach = attributes.get("for_each");
   if (!count && !forEach) {
     scope.budget.addInstances(1, at);
     return { instances: [{ address, scope, assumptions: [] }], combine: ([value]) => value! };
@@ -138,9 +139,11 @@ function evaluateBlock(block: Block, scope: Scope): Value {
 }
 
 function expandDynamicBlock(block: Block, scope: Scope): Value[] {
-  const [forEach, content] = [block.attributes.get("for_each"), block.blocks.find(({ type }) => type === "content")];
+  const forEach = block.attributes.get("for_each");
+  const content = block.blocks.find(({ type }) => type === "content");
   if (!forEach || !content) return [];
-  const [collection, name] = [evaluateCollection(forEach, scope), getNestedBlockName(block)];
+  const collection = evaluateCollection(forEach, scope);
+  const name = getNestedBlockName(block);
   const isKnown = typeof collection.data !== "string";
   const basis = isKnown
     ? collection

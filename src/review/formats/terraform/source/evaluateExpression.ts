@@ -72,7 +72,8 @@ function computeIfKnown(operands: readonly Value[], compute: () => Value): Value
 
 /** @throws EvaluationError where Terraform would report an error, and UnparsableFileError beyond the limits. */
 export function evaluate(expression: Expression, scope: Scope): Value {
-  const [{ budget }, { at }] = [scope, expression];
+  const { budget } = scope;
+  const { at } = expression;
   if (budget.depth >= MAX_NESTING_DEPTH) return createUnknown("references are nested too deeply", at);
   budget.depth++;
   try {
@@ -147,7 +148,8 @@ function evaluateByKind(expression: Expression, scope: Scope): Value {
 
 /** What is read from a resource or module is evidence of a dependency at this line, and not where it is defined. */
 function evaluateIndex({ target, key, at }: ExpressionOf<"index">, scope: Scope): Value {
-  const [container, index] = [evaluate(target, scope), evaluate(key, scope)];
+  const container = evaluate(target, scope);
+  const index = evaluate(key, scope);
   if (!isUnknown(container) && isUnknown(index)) spendOnValues([container], scope, at);
   const element = getElement(container, index);
   if (!(container.data instanceof LazyObject && container.data.address)) return element;
@@ -171,7 +173,8 @@ function evaluateConditional({ condition, ifTrue, ifFalse, at }: ExpressionOf<"c
     spendOnValues([value, rival], scope, at);
     return convertValue(value, unifyTypes([value, rival].map(getType)), true);
   }
-  const [first, second] = [attempt(() => evaluate(ifTrue, scope)), attempt(() => evaluate(ifFalse, scope))];
+  const first = attempt(() => evaluate(ifTrue, scope));
+  const second = attempt(() => evaluate(ifFalse, scope));
   const assume = (value: Value | EvaluationError, outcome: boolean): Value => {
     if (value instanceof EvaluationError) throw value;
     const place = formatSourceLocation(at);

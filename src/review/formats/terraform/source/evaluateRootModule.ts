@@ -145,7 +145,8 @@ export function buildEvaluatedFile(
   const resources = roots
     .flatMap((root) => root.listResources())
     .sort((a, b) => compareTexts(padIndexes(a.address), padIndexes(b.address)));
-  const [at, writer] = [{ file, line: 1 }, new NodeWriter(budget)];
+  const at = { file, line: 1 };
+  const writer = new NodeWriter(budget);
   const outputs = [
     ...groupBy(
       roots.flatMap(({ value }) => toEntries(value)),

@@ -172,13 +172,12 @@ export class ModuleInstance implements EvaluatedInstance {
   }
 
   private evaluateVariable(name: string): Value | undefined {
-    const [block, given] = [this.definition.blocks.get(`variable.${name}`), this.inputs.readVariable(name)];
+    const block = this.definition.blocks.get(`variable.${name}`);
+    const given = this.inputs.readVariable(name);
     if (!block) return given;
     const isUnset = !given || (given.data === null && getStaticText(block.attributes.get("nullable")) === "false");
-    const [value, type] = [
-      isUnset ? evaluateMember(block, "default", this.scope) : given,
-      block.attributes.get("type"),
-    ];
+    const value = isUnset ? evaluateMember(block, "default", this.scope) : given;
+    const type = block.attributes.get("type");
     if (!value) return createValue(formatMissingInput(`var.${name}`), block.at);
     if (this.inputs.depth === 0 && namesBuildArtifact(name) && (value.data ?? "") === "")
       return createUnknown(`var.${name} is empty until a deployment sets it`, value.at);

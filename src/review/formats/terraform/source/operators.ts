@@ -49,8 +49,10 @@ export function applyOperator(operator: string, [a, b]: readonly Value[]): Value
     if (b.data === decisive) return createValue(decisive);
     return createValue(toBoolean(a) === decisive ? decisive : toBoolean(b));
   }
-  const [x, y] = [toRoundedNumber(a), toRoundedNumber(b)];
-  const [result, isRounded] = [NUMERIC_OPERATORS[operator]!(x, y), a!.isRounded || b.isRounded];
+  const x = toRoundedNumber(a);
+  const y = toRoundedNumber(b);
+  const result = NUMERIC_OPERATORS[operator]!(x, y);
+  const isRounded = a!.isRounded || b.isRounded;
   if (typeof result === "boolean") return isRounded && isNear(x, y) ? createValue(ROUNDED) : createValue(result);
   if (!Number.isFinite(result)) throw UNKNOWN_OPERAND;
   if (!isRounded && [x, y, result].every(isExact)) return createValue(result + 0);
@@ -69,7 +71,8 @@ export function haveSameType(a: Value, b: Value): boolean {
   const json = toJson(a);
   if (json.includes(ROUNDED)) throw UNKNOWN_OPERAND;
   if (typeof a.data !== "object" || a.data === null || containsMarker(json)) return true;
-  const [left, right] = [getType(a), getType(b)];
+  const left = getType(a);
+  const right = getType(b);
   const isOpen = (left.signature + right.signature).includes(ANY.kind);
   if (left.signature !== right.signature && left.kind === right.kind && isOpen) throw UNKNOWN_OPERAND;
   return left.signature === right.signature;
@@ -80,7 +83,8 @@ const GENERATED_ID = /^"⟦[^⟦⟧|]+\|(\w*_)?(id|arn)⟧"$/;
 
 /** Modules often ask whether an argument is null or empty. One that comes from a resource is not. */
 function testEquality(a: Value, b: Value): Value {
-  const [left, right] = [toJson(a), toJson(b)];
+  const left = toJson(a);
+  const right = toJson(b);
   if (left === right) return createValue(haveSameType(a, b));
   const other = /^(null|""|\[\]|\{\})$/.test(left) ? b : /^(null|""|\[\]|\{\})$/.test(right) ? a : undefined;
   const isIdAndLiteral =

@@ -47,7 +47,8 @@ export function createResourceInstance(
   { address, scope, assumptions }: BlockInstance,
   readProviderSetting: (setting: string) => Value | undefined,
 ): EvaluatedInstance {
-  const [type = "", isData] = [block.labels[0], block.type === "data"];
+  const type = block.labels[0] ?? "";
+  const isData = block.type === "data";
   const names = listMemberNames(block).filter((name) => !META_ARGUMENTS.has(name));
   const members = new LazyObject(
     () => names,

@@ -172,7 +172,8 @@ function findRootModules(
     uncalled,
     (folder) => (isInLibrary(folder) || isLeftover(folder)) && !BACKEND_BLOCK.test(texts.get(folder)!),
   );
-  const [roots, libraries] = [groups.get(false) ?? [], groups.get(true) ?? []];
+  const roots = groups.get(false) ?? [];
+  const libraries = groups.get(true) ?? [];
   return roots.length > 0 || calledByTerragrunt.length > 0
     ? { roots, unused: libraries }
     : { roots: libraries, unused: [] };

@@ -37,7 +37,8 @@ export function findTerragruntUnits(
   const found: TerragruntUnits = { projects: [], modules: [], skipped: [] };
   const files = loader.files.paths.filter(isTerragruntFile);
   const parents = new Set(files.flatMap((file) => listAncestors(getFolder(file)).slice(1)));
-  const [units, readable] = [[] as string[], new Set<string>()];
+  const units = [] as string[];
+  const readable = new Set<string>();
   for (const file of files.filter((path) => !parents.has(getFolder(path)))) {
     const unit = new TerragruntUnit(loader, file);
     const isStack = file.endsWith(".stack.hcl");
@@ -98,7 +99,10 @@ function instantiateUnit(
   unit: TerragruntUnit,
   address: string,
 ): EvaluatedInstance | undefined {
-  const [{ file }, module, inputs, region] = [unit, unit.findModule(), unit.readInputs(), unit.readRegion()];
+  const { file } = unit;
+  const module = unit.findModule();
+  const inputs = unit.readInputs();
+  const region = unit.readRegion();
   const readVariable = (name: string) => inputs.get(name);
   const readProvider: ProviderReader = (_, setting) => (setting === "region" ? region : undefined);
   if (module) return instantiateRootModule(loader, budget, { ...module, file, address, readVariable, readProvider });
@@ -106,6 +110,7 @@ function instantiateUnit(
   const attributes = new Map([...inputs.keys()].map((name) => [name, { kind: "variable", name, at } as const]));
   const call: Block = { type: "module", labels: [], at, attributes, blocks: [] };
   const scope = { ...unit.createScope(file), lookup: readVariable };
-  const [source, instance] = [unit.readSource(), { address, scope, assumptions: [] }];
+  const source = unit.readSource();
+  const instance = { address, scope, assumptions: [] };
   return createRegistryModule(call, source, instance, readProvider) ?? createOpaqueModule(call, source, instance);
 }

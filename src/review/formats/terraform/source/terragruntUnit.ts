@@ -74,7 +74,8 @@ export class TerragruntUnit {
 
   /** Finds the folder of that module, if it is in the repository. */
   findModule(): { folder: string; assumptions: string[] } | undefined {
-    const [{ folders }, source] = [this.loader, this.readSource()];
+    const { folders } = this.loader;
+    const source = this.readSource();
     const local = this.resolvePath(source);
     if (folders.has(local)) return { folder: local, assumptions: [] };
     const folder = findModuleFolder(folders, this.folder, source);

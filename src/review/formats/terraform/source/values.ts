@@ -87,7 +87,8 @@ const listChildren = (data: Data): Iterable<Value> => (isList(data) ? data : dat
 export function createValue(data: Data, at?: SourceLocation): Value {
   if (typeof data === "number" && !Number.isSafeInteger(data) && !/^-?(?=.*\.)[\d.]{1,16}$/.test(String(data)))
     return { data, at, size: 1, depth: 0, isRounded: true };
-  let [size, depth] = [1 + (typeof data === "string" ? data.length / CHARACTERS_PER_ELEMENT : 0), 0];
+  let size = 1 + (typeof data === "string" ? data.length / CHARACTERS_PER_ELEMENT : 0);
+  let depth = 0;
   if (data instanceof Map) for (const key of data.keys()) size += key.length / CHARACTERS_PER_ELEMENT;
   for (const child of listChildren(data)) {
     size += child.size;

@@ -60,7 +60,8 @@ const flatten = (list: Value): Value[] =>
 
 /** Finds the position of an element, or -1. */
 function findIndex(list: Value | undefined, wanted: Value | undefined): number {
-  const [texts, text] = [toList(list).map(toJson), toJson(wanted ?? failCall("contains"))];
+  const texts = toList(list).map(toJson);
+  const text = toJson(wanted ?? failCall("contains"));
   const index = texts.findIndex((other, i) => other === text && haveSameType(toList(list)[i]!, wanted!));
   if (index < 0 && texts.length > 0) requireKnown(text + texts.join());
   return index;
@@ -79,7 +80,8 @@ function filterSet(args: readonly Value[], shouldBeInOthers: boolean): Value {
 }
 
 function merge(args: readonly Value[]): Value {
-  const [unknown, known] = [args.find(isUnknown), args.filter((map) => map.data !== null && !isUnknown(map))];
+  const unknown = args.find(isUnknown);
+  const known = args.filter((map) => map.data !== null && !isUnknown(map));
   if (unknown && known.length === 0) return unknown;
   const merged = createValue(new Map(known.flatMap(toEntries)));
   if (!unknown) return merged;
@@ -135,7 +137,8 @@ export const COLLECTION_FUNCTIONS: FunctionTable = {
     toList(list).some((item) => item.data !== null && toBoolean(item)),
   ceil: ([number]) => roundWith(Math.ceil, number),
   chunklist: ([list, length]) => {
-    const [items, size] = [toList(list), Math.max(0, toInteger(length)) || toList(list).length];
+    const items = toList(list);
+    const size = Math.max(0, toInteger(length)) || toList(list).length;
     return items.flatMap((_, i) => (i % size === 0 ? createValue(items.slice(i, i + size)) : []));
   },
   coalesce: (args) => args.find((value) => !isBlank(value)) ?? failCall("coalesce"),
@@ -183,7 +186,9 @@ export const COLLECTION_FUNCTIONS: FunctionTable = {
   setunion: (args) => toCollection("set", createValue(args.flatMap(spreadList)), args),
   signum: ([number]) => Math.sign(toNumber(number)),
   slice: ([list, from, to]) => {
-    const [items, start, end] = [toSequence(list), toInteger(from), toInteger(to)];
+    const items = toSequence(list);
+    const start = toInteger(from);
+    const end = toInteger(to);
     return start < 0 || start > end || end > items.length ? failCall("slice") : items.slice(start, end);
   },
   sort: ([list]) =>

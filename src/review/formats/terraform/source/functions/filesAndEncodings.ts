@@ -98,7 +98,8 @@ function createScalarParser(source: string): (scalar: YamlConfigNode) => Data {
 
 /** The values of a YAML file keep their lines in it. */
 function decodeYaml([text = NULL_VALUE]: readonly Value[], scope: Scope): Value {
-  const [source, at] = [toText(text), text.at!];
+  const source = toText(text);
+  const at = text.at!;
   const documents = parseText(text, scope, () => parseYamlConfigDocuments({ file: at.file, text: source }));
   if (!documents && containsMarker(source)) throw UNKNOWN_OPERAND;
   if (!documents || documents[1]) failCall("yamldecode");

@@ -36,7 +36,8 @@ function cutSubnet(network: Value | undefined, newBits: Value | undefined, place
 
 export const NETWORK_FUNCTIONS: FunctionTable = {
   cidrhost: ([network, host]) => {
-    const [{ first, length }, number] = [parseNetwork(network), toInteger(host)];
+    const { first, length } = parseNetwork(network);
+    const number = toInteger(host);
     const size = countAddresses(length);
     return number >= size || number < -size ? failCall("cidrhost") : formatAddress(first + ((number + size) % size));
   },

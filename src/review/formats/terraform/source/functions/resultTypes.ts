@@ -15,7 +15,8 @@ const listOf = (element?: ValueType): ValueType => createCollectionType("list", 
  * an object.
  */
 export function findResultType(name: string, args: readonly Value[]): ValueType | undefined {
-  const [element, kinds] = [args[0]?.type?.element, args.map(({ type }) => type?.kind)];
+  const element = args[0]?.type?.element;
+  const kinds = args.map(({ type }) => type?.kind);
   switch (name) {
     case "cidrsubnets":
     case "compact":

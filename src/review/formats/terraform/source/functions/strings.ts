@@ -25,7 +25,8 @@ const mapKnownText = (value: Value | undefined, transform: (text: string) => str
 /** Removes the given characters from the end of a text and, if asked, from its start. */
 function trimCharacters(text: string, characters: string, shouldTrimStart: boolean): string {
   const set = new Set(characters);
-  let [start, end] = [0, text.length];
+  let start = 0;
+  let end = text.length;
   while (end > 0 && set.has(text[end - 1]!)) end--;
   while (shouldTrimStart && start < end && set.has(text[start]!)) start++;
   return text.slice(start, end);
@@ -58,7 +59,9 @@ function formatArgument(value: Value, verb: string, precision: string | undefine
 }
 
 function format([pattern, ...args]: readonly Value[]): string {
-  let [next, used, length] = [0, 0, 0];
+  let next = 0;
+  let used = 0;
+  let length = 0;
   const result = mapKnownText(pattern, (piece) =>
     piece.replace(FORMAT_VERB, (_, flags: string, width = "0", precision, position, verb: string) => {
       if (verb === "%") return "%";
@@ -86,7 +89,9 @@ function formatList(args: readonly Value[], { budget }: Scope): Value[] {
 }
 
 function replace([subject, search, substitute]: readonly Value[], scope: Scope): string | Value {
-  const [{ length }, pattern, replacement] = [toText(subject), toKnownText(search), toText(substitute)];
+  const { length } = toText(subject);
+  const pattern = toKnownText(search);
+  const replacement = toText(substitute);
   if (!/^\/.*\/$/s.test(pattern)) {
     const growth = (toText(subject).split(pattern).length - 1) * replacement.length;
     if (growth > MAX_STRING_LENGTH) return TOO_LARGE;
@@ -132,12 +137,14 @@ export const STRING_FUNCTIONS: FunctionTable = {
     mapKnownText(text, (piece) => piece.replace(/(?<!\w|[^\p{ASCII}\s])\p{Ll}/gu, (letter) => letter.toUpperCase())),
   trim: ([text, characters]) => trimCharacters(toText(text), toKnownText(characters), true),
   trimprefix: ([value, part]) => {
-    const [text, prefix] = [toText(value), toKnownText(part)];
+    const text = toText(value);
+    const prefix = toKnownText(part);
     return text.startsWith(prefix) ? text.slice(prefix.length) : text;
   },
   trimspace: ([text]) => toText(text).trim(),
   trimsuffix: ([value, part]) => {
-    const [text, suffix] = [toText(value), toKnownText(part)];
+    const text = toText(value);
+    const suffix = toKnownText(part);
     return text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text;
   },
   upper: ([text]) => mapKnownText(text, (piece) => piece.toUpperCase()),

@@ -120,12 +120,14 @@ function convertTerm(node: SyntaxNode, source: string): Expression {
     }
     case "function_call": {
       const list = findChild(node, "function_arguments");
-      const [name, args] = [getText(children[0]!, source), list ? convertOperands(list, source) : []];
+      const name = getText(children[0]!, source);
+      const args = list ? convertOperands(list, source) : [];
       return { kind: "call", at, name, args, expandsLast: findChild(list, "ellipsis") !== undefined };
     }
     case "for_tuple_expr":
     case "for_object_expr": {
-      const [operands, filter] = [convertOperands(node, source), findChild(node, "for_cond")];
+      const operands = convertOperands(node, source);
+      const filter = findChild(node, "for_cond");
       return {
         ...convertForClause(findChild(node, "for_intro")!, source, convertExpression),
         value: operands.pop()!,

@@ -66,7 +66,8 @@ export function parseSyntaxTree(parser: Parser, origin: SourceLocation, text: st
 
 /** Stops soon after the first error, because recovering from errors can take quadratic time. */
 function parseUntilError(parser: Parser, text: string): { tree: Tree | null; validLength: number } {
-  let [reports, validLength] = [0, 0];
+  let reports = 0;
+  let validLength = 0;
   const tree = parser.parse(text, null, {
     progressCallback: ({ currentOffset, hasError }) => {
       // The offset counts the bytes of UTF-16.
@@ -80,7 +81,8 @@ function parseUntilError(parser: Parser, text: string): { tree: Tree | null; val
 
 /** Finds the line of the first error in the parser's log. The tree would show only the block that holds it. */
 function traceErrorLine(parser: Parser, text: string): number {
-  let [row, hasFailed] = [0, false];
+  let row = 0;
+  let hasFailed = false;
   parser.setLogger((message) => {
     hasFailed ||= message.startsWith("detect_error");
     if (!hasFailed && message.startsWith("lex_")) row = Number(/row:(\d+)/.exec(message)?.[1] ?? row);
@@ -118,7 +120,8 @@ function copyTree(tree: Tree, { file, line }: SourceLocation, text: string): Syn
   const cursor = tree.walk();
   let at: SourceLocation = { file, line };
   const copyNode = (depth: number): SyntaxNode => {
-    const [type, start] = [cursor.nodeType, cursor.startIndex];
+    const type = cursor.nodeType;
+    const start = cursor.startIndex;
     const currentLine = line - 1 + findLine(start);
     if (currentLine !== at.line) at = { file, line: currentLine };
     if (depth > MAX_NESTING_DEPTH) throw new UnparsableFileError(at, TOO_DEEP);

@@ -64,7 +64,8 @@ export function convertTemplate(
         const loop = { ...convertForClause(tag, source, convert), value: readParts() };
         parts.push({ kind: "call", at, name: "join", args: [createLiteral("", at), loop] });
       } else if (tag.type === "template_if_intro") {
-        const [condition, ifTrue] = [convert(operand!, source), readParts()];
+        const condition = convert(operand!, source);
+        const ifTrue = readParts();
         const ifFalse = tags[next - 1]?.type === "template_else_intro" ? readParts() : createLiteral("", at);
         parts.push({ kind: "conditional", at: tag.at, condition, ifTrue, ifFalse });
       } else if (operand) parts.push(convert(operand, source));
