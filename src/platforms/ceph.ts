@@ -54,8 +54,9 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
   ),
 ];
 
-/** `mon_lease_renew_interval_factor` and `mon_lease_ack_timeout_factor`, as multiples of the lease. */
+/** `mon_lease_renew_interval_factor`, as a multiple of the lease. */
 const RENEW_FACTOR = 0.6;
+/** `mon_lease_ack_timeout_factor`, as a multiple of the lease. */
 const ACK_TIMEOUT_FACTOR = 2;
 /** Mean delay of a failure report, which an OSD sends at its first tick (one per second) after the report interval. */
 const MEAN_TICK_DELAY = 0.5;

@@ -82,18 +82,15 @@ const rules: readonly PlatformSettingConstraint<Settings>[] = [
   ),
 ];
 
-/**
- * Kubernetes defaults: a kubelet renews its lease every 10 s, the node controller checks every 5 s, and containers are
- * relisted every second.
- */
+/** By default, a kubelet renews its lease at this interval. */
 const NODE_RENEWAL = 10;
+/** By default, the node controller of Kubernetes checks at this interval. */
 const NODE_MONITOR_PERIOD = 5;
+/** By default, Kubernetes relists containers at this interval. */
 const RELIST = 1;
-/**
- * Time the operator spends requesting the primary's status: its connect timeout, or five attempts with backoff if the
- * connection is refused.
- */
+/** Time the operator spends requesting the status of a silent primary: its connect timeout. */
 const STATUS_SILENT = 2;
+/** Time the operator spends requesting the primary's status if the connection is refused: five attempts with backoff. */
 const STATUS_REFUSED = 1.56;
 /** Duration of the three failed liveness probes after which an isolated primary is stopped. */
 const ISOLATION_TIMEOUT = 30;

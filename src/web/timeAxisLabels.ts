@@ -10,8 +10,9 @@ export interface TimeAxisLabel {
   readonly right: number;
 }
 
-/** A generous width of one character, and the least space between two labels, in em. */
+/** A generous width of one character. */
 const CHARACTER_EM = 0.62;
+/** The least space between two labels. */
 const GAP_EM = 0.7;
 
 /**

@@ -18,8 +18,9 @@ const chooseSettings = (text: string, overrides = {}) =>
 
 const LONGER = "backups kept 60 d";
 const LOCKED = "an immutable copy kept 60 d";
-/** For 1 TB: 30 more days of 5% at $280 and half the size, and the vault with a full copy and 60 days. */
+/** For 1 TB: 30 more days of 5% at $280 and half the size. */
 const LONGER_PRICE = 30 * 0.05 * 0.5 * 280;
+/** For 1 TB: the vault with a full copy and 60 days. */
 const LOCKED_PRICE = 2400 + (1 + 60 * 0.05) * 0.5 * 280;
 /** Longer retention leaves the 10% of attacks that destroy the backups. */
 const LOSSES_PER_YEAR = (0.1 * 365.25) / (3652.5 + 2);

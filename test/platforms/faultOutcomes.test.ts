@@ -9,8 +9,9 @@ const ARCHITECTURES = { etcd: "quorum", galera: "active-active", keepalived: "ac
 const SEEDS = 7;
 /** When the first fault is injected, in seconds. */
 const START = 60;
-/** Seconds between the kills or stops of several targets, and seconds watched after a pause or a cut, as in the trials. */
+/** Seconds between the kills or stops of several targets, as in the trials. */
 const SPACING = 12;
+/** Seconds watched after a pause or a cut, as in the trials. */
 const AFTERMATH = 10;
 /** Gaps in service of about this many seconds were also measured where the fault had no effect. */
 const RESOLUTION = 1;

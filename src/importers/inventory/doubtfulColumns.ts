@@ -24,8 +24,9 @@ const OTHER_SIZE =
 const OTHER_NUMBER =
   /^(?:v?cpus?|v?cores?|threads?|sockets?|.*ids?|users?|sessions?|connections?|requests?|[km]?w|watts?|mbit|latency|ms|score|rank|order|wave|phase|batch|migration|impact|risk|level|weight|rating|criticality|ratio|floor|slot|u|gen|generation|hw|licen[sc].*|pods?)$/;
 
-/** Few rows stand for more machines than the first number, and none for more than the second. */
+/** Few rows stand for more machines than this. */
 const MAX_USUAL_COUNT = 200;
+/** No row stands for more machines than this. */
 const MAX_PLAUSIBLE_COUNT = 5000;
 /** A larger number under "Disks" is their size. */
 const MAX_USUAL_DISKS = 32;

@@ -13,8 +13,9 @@ export const ZERO_WIDTH = /[\p{Mn}\p{Me}\p{Cf}]/u;
 export const DOUBLE_WIDTH =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}\p{Emoji_Presentation}]/u;
 
-/** No line begins with closing punctuation, or ends with opening punctuation. */
+/** No line begins with closing punctuation. */
 const CLOSING = /^[\p{Pe}\p{Pf}\p{Po}ー]/u;
+/** No line ends with opening punctuation. */
 const OPENING = /^[\p{Ps}\p{Pi}"]/u;
 
 /** Splits a word where a line may break without a space: before and after each East Asian character. */

@@ -82,8 +82,9 @@ export function describeProtection(
   };
 }
 
-/** If a first copy takes longer than the first of these, the plan prices a link on which it takes at most the second. */
+/** If a first copy takes longer than this, the plan prices a faster link. */
 const LONG_FIRST_COPY = 14 * DAY;
+/** On that faster link, the first copy takes at most this long. */
 const SHORT_FIRST_COPY = 7 * DAY;
 
 function findFasterLink({ pricing, strategies, speed, sizedSpeed }: Protection): SiteRecovery["link"]["faster"] {

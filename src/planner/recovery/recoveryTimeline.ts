@@ -53,8 +53,9 @@ export function traceProgress(tiers: readonly RecoveryTier[], getTier: GetTier):
     .map((systems) => ({ systems, early: findTime(early, systems), late: findTime(late, systems) }));
 }
 
-/** Mean times are interpolated between two systems if those of the one halfway are this close: in seconds, or as a share. */
+/** Mean times are interpolated between two systems if those of the one halfway are within this many seconds. */
 const INTERPOLATION_ERROR = 5;
+/** The same tolerance, as a share of the time. */
 const RELATIVE_ERROR = 1e-4;
 
 /** Finds the mean times of growing portions of a tier. For long stretches they are linear in its data, or in its systems. */

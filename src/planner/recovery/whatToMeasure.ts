@@ -20,8 +20,9 @@ const RESTORE_RATE = "backup.restoreRate";
 const LIKELIEST = [RESTORE_RATE, "recovery.dailyChange", "recovery.people", "recovery.startRate"];
 /** The presets that a recovery from ransomware shares with that from a lost site. */
 const SHARED = [...LIKELIEST, "backup.takes"];
-/** No further input is tried once the searches have had this many tiers in all. Setting one up counts as several. */
+/** No further input is tried once the searches have had this many tiers in all. */
 const MAX_WORK = 100_000;
+/** Setting up a tier counts as this many. */
 const WORK_PER_TIER = 50;
 
 /** Gives a tier the defaults of other terms, where it has those of its own. */

@@ -43,8 +43,9 @@ interface Variation extends Pick<StackBreakEvenPoint, "input" | "of"> {
   readonly isInverse?: boolean;
 }
 
-/** Inputs are varied by up to this factor, and break-even points found to this relative precision. */
+/** Inputs are varied by up to this factor. */
 const RANGE = 10;
+/** Break-even points are found to this relative precision. */
 const PRECISION = 1e-4;
 
 /** Finds the values of the main inputs at which another of the evaluated sets would be recommended. */

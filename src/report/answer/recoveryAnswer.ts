@@ -48,9 +48,10 @@ const MAX_TIERS = 10;
 /** The most targets for a failed server. */
 const MAX_TARGETS = 3;
 
-/** The words of an answer with up to four tiers, and those that each further row may add. */
+/** The words of an answer with up to `USUAL_TIERS` tiers. */
 const MAX_WORDS = 180;
 const USUAL_TIERS = 4;
+/** The words that each further tier may add. */
 const WORDS_PER_TIER = 14;
 
 /** The words that the half for a failed server may add. */

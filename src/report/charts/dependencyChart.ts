@@ -33,7 +33,7 @@ import {
 /** The room for the graph on a printed page. A large system takes more, up to `MAX_WIDTH`. */
 const PAGE = { width: MAX_CHART_WIDTH - 20, height: 900 };
 const MAX_WIDTH = 1500;
-/** With more than `MAX_BOXES` services the lines are impossible to follow, so `MAX_BARS` bars are drawn instead. */
+/** With more services than this, the lines are impossible to follow, so bars are drawn instead. */
 const MAX_BOXES = 50;
 const MAX_BARS = 20;
 const MAX_BAR_LABEL_WIDTH = 260;

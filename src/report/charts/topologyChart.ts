@@ -16,16 +16,15 @@ const DIAGRAM_WIDTH = MAX_CHART_WIDTH - 20;
 const PADDING = 10;
 /** The height of a failure domain's label, in pixels. */
 const HEADER_HEIGHT = 24;
-/**
- * The size of a node in pixels, the number of nodes per row, and the number above which a failure domain shows only a
- * node count.
- */
+/** The size of a node, in pixels. */
 const NODE_HEIGHT = 26;
 const NODE_WIDTH = 38;
 const NODES_PER_ROW = 6;
+/** With more nodes than this, a failure domain shows only their count. */
 const MAX_NODES = 24;
-/** The gap between failure domains, in pixels. It is wider where links join them, to fit the links' labels. */
+/** The gap between failure domains, in pixels. */
 const GAP = 14;
+/** The gap where links join failure domains, which must fit the links' labels. */
 const LINK_GAP = 76;
 
 interface LabeledBox extends DiagramBox {

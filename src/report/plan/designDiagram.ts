@@ -16,8 +16,9 @@ import type { DesignDiagram, DiagramNode } from "../html/reportDocument.js";
 
 type Recommendation = NonNullable<PlanResult["recommendation"]>;
 
-/** Up to this many nodes are drawn one by one, and up to this many sites side by side. */
+/** Up to this many nodes are drawn one by one. */
 const MAX_SINGLE_NODES = 6;
+/** Up to this many sites are drawn side by side. */
 const MAX_SITES = 3;
 
 /** Builds the diagram of one copy of the recommended design. */

@@ -182,8 +182,9 @@ function listTechnicalAppendices(plan: PlanResult): ReportAppendix[] {
   ];
 }
 
-/** How many characters a list has room for: in a column of the first page, and on the second. */
+/** How many characters a list has room for in a column of the first page. */
 const FIRST_PAGE_LIST_ROOM = 720;
+/** How many characters a list has room for on the second page. */
 const SECOND_PAGE_LIST_ROOM = 1500;
 /** The height of the chart's plot, in pixels. */
 const PLOT_HEIGHT = 110;

@@ -20,7 +20,7 @@ import { describeAssumedDataSize } from "./recoveryText.js";
 
 type Recommendation = NonNullable<PlanResult["recommendation"]>;
 
-/** How many characters each of the four lists has room for: with the decision map below them, and without. */
+/** How many characters each of the four lists has room for, with the decision map below them. */
 const ROOM_WITH_MAP = 480;
 const ROOM_WITHOUT_MAP = 900;
 /** The risks matter most, so their list has more room. */

@@ -22,8 +22,9 @@ import { countAllSystems, covers, getCoveredRansomware, nameTier } from "./recov
 
 const WIDTH = MAX_CHART_WIDTH - 80;
 const HEIGHT = 230;
-/** The most RTOs that are marked, and the height of a row of their labels in pixels. */
+/** The most RTOs that are marked. */
 const MAX_MARKS = 6;
+/** The height of a row of their labels, in pixels. */
 const LABEL_HEIGHT = 14;
 /** A tier with a wider name, in pixels, is counted instead of named. */
 const MAX_NAME_WIDTH = WIDTH - 80;

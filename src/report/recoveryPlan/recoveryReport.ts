@@ -41,15 +41,18 @@ import {
 } from "./recoveryTables.js";
 import { covers, describeEvents, formatTierData, listRunbooks } from "./recoveryWords.js";
 
-/** The tiers that each page has room for, and the characters of the list of limits. */
+/** The tiers that each page has room for. */
 const FIRST_PAGE_ROWS = 8;
 const SECOND_PAGE_ROWS = 12;
+/** The characters that the list of limits has room for. */
 const LIMITS_ROOM = 1300;
-/** The characters that the first page has room for, and those that a tier takes. If they run out, the findings move to the second. */
+/** The characters that the first page has room for. If they run out, the findings move to the second. */
 const FIRST_PAGE_ROOM = 1900;
+/** The characters that a tier takes. */
 const ROW_ROOM = 100;
-/** A conclusion is never cut. If it makes the first page longer than these, that is set in smaller type, and then loses its chart. */
+/** A conclusion is never cut. If it makes the first page longer than this, the page is set in smaller type. */
 const CROWDED_PAGE_ROOM = 1500;
+/** A first page that is longer than this also loses its chart. */
 const SMALL_TYPE_ROOM = 2300;
 /** The characters that the list of limits gains without the table of chances above it. */
 const CHANCE_TABLE_ROOM = 900;

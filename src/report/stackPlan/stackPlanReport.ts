@@ -60,8 +60,9 @@ import {
 } from "./stackPlanTables.js";
 import { buildBreakEvenSection, describeStackSearch } from "./stackPlanText.js";
 
-/** How many characters the first page has room for: in the list of changes, and in each of the two lists at its foot. */
+/** How many characters the list of changes on the first page has room for. */
 const CHANGES_ROOM = 640;
+/** How many characters each of the two lists at the foot of the first page has room for. */
 const FOOT_ROOM = 560;
 
 /**
@@ -133,8 +134,9 @@ export function buildStackPlanReport(exact: StackPlanResult): ReportDocument {
   });
 }
 
-/** The rows that page two has room for: in one table, and in all tables if it also has the picture of the system. */
+/** The rows that one table on page two has room for. */
 const MAX_PRINTED_ROWS = 6;
+/** The rows that all tables on page two have room for, if it also has the picture of the system. */
 const MAX_ROWS_WITH_PICTURE = 5;
 /** A taller picture, in pixels, would be unreadable on page two. */
 const MAX_PICTURE_HEIGHT = 480;

@@ -22,8 +22,9 @@ export interface BackendLoad extends Pick<RequestSettings, "concurrency" | "time
   readonly capacityPerNode: number;
 }
 
-/** One server is down for `OUTAGE` seconds, and the run goes on for `AFTERMATH` seconds. */
+/** One server is down for this many seconds. */
 const OUTAGE = 600;
+/** The run goes on for this many seconds after the outage. */
 const AFTERMATH = 60;
 const RUNS = 5;
 const TOLERATED_ERROR_RATE = 0.01;

@@ -17,9 +17,11 @@ export function computePartitionDataLoss(
 ): number {
   const columns = [...WRITER_REWARD_NAMES, "twoWriters"].map((name) => levels.indexOf(name));
   let lost = 0;
-  /** The node that has unreplicated writes, for how long it has been cut off, and how much of that is not yet lost. */
+  /** The node that has unreplicated writes. */
   let ahead = 0;
+  /** For how long that node has been cut off. */
   let isolated = 0;
+  /** The seconds of its writes that are not yet lost. */
   let atRisk = 0;
   for (const [i, row] of rows.entries()) {
     const [writer = 0, isolatedWriter = 0, copies = 0, returned = 0, rivals = 0] = columns.map((column) => row[column]);

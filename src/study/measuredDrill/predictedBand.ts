@@ -26,8 +26,9 @@ export const summarizePredictedBins = (runs: PredictedBins): NonNullable<Measure
     return [{ from, to, errorRate, latencyMean: latencies.length > 0 ? findBand(latencies) : null }];
   });
 
-/** The seconds by which a log's errors may start before or after those of every run, since logs are timed by hand. */
+/** The seconds by which a log's errors may start before those of every run, since logs are timed by hand. */
 const EARLY_MARGIN = 3;
+/** The seconds by which they may start later. */
 const LATE_MARGIN = 5;
 
 /**

@@ -7,8 +7,8 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { ScheduledFault } from "../shareLink.js";
 import type { UnvalidatedScenarioObject } from "./parseScenarioText.js";
 
-/** A loss lasts so long that any design which can recover without a repair does. */
 export const FAULT_AT = 2;
+/** A loss lasts so long that any design which can recover without a repair does. */
 export const FAULT_SECONDS = 2 * DAY;
 
 /**

@@ -148,8 +148,9 @@ function FailButton(props: {
   );
 }
 
-/** The hosts of a location and the services on a host that are listed. The rest are counted. */
+/** The hosts of a location that are listed. The rest are counted. */
 const MAX_HOSTS = 12;
+/** The services on a host that are listed. The rest are counted. */
 const MAX_SERVICES = 6;
 
 const formatList = (names: readonly string[]): string =>

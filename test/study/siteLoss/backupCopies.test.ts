@@ -7,8 +7,9 @@ import { assessLoss } from "./siteLossHelpers.js";
 
 const HOUR = 3600;
 const DAY = 86400;
-/** 2 TB at the restore rate of 100 MB/s, and over the link of 100 Mbit/s. */
+/** 2 TB at the restore rate of 100 MB/s. */
 const AT_RATE = 20_000;
+/** 2 TB over the link of 100 Mbit/s. */
 const OVER_LINK = 160_000;
 const DATA = { size: "2TB", restoreRate: "100MB/s", link: "100Mbit/s", dailyChange: "1%" };
 const withBackup = (backup, more = {}) => ({

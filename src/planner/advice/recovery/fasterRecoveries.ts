@@ -19,8 +19,9 @@ import { describeRecoveries } from "./describeRecoveries.js";
 
 /** "A little more money" is at most this factor on the annual cost. */
 const MAX_COST_FACTOR = 1.25;
-/** "Much faster" is by at least this factor, and by this many seconds. */
+/** "Much faster" is by at least this factor. */
 const MIN_SPEEDUP = 4;
+/** "Much faster" also saves at least this many seconds. */
 const MIN_GAIN = 10 * MINUTE;
 /** Downtime that rises by this factor is worth a warning. */
 const NOTABLE_DOWNTIME_FACTOR = 1.2;

@@ -21,8 +21,9 @@ export interface PlanGoal {
   readonly needsTargets: boolean;
 }
 
-/** Tolerances for rounding errors: of money, and of a target's allowance. */
+/** The tolerance for rounding errors in money. */
 const MONEY_ROUNDING = 1e-6;
+/** The tolerance for rounding errors in a target's allowance. */
 const TARGET_ROUNDING = 1e-7;
 
 /** Removing less than this share of the remaining downtime or loss is not worth a change. */

@@ -27,8 +27,9 @@ export interface SearchEffort {
 
 /** The most selections around which the effects are measured anew. */
 const MAX_LINEARIZATIONS = 12;
-/** How many of the predictions are evaluated: the best for each goal, and a sample along the Pareto front. */
+/** How many of the best predictions for each goal are evaluated. */
 const CHECKED_PER_GOAL = 8;
+/** How many predictions along the Pareto front are evaluated. */
 const CHECKED_ON_FRONT = 24;
 
 /**

@@ -18,8 +18,9 @@ export interface GraphLayout<Style> extends Size {
   readonly paths: readonly { readonly points: DiagramPoint[]; readonly style: Style; readonly endsAtNode: boolean }[];
 }
 
-/** The space between two nodes of a layer, and the width of the lane of an edge that passes between them. */
+/** The space between two nodes of a layer. */
 const NODE_GAP = 14;
+/** The width of the lane of an edge that passes between two nodes. */
 const LANE = 9;
 /** The space between two layers grows with the distance that edges travel across it. */
 const LAYER_GAP = { min: 34, max: 76, perPixel: 0.13 };

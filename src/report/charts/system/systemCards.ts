@@ -46,8 +46,9 @@ const PADDING = 7;
 const BAR_HEIGHT = 5;
 /** A highlight covers the last line and the bar. */
 const HIGHLIGHT_HEIGHT = LINE_HEIGHT + BAR_HEIGHT + PADDING + 1;
-/** Text is wrapped at this width. A single word may be up to `MAX_WORD_WIDTH` wide before it is split. */
+/** Text is wrapped at this width. */
 const WRAP_WIDTH = 126;
+/** A single word may be this wide before it is split. */
 const MAX_WORD_WIDTH = 156;
 
 const measureLine = ({ text, role }: CardLine): number => estimateTextWidth(text, SMALL_FONT_SIZE, role === "name");

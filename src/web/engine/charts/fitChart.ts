@@ -25,8 +25,9 @@ function withRowNames(panel: Spec): Spec {
   return { ...panel, layer: panel.layer.map(name) };
 }
 
-/** Plots are at least this many pixels wide, and at most this much wider than on paper. */
+/** Plots are at least this many pixels wide. */
 const MIN_PLOT_WIDTH = 120;
+/** Plots are at most this much wider than on paper. */
 const MAX_STRETCH = 1.35;
 /** Below this width in pixels, panels are stacked. */
 const MIN_WIDTH_FOR_PANELS = 560;
