@@ -59,8 +59,8 @@ async function timeRecovery(cluster, fault, lasts) {
 
   // A process that is shutting down may still serve: then the outage is the longest gap between two writes until it is gone.
   const isGone = () => fault !== "stop" || inject || victims.every(({ hasExited }) => hasExited);
-  let detected = undefined;
-  let restored = undefined;
+  let detected;
+  let restored;
   let lastWrite = start;
   let longestGap = 0;
   let nextAttempt = start;

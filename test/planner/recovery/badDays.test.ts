@@ -108,7 +108,7 @@ it("agrees with a recovery from ransomware that is played VM by VM", async () =>
     let loaded = draw(2 * DAY, 14 * DAY) + draw(DAY, 5 * DAY);
     const check = draw(HOUR, 6 * HOUR);
     const free = [0, 0, 0, 0];
-    const back = [];
+    const back: number[] = [];
     for (const [tier, { count, terabytes }] of FOUR.entries())
       for (let vm = 0; vm < count; vm++) {
         loaded += (terabytes * 1e12) / count / 4e8;

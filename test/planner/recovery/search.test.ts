@@ -173,8 +173,8 @@ function playRecovery(site, strategies, success, random, people = Infinity) {
     Math.exp(sigma * Math.sqrt(-2 * Math.log(1 - random())) * Math.cos(2 * Math.PI * random()) - sigma ** 2 / 2);
   const mayFail = (time, works) => time + (random() < works ? 0 : lognormal(180, 0.6));
   const heap = new PendingEventHeap(64);
-  const actions = [];
-  const back = [];
+  const actions: (() => void)[] = [];
+  const back: number[] = [];
   const after = (delay, action) => heap.schedule(heap.takenTime + delay, actions.push(action) - 1, actions.length);
   const loaded = new Set();
   const started = new Set();
