@@ -29,8 +29,8 @@ const MIGRATIONS: Readonly<Record<StoredKind, (stored: never) => object>> = {
  * Translates a result that any release stored to the current format. Whatever reads a stored result calls this first.
  *
  * The output of `--json` does not state its minor version, so each step looks for the keys that are missing. It derives
- * them from what the result holds, or gives them the value for "none". A plan's request gets the current names of its
- * keys, because `--diff` compares them. No stored value changes, and a current result comes back equal.
+ * them from what the result holds, or gives them the value for "none". The inputs in a plan or a check get the current
+ * names of their keys, because `--diff` compares them. No stored value changes, and a current result comes back equal.
  */
 export const migrateResult = <Result extends object>(kind: StoredKind, stored: Result): Result =>
   MIGRATIONS[kind](stored as never) as Result;

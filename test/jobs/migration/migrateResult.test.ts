@@ -37,14 +37,14 @@ const SCHEMAS = {
 
 const CURRENT_KEYS = { life: "mtbf", repair: "mttr", takeover: "failover", law: "distribution" };
 
-/** Spells the request of a plan as the manual does, and leaves all else as it was stored. */
+const respell = (inputs) =>
+  JSON.parse(JSON.stringify(inputs).replace(/(?<=[".])(life|repair|takeover|law)(?=":)/g, (key) => CURRENT_KEYS[key]));
+
+/** Spells the inputs in a plan or a check as the manual does, and leaves all else as it was stored. */
 function withCurrentKeys(stored) {
-  if (!stored.asked) return stored;
-  const text = JSON.stringify(stored.asked).replace(
-    /"(life|repair|takeover|law)":/g,
-    (_, key) => `"${CURRENT_KEYS[key]}":`,
-  );
-  return { ...stored, asked: JSON.parse(text) };
+  if (stored.asked) return { ...stored, asked: respell(stored.asked) };
+  if (!stored.findings) return stored;
+  return { ...stored, services: stored.services.map((one) => ({ ...one, values: respell(one.values) })) };
 }
 
 it("the stored results cover every kind", () => {
@@ -97,6 +97,17 @@ describe("a result in the current format stays as it is", () => {
   it.each(Object.keys(PLAN_SOURCES))("the plan %s", (name) => {
     const plan = readStoredPlan(name);
     expect(migrateResult("pareto" in plan ? "plan" : "stackPlan", plan)).toStrictEqual(plan);
+  });
+});
+
+it("a saved check gets the current keys, in the paths of its values and within them", () => {
+  const { stored } = STORED_RESULTS.findLast(({ kind }) => kind === "review");
+  const values = { takeover: "5s", "node.failures.os.life": "1y", "node.failures.repair": { repair: "1h" } };
+  const { services } = migrateResult("review", { ...stored, services: [{ ...stored.services[0], values }] });
+  expect(services[0].values).toEqual({
+    failover: "5s",
+    "node.failures.os.mtbf": "1y",
+    "node.failures.repair": { mttr: "1h" },
   });
 });
 
