@@ -2,6 +2,7 @@ import type { ClusterDesign } from "../architectures/architecture.js";
 import { withDerivedMetrics } from "../metrics/metricRegistry.js";
 import { estimateYearlyDowntimeDistribution } from "../metrics/yearlyDowntimeDistribution.js";
 import { explainSlowRerouting } from "../objectives/reroutingRtoCompliance.js";
+import { includeSiteLossVerdicts } from "../objectives/siteLoss/judgeSiteLoss.js";
 import { warnOfSmallSample } from "../objectives/smallSampleVerdicts.js";
 import { formatPlatformName } from "../platforms/productNames.js";
 import { reportDefaults } from "../results/assumptionSchemas.js";
@@ -65,8 +66,8 @@ export function assembleRunResult(
     ...reported,
     downtimeTerms: listDowntimeTerms({ scenario, design }, metrics, assessment),
     ...(serverSteps && { serverSteps }),
-    rto,
-    rpo,
+    rto: includeSiteLossVerdicts("rto", rto, objectives),
+    rpo: includeSiteLossVerdicts("rpo", rpo, objectives),
     ...(dataThreats && { dataThreats }),
     promise: { rto95: outageDuration?.p95.mean ?? null, rto99: outageDuration?.p99.mean ?? null },
     objectives,

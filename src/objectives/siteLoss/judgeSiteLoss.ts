@@ -5,8 +5,9 @@ import { formatPercent, formatPercentile } from "../../input/units/fraction.js";
 import { type FailureRow, measureFixedTime, RECOVERY_OBJECTIVES } from "../failures/failureRow.js";
 import { type FailureTableRow, tabulateFailures } from "../failures/failureTable.js";
 import { judgeFailures } from "../failures/judgeFailures.js";
-import type { ObjectiveRow } from "../objectiveResultSchemas.js";
+import type { ObjectiveRow, ObjectiveVerdict } from "../objectiveResultSchemas.js";
 import type { RtoRpoObjective } from "../rtoRpoTargets.js";
+import { combineVerdicts } from "../verdict.js";
 import type { SiteLossOutcome, SlowLink } from "./siteLossOutcome.js";
 import {
   listSiteLossTargets,
@@ -131,6 +132,16 @@ export const listSiteLossRows = (objectives: SiteLossObjectives, findOutcome: Fi
     .map(buildSiteLossRow),
   ...listSurvivalRows(objectives, findOutcome),
 ];
+
+/** Makes the verdict on a whole RTO or RPO count its targets for lost places, which have rows of their own. */
+export function includeSiteLossVerdicts<Judged extends { readonly verdict: ObjectiveVerdict }>(
+  objective: "rto" | "rpo",
+  judged: Judged | null,
+  rows: readonly ObjectiveRow[],
+): Judged | null {
+  const losses = rows.filter(({ name, lostPlace }) => lostPlace && name.split(" ")[0] === objective);
+  return judged && { ...judged, verdict: combineVerdicts([judged, ...losses].map(({ verdict }) => verdict)) };
+}
 
 /** Builds a row for each loss that has no RTO or RPO, and so only needs a copy of the data elsewhere. */
 export function listSurvivalRows(objectives: SiteLossObjectives, findOutcome: FindOutcome): ObjectiveRow[] {

@@ -82,8 +82,11 @@ export const describeLargestCauses = ({ causes }: ProductionDowntimeForecast, su
   formatShareList(causes.map(({ cause, share }) => ({ name: formatForecastCause(cause, subject), share })));
 
 /** Suggests how to judge the cluster alone, if a missed RTO also covers the outages of the environment. */
-export function formatClusterOnlyRtoHint({ assessment, forecast, rto }: ForecastableResult): string[] {
-  const applies = assessment.scope !== "cluster" && forecast?.covers === "all" && rto?.verdict === "missed";
+export function formatClusterOnlyRtoHint({ assessment, forecast, rto, objectives }: ForecastableResult): string[] {
+  const isMissed =
+    rto?.verdict === "missed" &&
+    objectives.some(({ name, lostPlace, verdict }) => name.startsWith("rto") && !lostPlace && verdict === "missed");
+  const applies = assessment.scope !== "cluster" && forecast?.covers === "all" && isMissed;
   return applies
     ? [
         "The RTO also applies to outages from the environment. To apply it to the cluster only, set objectives.covers to cluster.",

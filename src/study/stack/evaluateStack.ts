@@ -3,6 +3,7 @@ import { lazily } from "../../kernel/memoize.js";
 import { square, sumDependentEstimates } from "../../kernel/statistics/estimateArithmetic.js";
 import { omitClusterOnlyMetrics, withDerivedMetrics } from "../../metrics/metricRegistry.js";
 import { estimateYearlyDowntimeDistribution } from "../../metrics/yearlyDowntimeDistribution.js";
+import { includeSiteLossVerdicts } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import { warnOfSmallSample } from "../../objectives/smallSampleVerdicts.js";
 import { withoutMetTargets } from "../../results/assessmentSchema.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
@@ -112,7 +113,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, given: SolverRunOp
     ...reported,
     meanOutage: estimateMeanOutage(reported.downtimePerYear, reported.outagesPerYear),
     yearlyDowntime: yearly && estimateYearlyDowntimeDistribution(yearly, options.level),
-    rto,
+    rto: includeSiteLossVerdicts("rto", rto, whole.rows),
     ...(tabulatesFailures && !isOutOfTime(options) && { failureTable: tabulateStackFailures(query, getFailures()) }),
     objectives: [
       ...whole.rows,

@@ -68,13 +68,20 @@ describe("an RTO per disruption class", () => {
     expect(objectives[1]!.got).toMatch(/the scenario has no zone outages.*sites:/);
   });
 
-  it("judges the target for a lost site in objectives, and only those of the cluster in rto", () => {
+  it("judges the target for a lost site in objectives, and counts it in the verdict on the whole RTO", () => {
     const { rto, objectives } = runScenario(server("{rto: {application: 20h, region: 1y}}"));
     expect(objectives.map(({ name, verdict }) => `${name} ${verdict}`)).toEqual([
       "rto application met",
       "rto region missed",
     ]);
     expect(Object.keys(rto!.byClass!)).toEqual(["application"]);
+    expect(rto!.verdict).toBe("missed");
+  });
+
+  it.each(["rto", "rpo"])("never calls an %s met that the loss of the site misses", (name) => {
+    const pair = "architecture: active-passive\nreplication: {mode: sync}\nmtbf: 1y\nobjectives: {rto: 1d, rpo: 1m}";
+    const judge = (survive: string) => runScenario(`${pair}\nneeds: {survive: ${survive}}`)[name].verdict;
+    expect([judge("none"), judge("site")]).toEqual(["met", "missed"]);
   });
 });
 
