@@ -294,7 +294,7 @@ function checkFailureMode(
   if (mode.mtbf !== undefined && mode.every !== undefined) {
     findings.push({
       path: [...path, "every"],
-      message: "is another name for mtbf, which is also set; keep one of them",
+      message: "is another name for mtbf (or life), which is also set; keep one of them",
       at: "key",
     });
   }

@@ -8,5 +8,5 @@ import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 export function explainOtherRelease(what: string, release: string | undefined): string | undefined {
   if (release === CURRENT_RELEASE) return undefined;
   const source = release === undefined ? "an earlier release of hasim" : `hasim ${release}`;
-  return `The ${what} was saved by ${source}. The model changed between releases, so results can differ for the same inputs. See CHANGELOG.md, and save a new ${what}.`;
+  return `The ${what} was saved by ${source}. A release can correct the model, so results can differ for the same inputs. See CHANGELOG.md, and save a new ${what}.`;
 }
