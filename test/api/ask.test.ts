@@ -4,7 +4,9 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { type AskJob, ask, ScenarioError, simulate } from "../../src/index.js";
 import { TABLES } from "../cli/question/questions.js";
-import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { includeVariedDefaults, createTempFolder, runHasim } from "../cli/runCli.js";
+
+includeVariedDefaults();
 
 const REQUESTS = Array.from({ length: 600 }, (_, i) => `${i / 2},${i < 60 || i > 100},0.02`);
 

@@ -46,7 +46,7 @@ describe("servers under Autopilot", () => {
     )
     .join(", ");
   const inZones = (quorum: string) =>
-    servers(6, quorum, `sites: [${zones}]`).replace("exponential: 1000h}, repair", "exponential: 1e12h}, repair");
+    servers(6, quorum, `sites: [${zones}]`).replace("exponential: 1000h}, mttr", "exponential: 1e12h}, mttr");
 
   it("with redundancy zones survive the loss of a second zone half of the time, unlike six voters", {
     tags: ["deep", "release"],
