@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { EXAMPLES } from "../../src/web/examples.js";
 import { encodeShareLink } from "../../src/web/shareLink.js";
-import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import {
@@ -23,6 +23,8 @@ import {
   waitForFinalMetrics,
   waitForPlayback,
 } from "./pageDriver.js";
+
+includeVariedDefaults();
 
 const scenario = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios", name), "utf8");
 
