@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { type AskJob, ask, ScenarioError, simulate } from "../../src/index.js";
 import { TABLES } from "../cli/question/questions.js";
-import { includeVariedDefaults, createTempFolder, runHasim } from "../cli/runCli.js";
+import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
 
 includeVariedDefaults();
 

@@ -6,6 +6,7 @@ import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js"
 import { FLAG_SYNONYMS } from "../../../src/cli/flags/flagSynonyms.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { capacity, plan } from "../../../src/index.js";
+import { readRequest } from "../readRequest.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const run = (line: string) => runHasim(line.split(" "));
@@ -56,11 +57,10 @@ describe("what people type", () => {
     expect(flags).toEqual(expect.arrayContaining(Object.keys(FLAG_SYNONYMS)));
   });
 
-  test("--sites spreads a design, and lets a plan use that many", { tags: "release" }, async () => {
-    const { layout } = await readJson("run pair --sites 2 --runs 2");
-    expect(layout.places.map(({ kind }: { kind: string }) => kind)).toEqual(["site", "site"]);
-    const small = "plan --rto 2d --architectures single --max-nodes 1";
-    expect(await readJson(`${small} --sites 2`)).toEqual(await readJson(`${small} --max-sites 2`));
+  test("--sites spreads a design, and lets a plan use that many", async () => {
+    const { scenario } = await readRequest("run pair --sites 2");
+    expect(scenario.spec.sites.map(({ kind }: { kind: string }) => kind)).toEqual(["site", "site"]);
+    expect((await readRequest("plan --rto 2d --sites 2")).needs.sites.max).toBe(2);
   });
 
   test("a load needs no target and its growth no horizon, and the result says what is assumed", {

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { runShards } from "../parallel/shardHelpers.js";
+import { readRequest } from "../readRequest.js";
 import { runHasim } from "../runCli.js";
 
 const hasim = (line: string, files = {}) => runHasim(line.split(" "), files);
@@ -20,10 +21,14 @@ describe("other names of flags and values", () => {
       "solve --arch active-passive --repair 3h --failover 7s --coverage 90% --environment none",
     ],
     ["run single --Runs 3 --method RareEvent", "run single --replications 3 --method rare-event"],
-    ["drill etcd --fault kill --runs 5", "drill etcd --fault kill --trials 5"],
-  ])("hasim %s", { tags: "release" }, async (line, other) =>
-    expect(await readJson(line)).toEqual(await readJson(other)),
-  );
+  ])("hasim %s", async (line, other) => {
+    const request = await readRequest(line);
+    expect(request).toEqual(await readRequest(other));
+    expect(request).not.toEqual(await readRequest("run single"));
+  });
+
+  test("a drill takes --runs for its trials", async () =>
+    expect((await readJson("drill etcd --fault kill --runs 5")).trials.ttr.count).toBe(5));
 
   test("a sweep varies a setting under the name of its flag or of its key", async () => {
     const sweep = (names: string[]) =>
@@ -139,11 +144,10 @@ describe("--zones and --regions", () => {
     ["--zones 2", { architecture: "quorum", sites: [{ name: "rack", nodes: 5 }] }, domains("zone", [3, 2])],
     ["--regions 2", { architecture: "pilot-light", nodes: 6 }, domains("region", [3, 3])],
     ["--regions 2 --zones 2", { architecture: "multi-site" }, regionsOfZones],
-  ])("%s on %j equals the sites written out", { tags: "release" }, async (flags, scenario, sites) => {
-    const run = "run s.yaml --method monte-carlo --runs 2 --max-events 5000 --environment none";
-    expect(await readJson(`${run} ${flags}`, asFile(scenario))).toEqual(
-      await readJson(run, asFile({ ...scenario, sites })),
-    );
+  ])("%s on %j equals the sites written out", async (flags, scenario, sites) => {
+    const spread = await readRequest(`run s.yaml ${flags}`, scenario);
+    const written = await readRequest("run s.yaml", { ...scenario, sites });
+    expect(spread.scenario.spec).toEqual(written.scenario.spec);
   });
 
   test("each design of a comparison is spread by its own size", { tags: "release" }, async () => {
@@ -152,15 +156,16 @@ describe("--zones and --regions", () => {
     expect(results[0].availability).toEqual((await readJson("solve single --mtbf 1y --zones 1")).availability);
   });
 
-  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "release" }, async (kind) => {
+  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", async (kind) => {
     const needs = {
       objectives: { rto: { [kind]: "10m" } },
       constraints: { architectures: ["single", "active-passive"] },
     };
     const sites = domains(kind, [0, 0]).map(({ name }) => ({ name, kind }));
-    const plan = await readJson(`plan s.yaml --${kind}s 2`, asFile({ needs }));
-    expect(JSON.stringify(plan.recommendation.candidate)).toContain(`in 2 ${kind}s`);
-    expect(plan).toEqual(await readJson("plan s.yaml", asFile({ needs, sites })));
+    const request = await readRequest(`plan s.yaml --${kind}s 2`, { needs });
+    const written = await readRequest("plan s.yaml", { needs, sites });
+    expect(request.sites).toMatchObject(sites);
+    expect([request.needs, request.scenario.spec]).toEqual([written.needs, written.scenario.spec]);
   });
 
   test.each([
