@@ -174,7 +174,7 @@ describe("invalid presets", () => {
     ["bad YAML", "a: [", "models/x.yaml:"],
     [
       "a value outside its own range",
-      'site: {zone: {mtbf: {value: 40y, low: 10y, high: 2y, grade: assumed, source: "0.1 to 0.5 a year"}}}',
+      'site: {zone: {life: {value: 40y, low: 10y, high: 2y, grade: assumed, source: "0.1 to 0.5 a year"}}}',
       'models/x.yaml:1:29 site.zone.life.value: "40y" is outside its range, "10y" to "2y"',
     ],
     [
