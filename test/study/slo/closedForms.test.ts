@@ -158,7 +158,7 @@ describe("redundant designs", () => {
   });
 
   test("the metrics of a cluster with several services are those of one service", () => {
-    const pool = { architecture: "n+1", nodes: 6, takeover: fixed("10min"), standby: "hot" };
+    const pool = { architecture: "n+1", nodes: 6, failover: fixed("10min"), standby: "hot" };
     const slo = simulate(servers("30d", fixed("1s"), { target: "99.95%" }, pool), {}, QUICK).slo!;
     expectNear(slo.intervals.missProbability, sum(poisson(WINDOW / (WINDOW + 600)).slice(3)), 0.05);
   });
