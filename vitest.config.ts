@@ -82,8 +82,11 @@ class LongestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ project }: TestSpecification) => ["isolated", "fast", "deep"].indexOf(project.name);
     const isLong = ({ moduleId }: TestSpecification) => Number(moduleId.endsWith(".deep.test.ts"));
-    // The files of a project stay together, because a process serves only one project.
-    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b) || isLong(b) - isLong(a));
+    const isCorpus = ({ moduleId }: TestSpecification) => Number(moduleId.endsWith("/corpus.deep.test.ts"));
+    // The corpus keeps one core busy for most of the run. The other files stay with their project, because a process serves only one.
+    return (await super.sort(files)).sort(
+      (a, b) => isCorpus(b) - isCorpus(a) || rank(a) - rank(b) || isLong(b) - isLong(a),
+    );
   }
 }
 
