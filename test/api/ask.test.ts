@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { type AskJob, ask, ScenarioError, simulate } from "../../src/index.js";
 import { TABLES } from "../cli/question/questions.js";
 import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 
 includeVariedDefaults();
 
@@ -65,35 +66,39 @@ describe("ask gives the command's answer", { timeout: 120_000 }, () => {
   it("for an inventory with quotes", () =>
     expectSameAnswerWhenSaved("capacity vms.csv --quotes quotes.csv", "inventoryCapacity"));
 
-  it.each([
-    ["run --arch quorum --zones 3 --method monte-carlo --runs 20 --length 2y --rto 1s", "result"],
-    ["run --arch single --history outages.csv --since 2024-01-01 --timezone Europe/Berlin --planned", "result"],
-    ["run stack.yaml --runs 10", "stack"],
-    ["run vms.csv --runs 4 --length 1y", "stack"],
-    ["compare --arch single,active-passive --services 2 --method exact", "comparison"],
-    ["compare --arch quorum --nodes 3,5", "comparison"],
-    ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1ms", "drill"],
-    ["drill --arch active-passive --fault partition --for 20s --trials 20", "drill"],
-    ["drill --arch quorum --sites 3 --fault site --trials 5", "drill"],
-    ["drill --arch active-passive --fault all --rto 10s", "survival"],
-    ["drill experiment.yaml --measured requests.csv --time-unit s --latency-unit s", "drill"],
-    ["plan --rto 1h --architectures single,active-passive --max-nodes 2", "plan"],
-    ["plan vms.csv --tiers tiers.csv --restores restores.csv --survive site", "recoveryPlan"],
-    ["plan vms.csv --quotes quotes.csv --growth 10% --license $350/core/y", "inventoryCapacity"],
-    ["plan vms.csv", "stackPlan"],
-    ["plan stack.yaml --rto 1h", "stackPlan"],
-    ["capacity --demand 2400/s --capacity-per-node 500/s --zones 3 --from 2027-01-15", "capacity"],
-    ["capacity pools.yaml --growth 10%", "poolCapacity"],
-    ["capacity load.csv --capacity-per-node 500/s --rto 5m", "capacity"],
-    [`capacity export --cluster prod ${HOST} --storage san --array-price $45k`, "inventoryCapacity"],
-    [`capacity odd.csv --columns cores=Size ${HOST} --downtime-cost $900/h`, "inventoryCapacity"],
-  ])("for %s", { tags: ["deep", "release"] }, expectSameAnswerWhenSaved);
+  it.each(
+    sampleCases(4, [
+      ["run --arch quorum --zones 3 --method monte-carlo --runs 20 --length 2y --rto 1s", "result"],
+      ["run --arch single --history outages.csv --since 2024-01-01 --timezone Europe/Berlin --planned", "result"],
+      ["run stack.yaml --runs 10", "stack"],
+      ["run vms.csv --runs 4 --length 1y", "stack"],
+      ["compare --arch single,active-passive --services 2 --method exact", "comparison"],
+      ["compare --arch quorum --nodes 3,5", "comparison"],
+      ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1ms", "drill"],
+      ["drill --arch active-passive --fault partition --for 20s --trials 20", "drill"],
+      ["drill --arch quorum --sites 3 --fault site --trials 5", "drill"],
+      ["drill --arch active-passive --fault all --rto 10s", "survival"],
+      ["drill experiment.yaml --measured requests.csv --time-unit s --latency-unit s", "drill"],
+      ["plan --rto 1h --architectures single,active-passive --max-nodes 2", "plan"],
+      ["plan vms.csv --tiers tiers.csv --restores restores.csv --survive site", "recoveryPlan"],
+      ["plan vms.csv --quotes quotes.csv --growth 10% --license $350/core/y", "inventoryCapacity"],
+      ["plan vms.csv", "stackPlan"],
+      ["plan stack.yaml --rto 1h", "stackPlan"],
+      ["capacity --demand 2400/s --capacity-per-node 500/s --zones 3 --from 2027-01-15", "capacity"],
+      ["capacity pools.yaml --growth 10%", "poolCapacity"],
+      ["capacity load.csv --capacity-per-node 500/s --rto 5m", "capacity"],
+      [`capacity export --cluster prod ${HOST} --storage san --array-price $45k`, "inventoryCapacity"],
+      [`capacity odd.csv --columns cores=Size ${HOST} --downtime-cost $900/h`, "inventoryCapacity"],
+    ]),
+  )("for %s", { tags: "deep" }, expectSameAnswerWhenSaved);
 
-  it.each([
-    ["q.yaml", "title: Training\ngpus: 64\n"],
-    ["q.json", '{"title": "Training", "gpus": 64}'],
-    ["scenario", "gpus: 64\n"],
-  ])("for a training job in %s, which capacity passes on", { tags: ["deep", "release"] }, async (file, question) => {
+  it.each(
+    sampleCases(3, [
+      ["q.yaml", "title: Training\ngpus: 64\n"],
+      ["q.json", '{"title": "Training", "gpus": 64}'],
+      ["scenario", "gpus: 64\n"],
+    ]),
+  )("for a training job in %s, which capacity passes on", { tags: "deep" }, async (file, question) => {
     const command = await runHasim(["capacity", file, "--json"], { [file]: question });
     const { result } = await ask("capacity", question);
     expect(result).toHaveProperty("purchase");

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Architecture } from "../../src/architectures/architecture.js";
@@ -88,7 +87,7 @@ const QUICK_SHARE = 0.05;
 
 /** Defines the property tests, each run on the given share of the sampled clusters. */
 const defineProperties = (share: number) => (architecture: Architecture) => {
-  it("has the same availability when all times are doubled", () => {
+  it("has the same availability when all times are doubled", { tags: "release" }, () => {
     fc.assert(
       fc.property(exponentialDraft(architecture), (draft) => {
         const once = solve(buildDraftModel(architecture, draft));
@@ -115,7 +114,7 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
   // where takeovers are expensive.
   const improvements = architecture.secondSite ? {} : IMPROVEMENTS;
   for (const [change, better] of Object.entries(improvements)) {
-    it(`has no more downtime with ${change}`, () => {
+    it(`has no more downtime with ${change}`, { tags: "release" }, () => {
       fc.assert(
         fc.property(baseDraft(architecture), fc.constantFrom(1.1, 3, 100), (draft, factor) => {
           const improved = better(architecture, draft, factor);
@@ -132,7 +131,7 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
 
   // The next test is the slowest.
   if (share === QUICK_SHARE) return;
-  it("gives the same results simulated and solved", () => {
+  it("gives the same results simulated and solved", { tags: "release" }, () => {
     const wanted = Math.ceil(4 * share);
     const drafts = fc.sample(exponentialDraft(architecture), { seed: SEED, numRuns: 60 });
     let compared = 0;

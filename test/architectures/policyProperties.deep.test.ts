@@ -367,7 +367,7 @@ describe.each(CELLS)("$architecture.name, quorum $policy.quorum, fencing $policy
   for (const property of sampleCases(3, PROPERTIES, CELLS.indexOf(cell))) {
     const why = property.unless?.(cell);
     if (why) continue;
-    it(property.title, () => {
+    it(property.title, { tags: "release" }, () => {
       const results = checkProperty(property, cell);
       expect(results.length).toBeGreaterThan(0);
       expect(results.every((holds) => holds)).toBe(true);

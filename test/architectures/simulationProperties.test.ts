@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Architecture } from "../../src/architectures/architecture.js";
@@ -44,7 +43,7 @@ const sumCauses = (model: Model, row: readonly number[], partition: string): num
 
 /** Defines the property tests, each run on the given share of the sampled clusters. */
 const defineProperties = (share: number) => (architecture: Architecture) => {
-  it("gives the same observations for the same seed, and different ones for another", () => {
+  it("gives the same observations for the same seed, and different ones for another", { tags: "release" }, () => {
     let differ = 0;
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
@@ -57,7 +56,7 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
     expect(differ).toBeGreaterThan(10 * share);
   });
 
-  it("gives the same rows for replications in any order", () => {
+  it("gives the same rows for replications in any order", { tags: "release" }, () => {
     fc.assert(
       fc.property(anyDraft(architecture), fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 3 }), (draft, order) => {
         const model = buildDraftModel(architecture, draft);
@@ -83,7 +82,7 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  it("attributes each second of downtime to exactly one phase and one origin", () => {
+  it("attributes each second of downtime to exactly one phase and one origin", { tags: "release" }, () => {
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
         const model = buildDraftModel(architecture, draft);
@@ -98,7 +97,7 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  it("doubles every duration exactly when all times are doubled", () => {
+  it("doubles every duration exactly when all times are doubled", { tags: "release" }, () => {
     const SQUARED = new Set<number>([ReplicationResultColumn.OUTAGE_SQUARES, ReplicationResultColumn.SERVICE_SQUARES]);
     const COUNTS = new Set<number>([
       ReplicationResultColumn.EVENTS,
@@ -134,7 +133,7 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
     );
   });
 
-  it("is up, degraded or down at every moment, and never violates an invariant", () => {
+  it("is up, degraded or down at every moment, and never violates an invariant", { tags: "release" }, () => {
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
         const model = buildDraftModel(architecture, draft);

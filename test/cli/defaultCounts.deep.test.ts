@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -60,7 +59,7 @@ describe("the count of estimates", () => {
     ["capacity --demand 400/s --capacity-per-node 500/s --availability 99%", "report"],
     ["capacity pool.yaml --availability 99%", "details and report"],
     ["capacity vms.csv --quotes quotes.csv", "report"],
-  ])("of %s is the same in JSON and in its %s", async (command, shownIn) => {
+  ])("of %s is the same in JSON and in its %s", { tags: "release" }, async (command, shownIn) => {
     const output = await printJson(command);
     const assumptions = listAssumptions(output);
     expect(assumptions.filter(({ kind }) => kind === undefined)).toEqual([]);
@@ -93,7 +92,7 @@ describe("the count of estimates", () => {
       expect(kinds[what], what).toBe("quantity");
   });
 
-  it("includes each price that is paid, and none that the scenario states", async () => {
+  it("includes each price that is paid, and none that the scenario states", { tags: "release" }, async () => {
     const listed = await printJson("solve --arch single");
     const sources = listAssumptions(listed).flatMap(({ what, source }) =>
       what.startsWith("prices.") && what !== "prices.writtenOff" ? [source] : [],

@@ -166,7 +166,7 @@ describe("hasim drill", () => {
     expect(ridden).toMatchObject({ unharmed: 1000, settingChanges: [], serviceDown: { max: 0 } });
   });
 
-  it.concurrent("run also warns about changed settings", { tags: "release" }, async () => {
+  it.concurrent("run also warns about changed settings", async () => {
     const args = ["run", "--arch", "active-passive", "--platform", "patroni", "--set", "ttl=1s", "--runs", "20"];
     const [text, json] = await Promise.all([runHasim(args), runHasim([...args, "--json"])]);
     expect(text.stdout).toMatch(/Warning: Patroni: ttl is adjusted from 1s to 20s/);
@@ -177,7 +177,7 @@ describe("hasim drill", () => {
     ).toEqual(["loopWait", "retryTimeout", "ttl"]);
   });
 
-  it.concurrent("models lists a platform's settings with their sources", { tags: "release" }, async () => {
+  it.concurrent("models lists a platform's settings with their sources", async () => {
     const { stdout } = await runHasim(["models", "platforms.etcd", "--json"]);
     const ids = JSON.parse(stdout).map(({ id }: { id: string }) => id);
     const { rules } = JSON.parse(stdout).find(({ id }: { id: string }) => id === "platforms.etcd.election");
@@ -205,7 +205,7 @@ describe("hasim verify on drills", () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   });
 
-  it.concurrent("fails a wrong expected value", { tags: "release" }, async () => {
+  it.concurrent("fails a wrong expected value", async () => {
     const text =
       "drill: {platform: keepalived, fault: stop, trials: 50}\nexpect: [{figure: timeToRecover.p50, between: [1s, 2s]}]\n";
     const { code, stdout } = await runHasim(["verify", "s.yaml"], { "s.yaml": text });

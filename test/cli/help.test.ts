@@ -7,6 +7,7 @@ import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { getFlagPlaceholder } from "../../src/cli/help/flagPlaceholders.js";
 import { RELATED_COMMANDS, RELATED_FLAGS } from "../../src/cli/help/relatedTerms.js";
 import { parseArguments } from "../../src/cli/parseArguments.js";
+import { sampleCases } from "../releaseRun.js";
 import { commitAll, writeRepository } from "../review/repository/repositoryHelpers.js";
 import { runShards } from "./parallel/shardHelpers.js";
 import { runHasim } from "./runCli.js";
@@ -25,7 +26,9 @@ describe("the ways to ask for help", () => {
     for (const name of COMMAND_NAMES) expect(stdout).toMatch(new RegExp(`^ {2}${name} {2,}[A-Z]`, "m"));
   });
 
-  test("the main help leads with the four jobs, and each of their command lines runs", async () => {
+  test("the main help leads with the four jobs, and each of their command lines runs", {
+    tags: "release",
+  }, async () => {
     const [opening] = (await hasim("--help")).stdout.split("Usage:");
     const lines = [...opening!.matchAll(/^ {2}hasim (.*)/gm)].map(([, line]) => line!);
     expect(lines.map((line) => line.split(" ")[0])).toEqual(["run", "compare", "plan", "capacity"]);
@@ -56,28 +59,24 @@ describe("the ways to ask for help", () => {
 test("each command is in one group", () =>
   expect(Object.values(COMMAND_GROUPS).flat().sort()).toEqual([...COMMAND_NAMES].sort()));
 
-test.each(COMMAND_NAMES)(
-  "the help of %s has its common flags, and --help-all has every flag",
-  { tags: "release" },
-  async (name) => {
-    vi.stubEnv("COLUMNS", "60");
-    const short = (await hasim(`${name} --help`)).stdout;
-    const all = (await hasim(`${name} --help-all`)).stdout;
-    const listed = (text: string) => [...text.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, flag]) => flag);
-    const flags = await listFlags(name);
-    expect(listed(short).join(" ")).toBe(COMMAND_HELP[name].commonFlags);
-    expect(listed(short).length).toBeLessThanOrEqual(10);
-    expect(listed(all).sort()).toEqual([...flags.map(({ names }) => names[0]), "help", "help-all", "version"].sort());
-    expect(short.indexOf("Examples:")).toBeLessThan(short.indexOf("Usage:"));
-    expect((short + all).split("\n").filter(({ length }) => length > 60)).toEqual([]);
-    for (const { key, takesValue, description, group } of flags) {
-      expect(description, key).toMatch(/^[A-Z].*\.$/);
-      expect(description, key).not.toMatch(/\{\w+\.\w+\}/);
-      expect(group, key).not.toBe("Other:");
-      if (takesValue) expect(getFlagPlaceholder(key), key).not.toBe("value");
-    }
-  },
-);
+test.each(COMMAND_NAMES)("the help of %s has its common flags, and --help-all has every flag", async (name) => {
+  vi.stubEnv("COLUMNS", "60");
+  const short = (await hasim(`${name} --help`)).stdout;
+  const all = (await hasim(`${name} --help-all`)).stdout;
+  const listed = (text: string) => [...text.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, flag]) => flag);
+  const flags = await listFlags(name);
+  expect(listed(short).join(" ")).toBe(COMMAND_HELP[name].commonFlags);
+  expect(listed(short).length).toBeLessThanOrEqual(10);
+  expect(listed(all).sort()).toEqual([...flags.map(({ names }) => names[0]), "help", "help-all", "version"].sort());
+  expect(short.indexOf("Examples:")).toBeLessThan(short.indexOf("Usage:"));
+  expect((short + all).split("\n").filter(({ length }) => length > 60)).toEqual([]);
+  for (const { key, takesValue, description, group } of flags) {
+    expect(description, key).toMatch(/^[A-Z].*\.$/);
+    expect(description, key).not.toMatch(/\{\w+\.\w+\}/);
+    expect(group, key).not.toBe("Other:");
+    if (takesValue) expect(getFlagPlaceholder(key), key).not.toBe("value");
+  }
+});
 
 describe("the examples", () => {
   /** Splits an example into hasim's arguments, leaving out the shell's part of the line. */
@@ -122,7 +121,12 @@ describe("the examples", () => {
   const runnable = examples.filter((line) => !/hasim (init|mcp)|--queue/.test(line));
   const isQuick = (line: string) => /hasim (nines|models|completion|export|import)/.test(line);
   test.each(runnable.filter(isQuick))("%s runs", expectToRun);
-  test.each(runnable.filter((line) => !isQuick(line)))("%s runs", { tags: "release" }, expectToRun);
+  test.each(
+    sampleCases(
+      8,
+      runnable.filter((line) => !isQuick(line)),
+    ),
+  )("%s runs", expectToRun);
 });
 
 describe("unknown names", () => {
@@ -150,9 +154,7 @@ describe("unknown names", () => {
       "run single --racks 3 --debug",
       '--racks: unknown flag for hasim run; try "--zones" or "--regions"\n--debug: unknown flag for hasim run; try "--details"',
     ],
-  ])("hasim %s", { tags: "release" }, async (line, message) =>
-    expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }),
-  );
+  ])("hasim %s", async (line, message) => expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }));
 
   test("every suggestion names a command or flag that exists", async () => {
     const flags = (await Promise.all(COMMAND_NAMES.map(listFlags))).flat().flatMap(({ names }) => names);

@@ -79,7 +79,7 @@ describe("the interview for a scenario", () => {
     expect(check(text)).toEqual([]);
   });
 
-  it("produces a design that can be simulated", { tags: "release" }, async () => {
+  it("produces a design that can be simulated", async () => {
     const { asker: prompter } = createFakeUser({
       "want to do": "run",
       "Which architecture": "n+1",
@@ -124,7 +124,7 @@ describe("the interview for a scenario", () => {
     expect(text).toMatch(/exchange: 0.8 EUR #/);
   });
 
-  it("accepts every value that it suggests, whatever was chosen before", async () => {
+  it("accepts every value that it suggests, whatever was chosen before", { tags: "release" }, async () => {
     const rejected: string[] = [];
     for (let run = 0; run < 24; run++) {
       let choices = 0;

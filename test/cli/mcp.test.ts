@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
@@ -41,7 +40,7 @@ describe("hasim mcp, called by the official MCP client", () => {
     ]);
   });
 
-  it("returns the same output as the command", async () => {
+  it("returns the same output as the command", { tags: "release" }, async () => {
     const { content, structuredContent } = await call("drill", {
       platform: "etcd",
       fault: "kill",
@@ -115,7 +114,7 @@ describe("hasim mcp, called by the official MCP client", () => {
     },
   );
 
-  it("takes a lost site and the size of the data as arguments of a plan", async () => {
+  it("takes a lost site and the size of the data as arguments of a plan", { tags: "release" }, async () => {
     const { structuredContent } = await call("plan", { survive: "site", rto: "2d", "data-size": "2TB" });
     const { stdout } = await runHasim(["plan", "--survive", "site", "--rto", "2d", "--data-size", "2TB"]);
     expect(structuredContent.words).toBe(stdout);

@@ -127,7 +127,7 @@ it("reads the columns that it is told to", async () => {
   expect(unnamed).toMatchObject({ code: 2, stderr: expect.stringContaining("--columns time=") });
 });
 
-it("takes errors that start when the queues are predicted to be full as aligned", { tags: "release" }, async () => {
+it("takes errors that start when the queues are predicted to be full as aligned", async () => {
   const scenario = `architecture: active-active
 nodes: 3
 state: stateless

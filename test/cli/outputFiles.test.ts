@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { execFile, execFileSync } from "node:child_process";
 import {
   chmodSync,
@@ -17,6 +16,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
+import { sampleCases } from "../releaseRun.js";
 import { createTempFolder, runHasim, spawnHasim } from "./runCli.js";
 
 const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));
@@ -79,7 +79,7 @@ describe("an output never overwrites a file that the same command reads or write
     ],
   ];
 
-  it.concurrent.each(cases)("%s", async (_, args, pattern) => {
+  it.concurrent.each(sampleCases(8, cases))("%s", async (_, args, pattern) => {
     const folder = folderWith({
       "mine.yaml": NEEDS,
       "mine-out.yaml": "taken\n",
@@ -111,7 +111,9 @@ describe("an output never overwrites a file that the same command reads or write
 describe("a drill history file", () => {
   const drill = (folder: string, by = runHasim) => by(["drill", "d.yaml", "--history", "h.jsonl"], {}, folder);
 
-  it.concurrent("keeps its earlier lines, and those of all concurrent drills", { tags: "deep" }, async () => {
+  it.concurrent("keeps its earlier lines, and those of all concurrent drills", {
+    tags: ["deep", "release"],
+  }, async () => {
     const folder = folderWith({ "d.yaml": DRILL });
     await drill(folder);
     const file = join(folder, "h.jsonl");

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { clearProgressLine, createElapsedLine, createProgressLine } from "../../src/cli/terminal/progressLine.js";
 import { ask } from "../../src/index.js";
 import { withStepListener } from "../../src/kernel/tasks/workSteps.js";
+import { sampleCases } from "../releaseRun.js";
 import { computeAfresh } from "../taskCache.js";
 import { includeVariedDefaults, runHasim } from "./runCli.js";
 
@@ -93,24 +94,26 @@ describe("work without a count", () => {
     expect([show(true), show(false)]).toEqual([["computing for 2s", "computing for 3s"], []]);
   });
 
-  it.each([
-    ["a table of faults", () => ask("drill", { architecture: "quorum", nodes: 5, drill: { fault: "all" } }), 100],
-    [
-      "a rare-event run",
-      () => ask("run", { architecture: "quorum", seed: "steps", simulation: { method: "rare-event", runs: 20 } }),
-      20,
-    ],
-    [
-      "one long replication",
-      () => ask("run", { architecture: "n+1", nodes: 2000, simulation: { method: "monte-carlo", runs: 2 } }),
-      40,
-    ],
-    [
-      "an infeasible plan",
-      () => ask("plan", { needs: { objectives: { rto: "1s" }, constraints: { architectures: ["single"] } } }),
-      20,
-    ],
-  ])("reports the steps of %s", { tags: "deep" }, async (_, work, fewest) => {
+  it.each(
+    sampleCases(2, [
+      ["a table of faults", () => ask("drill", { architecture: "quorum", nodes: 5, drill: { fault: "all" } }), 100],
+      [
+        "a rare-event run",
+        () => ask("run", { architecture: "quorum", seed: "steps", simulation: { method: "rare-event", runs: 20 } }),
+        20,
+      ],
+      [
+        "one long replication",
+        () => ask("run", { architecture: "n+1", nodes: 2000, simulation: { method: "monte-carlo", runs: 2 } }),
+        40,
+      ],
+      [
+        "an infeasible plan",
+        () => ask("plan", { needs: { objectives: { rto: "1s" }, constraints: { architectures: ["single"] } } }),
+        20,
+      ],
+    ]),
+  )("reports the steps of %s", { tags: "deep" }, async (_, work, fewest) => {
     let steps = 0;
     await withStepListener(
       () => steps++,
@@ -120,7 +123,9 @@ describe("work without a count", () => {
   });
 });
 
-it("prints a run's table on a terminal before the rest, and the same text as elsewhere", { tags: "deep" }, async () => {
+it("prints a run's table on a terminal before the rest, and the same text as elsewhere", {
+  tags: ["deep", "release"],
+}, async () => {
   const args = ["run", "--arch", "active-passive", "--rto", "1m"];
   const script = `process.stdout.isTTY = true; process.stdout.columns = 80; const parts = [];
     const write = process.stdout.write.bind(process.stdout);

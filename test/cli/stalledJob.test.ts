@@ -14,14 +14,18 @@ test("a stated MTBF keeps the repair crews of a GPU fleet", () => {
 });
 
 // 192 servers bring 192 × 48 / 5000 = 1.8 hours of repairs an hour, which one technician cannot do.
-test.each(["run", "plan"])("%s exits with 1 only if the job cannot advance", { tags: "deep" }, async (command) => {
-  const args = `${command} --gpus 1536 --mtbf 5000h --mttr 48h`.split(" ");
-  const stalled = await runHasim([...args, "--crews", "1"]);
-  expect(stalled.stdout).toMatch(/^The job cannot advance/);
-  if (command === "plan") expect(stalled.stdout).not.toMatch(/→|Choose whichever/);
-  expect(stalled.code).toBe(1);
-  expect((await runHasim(args)).code).toBe(0);
-});
+test.each(["run", "plan"])(
+  "%s exits with 1 only if the job cannot advance",
+  { tags: ["deep", "release"] },
+  async (command) => {
+    const args = `${command} --gpus 1536 --mtbf 5000h --mttr 48h`.split(" ");
+    const stalled = await runHasim([...args, "--crews", "1"]);
+    expect(stalled.stdout).toMatch(/^The job cannot advance/);
+    if (command === "plan") expect(stalled.stdout).not.toMatch(/→|Choose whichever/);
+    expect(stalled.code).toBe(1);
+    expect((await runHasim(args)).code).toBe(0);
+  },
+);
 
 test("a job cannot advance only if its useful time is known to be under 0.1%", () => {
   const shares = [0, 0.0009, 0.001, null];

@@ -36,9 +36,11 @@ test("a plan for a stack gives the expected loss of doing nothing about a lost s
 test.each([
   ["app.yaml --prices cloud", "region"],
   ["vms.csv --growth 10%", "site"],
-])("so does plan %s, for a lost %s", { tags: "deep" }, expectLossOfDoingNothing);
+])("so does plan %s, for a lost %s", { tags: ["deep", "release"] }, expectLossOfDoingNothing);
 
-test("a price that doubles after an hour doubles all but that hour of the loss", { tags: "deep" }, async () => {
+test("a price that doubles after an hour doubles all but that hour of the loss", {
+  tags: ["deep", "release"],
+}, async () => {
   const flat = await ask(`app.yaml ${PRICE}`);
   const rising = await ask("rising.yaml");
   expect(rising.uncoveredSiteLoss.costPerLoss).toBeCloseTo(2 * flat.uncoveredSiteLoss.costPerLoss - 9000);
@@ -52,6 +54,6 @@ test.each([
   `vms.csv ${PRICE} --growth 10% --survive none`,
   `vms.csv ${PRICE} --growth 10% --mtbf 3y`,
   `vms.csv ${PRICE} --zones 2`,
-])("plan %s gives no expected loss", { tags: "deep" }, async (args) => {
+])("plan %s gives no expected loss", { tags: ["deep", "release"] }, async (args) => {
   expect(await ask(args)).not.toHaveProperty("uncoveredSiteLoss");
 });

@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
+import { sampleCases } from "../releaseRun.js";
 
 const FLEET = "--prices cloud --state stateless --demand 8000/s --capacity-per-node 500/s";
 const COUNTS = ["searches", "scenarios", "passes", "trials", "events"];
@@ -27,7 +28,7 @@ const SCREENS: [command: string, counts: number[]][] = [
   [`plan ${FLEET} --rto 4h`, [89, 42, 3, 1200, 1_930_000]],
 ];
 
-it.each(SCREENS)("%s does the work that its screen needs", { tags: "release" }, async (command, expected) => {
+it.each(sampleCases(4, SCREENS))("%s does the work that its screen needs", async (command, expected) => {
   const script = join(import.meta.dirname, "countWork.mjs");
   const counts = JSON.parse((await promisify(execFile)(process.execPath, [script, ...command.split(" ")])).stdout);
   for (const [i, name] of COUNTS.entries()) {

@@ -6,6 +6,7 @@ import { parseThroughput } from "../../src/input/units/throughput.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 
 const PAIR = "architecture: active-passive\n";
 const DAY = 86_400;
@@ -91,20 +92,22 @@ describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warn
     "stack.yaml": "stack: {services: {a: {availability: 99.9%}}}\ndowntimeCost: $5/m",
     "plan.yaml": "needs: {downtimeCost: $5/m, constraints: {architectures: [single], repairContracts: [four-hour]}}",
   };
-  it.each([
-    ["solve pair.yaml", "$5/month"],
-    ["run stack.yaml --json", "$5/month"],
-    ["check stack.yaml", "$5/month"],
-    ["check pair.yaml", "$5/month"],
-    ["check pair.yaml --json", "$5/month"],
-    ["export pair.yaml --to json", "$5/month"],
-    ["verify pair.yaml --seeds 1 --max-events 1000", "$5/month"],
-    ["plan plan.yaml", "$5/month"],
-    ["plan plan.yaml --downtime-cost $5/min --failover-success 1", "1% or 100%"],
-    ["nines 99.9% --downtime-cost $5/m", "$5/month"],
-    ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1.500h", "1500h"],
-    ["sweep --arch active-passive --vary coverage=0,50%,100% --method exact", "0.50%,100%"],
-  ])("hasim %s shows the warning once", { tags: "release" }, async (command, other) => {
+  it.each(
+    sampleCases(3, [
+      ["solve pair.yaml", "$5/month"],
+      ["run stack.yaml --json", "$5/month"],
+      ["check stack.yaml", "$5/month"],
+      ["check pair.yaml", "$5/month"],
+      ["check pair.yaml --json", "$5/month"],
+      ["export pair.yaml --to json", "$5/month"],
+      ["verify pair.yaml --seeds 1 --max-events 1000", "$5/month"],
+      ["plan plan.yaml", "$5/month"],
+      ["plan plan.yaml --downtime-cost $5/min --failover-success 1", "1% or 100%"],
+      ["nines 99.9% --downtime-cost $5/m", "$5/month"],
+      ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1.500h", "1500h"],
+      ["sweep --arch active-passive --vary coverage=0,50%,100% --method exact", "0.50%,100%"],
+    ]),
+  )("hasim %s shows the warning once", async (command, other) => {
     const { code, stdout, stderr } = await runHasim(command.split(" "), files);
     expect(code, stderr).toBe(0);
     expect((stdout + stderr).split("ambiguous-input")).toHaveLength(2);

@@ -6,6 +6,7 @@ import { answerInventoryPurchase } from "../../src/web/engine/jobs/buy.js";
 import { readTables } from "../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 
 const VM = "VM,vCPUs,Memory (GB),Disk (GB)";
 const TIERS = "Tier,Match,RTO,RPO\n1,,2h,15m\n2,*,96h,48h";
@@ -47,24 +48,26 @@ describe("a doubt that changes the answer", () => {
     expect(new Set(judged.map(({ verdict }) => verdict))).toEqual(new Set(["inconclusive"]));
   });
 
-  it.each([
-    ["further disks", ["capacity", ...HOST], LUN],
-    ["disks in a remark", plan, `${VM},Notes\nerp,8,64,100,plus an 8 TB LUN\nwww,2,8,60,public`],
-    ["disks without a unit", plan, `${VM},NAS\nerp,8,64,100,8000\nwww,2,8,60,0`],
-    ["a second disk", plan, `${VM},Storage (GB)\nerp,8,64,2500,2400\nwww,2,8,60,20`],
-    ["the number of disks", plan, "VM,vCPUs,RAM (GB),Disk size (GB),Disks\nerp,8,64,1000,8\nwww,2,8,60,1"],
-    ["a count", ["capacity", ...HOST], `${VM},Antal\nerp,8,64,100,3\nwww,2,8,60,90`],
-    ["a count with a sign", ["capacity", ...HOST], `${VM},HA\nerp,8,64,100,x3\nwww,2,8,60,x90`],
-    ["a column for each group", tiered, GROUPED],
-    [
-      "a column that a rule tests",
-      tiered,
-      GROUPED.replace("Tier", "Team").replace(/^\d/gm, "team $&"),
-      TIERS.replace("1,,", "1,Team=team 1,"),
-    ],
-    ["targets for each group", tiered, `${VM}\nerp,8,32,200\nsql,8,64,3000`, "System,RTO\nerp,4h\nsql,"],
-    ["a second list", plan, `${VM},,${VM}\nerp,8,64,100,,sql,4,16,8000\nwww,2,8,60,,,,,`],
-  ])("about %s is settled by either of its flags", { tags: "deep" }, async (_, args, vms, tiers?) => {
+  it.each(
+    sampleCases(2, [
+      ["further disks", ["capacity", ...HOST], LUN],
+      ["disks in a remark", plan, `${VM},Notes\nerp,8,64,100,plus an 8 TB LUN\nwww,2,8,60,public`],
+      ["disks without a unit", plan, `${VM},NAS\nerp,8,64,100,8000\nwww,2,8,60,0`],
+      ["a second disk", plan, `${VM},Storage (GB)\nerp,8,64,2500,2400\nwww,2,8,60,20`],
+      ["the number of disks", plan, "VM,vCPUs,RAM (GB),Disk size (GB),Disks\nerp,8,64,1000,8\nwww,2,8,60,1"],
+      ["a count", ["capacity", ...HOST], `${VM},Antal\nerp,8,64,100,3\nwww,2,8,60,90`],
+      ["a count with a sign", ["capacity", ...HOST], `${VM},HA\nerp,8,64,100,x3\nwww,2,8,60,x90`],
+      ["a column for each group", tiered, GROUPED],
+      [
+        "a column that a rule tests",
+        tiered,
+        GROUPED.replace("Tier", "Team").replace(/^\d/gm, "team $&"),
+        TIERS.replace("1,,", "1,Team=team 1,"),
+      ],
+      ["targets for each group", tiered, `${VM}\nerp,8,32,200\nsql,8,64,3000`, "System,RTO\nerp,4h\nsql,"],
+      ["a second list", plan, `${VM},,${VM}\nerp,8,64,100,,sql,4,16,8000\nwww,2,8,60,,,,,`],
+    ]),
+  )("about %s is settled by either of its flags", { tags: "deep" }, async (_, args, vms, tiers?) => {
     const { code, warnings } = await ask(args, vms, tiers);
     expect([code, warnings[0].code]).toEqual([1, "requirement-not-checked"]);
     const settled = await Promise.all(

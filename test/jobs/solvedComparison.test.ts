@@ -82,7 +82,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     await expectScreenOfJson(flags);
   });
 
-  it("does so too if a design is simulated, or has a Markov chain", { tags: "release" }, async () => {
+  it("does so too if a design is simulated, or has a Markov chain", async () => {
     const files = {
       "solved.yaml": "architecture: active-passive\nmtbf: 30d",
       "credits.yaml": "architecture: single\nmtbf: 30d\nslaCredit: {fee: $40k/month, below: {99.99%: 10%}}",
@@ -147,7 +147,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     "--max-events 50000",
     "--warmup 1d",
     "--rto 1h --compliance 99.9%",
-  ])("gives way to a simulation with %s", { tags: "release" }, async (flags) => {
+  ])("gives way to a simulation with %s", async (flags) => {
     expect(listSolvers(await readJson(`${DESIGNS} ${flags}`))).toEqual(["monte-carlo", "monte-carlo"]);
   });
 

@@ -58,7 +58,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
     expect(recommendation.disasterRecovery.dataSizeBreakEvens).not.toHaveLength(0);
   });
 
-  it("with a current setup, a budget and a growing demand", { tags: ["deep", "release"] }, () => {
+  it("with a current setup, a budget and a growing demand", { tags: "deep" }, () => {
     const services = [{ demand: "700/s", capacityPerNode: "1000/s", growth: "20%" }];
     const needs = {
       services,
@@ -82,7 +82,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
 });
 
 it("prints its table before a later step fails, and then says that the answer is incomplete", {
-  tags: ["deep", "release"],
+  tags: "deep",
 }, async () => {
   vi.spyOn(ClusterProbe.prototype, "compareCompliance").mockImplementation(() => {
     throw new Error("a fault");
@@ -94,7 +94,7 @@ it("prints its table before a later step fails, and then says that the answer is
   expect(code).toBe(3);
 });
 
-it("draws the same map without the details of a plan", { tags: "deep" }, () => {
+it("draws the same map without the details of a plan", { tags: ["deep", "release"] }, () => {
   const scenario = toRequest({ needs: { objectives: { rto: "4h" }, constraints: { maxNodes: 2 } } });
   const { map } = summarizePlanJob(scenario, { map: "required" });
   expect(map?.designs.length).toBeGreaterThan(1);

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
@@ -10,7 +9,7 @@ import type { Assessment } from "../../src/results/assessmentSchema.js";
 import { ClusterEvaluation } from "../../src/study/clusterEvaluation/clusterEvaluation.js";
 import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../../src/study/design/scenarioWithDesign.js";
-import { selectCount } from "../releaseRun.js";
+import { sampleCases, selectCount } from "../releaseRun.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import {
   computeExactDowntime,
@@ -29,7 +28,7 @@ const missedTarget = (downtime: number) => ({ availability: `${(100 * (1 - downt
 
 const getVerdict = ({ assessment }: { assessment: Assessment }) => assessment.targets[0]!.verdict;
 
-test.each([...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(selectCount(6, 30), 1)])(
+test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(selectCount(6, 30), 1)]))(
   "the planner's fallback finds the exact downtime of queue %#",
   (queue: RepairQueue) => {
     const cluster = buildDesignFromScenario(parseValidScenario(writeQueueScenario(queue))) as ScenarioWithDesign;
@@ -41,7 +40,7 @@ test.each([...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(selectCount(6, 30), 1)])
   },
 );
 
-test("no short plain simulation passes a target that the exact downtime misses", () => {
+test("no short plain simulation passes a target that the exact downtime misses", { tags: "release" }, () => {
   for (const [i, queue] of sampleQueues(selectCount(45, 300), 2).entries()) {
     const scenario = {
       ...parse(writeQueueScenario(queue)),
@@ -55,6 +54,7 @@ test("no short plain simulation passes a target that the exact downtime misses",
 
 test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(
   "no job passes a target that queue %# misses",
+  { tags: "release" },
   (queue: RepairQueue) => {
     const objectives = missedTarget(computeExactDowntime(queue));
     const { environment, ...cluster } = parse(writeQueueScenario(queue));
@@ -75,7 +75,9 @@ test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(
   },
 );
 
-test("rare-event simulation finds a back order that starts together with a failover, for any seed", () => {
+test("rare-event simulation finds a back order that starts together with a failover, for any seed", {
+  tags: "release",
+}, () => {
   const mixture = [
     { weight: 99, distribution: "4h" },
     { weight: 1, distribution: "180d" },
@@ -110,7 +112,9 @@ test("capacity buys enough nodes for the repair queue", () => {
   expect(capacity({ node, mttr, crews, state, environment, needs }).steps[0]!.nodes).toBeGreaterThan(4);
 });
 
-test("a plan for aging nodes rejects what long repairs rule out, and says that it simulated", () => {
+test("a plan for aging nodes rejects what long repairs rule out, and says that it simulated", {
+  tags: "release",
+}, () => {
   const result = plan({
     ...parse(writeQueueInputs(KNOWN_QUEUES[0]!)),
     node: { failures: { box: { mtbf: { weibull: { mean: "3y", shape: 1.01 } } } } },

@@ -4,6 +4,7 @@ import { createRequestForUsualDesigns } from "../../src/jobs/compare/usualDesign
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { COMPARE_EXAMPLE } from "../../src/web/forms/jobFields.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 const USUAL = ["single", "n+1", "active-passive", "active-active", "warm-standby"];
@@ -86,12 +87,14 @@ it("nodes are spread evenly, and the site of a witness stays empty", () => {
 });
 
 describe("the exit code", { tags: "deep" }, () => {
-  it.each([
-    ["--rto 2m", 0, undefined],
-    ["--rto 1s", 1, "All miss the RTO, so the exit code is 1."],
-    ["--arch single --rto 2m", 1, "your single misses the RTO, so the exit code is 1."],
-    ["--arch quorum --rto 2m", 0, undefined],
-  ])("of compare %s is %d", async (flags, expected, sentence) => {
+  it.each(
+    sampleCases(3, [
+      ["--rto 2m", 0, undefined],
+      ["--rto 1s", 1, "All miss the RTO, so the exit code is 1."],
+      ["--arch single --rto 2m", 1, "your single misses the RTO, so the exit code is 1."],
+      ["--arch quorum --rto 2m", 0, undefined],
+    ]),
+  )("of compare %s is %d", async (flags, expected, sentence) => {
     const { code, stdout } = await runHasim(["compare", ...flags.split(" ")]);
     expect([code, /.*exit code.*/.exec(stdout)?.[0]]).toEqual([expected, sentence]);
   });

@@ -4,7 +4,7 @@ import { solve, solveAsync } from "../../src/index.js";
 const SERVER = { architecture: "single" };
 
 describe("the library varies the defaults", () => {
-  it("only on request, and changes no other figure", { tags: ["deep", "release"] }, () => {
+  it("only on request, and changes no other figure", { tags: "deep" }, () => {
     const varied = solve(SERVER, {}, { varyDefaults: true });
     expect(varied.inputUncertainty).not.toBeNull();
     expect(varied.defaultsThatMatter).not.toEqual([]);

@@ -77,7 +77,7 @@ describe("Agenda", () => {
     expect([agenda.size, agenda.take()]).toEqual([1, 7]);
   });
 
-  it("behaves like a sorted list under any sequence of operations", { tags: ["deep", "release"] }, () => {
+  it("behaves like a sorted list under any sequence of operations", { tags: "deep" }, () => {
     // Few distinct times, so that ties are common.
     const action = fc.oneof(
       { weight: 60, arbitrary: fc.record({ time: fc.nat({ max: 12 }), id: fc.nat() }) },

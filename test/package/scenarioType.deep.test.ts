@@ -8,6 +8,7 @@ import { parse } from "yaml";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { check } from "../../src/index.js";
 import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
+import { sampleCases } from "../releaseRun.js";
 
 const root = join(import.meta.dirname, "../..");
 /** A user's program, which exists only in memory. Inside this package, "hasim" resolves to the shipped library. */
@@ -53,7 +54,7 @@ function complete(statement: string): string[] {
 beforeAll(() => void execFileSync(process.execPath, [join(root, "build.mjs"), "--types"], { stdio: "inherit" }));
 
 describe("ScenarioDocument", () => {
-  it("accepts every shipped scenario", () => {
+  it("accepts every shipped scenario", { tags: "release" }, () => {
     const files = readdirSync(join(root, "scenarios"), { recursive: true }).filter((file) => file.endsWith(".yaml"));
     expect(files.length).toBeGreaterThan(200);
     const scenarios = files.map((file) => parse(readFileSync(join(root, "scenarios", file), "utf8"), { merge: true }));
@@ -68,23 +69,28 @@ describe("ScenarioDocument", () => {
     expect(compile(scenarios.map(toAssertion))).toEqual([]);
   });
 
-  it.each([
-    [true, { arch: "n+2", nodeCount: 6, mttf: "2y", mttr: { lognormal: { median: "4h", p95: "9h" } } }],
-    [true, { architecture: "primary-replica", standby: "warm standby", node: { mtbf: "2y", mttr: "8h" } }],
-    [true, { architecture: "quorum", fencing: true, platform: "etcd", "objectives.rto": "1min" }],
-    [true, { needs: { objectives: { uptime: 0.999 }, constraints: { architectures: "single" } } }],
-    [true, { stack: { services: { web: { arch: "active-active", dependsOn: "db" }, db: { availability: "99.9%" } } } }],
-    [false, { architecture: "n+one" }],
-    [false, { architecture: "n+1", nodez: 6 }],
-    [false, { architecture: "n+1", mtbf: 2 }],
-    [false, { architecture: "n+1", objectives: { rtoo: "1min" } }],
-    [false, { architecture: "quorum", platform: "ectd" }],
-    [false, { architecture: "quorum", platform: { name: "ectd" } }],
-    [false, { architecture: "quorum", platform: { name: "etcd", settings: { ttl: "20s" } } }],
-    [false, { needs: { constraints: { architectures: ["n+one"] } } }],
-    [false, { stack: { services: { web: { architecture: "n+one" } } } }],
-    [false, { stack: { services: { web: { architecture: "single", dependOn: [] } } } }],
-  ])("agrees with the parser that it is %s that this is valid: %j", (isValid, scenario) => {
+  it.each(
+    sampleCases(4, [
+      [true, { arch: "n+2", nodeCount: 6, mttf: "2y", mttr: { lognormal: { median: "4h", p95: "9h" } } }],
+      [true, { architecture: "primary-replica", standby: "warm standby", node: { mtbf: "2y", mttr: "8h" } }],
+      [true, { architecture: "quorum", fencing: true, platform: "etcd", "objectives.rto": "1min" }],
+      [true, { needs: { objectives: { uptime: 0.999 }, constraints: { architectures: "single" } } }],
+      [
+        true,
+        { stack: { services: { web: { arch: "active-active", dependsOn: "db" }, db: { availability: "99.9%" } } } },
+      ],
+      [false, { architecture: "n+one" }],
+      [false, { architecture: "n+1", nodez: 6 }],
+      [false, { architecture: "n+1", mtbf: 2 }],
+      [false, { architecture: "n+1", objectives: { rtoo: "1min" } }],
+      [false, { architecture: "quorum", platform: "ectd" }],
+      [false, { architecture: "quorum", platform: { name: "ectd" } }],
+      [false, { architecture: "quorum", platform: { name: "etcd", settings: { ttl: "20s" } } }],
+      [false, { needs: { constraints: { architectures: ["n+one"] } } }],
+      [false, { stack: { services: { web: { architecture: "n+one" } } } }],
+      [false, { stack: { services: { web: { architecture: "single", dependOn: [] } } } }],
+    ]),
+  )("agrees with the parser that it is %s that this is valid: %j", (isValid, scenario) => {
     expect(compile([toAssertion(scenario)]).length === 0).toBe(isValid);
     expect(check(scenario).length === 0).toBe(isValid);
   });
@@ -103,7 +109,7 @@ describe("the library's functions", () => {
     expect(compile(calls.map((argument) => `simulate(${argument});`))).toEqual([]);
   });
 
-  it("have complete declarations, which compile without skipLibCheck", () => {
+  it("have complete declarations, which compile without skipLibCheck", { tags: "release" }, () => {
     // The native compiler takes a sixth of the time. Other packages' declarations have errors of their own.
     const flags =
       "--ignoreConfig --noEmit --listFiles --strict --exactOptionalPropertyTypes --module nodenext --target es2022 --checkers 1";

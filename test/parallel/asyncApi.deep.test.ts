@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import * as hasim from "../../src/index.js";
@@ -18,7 +17,7 @@ it.each([
   ["verify", [file("reference/L4"), ["7"], SHORT]],
   ["plan", [{ environment: "none", needs: { constraints: { architectures: ["single"] } } }]],
   ["drill", [{ drill: { platform: "etcd", fault: "kill" } }]],
-] as const)("%sAsync returns the same result as the synchronous function", async (name, args) => {
+] as const)("%sAsync returns the same result as the synchronous function", { tags: "release" }, async (name, args) => {
   const awaited = Reflect.apply({ ...hasim }[`${name}Async`], null, args);
   expect(await awaited).toStrictEqual(Reflect.apply({ ...hasim }[name], null, args));
 });
@@ -31,7 +30,9 @@ it("invalid input is rejected with all its problems", async () => {
   await expect(hasim.simulateAsync(pair, {}, {}, { workers: 0 })).rejects.toThrow("workers must be a whole number");
 });
 
-it("a call reports progress, can be aborted by a signal, and keeps its finished blocks", async () => {
+it("a call reports progress, can be aborted by a signal, and keeps its finished blocks", {
+  tags: "release",
+}, async () => {
   const ended = new AbortController();
   const keep = createTempFolder();
   const progress = (done: number) => done > 2_000 && ended.abort(new Error("enough"));

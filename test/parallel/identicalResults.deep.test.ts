@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
@@ -10,7 +9,7 @@ import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
 import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
 import { runRareEventPilot } from "../../src/solvers/rareEvent/pilotRun.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
-import { selectCount } from "../releaseRun.js";
+import { sampleCases, selectCount } from "../releaseRun.js";
 import { ANY_DISTRIBUTIONS, randomCluster } from "../solvers/randomClusters.js";
 import { expectSameWhenIsolated } from "./isolatedPool.js";
 
@@ -31,35 +30,35 @@ describe("results are byte-identical when tasks run remotely, for", () => {
   it.each([
     ["crude", ["replications", "first outages"], SHORT],
     ["accelerated", ["accelerated replications"], { ...SHORT, replications: 170 }],
-  ] as const)("random clusters, %s", async (method, tasks, options) => {
+  ] as const)("random clusters, %s", { tags: "release" }, async (method, tasks, options) => {
     const taskNames: string[] = [];
     for (const text of clusters.slice(0, selectCount(3, 10)))
       taskNames.push(...(await expectSameWhenIsolated(() => simulate(text, {}, { ...options, method }))));
     expect(taskNames).toEqual(expect.arrayContaining([...tasks]));
   });
 
-  it("a run with downtime costs that reaches its precision in the middle of a block", async () => {
+  it("a run with downtime costs that reaches its precision in the middle of a block", { tags: "release" }, async () => {
     const run = () => simulate(file("bench/problem-b"), { downtimeCost: "$50/min" }, { method: "crude" });
     expect(await expectSameWhenIsolated(run)).toContain("replications");
   });
 
-  it("a comparison", async () => {
+  it("a comparison", { tags: "release" }, async () => {
     const designs = ["single", "backup-and-restore", "n+1"].map((architecture) => ({ architecture }));
     expect(await expectSameWhenIsolated(() => compare(designs, {}, SHORT))).toContain("contender");
   });
 
-  it.each(["auto", "crude"] as const)("a stack, %s", async (method) => {
+  it.each(sampleCases(2, ["auto", "crude"] as const))("a stack, %s", async (method) => {
     expect(
       await expectSameWhenIsolated(() => stack(file("stack/web-and-database-tiers"), {}, { ...SHORT, method })),
     ).toContain("service");
   });
 
-  it("a stack whose services share sites", async () => {
+  it("a stack whose services share sites", { tags: "release" }, async () => {
     const run = () => stack(file("stack/shop-in-three-zones"), {}, { ...SHORT, maxEvents: 150_000 });
     expect(await expectSameWhenIsolated(run)).toContain("strikes");
   });
 
-  it("a plan", async () => {
+  it("a plan", { tags: "release" }, async () => {
     const needs = {
       downtimeCost: "$500/min",
       constraints: { architectures: ["single", "active-passive"], maxNodes: 2 },
@@ -68,7 +67,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect([...taskNames]).toEqual(expect.arrayContaining(["episodes", "flip", "levers", "replications"]));
   });
 
-  it("a plan with an RTO", async () => {
+  it("a plan with an RTO", { tags: "release" }, async () => {
     const needs = { objectives: { rto: "60s" }, constraints: { architectures: ["active-passive"], maxNodes: 2 } };
     const taskNames = await expectSameWhenIsolated(() => plan({ environment: "none", needs }));
     expect([...taskNames]).toEqual(expect.arrayContaining(["recoveries", "fine recoveries"]));
@@ -81,7 +80,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(() => plan(request))).toContain("chain");
   });
 
-  it("a plan with an environment and practices", async () => {
+  it("a plan with an environment and practices", { tags: "release" }, async () => {
     const needs = {
       downtimeCost: "$100/min",
       constraints: { architectures: ["single"], repairContracts: ["four-hour"] },
@@ -89,7 +88,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(() => plan({ state: "stateless", needs }))).toContain("flip");
   });
 
-  it("a plan whose candidates are simulated and then re-examined", async () => {
+  it("a plan whose candidates are simulated and then re-examined", { tags: "release" }, async () => {
     const needs = {
       objectives: { rto: { region: "2h" } },
       constraints: { architectures: ["active-passive", "warm-standby"], maxNodes: 2 },
@@ -97,7 +96,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(() => plan({ environment: "none", needs }))).toContain("years");
   });
 
-  it.each(Object.entries(PLATFORM_REGISTRY))("drills of %s", async (platform, { faults }) => {
+  it.each(Object.entries(PLATFORM_REGISTRY))("drills of %s", { tags: "release" }, async (platform, { faults }) => {
     for (const fault of faults)
       expect(await expectSameWhenIsolated(() => drill({ drill: { platform, fault, trials: 45 } }))).toContain("trials");
   });

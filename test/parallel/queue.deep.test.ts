@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -119,7 +118,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
   });
   afterAll(() => server?.remove(), LONG_WAIT.timeout);
 
-  it("serves two clients with the same request, one of them over a slow connection", async () => {
+  it("serves two clients with the same request, one of them over a slow connection", { tags: "release" }, async () => {
     const worker = await startWorker(server.url());
     const clients = [server.port, await startDelayProxy(server.port, 40)].map((port) =>
       start(SHARED, server.url(port)),
@@ -133,7 +132,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     expect(worker.stderr).toMatch(/stopped by SIGINT after [1-9]\d* tasks\n$/);
   });
 
-  it("gives identical output while a worker is killed every 2 s", async () => {
+  it("gives identical output while a worker is killed every 2 s", { tags: "release" }, async () => {
     let worker = await startWorker(server.url());
     const client = start(RUN, server.url());
     await worker.says("started a job");
@@ -146,7 +145,9 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     await expectSameBytes(client).finally(() => clearInterval(timer));
   });
 
-  it("gives identical output when the server crashes or is flushed, and the worker waits for it to return", async () => {
+  it("gives identical output when the server crashes or is flushed, and the worker waits for it to return", {
+    tags: "release",
+  }, async () => {
     const worker = await startWorker(server.url());
     const client = start(RUN, server.url());
     await worker.says("started a job");
@@ -162,7 +163,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     expect(await worker.end("SIGTERM")).toBe(0);
   });
 
-  it("accepts a late worker, survives a flush, and keeps no data of a killed client", async () => {
+  it("accepts a late worker, survives a flush, and keeps no data of a killed client", { tags: "release" }, async () => {
     const client = start(ENDLESS, server.url());
     await client.says("no workers are connected");
     const worker = await startWorker(server.url());
@@ -179,7 +180,9 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     await vi.waitFor(() => expect(server.held()).toBe(0), LONG_WAIT);
   });
 
-  it("shows waiting and active jobs to BullMQ, renews a busy thread's lock, and lets BullMQ recover a stalled job", async () => {
+  it("shows waiting and active jobs to BullMQ, renews a busy thread's lock, and lets BullMQ recover a stalled job", {
+    tags: "release",
+  }, async () => {
     const client = start([...ENDLESS, "--workers", "1"], server.url());
     await client.says("no workers are connected");
     const queue = openDashboard(server.url());
@@ -205,7 +208,9 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     expect((await queue.getJobLogs(id)).logs.map((line) => line.split(" ").length)).toEqual([data.tasks.length]);
   });
 
-  it("rejects a wrong password, an old server and an installation without the packages", async () => {
+  it("rejects a wrong password, an old server and an installation without the packages", {
+    tags: "release",
+  }, async () => {
     const bare = copyInstallation();
     rmSync(join(bare, "node_modules"));
     await Promise.all([
@@ -218,7 +223,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
   // The rest does not depend on the kind of server.
   if (make !== createRedisServer) return;
 
-  it("takes part in a plan, and ignores workers of another build", async () => {
+  it("takes part in a plan, and ignores workers of another build", { tags: "release" }, async () => {
     const other = copyInstallation({ "dist/build.txt": "0.1.0+other" });
     const [foreign] = await Promise.all([startWorker(server.url(), other), startWorker(server.url())]);
     const client = start(PLAN, server.url());
@@ -229,7 +234,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     ]);
   });
 
-  it("works on a server that does not list its connections", async () => {
+  it("works on a server that does not list its connections", { tags: "release" }, async () => {
     const restricted = await createRedisServer("--rename-command", "CLIENT", "");
     onTestFinished(restricted.remove);
     await restricted.start();
@@ -240,7 +245,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     expect(client.times("\n"), client.stderr).toBe(1);
   });
 
-  it("replaces a thread that dies", async () => {
+  it("replaces a thread that dies", { tags: "release" }, async () => {
     const dying =
       'import { workerData } from "node:worker_threads"; workerData.port.on("message", () => process.exit(1));';
     const worker = await startWorker(server.url(), copyInstallation({ "dist/bin/thread.js": dying }));
@@ -251,7 +256,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     expect(await worker.end("SIGTERM")).toBe(0);
   });
 
-  it("does not appear in reports or shard files", async () => {
+  it("does not appear in reports or shard files", { tags: "release" }, async () => {
     const url = `redis://127.0.0.1:${server.port}?password=${encodeURIComponent(TEST_QUEUE_PASSWORD)}`;
     const report = start([...runArgs(50), "--queue", url, "--report", "r.html"], "");
     const part = start([...runArgs(500), `--Queue=${url}`, "--shard", "1/2"], "");

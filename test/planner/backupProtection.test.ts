@@ -87,9 +87,7 @@ describe("a plan that buys an immutable copy", { tags: "deep" }, () => {
   });
 });
 
-it("a plan names the RPO that is attainable if ransomware defeats the one requested", {
-  tags: ["deep", "release"],
-}, () => {
+it("a plan names the RPO that is attainable if ransomware defeats the one requested", { tags: "deep" }, () => {
   const { recommendation, obstacle, backupProtection } = cachedPlan(request("objectives: {rpo: 24h}"));
   expect(recommendation).toBeNull();
   expect(backupProtection!.text).toContain("No backup meets the RPO of 24h");

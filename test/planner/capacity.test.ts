@@ -9,6 +9,7 @@ import { findMinSpares } from "../../src/planner/sizing/capacity/minSpares.js";
 import { capacityPlanResultSchema } from "../../src/results/capacityResultSchema.js";
 import { buildResultJsonSchema } from "../../src/results/json.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { compileJsonSchema } from "../results/compileJsonSchema.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import { cachedPlan } from "./planHelpers.js";
@@ -114,7 +115,7 @@ describe("capacity planning for a growing demand", () => {
   });
 
   it("estimates the time short of capacity after a zone outage, with the range of the presets", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const { text, ...rest } = buildRequest("demand: 4000/s, capacityPerNode: 2000/s");
     const result = sizeLoad({ text: text.replace("99.9%", "99%"), ...rest }, { zones: 3 });
@@ -128,7 +129,7 @@ describe("capacity planning for a growing demand", () => {
     expect(shortPerYear.refused.high / 3600).toBeCloseTo(18, 9);
   });
 
-  it("agrees with a plan's purchase schedule", { tags: ["deep", "release"] }, () => {
+  it("agrees with a plan's purchase schedule", { tags: "deep" }, () => {
     const { text, ...rest } = buildRequest("kind: stateless, demand: 500/s, capacityPerNode: 1000/s, growth: 100%");
     const input = text
       .replace("horizon: 2y", "horizon: 3y, constraints: {architectures: [active-active]}")
@@ -155,14 +156,16 @@ describe("capacity planning for a growing demand", () => {
     expect(growing!.atOnce).toBeCloseTo((common + each * 5) * years, 6);
   });
 
-  it.each([
-    // Two shards on three nodes; or a pair, or a group of three, for each of two shards.
-    ["n+1", [2, 3], 99.9, 0.01],
-    ["n+m", [2, 3], 99.9, 0.01],
-    ["active-passive", [2, 4], 99.9, 0.01],
-    ["quorum", [3, 6], 99.99, 0.02],
-    ["single", [1, 2], 99, 1e-9],
-  ])("adds nodes for each shard in %s", { tags: ["deep", "release"] }, (architecture, nodes, availability, within) => {
+  it.each(
+    sampleCases(5, [
+      // Two shards on three nodes; or a pair, or a group of three, for each of two shards.
+      ["n+1", [2, 3], 99.9, 0.01],
+      ["n+m", [2, 3], 99.9, 0.01],
+      ["active-passive", [2, 4], 99.9, 0.01],
+      ["quorum", [3, 6], 99.99, 0.02],
+      ["single", [1, 2], 99, 1e-9],
+    ]),
+  )("adds nodes for each shard in %s", { tags: "deep" }, (architecture, nodes, availability, within) => {
     const input = buildRequest("demand: 1000/s, capacityPerNode: 2000/s, growth: 100%");
     const text = `architecture: ${architecture}
 coverage: 100%
@@ -199,7 +202,7 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
     );
   });
 
-  it("shows steps as dates", { tags: ["deep", "release"] }, async () => {
+  it("shows steps as dates", { tags: "deep" }, async () => {
     const load = ["--demand", "2000/s", "--capacity-per-node", "2500/s", "--availability", "99%"];
     const growth = ["--growth", "100%", "--horizon", "1.5y", "--from", "2027-01-01"];
     const { code, stdout, stderr } = await runHasim(["capacity", ...load, ...growth]);

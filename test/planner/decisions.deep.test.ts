@@ -6,6 +6,7 @@ import { plan } from "../../src/index.js";
 import { findRecommendedResult } from "../../src/report/plan/decision.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import { checkExpectedMetricValues } from "../../src/study/verify/checkExpectations.js";
+import { sampleCases } from "../releaseRun.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import { expectRunToMatchPlan, findRecommendation, type Recommended } from "./recommendationHelpers.js";
 import { expectOneWriter, expectSafeguards, listExportedCandidates } from "./safeguardHelpers.js";
@@ -45,7 +46,7 @@ function planInFull(text: string) {
 }
 
 describe("a shipped decision is as expected and safe to build, and running its scenario gives the plan's downtime and cost", () => {
-  it.each(clusterPlans)("%s", { tags: "release" }, (name) => {
+  it.each(sampleCases(90, clusterPlans))("%s", (name) => {
     const text = readText(name);
     const recommended = verifyPlan(text);
     if (recommended) expectRunToMatchPlan(recommended);

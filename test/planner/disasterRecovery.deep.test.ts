@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, test } from "vitest";
 import { DAY, HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
@@ -27,32 +26,32 @@ describe("the strategy follows the targets for a lost site", () => {
     ["cloud", "4h", "15min", "pilot-light", false],
     ["cloud", "1h", "1min", "warm-standby", false],
     ["cloud", "3min", "0s", "stretched", true],
-  ])("at %s prices, %s and %s take a %s", (prices, rto, rpo, strategy, isAutomatic) => {
+  ])("at %s prices, %s and %s take a %s", { tags: "release" }, (prices, rto, rpo, strategy, isAutomatic) => {
     expect(choose({ survive: "site", objectives: { rto, rpo } }, { prices })).toMatchObject({ strategy, isAutomatic });
   });
 
   test.each([
     ["48h", "26h", "restore"],
     ["4h", "5min", "pilot-light"],
-  ])("beside a local cluster, %s and %s take a %s", (region, rpo, strategy) => {
+  ])("beside a local cluster, %s and %s take a %s", { tags: "release" }, (region, rpo, strategy) => {
     expect(choose({ objectives: { rto: { node: "1min", region }, rpo } })).toMatchObject({ strategy, nodes: 2 });
   });
 
   test.each([
     ["pilot-light", "cloud"],
     ["restore", "second-site"],
-  ])("unless a %s in the place %s is stated", (strategy, place) => {
+  ])("unless a %s in the place %s is stated", { tags: "release" }, (strategy, place) => {
     const needs = { survive: "site", objectives: { rto: "96h" }, data: { size: "30TB", restoreRate: "500MB/s" } };
     expect(choose(needs, { recovery: { strategy, place } })).toMatchObject({ strategy, place });
   });
 
-  test("a stated strategy gets the same place, whether or not the targets cover the site", () => {
+  test("a stated strategy gets the same place, whether or not the targets cover the site", { tags: "release" }, () => {
     const ask = (more) => choose({ objectives: { rto: "4h" }, ...more }, { recovery: { strategy: "pilot-light" } });
     for (const chosen of [ask({}), ask({ survive: "site" })])
       expect(chosen).toMatchObject({ strategy: "pilot-light", place: "cloud", nodes: 1 });
   });
 
-  test("at a second site, if a cloud is ruled out", () => {
+  test("at a second site, if a cloud is ruled out", { tags: "release" }, () => {
     const needs = { survive: "site", objectives: { rto: { node: "1min", site: "4h" }, rpo: "5min" } };
     const [rented, own] = [true, false].map((cloud) => choose({ ...needs, constraints: { cloud } }));
     expect([rented.place, own.place]).toEqual(["cloud", "second-site"]);
@@ -68,7 +67,7 @@ describe("a lost site is gone for good", () => {
     expect(chosen.place).toBe("second-site");
   });
 
-  test("so waiting meets no RTO for a zone", () => {
+  test("so waiting meets no RTO for a zone", { tags: "release" }, () => {
     const chosen = choose({ objectives: { rto: { node: "2min", zone: "48h" }, rpo: "26h" }, sites: { max: 2 } });
     expect(chosen).toMatchObject({ strategy: "restore", place: "cloud", nodes: 2 });
   });
@@ -89,14 +88,14 @@ test("50 TB are not restored in 12 hours", () => {
   expect(choose({ ...needs, data: { size: "1TB" } }).nodes).toBe(1);
 });
 
-test("a link carries writes of 300 MB/s", () => {
+test("a link carries writes of 300 MB/s", { tags: "release" }, () => {
   const data = { size: "20TB", writeRate: "300MB/s" };
   const { link } = choose({ objectives: { rto: "4h", rpo: "15min" }, sites: { max: 2 }, data });
   // The peak of 7.2 Gbit/s takes eight links of 1 Gbit/s, and one of 10 Gbit/s costs as much as 7.5.
   expect(link).toMatchObject({ averageBitsPerSecond: 2.4e9, bitsPerSecond: 10e9 });
 });
 
-test("SQL Server fails over by itself only to a sync replica", () => {
+test("SQL Server fails over by itself only to a sync replica", { tags: "release" }, () => {
   const needs = {
     objectives: { rto: "15min", rpo: "5min" },
     sites: { max: 2 },
@@ -105,7 +104,9 @@ test("SQL Server fails over by itself only to a sync replica", () => {
   expect(choose(needs)).toMatchObject({ isAutomatic: true, dataLoss: 0 });
 });
 
-test("the assumed rate of losses is in no downtime, and its cost is a line of its own", async () => {
+test("the assumed rate of losses is in no downtime, and its cost is a line of its own", {
+  tags: "release",
+}, async () => {
   const question = "plan --rto 1h --rpo 15m --downtime-cost $8000/h --today single/1";
   const alone = await runJson(`${question} --survive none`);
   const withSites = await runJson(`${question} --max-sites 2`);
@@ -125,14 +126,16 @@ test("the assumed rate of losses is in no downtime, and its cost is a line of it
   expect(alone.recommendation.disasterRecovery.isRequired).toBe(false);
 });
 
-test("a plan that fails over to an async replica by itself says so, and names its third site", async () => {
+test("a plan that fails over to an async replica by itself says so, and names its third site", {
+  tags: "release",
+}, async () => {
   const { stdout } = await runHasim("plan --survive site --rto 15m --rpo 1m".split(" "));
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
     /witness at a third site.*It costs.*fails over to the other site by itself/,
   );
 });
 
-test("the advice changes at the size that the plan names, and not before", async () => {
+test("the advice changes at the size that the plan names, and not before", { tags: "release" }, async () => {
   const { recommendation } = await runJson("plan --survive site --rto 48h --rpo 26h --settings false");
   const { size } = recommendation.disasterRecovery.dataSizeBreakEvens.find(({ direction }) => direction === "above");
   const chooseAt = (bytes) =>
@@ -146,7 +149,7 @@ test("the advice changes at the size that the plan names, and not before", async
   expect(chooseAt(size).strategy).toBe("pilot-light");
 });
 
-test("the map for a lost site has RTOs and RPOs, and each cell meets its own", async () => {
+test("the map for a lost site has RTOs and RPOs, and each cell meets its own", { tags: "release" }, async () => {
   const command = "plan --rto node=2m,site=4h --rpo 15m --arch active-passive --nodes 2 --draw map --chart map.svg";
   const { map } = await runJson(command);
   expect([map.rtos[map.own.column], map.rpos[map.own.row]]).toEqual([4 * HOUR, 15 * MINUTE]);
@@ -154,7 +157,7 @@ test("the map for a lost site has RTOs and RPOs, and each cell meets its own", a
   expect([strategyAt(48 * HOUR, DAY), strategyAt(4 * HOUR, MINUTE)]).toEqual(["restore", "pilot-light"]);
 });
 
-test("compared designs face the same failures, and have both halves", async () => {
+test("compared designs face the same failures, and have both halves", { tags: "release" }, async () => {
   const { purchases, results } = await runJson(
     "compare --arch active-passive,pilot-light --environment cloud --scope cluster",
   );
@@ -167,6 +170,7 @@ test("compared designs face the same failures, and have both halves", async () =
 
 test.each(["--max-sites 1", "--survive site"])(
   "with %s, a backup is rejected once for an RPO that log shipping just misses",
+  { tags: "release" },
   async (flag) => {
     const { recommendation } = await runJson(`plan --rto 8h --rpo 1m --data-size 200GB ${flag}`);
     const { text } = recommendation.because.find(({ decides }) => decides === "rpo");
@@ -176,7 +180,9 @@ test.each(["--max-sites 1", "--survive site"])(
   },
 );
 
-test("a plan does not meet an RPO of zero for its stated regions by moving to a replica that lags", async () => {
+test("a plan does not meet an RPO of zero for its stated regions by moving to a replica that lags", {
+  tags: "release",
+}, async () => {
   const question = "plan --regions 2 --rto region=4h --rpo region=0s --architectures single";
   expect((await runJson(question)).recommendation).toBeNull();
   expect((await runJson(question.replace("0s", "1m"))).recommendation.strategy).toBe("dr");

@@ -58,11 +58,13 @@ describe("the choice", { tags: "deep" }, () => {
     [5000, "--max-sites 1", "neither"],
     [500_000, "--prices cloud", "both"],
     [500_000, "--prices cloud --survive none", "ha"],
-  ])("at $%i an hour %s is %s", async (perHour, flags, choice) => {
+  ])("at $%i an hour %s is %s", { tags: "release" }, async (perHour, flags, choice) => {
     expect(await chooseAt(perHour, flags)).toBe(choice);
   });
 
-  it("prices the lost site by its mean outage and its rate, even if no second place is allowed", async () => {
+  it("prices the lost site by its mean outage and its rate, even if no second place is allowed", {
+    tags: "release",
+  }, async () => {
     const { result } = await runCommand("plan --downtime-cost '$5000/h' --max-sites 1");
     expect(result.comparison.choices.map(({ choice }) => choice)).toEqual(["neither", "ha"]);
     for (const { siteLossCost, disasterRecovery, infrastructure, outageCost, total } of result.comparison.rows) {
@@ -71,7 +73,7 @@ describe("the choice", { tags: "deep" }, () => {
     }
   });
 
-  it("turns at the price and at the rate that the plan names", async () => {
+  it("turns at the price and at the rate that the plan names", { tags: "release" }, async () => {
     const { nextStep, siteLossTurn } = (await runCommand("plan --downtime-cost '$5000/h'")).result.recommendation;
     const price = nextStep.downtimeCostPerHour;
     expect([await chooseAt(Math.round(price / 1.03)), await chooseAt(Math.ceil(price))]).toEqual(["dr", "both"]);
@@ -80,14 +82,14 @@ describe("the choice", { tags: "deep" }, () => {
     expect([await chooseIfLostEvery(years / 1.03), await chooseIfLostEvery(years * 1.01)]).toEqual(["dr", "neither"]);
   });
 
-  it("is given for each range of prices, if there is neither a price nor a target", async () => {
+  it("is given for each range of prices, if there is neither a price nor a target", { tags: "release" }, async () => {
     const { priceRanges } = (await runCommand("plan")).result.recommendation;
     expect(priceRanges.map(({ choice }) => choice)).toEqual(["neither", "dr", "both"]);
     for (const { fromCostPerHour, choice } of priceRanges.slice(1))
       expect(await chooseAt(Math.ceil(fromCostPerHour))).toBe(choice);
   });
 
-  it("stands in a table whose columns add up, with the arrow on the lowest total", async () => {
+  it("stands in a table whose columns add up, with the arrow on the lowest total", { tags: "release" }, async () => {
     const { stdout } = await runHasim(splitCommand("plan --downtime-cost '$5000/h' --survive site"));
     const lines = stdout.match(/^. (Neither|DR|HA|Both) +\$.*/gm);
     const rows = lines.map((line) => line.match(/\$[\d,]+/g).map((amount) => Number(amount.replace(/\D/g, ""))));
@@ -108,22 +110,22 @@ describe("the choice", { tags: "deep" }, () => {
     expect(assessment.targets.map(({ name, verdict }) => `${name} ${verdict}`)).toEqual(["rto met", "rpo met"]);
   });
 
-  it("says so if failure data have left the lost site out of the totals", async () => {
+  it("says so if failure data have left the lost site out of the totals", { tags: "release" }, async () => {
     const { stdout } = await runHasim(splitCommand("plan --downtime-cost '$5000/h' --mtbf 2y"));
     expect(stdout).toMatch(/The totals leave out a lost site.*--count-site-loss/s);
   });
 
-  it("is weighed against the best design of each other choice", async () => {
+  it("is weighed against the best design of each other choice", { tags: "release" }, async () => {
     const { comparison, candidates } = (await runCommand("plan --downtime-cost '$30000/h'")).result;
     expect(candidates.map(({ id }) => id)).toEqual(expect.arrayContaining(comparison.choices.map(({ id }) => id)));
   });
 
-  it("exports an async pair whose RPO run confirms", async () => {
+  it("exports an async pair whose RPO run confirms", { tags: "release" }, async () => {
     const { scenario } = await choosePlan("plan --rto 45s --rpo 1m");
     expect((await runCommand("run pair.yaml", { "pair.yaml": JSON.stringify(scenario) })).isMet).toBe(true);
   });
 
-  it("can spread a platform whose nodes all write over sites", async () => {
+  it("can spread a platform whose nodes all write over sites", { tags: "release" }, async () => {
     const flags = "--platforms galera --survive site --rto 2m --rpo 0s --cloud false --data-size 500GB";
     expect(findDeliveredChoice(await choose(flags))).toBe("both");
   });
@@ -139,7 +141,7 @@ it.for([
   ["--rto 2m --rpo 1m --max-sites 1 --downtime-cost '$30000/h'", 2, false],
 ])(
   "an async replica takes an RPO, and a size at which nothing else is feasible: %s",
-  { tags: "deep" },
+  { tags: ["deep", "release"] },
   async ([flags, nodes, lags]) => {
     const { nodes: own, scenario } = await choose(flags);
     expect([own, scenario.spec.replication?.lag !== undefined]).toEqual([nodes, lags]);

@@ -26,7 +26,7 @@ describe("the spares for a load", () => {
   const FULL = { demand: "200/s", maxUtilization: "100%" };
 
   it("are compared with patching, and pay at the price of a node over the downtime that it saves", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const { hosts, sizes } = capacity(request(FULL), {}, { host: "price=$5000" }).purchase!;
     expect([hosts, sizes.map((size) => size.hosts)]).toEqual([3, [2, 3, 4]]);
@@ -57,7 +57,7 @@ describe("the spares for a load", () => {
 describe("the orders for a load", () => {
   const growing = request({ demand: "150/s", growth: "100%" }, { horizon: "2y" });
 
-  it("arrive before the nodes run out, and are priced", { tags: ["deep", "release"] }, () => {
+  it("arrive before the nodes run out, and are priced", { tags: "deep" }, () => {
     const { steps, purchase } = capacity(growing, {}, { host: "price=$5000", owned: 1, delivery: "4w" });
     const { orders, totalCost, otherGrowth } = purchase!;
     for (const { after, nodes } of steps)
@@ -84,7 +84,7 @@ describe("the orders for a load", () => {
     expect(run.assessment.downtimePerYear.cluster / (assessment.downtimePerYear.cluster - patching)).toBeCloseTo(1, 1);
   });
 
-  it("can start from the peak of a history", { tags: ["deep", "release"] }, async () => {
+  it("can start from the peak of a history", { tags: "deep" }, async () => {
     const rows = Array.from({ length: 48 }, (_, hour) => `${1.8e9 + hour * HOUR},${hour === 30 ? 330 : 100}`);
     const { code, stdout } = await runHasim(
       ["capacity", "load.csv", "--capacity-per-node", "100/s", "--availability", "99%", "--load-unit", "/s", "--json"],

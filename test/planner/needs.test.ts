@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, test } from "vitest";
 import type { BreakEvenPoint, PlanResult } from "../../src/results/planResultSchema.js";
 import { cachedPlan, chooseCandidate, describeRecommendation, type PlanChoice } from "./planHelpers.js";
@@ -36,7 +35,7 @@ coverage: 100%
 `;
 
 describe("considers as many spares as needed", () => {
-  test("thirty nodes that are down 4% of the time need six spares", { tags: "deep" }, () => {
+  test("thirty nodes that are down 4% of the time need six spares", { tags: ["deep", "release"] }, () => {
     const down = 40 / 1040;
     const enough = [30, 31, 32, 33, 34, 35, 36, 37, 38].find((nodes) => kOutOfN(nodes, 30, down) <= 0.001)!;
     const plan = cachedPlan(`${independentNodes("1000h", "40h")}needs:
@@ -125,7 +124,7 @@ describe("the recommendation changes 5% beyond each reported break-even point", 
   test.each([
     ["above", "99.9%"],
     ["below", "99.999%"],
-  ] as const)("availability, %s %s", { tags: "deep" }, (direction, availability) => {
+  ] as const)("availability, %s %s", { tags: ["deep", "release"] }, (direction, availability) => {
     const text = `needs: {objectives: {availability: ${availability}}, ${few}}`;
     const plan = cachedPlan(text);
     const { value, to } = findBreakEven(plan, "availability", direction);
@@ -136,7 +135,9 @@ describe("the recommendation changes 5% beyond each reported break-even point", 
     expect(recommendAt(1 / further)).toBe(recommendedId(plan));
   });
 
-  test("reports no failover success threshold beyond which restarting in place would win", { tags: "deep" }, () => {
+  test("reports no failover success threshold beyond which restarting in place would win", {
+    tags: ["deep", "release"],
+  }, () => {
     // Drills would raise the failover success rate.
     const untuned = few.replace("}", ", settings: false}");
     const text = `takeoverFailed: waits for a person\nneeds: {downtimeCost: $50k/min, ${untuned}}`;

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { describe, expect, it } from "vitest";
 import { capacity, plan, planStack, simulate, stack } from "../../src/index.js";
@@ -7,6 +6,7 @@ import { formatPlanAnswer } from "../../src/report/answer/planAnswer.js";
 import { formatStackPlanAnswer } from "../../src/report/answer/stackPlanAnswer.js";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
 import { formatStackPlanDetails } from "../../src/report/stackPlan/stackPlanText.js";
+import { sampleCases } from "../releaseRun.js";
 
 const STYLE = { color: false, width: 80 };
 const QUICK = { maxEvents: 60_000, mttfEvents: 1000, exact: { insight: false } };
@@ -20,11 +20,13 @@ const UP_TO_A_PAIR = {
 const unwrap = (text: string): string => text.replaceAll(/\s+/g, " ");
 
 describe("the plans for one server as a cluster and as a stack", () => {
-  it.each([
-    ["99.99%", { objectives: { availability: "99.99%" } }, 2],
-    ["an RTO and a downtime cost", { objectives: { rto: "60s" }, downtimeCost: "$200/min" }, 2],
-    ["an RPO", { objectives: { rpo: "0s" } }, 1],
-  ])("buy the same pair and no practice for %s, in under 40 lines", (_, targets, racks) => {
+  it.each(
+    sampleCases(3, [
+      ["99.99%", { objectives: { availability: "99.99%" } }, 2],
+      ["an RTO and a downtime cost", { objectives: { rto: "60s" }, downtimeCost: "$200/min" }, 2],
+      ["an RPO", { objectives: { rpo: "0s" } }, 1],
+    ]),
+  )("buy the same pair and no practice for %s, in under 40 lines", (_, targets, racks) => {
     // A stack's plan searches no places of recovery unasked.
     const needs = { ...targets, survive: "none", constraints: UP_TO_A_PAIR };
     const alone = plan({ needs });
@@ -56,7 +58,7 @@ describe("a plan for a cluster", () => {
     expect(plan({ scope: "production", needs }).recommendation!.candidate.practices).toContain("canary");
   });
 
-  it("counts the partitions that run does if fencing is waived", () => {
+  it("counts the partitions that run does if fencing is waived", { tags: "release" }, () => {
     const { assessment, recommendation } = plan({
       needs: {
         objectives: { availability: "99.99%" },
@@ -138,7 +140,7 @@ describe("a plan for a stack", () => {
 });
 
 describe("capacity", () => {
-  it("buys the nodes that survive the loss of a zone", () => {
+  it("buys the nodes that survive the loss of a zone", { tags: "release" }, () => {
     // Three zones are lost for 0.3 × 3.8 h = 68 minutes a year, and 99.99% allows 53. Two zones of five carry the load at 80%.
     const needs = {
       services: [{ demand: "4000/s", capacityPerNode: "500/s" }],

@@ -12,7 +12,7 @@ const FEW =
 const needs = (...fields: string[]) => `needs: {${[...fields, FEW].join(", ")}}`;
 
 describe("the recommendations of the essay", () => {
-  test("an RTO of 48 h gets backup and restore", { tags: "deep" }, () => {
+  test("an RTO of 48 h gets backup and restore", { tags: ["deep", "release"] }, () => {
     const result = cachedPlan(needs("objectives: {rto: 48h}"));
     expect(describeRecommendation(result)).toBe("dr: backup-and-restore of 1");
     expect(result.candidates.find(({ architecture }) => architecture === "single")?.why[0]).toContain(
@@ -72,9 +72,7 @@ describe("break-even points", () => {
 });
 
 describe("infeasible plans", () => {
-  test("names an unattainable RTO as the obstacle, and the suggested RTO is feasible", {
-    tags: ["deep", "release"],
-  }, () => {
+  test("names an unattainable RTO as the obstacle, and the suggested RTO is feasible", { tags: "deep" }, () => {
     const text = needs("objectives: {rto: 5s}");
     const result = cachedPlan(text);
     expect(result.recommendation).toBeNull();

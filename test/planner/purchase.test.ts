@@ -12,6 +12,7 @@ import { HostFleet } from "../../src/planner/sizing/purchase/hostFleet.js";
 import { computeUsableStorage } from "../../src/planner/sizing/purchase/storageCapacity.js";
 import { inventoryCapacityResultSchema } from "../../src/results/inventoryCapacityResultSchema.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { shippedCatalog as catalog } from "../scenario/fixtures.js";
 
 const GIB = 2 ** 30;
@@ -163,7 +164,7 @@ describe("a purchase for an inventory", () => {
     expect(count({}, { owned: "count=1,memory=512GB" })).toEqual([4, "memory", 3]);
   });
 
-  it("writes a scenario for which run gives the same spares and downtime", { tags: ["deep", "release"] }, () => {
+  it("writes a scenario for which run gives the same spares and downtime", { tags: "deep" }, () => {
     const cluster = { hosts: [size(16, 128), size(16, 128), size(32, 256)], workloads: [vms(14, 2, 32)] };
     for (const spares of [0, 1]) {
       const { purchase, document } = plan(cluster, { spares }, { mtbf: "1y", mttr: "2d" });
@@ -285,12 +286,14 @@ describe("other units and prices", () => {
     ]);
   });
 
-  it.each([
-    // m6i.metal and r6i.metal have 64 cores, and cost $6.144 and $8.064 an hour.
-    ["cores=64,memory=512GB", 6.144],
-    ["cores=64,memory=1TB", 8.064],
-    ["cores=64,memory=1TB,price=$2.10/h", 2.1],
-  ])("rents %s for $%f an hour, without delivery", { tags: ["deep", "release"] }, (host, hourly) => {
+  it.each(
+    sampleCases(3, [
+      // m6i.metal and r6i.metal have 64 cores, and cost $6.144 and $8.064 an hour.
+      ["cores=64,memory=512GB", 6.144],
+      ["cores=64,memory=1TB", 8.064],
+      ["cores=64,memory=1TB,price=$2.10/h", 2.1],
+    ]),
+  )("rents %s for $%f an hour, without delivery", { tags: "deep" }, (host, hourly) => {
     const { purchase } = plan(VMWARE, { host, growth: "30%" }, { prices: "cloud" });
     expect(purchase).toMatchObject({ isRented: true, delivery: 0 });
     expect(purchase.billOfMaterials.find(({ kind }) => kind === "hardware")!.unitPrice / 8766).toBeCloseTo(hourly, 2);

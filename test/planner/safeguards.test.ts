@@ -207,7 +207,7 @@ it("plan --rto 60s --rpo 0s recommends a pair with a witness, a synchronous repl
   expect((await runHasim(["check", "advice.yaml"], {}, folder)).code).toBe(0);
 });
 
-it("names the witness and the replica of a stretched pair once", { tags: ["deep", "release"] }, async () => {
+it("names the witness and the replica of a stretched pair once", { tags: "deep" }, async () => {
   const { stdout } = await runHasim(["plan", "--rto", "5m", "--rpo", "15m", "--data-size", "60TB", "--max-sites", "2"]);
   const conclusion = stdout.split("\n\n")[0].replaceAll(/\s+/g, " ");
   expect(conclusion.match(/witness|sync replica|self-fencing/g).sort()).toEqual([

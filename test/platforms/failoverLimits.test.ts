@@ -126,7 +126,7 @@ node: {failures: {application: {mtbf: 2h, mttr: 1s, crew: false, recovery: failo
     expect(Math.abs(mean! - (1 - (2 * HOUR) / cycle))).toBeLessThan(FAILOVER / cycle);
   });
 
-  it("gives the same downtime by rare-event simulation", { tags: ["deep", "release"] }, () => {
+  it("gives the same downtime by rare-event simulation", { tags: "deep" }, () => {
     const text = crashing.replace("mtbf: 2h", "mtbf: 100h").replace("30d", "1y");
     const { mean, low, high } = evaluateLongRun(text, { method: "accelerated", maxEvents: 300_000 }).unavailability;
     const cycle = HOUR + 100 * HOUR * Math.exp(-(HOUR - FAILOVER) / (100 * HOUR));
@@ -178,7 +178,7 @@ describe("a process in a guest", () => {
     ["vsphere", "monitoring: true"],
     ["proxmox", ""],
     ["windows", "role: machine"],
-  ])("is restarted by its supervisor on %s {%s}", { tags: ["deep", "release"] }, (platform, settings) => {
+  ])("is restarted by its supervisor on %s {%s}", { tags: "deep" }, (platform, settings) => {
     const text = cluster(platform, settings, 3);
     const { detection, repair, recovery } = getCrash(text);
     expect([detection.mean, repair.mean, recovery]).toEqual([

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OtherMemberOutage } from "../../src/platforms/shared/incident/otherMemberOutages.js";
+import { sampleCases } from "../releaseRun.js";
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 import { getProtocol } from "./getProtocol.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
@@ -26,12 +27,14 @@ const rows = readFileSync(new URL("../fixtures/sentinelMembers.csv", import.meta
   .map((line) => line.split(","));
 
 describe("four sentinels, of which two go down with the master and one returns", { tags: "deep" }, () => {
-  it.each([
-    ["5", "killed"],
-    ["6", "killed"],
-    ["15", "killed"],
-    ["15", "frozen"],
-  ])("matches real daemons when it returns after %s s, %s", { tags: ["deep", "release"] }, (back, how) => {
+  it.each(
+    sampleCases(2, [
+      ["5", "killed"],
+      ["6", "killed"],
+      ["15", "killed"],
+      ["15", "frozen"],
+    ]),
+  )("matches real daemons when it returns after %s s, %s", { tags: "deep" }, (back, how) => {
     const observed = rows.filter((row) => row[0] === back && row[1] === how).map((row) => Number(row[2]));
     expect(observed.length).toBeGreaterThanOrEqual(6);
     const ttr = observed.sort((a, b) => a - b);
@@ -54,7 +57,7 @@ describe("four sentinels, of which two go down with the master and one returns",
   });
 
   it("promotes at once if a sentinel restarts within nine times down-after, because it has no retry delay", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const { ttr } = sentinels([downFor(2, 100), downForever(3)], { downAfter: 30, failoverTimeout: 180 });
     expect(ttr[0]).toBeGreaterThan(100 + 30);

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -9,7 +8,7 @@ import { createFailoverModelWithClients } from "../../src/platforms/shared/clien
 import { simulateFailoverIncident } from "../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
-import { selectCount } from "../releaseRun.js";
+import { sampleCases, selectCount } from "../releaseRun.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import {
   createExperimentSimulation,
@@ -134,9 +133,13 @@ describe("the cluster simulation agrees with the platform drill", () => {
     ["patroni", "keepalived", "pacemaker"].includes(name) && Object.keys(settings).length === 0;
   const LONG_TITLE = "on failover, detection and two writers after a long cut: $title";
   it.each(CASES.filter(isQuick))(LONG_TITLE, agreesAfterLongCut);
-  it.each(CASES.filter((testCase) => !isQuick(testCase)))(LONG_TITLE, { tags: "deep" }, agreesAfterLongCut);
+  it.each(CASES.filter((testCase) => !isQuick(testCase)))(
+    LONG_TITLE,
+    { tags: ["deep", "release"] },
+    agreesAfterLongCut,
+  );
 
-  it.each(CASES)(
+  it.each(sampleCases(3, CASES))(
     "on failover, outage length and two writers after a cut of any length: $title",
     { tags: "deep" },
     (testCase) => {

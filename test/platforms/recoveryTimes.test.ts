@@ -142,9 +142,7 @@ describe("times computed by hand", () => {
     expect(ttr.at(-1)! - ttd.at(-1)!).toBeLessThan(200 - 37 + 5);
   });
 
-  it("a stopped Consul server or Serf agent hands over only if it is configured to leave", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("a stopped Consul server or Serf agent hands over only if it is configured to leave", { tags: "deep" }, () => {
     for (const platform of ["consul", "serf"] as const) {
       expect(times(platform, "stop")).toEqual(times(platform, "kill"));
       expect(times(platform, "stop", { leaves: true }).ttr.at(-1)).toBeLessThan(1.001);
@@ -246,23 +244,19 @@ describe("elections match a simple reference implementation", { tags: "deep" }, 
   it.each([
     [3, 2],
     [5, 3],
-  ])(
-    "consul with pre-vote: of %i servers, follower number %i to time out wins",
-    { tags: "release" },
-    (servers, wins) => {
-      const T = 5;
-      const expected = reference((uniform) => {
-        const misses = (): number => {
-          const heard = heartbeatAge(uniform);
-          let end = -20 * T;
-          while (end + heard < T) end += T + T * uniform();
-          return end;
-        };
-        return Array.from({ length: servers - 1 }, misses).sort((a, b) => a - b)[wins - 1]! + 0.002;
-      });
-      expectSameDistribution(times("consul", "kill", { servers }).ttd, expected);
-    },
-  );
+  ])("consul with pre-vote: of %i servers, follower number %i to time out wins", (servers, wins) => {
+    const T = 5;
+    const expected = reference((uniform) => {
+      const misses = (): number => {
+        const heard = heartbeatAge(uniform);
+        let end = -20 * T;
+        while (end + heard < T) end += T + T * uniform();
+        return end;
+      };
+      return Array.from({ length: servers - 1 }, misses).sort((a, b) => a - b)[wins - 1]! + 0.002;
+    });
+    expectSameDistribution(times("consul", "kill", { servers }).ttd, expected);
+  });
 
   it("vault with integrated storage elects its active server as fast as Consul elects a leader", () => {
     expect(times("vault", "kill").ttd).toEqual(times("consul", "kill").ttd);

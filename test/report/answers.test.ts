@@ -153,7 +153,9 @@ describe("ordinary questions", { tags: "deep" }, () => {
     },
   );
 
-  it("has about 200 words for a plan with a price, which adds four totals and the figures that turn the choice", async () => {
+  it("has about 200 words for a plan with a price, which adds four totals and the figures that turn the choice", {
+    tags: "release",
+  }, async () => {
     const text = await ask("plan --availability 99.99% --downtime-cost $5000/h");
     expect(countWords(text)).toBeLessThan(220);
     expect(text).not.toMatch(/Warning|scope/);
@@ -178,7 +180,7 @@ describe("ordinary questions", { tags: "deep" }, () => {
     expect(text).toMatch(/^PASS: .*which misses 99\.99%\..*no backup or replica/);
   });
 
-  it("names releases first if they keep every size from the target", { tags: "release" }, async () => {
+  it("names releases first if they keep every size from the target", async () => {
     const text = await ask(
       "capacity --demand 12000/s --capacity-per-node 1000/s --availability 99.95% --environment cloud",
     );

@@ -40,7 +40,7 @@ it("the sentence that recommends a design which can split says what it lacks", a
 });
 
 describe("a comparison", { tags: "deep" }, () => {
-  it("says what more money buys", async () => {
+  it("says what more money buys", { tags: "release" }, async () => {
     const { conclusion } = await ask("");
     expect(conclusion).toMatch(
       /active-active is back in 3s instead of 1m \d+s after a failed server, and costs [\d.]+ times as much\./,
@@ -60,14 +60,14 @@ describe("a comparison", { tags: "deep" }, () => {
     expect(conclusion).toContain("repmgr and pg-auto-failover miss the RTO, so the exit code is 1.");
   });
 
-  it("has split brain in the title of its picture, unless it has safeguards", async () => {
+  it("has split brain in the title of its picture, unless it has safeguards", { tags: "release" }, async () => {
     const bare = await draw(`${CLASSIC} --draw failures`);
     const guarded = await draw(`${CLASSIC} --draw failures --safeguards true`);
     expect(bare.labels.join(" ")).toContain("None has a quorum or fencing, so each can have split brain");
     expect(`${guarded.labels} ${guarded.text}`).not.toContain("split brain");
   });
 
-  it("draws the times of the table of faults, also with a target", async () => {
+  it("draws the times of the table of faults, also with a target", { tags: "release" }, async () => {
     const flags = "--rto 2m --safeguards true --json";
     const file = join(createTempFolder(), "chart.svg");
     const read = async (command: string) => JSON.parse((await runHasim(command.split(" "))).stdout);
@@ -79,7 +79,7 @@ describe("a comparison", { tags: "deep" }, () => {
     expect(longest).toBe(purchases[0].recovery.serverFailure.recoveryTime);
   });
 
-  it("gives the traffic that a design loses as its one downtime, everywhere", async () => {
+  it("gives the traffic that a design loses as its one downtime, everywhere", { tags: "release" }, async () => {
     const flags = "--arch single,multi-site";
     const { results } = JSON.parse((await runHasim(["compare", ...flags.split(" "), "--json"])).stdout);
     const lost = (1 - results[1].served.mean) * 365.25 * 86_400;
@@ -107,7 +107,7 @@ describe("the conclusion gives the limits of a pass", { tags: "deep" }, () => {
       /check the targets again with them\. pacemaker cannot have split brain, and costs the same/,
     ],
     ["--arch single,multi-site --availability 99.99%", /which misses 99\.99%\. multi-site would meet it/],
-  ])("%s", async (flags, expected) => expect((await ask(flags)).conclusion).toMatch(expected));
+  ])("%s", { tags: "release" }, async (flags, expected) => expect((await ask(flags)).conclusion).toMatch(expected));
 
   it("and the answer says that run counts a lost site", async () =>
     expect((await ask("--arch single,warm-standby --rto 2m")).text).toContain(

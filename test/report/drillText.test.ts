@@ -151,30 +151,26 @@ describe("the phase bar", () => {
 });
 
 describe("the default output of a shipped drill", () => {
-  it.each(readdirSync("scenarios/drills"))(
-    "fits the terminal without cutting anything: %s",
-    { tags: "release" },
-    (name) => {
-      const file = `scenarios/drills/${name}`;
-      const { scenario } = readScenarioWithFlags(file, file);
-      const { experiment, drill } = scenario;
-      const outcome = experiment
-        ? simulateChaosExperiment(scenario, loadScenarioAndClusterDesign(file, {}).design, {
-            ...experiment,
-            trials: Math.min(20, experiment.trials),
-          })
-        : simulatePlatformDrill(scenario, { ...drill!, trials: 50 });
-      for (const width of [60, 80, 160]) {
-        const style = { color: false, width };
-        const text = "lanes" in outcome ? formatDrillAnswer(outcome, style) : formatDrillAnswer(outcome, style);
-        const lines = text.trimEnd().split("\n");
-        expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(width);
-        expect(text).not.toContain("…");
-        expect(lines.at(-1)).toContain("--details");
-        if (width >= 80) expect(lines.length).toBeLessThanOrEqual(42);
-      }
-    },
-  );
+  it.each(readdirSync("scenarios/drills"))("fits the terminal without cutting anything: %s", (name) => {
+    const file = `scenarios/drills/${name}`;
+    const { scenario } = readScenarioWithFlags(file, file);
+    const { experiment, drill } = scenario;
+    const outcome = experiment
+      ? simulateChaosExperiment(scenario, loadScenarioAndClusterDesign(file, {}).design, {
+          ...experiment,
+          trials: Math.min(20, experiment.trials),
+        })
+      : simulatePlatformDrill(scenario, { ...drill!, trials: 50 });
+    for (const width of [60, 80, 160]) {
+      const style = { color: false, width };
+      const text = "lanes" in outcome ? formatDrillAnswer(outcome, style) : formatDrillAnswer(outcome, style);
+      const lines = text.trimEnd().split("\n");
+      expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(width);
+      expect(text).not.toContain("…");
+      expect(lines.at(-1)).toContain("--details");
+      if (width >= 80) expect(lines.length).toBeLessThanOrEqual(42);
+    }
+  });
 });
 
 describe("the expression of a threshold", () => {

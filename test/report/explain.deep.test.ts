@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { join } from "node:path";
 import fc from "fast-check";
@@ -8,6 +7,7 @@ import { sumBy } from "../../src/kernel/collections.js";
 import { explainResult } from "../../src/report/explain/explanations.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { ROOT } from "../repository/pageParts.js";
 import { ask } from "../study/survival/survivalHelpers.js";
 
@@ -21,7 +21,7 @@ function expectShort(kind: string, result: object) {
 
 const addSteps = (steps) => sumBy(steps, ({ seconds }) => seconds);
 
-it("the causes add up to the downtime of a run", () =>
+it("the causes add up to the downtime of a run", { tags: "release" }, () =>
   fc.assert(
     fc.asyncProperty(
       fc.constantFrom("active-passive", "n+1", "active-active", "quorum"),
@@ -34,7 +34,8 @@ it("the causes add up to the downtime of a run", () =>
       },
     ),
     { numRuns: 6 },
-  ));
+  ),
+);
 
 it("gives each of several services the whole outage of their storage", async () => {
   const { downtimeTerms } = await ask(
@@ -46,19 +47,21 @@ it("gives each of several services the whole outage of their storage", async () 
   expect(node.downtimePerYear).toBeCloseTo(30, 0);
 });
 
-it.each([
-  "--arch single",
-  "--arch backup-and-restore",
-  "--arch active-passive --fencing action=10s,success=100%",
-  "--arch active-active",
-  "--arch active-passive --quorum majority",
-  "--platform patroni",
-  "--platform vsphere",
-  "--platform kubernetes",
-  "--arch multi-site --nodes 2",
-  "--arch active-passive --sites 2 --witness cloud",
-  "--arch hot-standby --nodes 2 --mttr 1y",
-])("the steps of %s add up to the mean of a drill", async (design) => {
+it.each(
+  sampleCases(11, [
+    "--arch single",
+    "--arch backup-and-restore",
+    "--arch active-passive --fencing action=10s,success=100%",
+    "--arch active-active",
+    "--arch active-passive --quorum majority",
+    "--platform patroni",
+    "--platform vsphere",
+    "--platform kubernetes",
+    "--arch multi-site --nodes 2",
+    "--arch active-passive --sites 2 --witness cloud",
+    "--arch hot-standby --nodes 2 --mttr 1y",
+  ]),
+)("the steps of %s add up to the mean of a drill", async (design) => {
   const flags = `${design} --failover-success 100%`;
   const { serverSteps } = await ask(`run ${flags} --runs 2`);
   const { timeToRecover } = await ask(
@@ -69,7 +72,7 @@ it.each([
   expect(Math.abs(addSteps(serverSteps.steps) - mean)).toBeLessThan(high - low);
 });
 
-it("the bill of a plan adds up to its cost", () =>
+it("the bill of a plan adds up to its cost", { tags: "release" }, () =>
   fc.assert(
     fc.asyncProperty(
       fc.constantFrom("1m", "1d"),
@@ -87,15 +90,16 @@ it("the bill of a plan adds up to its cost", () =>
       },
     ),
     { numRuns: 2 },
-  ));
+  ),
+);
 
-it("the steps of a lost site add up to the mean of a drill", async () => {
+it("the steps of a lost site add up to the mean of a drill", { tags: "release" }, async () => {
   const flags = "--arch single --survive site --recovery-strategy pilot-light --recovery-place cloud";
   const { mean, low, high } = (await ask(`drill ${flags}`)).timeToRecover.mean;
   expect(Math.abs(addSteps((await ask(`run ${flags}`)).disasterRecovery.steps) - mean)).toBeLessThan(high - low);
 });
 
-it("a restored tier waits for its bytes at the restore rate", async () => {
+it("a restored tier waits for its bytes at the restore rate", { tags: "release" }, async () => {
   const plan = await ask(
     "plan --survive site --rto 30d --restore-rate 1GB/s",
     join(ROOT, "scenarios/recovery/vms.csv"),
@@ -105,7 +109,7 @@ it("a restored tier waits for its bytes at the restore rate", async () => {
   expectShort("recoveryPlan", plan);
 });
 
-it("the resource that needs most hosts, with a spare, gives the purchase", () =>
+it("the resource that needs most hosts, with a spare, gives the purchase", { tags: "release" }, () =>
   fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 32, max: 96 }),
@@ -122,21 +126,22 @@ it("the resource that needs most hosts, with a spare, gives the purchase", () =>
       },
     ),
     { numRuns: 8 },
-  ));
+  ),
+);
 
 it.each([
   "run --arch n+1",
   "compare --arch single,backup-and-restore,active-passive,n+1,n+m,quorum,active-active,orchestrated",
   "plan --rto 5m",
   "capacity --demand 900/s --capacity-per-node 500/s",
-])("%s --explain adds at most 30 lines to the same answer", async (command) => {
+])("%s --explain adds at most 30 lines to the same answer", { tags: "release" }, async (command) => {
   const { stdout: plain } = await runHasim(command.split(" "));
   const { stdout } = await runHasim([...command.split(" "), "--explain"]);
   expect(stdout.startsWith(plain)).toBe(true);
   expect(stdout.slice(plain.length)).toMatch(/^(.*\n){5,30}$/);
 });
 
-it("the bill of a stack has both halves of its plan", async () => {
+it("the bill of a stack has both halves of its plan", { tags: "release" }, async () => {
   const files = { "app.yaml": "stack: {services: {db: {architecture: backup-and-restore}}}" };
   const plan = JSON.parse(
     (await runHasim("plan app.yaml --survive site --rto node=1h,site=7d --json".split(" "), files)).stdout,

@@ -179,7 +179,7 @@ describe("the forecasts of several designs", () => {
     expect(JSON.stringify(buildComparisonReport(comparison).firstPage)).toContain("With site outages");
   });
 
-  it("count a modeled environment once for all copies of a design", { tags: "release" }, () => {
+  it("count a modeled environment once for all copies of a design", () => {
     const designs = [{ architecture: "single" }, { architecture: "n+1", nodes: 3 }];
     const solve = (environment: string) =>
       compare(designs, { environment, prices: "own-hardware" }, { method: "exact" });
@@ -245,25 +245,21 @@ it("choosing an environment on the web page changes the scenario and its forecas
 it.each([
   ["a cluster", "architecture: active-passive\n"],
   ["a stack without a cluster", "stack: {services: {api: {availability: 99.999%}}}\n"],
-])(
-  "choosing a scope on the web page changes the verdict on %s, but not the playback",
-  { tags: "release" },
-  (_, design) => {
-    const scenario = `${design}objectives: {availability: 99.99%}\n`;
-    const before = simulateExperimentPlayback({ scenario })!;
-    const wider = applyDesignControlToScenario(scenario, undefined, before.drill, "scope", "infrastructure").scenario;
-    const after = simulateExperimentPlayback({ scenario: wider })!;
-    expect([before.scope, after.scope, after.drill]).toEqual(["cluster", "infrastructure", before.drill]);
-    const [own, all] = [scenario, wider].map((text) => computeDisplayedMetrics(text));
-    expect([own, all].map(({ printed }) => printed.answer.verdict.text)).toEqual(["PASS", "FAIL"]);
-    expect(own.printed.answer.conclusion[0]).toMatch(/, counting only \w+ failures\.$/);
-    // The closed form of one run, the first estimate of the other, and its final result agree.
-    const rough = computeDisplayedMetrics(wider, QUICK_ESTIMATE_RUN_OPTIONS);
-    expect([rough.printed, rough.verdictLabel]).toEqual([undefined, undefined]);
-    for (const { assessment } of [own!, rough])
-      expect(Math.abs(assessment.downtimePerYear.infrastructure / all!.downtimePerYear.mean! - 1)).toBeLessThan(0.25);
-  },
-);
+])("choosing a scope on the web page changes the verdict on %s, but not the playback", (_, design) => {
+  const scenario = `${design}objectives: {availability: 99.99%}\n`;
+  const before = simulateExperimentPlayback({ scenario })!;
+  const wider = applyDesignControlToScenario(scenario, undefined, before.drill, "scope", "infrastructure").scenario;
+  const after = simulateExperimentPlayback({ scenario: wider })!;
+  expect([before.scope, after.scope, after.drill]).toEqual(["cluster", "infrastructure", before.drill]);
+  const [own, all] = [scenario, wider].map((text) => computeDisplayedMetrics(text));
+  expect([own, all].map(({ printed }) => printed.answer.verdict.text)).toEqual(["PASS", "FAIL"]);
+  expect(own.printed.answer.conclusion[0]).toMatch(/, counting only \w+ failures\.$/);
+  // The closed form of one run, the first estimate of the other, and its final result agree.
+  const rough = computeDisplayedMetrics(wider, QUICK_ESTIMATE_RUN_OPTIONS);
+  expect([rough.printed, rough.verdictLabel]).toEqual([undefined, undefined]);
+  for (const { assessment } of [own!, rough])
+    expect(Math.abs(assessment.downtimePerYear.infrastructure / all!.downtimePerYear.mean! - 1)).toBeLessThan(0.25);
+});
 
 it("a stack's environment is neither a service nor a single point of failure", () => {
   const result = stack("stack: {services: {api: {availability: 99.99%}}}\nenvironment: cloud");

@@ -44,7 +44,7 @@ it.each([
   ["a pool", "capacity pool.yaml"],
   ["an inventory", "capacity vms.csv --quotes quotes.csv"],
   ["a plan", "plan vms.csv --quotes quotes.csv --rto 15m"],
-])("tells %s to use its zones and to place each later order", { tags: "deep" }, async (_, subject) => {
+])("tells %s to use its zones and to place each later order", { tags: ["deep", "release"] }, async (_, subject) => {
   const command = `${subject} --zones 3 --growth 25% --horizon 4y`;
   const { purchase } = await compute(command);
   expect(listKinds(purchase).slice(0, 2)).toEqual(["orderMore", "spreadOverZones"]);
@@ -60,7 +60,9 @@ it("gives a pool without a quote its order and its cost", { tags: "deep" }, asyn
   expect(await print("capacity pool.yaml")).toMatch(new RegExp(`Buy ${purchase.hosts} hosts now,? for \\$\\d`));
 });
 
-it("has the order of a recovery in its answer, and says why the cheaper cloud lost", { tags: "deep" }, async () => {
+it("has the order of a recovery in its answer, and says why the cheaper cloud lost", {
+  tags: ["deep", "release"],
+}, async () => {
   const { disasterRecovery: plan } = await compute(SITE);
   const text = await print(SITE);
   expect(listKinds(plan)).toEqual(["provideHosts", "provideLink", "replicate", "backUpMoreOften", "declareByRule"]);
@@ -74,7 +76,7 @@ it("has the order of a recovery in its answer, and says why the cheaper cloud lo
   expect(await print(`${SITE} --owned 1`)).toContain(`Buy ${plan.hosts - 1} more host`);
 });
 
-it("says which year a recovery is sized for, and that it has licenses", { tags: "deep" }, async () => {
+it("says which year a recovery is sized for, and that it has licenses", { tags: ["deep", "release"] }, async () => {
   expect(await print(`${SITE} --growth 12% --license $240/core/y,min=16`)).toMatch(
     /sized for year 5\. The yearly cost includes its depreciation and the licenses\. A cloud would cost \S+ without licenses/,
   );

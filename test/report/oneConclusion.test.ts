@@ -84,7 +84,7 @@ describe("the answer, the details and the report", () => {
     ["stackPlan", "plan rented.yaml", /Net cost/, /Payback|guess:/],
   ])(
     "of a %s open with the same conclusion: %s",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     async (kind, command, said, unsaid = /undefined/) => {
       const result = await compute(command);
       const [answer, details] = WRITERS[kind].map((write) => write(result, { color: false, width: 80 }));
@@ -103,7 +103,7 @@ describe("the answer, the details and the report", () => {
 });
 
 describe("a comparison", () => {
-  it("keeps the architecture's own name in JSON", { tags: ["deep", "release"] }, async () =>
+  it("keeps the architecture's own name in JSON", { tags: "deep" }, async () =>
     expect((await compute(COMPARE)).recommended).toBe("n+m"),
   );
 

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -132,11 +131,15 @@ sites: [${region("eu")}, ${region("us")}]`,
     expectRunFits(result);
   });
 
-  it.each(["shop-in-three-zones", "eight-dependencies"])("fits for the stack %s", { tags: "deep" }, (name) => {
-    const result = stack(readFileSync(`scenarios/stack/${name}.yaml`, "utf8"), {}, { maxEvents: 3_000 });
-    expectFits(formatStackAnswer, result);
-    expectFits(formatServiceStackDetails, result);
-  });
+  it.each(["shop-in-three-zones", "eight-dependencies"])(
+    "fits for the stack %s",
+    { tags: ["deep", "release"] },
+    (name) => {
+      const result = stack(readFileSync(`scenarios/stack/${name}.yaml`, "utf8"), {}, { maxEvents: 3_000 });
+      expectFits(formatStackAnswer, result);
+      expectFits(formatServiceStackDetails, result);
+    },
+  );
 
   it("shows every kind of warning in the answer, and every target before them in the details", () => {
     expect(formatRunAnswer(crowded, PLAIN).match(/\[code-\d+\]/g)).toHaveLength(12);

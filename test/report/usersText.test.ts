@@ -11,6 +11,7 @@ import { buildRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { estimateTextWidth, wrapToPixels } from "../../src/report/charts/style/textWidth.js";
 import { measureLine, wrapInline } from "../../src/report/format/wrapInline.js";
 import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { exactResult } from "./sampleResults.js";
 
 includeVariedDefaults();
@@ -81,19 +82,21 @@ const FILES = {
 /** Removes the markup, the escapes and the line breaks of Markdown and HTML. */
 const toBareText = (text: string): string => text.replace(/<[^<>]*>|\\|\s/g, "").replaceAll("&amp;", "&");
 
-it.each([
-  "run one.yaml --explain",
-  "drill one.yaml",
-  "drill sites.yaml --fault all",
-  "compare one.yaml other.yaml --explain",
-  "run stack.yaml --explain",
-  "compare stack.yaml bought.yaml --explain",
-  "plan stack.yaml --explain",
-  "capacity pool.yaml",
-  "capacity vms.csv --quotes quotes.csv --explain",
-  "plan vms.csv --tiers tiers.csv --survive site --explain",
-  "fit outages.csv",
-])("hasim %s shows names whole and as they were written", { tags: ["deep", "release"] }, async (command) => {
+it.each(
+  sampleCases(8, [
+    "run one.yaml --explain",
+    "drill one.yaml",
+    "drill sites.yaml --fault all",
+    "compare one.yaml other.yaml --explain",
+    "run stack.yaml --explain",
+    "compare stack.yaml bought.yaml --explain",
+    "plan stack.yaml --explain",
+    "capacity pool.yaml",
+    "capacity vms.csv --quotes quotes.csv --explain",
+    "plan vms.csv --tiers tiers.csv --survive site --explain",
+    "fit outages.csv",
+  ]),
+)("hasim %s shows names whole and as they were written", { tags: "deep" }, async (command) => {
   const folder = createTempFolder();
   const ask = (more: string) => runHasim(`${command} ${more}`.trim().split(" "), FILES, folder);
   const hasReport = !/^fit|--fault all/.test(command);

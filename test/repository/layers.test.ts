@@ -176,17 +176,12 @@ describe("the layers of src", () => {
   });
 
   // CI runs `npm run layers` every time. This also shows that it overlooks no file.
-  it(
-    "are respected in this repository, with every source file checked",
-    { tags: "release" },
-    () => {
-      const files = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" });
-      const sources = files.filter((file) => file.endsWith(".ts")).map((file) => `src/${file.replaceAll("\\", "/")}`);
-      const { modules, summary } = cruise(root);
-      expect(modules.map((module) => module.source)).toEqual(expect.arrayContaining(sources));
-      expect(sources.length).toBeGreaterThan(30);
-      expect(summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`)).toEqual([]);
-    },
-    400_000,
-  );
+  it("are respected in this repository, with every source file checked", () => {
+    const files = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" });
+    const sources = files.filter((file) => file.endsWith(".ts")).map((file) => `src/${file.replaceAll("\\", "/")}`);
+    const { modules, summary } = cruise(root);
+    expect(modules.map((module) => module.source)).toEqual(expect.arrayContaining(sources));
+    expect(sources.length).toBeGreaterThan(30);
+    expect(summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`)).toEqual([]);
+  }, 400_000);
 });

@@ -195,7 +195,7 @@ describe("findings", () => {
     expect(reviewFiles({ p: healthy.replace("ttl: 30", "ttl: 45") }, "60s").findings).toEqual([]);
   });
 
-  it("report that a paused cluster misses any RTO, also in a drill", { tags: "release" }, async () => {
+  it("report that a paused cluster misses any RTO, also in a drill", async () => {
     const paused = { p: healthy.replace("ttl: 30", "pause: true") };
     expect(reviewFiles(paused, "10min").findings.map(({ code }) => code)).toEqual([
       "no-automatic-failover",

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
@@ -12,6 +11,7 @@ import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
 import { buildImportSummaryAndScenario } from "../../src/review/study/systemToScenario.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
+import { sampleCases } from "../releaseRun.js";
 
 const etcd = (members: number, more = "") =>
   `name: m1\ninitial-cluster: ${Array.from({ length: members }, (_, i) => `m${i + 1}=http://10.0.0.${i + 1}:2380`).join()}\n${more}`;
@@ -145,7 +145,7 @@ const listCases = (rules: Readonly<Record<string, readonly string[]>>) =>
   Object.entries(rules).flatMap(([code, files]) => files.map((file, i) => [code, i + 1, file] as const));
 
 describe("a finding agrees with the downtime and the drill", () => {
-  it.each(listCases(NEVER_WORKS))("%s means down all year (%i)", (code, _, file) => {
+  it.each(sampleCases(3, listCases(NEVER_WORKS)))("%s means down all year (%i)", (code, _, file) => {
     const { downtime, effect, endToEnd, drilled } = review(code, file);
     expect(downtime.mean).toBe(YEAR);
     expect(effect!.now.mean).toBe(YEAR);
@@ -154,7 +154,7 @@ describe("a finding agrees with the downtime and the drill", () => {
     if (drilled) expect(drilled.notRecovered).toBe(20);
   });
 
-  it.each(listCases(SINGLE_POINTS))("%s means that a lost node is waited for (%i)", (code, _, file) => {
+  it.each(sampleCases(2, listCases(SINGLE_POINTS)))("%s means that a lost node is waited for (%i)", (code, _, file) => {
     const { downtime, effect, drilled } = review(code, file);
     // With the default failure rates, failovers alone cost a few minutes a year.
     expect(downtime.mean).toBeGreaterThan(10 * MINUTE);
@@ -162,11 +162,15 @@ describe("a finding agrees with the downtime and the drill", () => {
     if (drilled) expect(drilled.notRecovered).toBe(20);
   });
 
-  it.each(Object.entries(MANUAL_FAILOVERS))("%s means that an operator is waited for", (code, [broken, corrected]) => {
-    const { downtime, drilled } = review(code, broken);
-    expect(downtime.low).toBeGreaterThan(reviewer.review(importSystem(corrected)).services[0]!.downtimePerYear!.high);
-    expect([drilled!.notRecovered, drill(corrected)!.notRecovered]).toEqual([20, 0]);
-  });
+  it.each(Object.entries(MANUAL_FAILOVERS))(
+    "%s means that an operator is waited for",
+    { tags: "release" },
+    (code, [broken, corrected]) => {
+      const { downtime, drilled } = review(code, broken);
+      expect(downtime.low).toBeGreaterThan(reviewer.review(importSystem(corrected)).services[0]!.downtimePerYear!.high);
+      expect([drilled!.notRecovered, drill(corrected)!.notRecovered]).toEqual([20, 0]);
+    },
+  );
 });
 
 it("fails over when Patroni loses its DCS, unless failsafe_mode is on", () => {

@@ -158,7 +158,7 @@ describe("the text of check", () => {
     expect(text).toMatch(/WARNING {2}\w+ and 2 others have no redundancy/);
   });
 
-  it("draws the Docker host once, at the top level", { tags: "deep" }, () => {
+  it("draws the Docker host once, at the top level", { tags: ["deep", "release"] }, () => {
     const text = check({
       "compose.yaml": "services: {web: {image: web, ports: ['80:80'], depends_on: [db]}, db: {image: postgres}}",
     });

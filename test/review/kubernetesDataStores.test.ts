@@ -225,7 +225,7 @@ describe("operators' objects", () => {
       [statefulSet("s", 2, "redis", "redis-sentinel")],
       [statefulSet("s", 3, "redis", "redis-sentinel")],
     ],
-  ])("finds %s (%#)", { tags: "release" }, (code, wrong, right) => {
+  ])("finds %s (%#)", (code, wrong, right) => {
     expect(importObjects(...wrong).codes).toContain(code);
     expect(importObjects(...right).codes).not.toContain(code);
   });

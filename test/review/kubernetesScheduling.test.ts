@@ -161,9 +161,7 @@ describe("the output of kubectl get", () => {
   const review = async (...objects: object[]) =>
     (await checkAsJson(writeRepository({ "dump.json": toFile([...ZONAL, ...objects]) }))).review.endToEnd;
 
-  it("gives pods on one node the downtime of one pod, and pods in one zone that of a zone", {
-    tags: "release",
-  }, async () => {
+  it("gives pods on one node the downtime of one pod, and pods in one zone that of a zone", async () => {
     const single = await review(web(1));
     const together = await review(web(2), ...pods("a1 a1"));
     expect(together).toMatchObject({ downtimePerYear: single.downtimePerYear, singlePoints: ["web"] });

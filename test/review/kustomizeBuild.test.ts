@@ -189,7 +189,7 @@ describe("compared with the real kustomize", { tags: "kustomize" }, () => {
     expect(byId(objects)).toEqual(byId(parseYamlConfigDocuments({ file: "output", text })));
   }
 
-  it("builds random pairs of overlays alike", { tags: "release" }, () => {
+  it("builds random pairs of overlays alike", () => {
     // Several cases share a build, each in its own namespace, because starting kustomize is what takes time.
     const cases = fc.sample(fc.tuple(layerArbitrary, layerArbitrary), {
       seed: 1,

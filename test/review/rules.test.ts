@@ -15,6 +15,7 @@ import { matchRenames } from "../../src/review/study/matchRenames.js";
 import { groupAlikeFindings } from "../../src/review/study/rankFindings.js";
 import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { readExampleFile } from "./importHelpers.js";
 import { runIn, workload, writeRepository } from "./repository/repositoryHelpers.js";
 import { EVALUATED_RULES, type Files, RULE_CASES, shop } from "./ruleCases.js";
@@ -40,16 +41,12 @@ describe("each rule", () => {
     expect(code in RULE_CASES).not.toBe(code in EVALUATED_RULES);
   });
 
-  it.each(Object.entries(RULE_CASES))(
-    "%s is reported only for the files that break it",
-    { tags: "release" },
-    async (code, files) => {
-      const [broken, clean] = (await Promise.all(files.map(importFiles))).map(review);
-      expect(broken!.findings.map((finding) => finding.code)).toContain(code);
-      expect(clean!.findings.map((finding) => finding.code)).not.toContain(code);
-      expect([clean!.services.length > 0, clean!.repository!.unreadable]).toEqual([true, []]);
-    },
-  );
+  it.each(Object.entries(RULE_CASES))("%s is reported only for the files that break it", async (code, files) => {
+    const [broken, clean] = (await Promise.all(files.map(importFiles))).map(review);
+    expect(broken!.findings.map((finding) => finding.code)).toContain(code);
+    expect(clean!.findings.map((finding) => finding.code)).not.toContain(code);
+    expect([clean!.services.length > 0, clean!.repository!.unreadable]).toEqual([true, []]);
+  });
 
   it("needed-service-lost is reported only for a change that removes a needed service", async () => {
     const { "api.yaml": _, ...withoutApi } = shop(2);
@@ -63,7 +60,7 @@ describe("each rule", () => {
   });
 });
 
-it("compares with a saved check that has a rule that this version lacks", { tags: "release" }, async () => {
+it("compares with a saved check that has a rule that this version lacks", async () => {
   const files = { "etcd.conf": "initial-cluster: a=http://a:2380\n" };
   const { stdout } = await runHasim(["check", "etcd.conf", "--json"], files);
   const saved = stdout.replace("single-voter", "constructor");
@@ -111,7 +108,7 @@ describe("scrambling the wording of findings, fixes, summaries, omissions and re
     operators: { "operators.yaml": readExampleFile("operators.yml") },
   };
 
-  it.each(Object.entries(cases))("changes no decision about %s", { tags: "release" }, async (_, files) => {
+  it.each(sampleCases(3, Object.entries(cases)))("changes no decision about %s", async (_, files) => {
     const expected = listDecisions(await importFiles(files), (data) => data);
     scrambleReaders();
     expect(listDecisions(await importFiles(files), scramble)).toEqual(expected);

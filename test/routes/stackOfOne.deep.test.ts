@@ -1,9 +1,9 @@
 // @module-tag deep
-// @module-tag release
 import { expect, test } from "vitest";
 import { simulate, stack } from "../../src/index.js";
 import type { Assessment } from "../../src/results/assessmentSchema.js";
 import { type DowntimeScope, SCOPES } from "../../src/scenario/environment/scope.js";
+import { sampleCases } from "../releaseRun.js";
 import { getTolerance } from "./routes.js";
 
 const recovery = { strategy: "pilot-light", place: "cloud" };
@@ -60,18 +60,20 @@ function findTolerance(assessment: Assessment, scope: DowntimeScope): number {
   return getTolerance(assessment, scope, false) + (zones ? ZONE_ERROR * zones.downtimePerYear : 0);
 }
 
-test.each(Object.keys(DESIGNS).flatMap((name) => SCOPES.map((scope) => [name, scope] as const)))(
-  "a stack of one gets the figures and verdicts of its cluster: %s, in the %s scope",
-  (name, scope) => {
-    const [cluster, shared] = DESIGNS[name];
-    const question = { ...shared, scope, objectives };
-    const alone = simulate({ ...cluster, ...question }).assessment;
-    const stacked = stack({ stack: { services: { app: cluster } }, ...question }).assessment;
-    for (const counted of SCOPES)
-      expect(Math.abs(stacked.downtimePerYear[counted] - alone.downtimePerYear[counted]), counted).toBeLessThanOrEqual(
-        findTolerance(alone, counted) + findTolerance(stacked, counted),
-      );
-    expect(stacked.infrastructureCost).toBeCloseTo(alone.infrastructureCost, 2);
-    expect(listWorstVerdicts(stacked)).toEqual(listWorstVerdicts(alone));
-  },
-);
+test.each(
+  sampleCases(
+    8,
+    Object.keys(DESIGNS).flatMap((name) => SCOPES.map((scope) => [name, scope] as const)),
+  ),
+)("a stack of one gets the figures and verdicts of its cluster: %s, in the %s scope", (name, scope) => {
+  const [cluster, shared] = DESIGNS[name];
+  const question = { ...shared, scope, objectives };
+  const alone = simulate({ ...cluster, ...question }).assessment;
+  const stacked = stack({ stack: { services: { app: cluster } }, ...question }).assessment;
+  for (const counted of SCOPES)
+    expect(Math.abs(stacked.downtimePerYear[counted] - alone.downtimePerYear[counted]), counted).toBeLessThanOrEqual(
+      findTolerance(alone, counted) + findTolerance(stacked, counted),
+    );
+  expect(stacked.infrastructureCost).toBeCloseTo(alone.infrastructureCost, 2);
+  expect(listWorstVerdicts(stacked)).toEqual(listWorstVerdicts(alone));
+});

@@ -48,7 +48,7 @@ describe("a job described by its GPUs", () => {
     expect(computeWaitingShare(1, 2, { perServer: 0.5, crews: 1 })).toBeCloseTo(0.75 / 4.75, 12);
   });
 
-  test("the simulated job waits for repairs as long as the formula says", { tags: ["deep", "release"] }, () => {
+  test("the simulated job waits for repairs as long as the formula says", { tags: "deep" }, () => {
     const scenario = {
       gpus: 256,
       service: { spares: 1 },

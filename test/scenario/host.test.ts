@@ -73,7 +73,7 @@ describe("a host", () => {
     expect(listScenarioProblems(toText(fields))).toEqual([expect.stringContaining(message)]);
   });
 
-  test("can be a flag, but only once", { tags: ["deep", "release"] }, async () => {
+  test("can be a flag, but only once", { tags: "deep" }, async () => {
     const args = ["run", "--arch", "single", "--json", "--host", "cores=64,price=$50k"];
     const { cost } = JSON.parse((await runHasim(args)).stdout);
     expect(cost.lines.find(({ what }) => what === "server").perYear).toBeCloseTo(10_000, 6);

@@ -543,7 +543,7 @@ experiment:
 });
 
 test("a randomly mutated scenario is parsed or rejected with source locations, and never throws", {
-  tags: ["deep", "release"],
+  tags: "deep",
 }, () => {
   const text = `architecture: n+1
 nodes: 6

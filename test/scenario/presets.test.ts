@@ -13,6 +13,7 @@ import { parseYaml } from "../../src/input/yaml/parseYaml.js";
 import { listPresetHalfRanges } from "../../src/planner/advice/sensitivity/assumptions/presetRange.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { presetToPrice, resolvePriceList } from "../../src/scenario/prices/priceLists.js";
+import { sampleCases } from "../releaseRun.js";
 import { shippedCatalog } from "./fixtures.js";
 
 const ids = [...shippedCatalog.presets.keys()];
@@ -102,7 +103,7 @@ repairContract: ${id.startsWith("repair.") ? id.split(".")[1] : "four-hour"}
       // Only a whole site has these, and badDays.test.ts plans one at both their ends.
       !["recovery.startRate", "recovery.people"].includes(id),
   );
-  test.each(around)("%s is used, and is valid at its value, its low and its high", { tags: "release" }, (id) => {
+  test.each(sampleCases(190, around))("%s is used, and is valid at its value, its low and its high", (id) => {
     const [section, kind = ""] = id.split(".");
     const strategy = ["pilot-light", "warm-standby", "hot-standby"].includes(kind) ? kind : "hot-standby";
     const isForLoss = ["newRegion", "dailyChange", "writePeak", "diskLag"].includes(kind);

@@ -121,7 +121,7 @@ test.each(["--data-size=0GB", "--data-size=5", "--restore-rate=0MB/s", "--restor
   },
 );
 
-test("a stream's standby loads the state unless it has a copy", { tags: ["deep", "release"] }, () => {
+test("a stream's standby loads the state unless it has a copy", { tags: "deep" }, () => {
   const stream = `
 architecture: active-passive
 environment: none
@@ -139,7 +139,9 @@ stream: yes`;
   expect(outage("dataSize: 2TB\nreplication: {mode: async}")).toBeCloseTo(17, 3);
 });
 
-test("a plan restores 50 TB within 200 h but not within 12 h, and names the rate as a risk", { tags: "deep" }, () => {
+test("a plan restores 50 TB within 200 h but not within 12 h, and names the rate as a risk", {
+  tags: ["deep", "release"],
+}, () => {
   const plan = (rto: string) =>
     cachedPlan(
       `needs: {data: {size: 50TB}, objectives: {rto: ${rto}}, constraints: {architectures: [backup-and-restore]}}`,

@@ -5,6 +5,7 @@ import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { findSplitBrainRisk } from "../../src/scenario/safeguards/splitBrain.js";
 import { runHasim } from "../cli/runCli.js";
 import { listExportedCandidates } from "../planner/safeguardHelpers.js";
+import { sampleCases } from "../releaseRun.js";
 import { shippedCatalog } from "./fixtures.js";
 
 function build(document, overrides = {}) {
@@ -138,21 +139,24 @@ describe("the command", { tags: "deep" }, () => {
   const run = async (command, files = {}) => (await runHasim(command.split(" "), files)).stdout.replace(/\s+/g, " ");
   const LINE = /split brain( is possible[^.]*\. To prevent it, use | \()--safeguards/gi;
 
-  it.each([
-    "run --arch n+1 --nodes 6",
-    "run --arch active-passive",
-    "run --arch active-active --nodes 5",
-    "drill --arch n+m --fault all",
-    "drill --arch n+1 --fault partition",
-    "sweep --arch n+1 --vary nodes=2,3",
-    "compare --arch n+1,active-passive --services 2",
-  ])("%s names the flag once, and the flag removes the risk", async (command) => {
+  it.each(
+    sampleCases(4, [
+      "run --arch n+1 --nodes 6",
+      "run --arch active-passive",
+      "run --arch active-active --nodes 5",
+      "drill --arch n+m --fault all",
+      "drill --arch n+1 --fault partition",
+      "sweep --arch n+1 --vary nodes=2,3",
+      "compare --arch n+1,active-passive --services 2",
+    ]),
+  )("%s names the flag once, and the flag removes the risk", async (command) => {
     expect((await run(command)).match(LINE)).toHaveLength(1);
     expect(await run(`${command} --safeguards`)).not.toMatch(/split brain/i);
   });
 
   it.each(["active-passive", "active-active --nodes 4", "n+1 --nodes 6"])(
     "simulated partitions split %s only without safeguards",
+    { tags: "release" },
     async (design) => {
       const countSplits = async (flags) =>
         JSON.parse(await run(`run --arch ${design} --partitions 12/y,20m --precision 25% --json${flags}`)).splitBrain
@@ -167,7 +171,7 @@ describe("the command", { tags: "deep" }, () => {
     "--arch active-active --storage san",
     "--platform cassandra",
     "--arch quorum --platform keepalived",
-  ])("says that %s cannot be made safe", async (design) => {
+  ])("says that %s cannot be made safe", { tags: "release" }, async (design) => {
     expect(await run(`run ${design} --safeguards`)).toContain("--safeguards cannot make this design safe");
   });
 

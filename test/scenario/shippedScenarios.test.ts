@@ -37,7 +37,7 @@ describe("every shipped scenario", () => {
     if (needs === undefined) expect(findArchitecture(architecture)?.complaints(spec)).toEqual([]);
   });
 
-  it("has only activities with a display name and a --phases name", { tags: "deep" }, () => {
+  it("has only activities with a display name and a --phases name", { tags: ["deep", "release"] }, () => {
     const models = files.flatMap((file) => {
       const { architecture, spec, needs } = loadScenario(file);
       return needs ? [] : [findArchitecture(architecture)!.design(spec).model];
@@ -47,7 +47,7 @@ describe("every shipped scenario", () => {
     expect(unnamed, "say in src/cluster/trace/parameterLabels.ts what each of these is called").toEqual([]);
   });
 
-  it("has only metrics with a documented name and meaning", { tags: "deep" }, () => {
+  it("has only metrics with a documented name and meaning", { tags: ["deep", "release"] }, () => {
     const figures = files.flatMap((file) => {
       const scenario = loadScenario(file);
       if (scenario.needs) return [];

@@ -73,7 +73,7 @@ it("sizes a load without ransomware, and reports the requirement as not checked"
   expect(stdout).not.toContain("ransomware.every");
 });
 
-it("judges the target for the site beside that for ransomware", { tags: ["deep", "release"] }, async () => {
+it("judges the target for the site beside that for ransomware", { tags: "deep" }, async () => {
   const command = "plan --architectures single --mtbf 1y --survive site,ransomware --rto site=90d,ransomware=60d";
   const { code, stdout } = await runHasim(command.split(" "));
   expect(stdout).not.toContain("class-not-in-model");

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { shippedCatalog } from "./fixtures.js";
 
 /** The settings with which each vendor's documentation turns on synchronous replication. */
@@ -114,12 +115,14 @@ it.each([
   expect(assumptions.filter(({ what }) => what === "replication.stall").map(({ preset }) => preset)).toEqual(presets);
 });
 
-it.each([
-  [{ name: "patroni" }, [2, 2], ["rto inconclusive", "rpo met"]],
-  [{ name: "patroni", settings: { synchronousNodeCount: 2 } }, [2, 2], ["rto met", "rpo met"]],
-  [{ name: "patroni" }, [1, 1, 1], ["rto met", "rpo met"]],
-  [{ name: "cloudnativepg" }, [2, 2], ["rto met", "rpo inconclusive"]],
-])("judges the loss of a zone on %j with nodes %j", { tags: "deep" }, async (platform, counts, verdicts) => {
+it.each(
+  sampleCases(3, [
+    [{ name: "patroni" }, [2, 2], ["rto inconclusive", "rpo met"]],
+    [{ name: "patroni", settings: { synchronousNodeCount: 2 } }, [2, 2], ["rto met", "rpo met"]],
+    [{ name: "patroni" }, [1, 1, 1], ["rto met", "rpo met"]],
+    [{ name: "cloudnativepg" }, [2, 2], ["rto met", "rpo inconclusive"]],
+  ]),
+)("judges the loss of a zone on %j with nodes %j", { tags: "deep" }, async (platform, counts, verdicts) => {
   const document = { ...inDomains(counts), platform, ...SYNC };
   const result = await ask("run s.yaml --survive zone --rto 10m --rpo 0s", document);
   expect(listVerdicts(result).filter((line: string) => /^r[tp]o \w+$/.test(line))).toEqual(verdicts);

@@ -33,7 +33,7 @@ describe("the commands", { tags: "deep" }, () => {
     "run --platform rds --survive zone --rto 5m",
     "run --platform aurora --prices cloud --safeguards --details",
     "drill --platform rds --fault all --rto 5m",
-  ])("%s passes, with the answer of --zones 2", async (command) => {
+  ])("%s passes, with the answer of --zones 2", { tags: "release" }, async (command) => {
     const usual = await runHasim(command.split(" "));
     const stated = await runHasim(`${command} --zones 2`.split(" "));
     expect([usual.code, usual.stdout]).toEqual([0, stated.stdout]);
@@ -41,6 +41,7 @@ describe("the commands", { tags: "deep" }, () => {
 
   it.each(["", "--environment none", "--environment datacenter", "--third-site false --survive none"])(
     "a plan for RDS has one instance in each of two zones: %s",
+    { tags: "release" },
     async (flags) => {
       const { stdout } = await runHasim(`plan --platform rds --rto 5m --json ${flags}`.trim().split(" "));
       const zone = { kind: "zone", nodes: 1 };

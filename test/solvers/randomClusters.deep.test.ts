@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import fc, { type Arbitrary } from "fast-check";
 import { describe, expect, it } from "vitest";

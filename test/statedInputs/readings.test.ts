@@ -43,7 +43,7 @@ describe("a stated value that a plan changes", { tags: "deep" }, () => {
     expect(unwrap(stdout)).toMatch(/You gave 2h for --set recovery\.declare; this plan uses 15m/);
   });
 
-  it("is named only if it changes", () => {
+  it("is named only if it changes", { tags: "release" }, () => {
     const question = { "needs.backup.every": "24h", "needs.survive": "site" };
     expect(listReplaced({ ...question, "objectives.rpo": "20h" })).toEqual([
       expect.stringContaining("24h for --backup-every"),
@@ -142,7 +142,7 @@ describe("an empty file", () => {
   });
 });
 
-it("offers a value to set that changes the recommendation", { tags: "deep" }, async () => {
+it("offers a value to set that changes the recommendation", { tags: ["deep", "release"] }, async () => {
   const question = "plan --survive site --rto site=3h --rpo 5m --architectures single --json";
   const { recommendation } = JSON.parse((await run(question)).stdout);
   const [{ tryWith }] = recommendation.robustness.decisive;
@@ -151,7 +151,7 @@ it("offers a value to set that changes the recommendation", { tags: "deep" }, as
 });
 
 it("passes no table of faults whose platform ignores a stated time that would miss the RTO", {
-  tags: "deep",
+  tags: ["deep", "release"],
 }, async () => {
   const ask = async (flags: string) => {
     const { code, stdout } = await run(`drill --platform etcd --fault all --json ${flags}`);
@@ -163,7 +163,9 @@ it("passes no table of faults whose platform ignores a stated time that would mi
   expect(await ask("--detection 60s")).toEqual([0, null, "setting-without-effect"]);
 });
 
-it("names the stated time between backups that the plan for a whole site shortens", { tags: "deep" }, async () => {
+it("names the stated time between backups that the plan for a whole site shortens", {
+  tags: ["deep", "release"],
+}, async () => {
   const { stdout } = await run("plan vms.csv --survive site --rto 5d --rpo 24h --backup-every 7d", {
     "vms.csv": "name,vcpus,memory_gb,disk_gb\na,2,4,100\n",
   });

@@ -50,7 +50,7 @@ it.each([
 const FLAPS = "{kind: one, mtbf: 14d, mttr: 20s}";
 const LONG = "{kind: one, mtbf: 1y, mttr: 8h}";
 
-it("does not let short partitions hide a long one", { tags: "deep" }, async () => {
+it("does not let short partitions hide a long one", { tags: ["deep", "release"] }, async () => {
   const result = await run(
     "--platform vsphere --arch active-passive --rto 15m",
     `network.partitions=[${FLAPS}, ${LONG}]`,
@@ -102,7 +102,7 @@ const toFlags = ({ rto, rpo }) => `--rto ${rto}s --rpo ${rpo}s`;
 
 const check = (property) => fc.assert(property, { numRuns: selectCount(6, 60), seed: 1, endOnFailure: true });
 
-it("gives a kind of partition the same verdict beside another as by itself", { tags: "deep" }, () =>
+it("gives a kind of partition the same verdict beside another as by itself", { tags: ["deep", "release"] }, () =>
   check(
     fc.asyncProperty(design, long, short, targets, async (flags, rare, frequent, limits) => {
       const question = `${flags} ${toFlags(limits)} --method episodes`;
@@ -113,7 +113,7 @@ it("gives a kind of partition the same verdict beside another as by itself", { t
   ),
 );
 
-it("times a failed server alike with and without partitions", { tags: "deep" }, () =>
+it("times a failed server alike with and without partitions", { tags: ["deep", "release"] }, () =>
   check(
     fc.asyncProperty(design, long, async (flags, rare) => {
       const findTime = async (...values: string[]) =>
@@ -124,7 +124,7 @@ it("times a failed server alike with and without partitions", { tags: "deep" }, 
   ),
 );
 
-it("agrees with the table of faults once those have a rate", { tags: "deep" }, () =>
+it("agrees with the table of faults once those have a rate", { tags: ["deep", "release"] }, () =>
   check(
     fc.asyncProperty(design, targets, async (flags, limits) => {
       const question = `${flags} ${toFlags(limits)}`;

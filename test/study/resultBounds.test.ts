@@ -44,7 +44,7 @@ const OPTION_SETS: readonly Partial<SolverRunOptions>[] = [
   { maxEvents: 20_000 },
 ];
 
-it("no metric or confidence bound of a result is outside its possible range", { tags: ["deep", "release"] }, () => {
+it("no metric or confidence bound of a result is outside its possible range", { tags: "deep" }, () => {
   const found: string[] = [];
   for (let i = 0; i < 40; i++) {
     const text = scenario();

@@ -76,7 +76,7 @@ it.each([
   ["three regions", "quorum --regions 3", 0],
 ])(
   "in %s, the infrastructure adds only the outages that take down every node",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   async (_, design, hours) => {
     const { assessment } = await runJson(`run --prices cloud --runs 40 --arch ${design}`);
     const { cluster, infrastructure, production } = assessment.downtimePerYear;

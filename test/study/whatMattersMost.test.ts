@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { PlanResult } from "../../src/results/planResultSchema.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 
 includeVariedDefaults();
 
@@ -51,7 +52,7 @@ describe("what matters most", () => {
 });
 
 describe("what matters most", { tags: "deep" }, () => {
-  it("saves the difference of two transfer times with a faster restore", { tags: "release" }, async () => {
+  it("saves the difference of two transfer times with a faster restore", async () => {
     const { seconds, alternative } = (await run(LARGE_RESTORE)).whatMattersMost!;
     expect(seconds - alternative!.seconds).toBeCloseTo(40e12 / 100e6 - 40e12 / 680e6, 0);
   });
@@ -63,11 +64,13 @@ describe("what matters most", { tags: "deep" }, () => {
     expect(Math.abs(failure!.secondsWithout / p99 - 1)).toBeLessThan(0.05);
   });
 
-  it.each([
-    ["--rto 70s --availability 99.9%", "rto"],
-    ["--rto 1d --availability 99.9995%", "downtime"],
-    ["--rto 70s --availability 99.9999%", "downtime"],
-  ])("with %s is about the %s", { tags: "release" }, async (targets, metric) =>
+  it.each(
+    sampleCases(2, [
+      ["--rto 70s --availability 99.9%", "rto"],
+      ["--rto 1d --availability 99.9995%", "downtime"],
+      ["--rto 70s --availability 99.9999%", "downtime"],
+    ]),
+  )("with %s is about the %s", async (targets, metric) =>
     expect((await run(`${PAIR} ${targets}`)).whatMattersMost!.metric).toBe(metric),
   );
 
@@ -116,15 +119,12 @@ describe("what matters most", { tags: "deep" }, () => {
 });
 
 describe("a default screen", { tags: "deep" }, () => {
-  it("says why an option of a plan misses a target that its cell seems to meet", { tags: "release" }, async () =>
+  it("says why an option of a plan misses a target that its cell seems to meet", async () =>
     expect(unwrap(await print("plan --rto node=15m,application=5s --prices cloud"))).toMatch(
       /\ds; other causes ✗\* .*\* .*pplication failures take \d+s, over the RTO of 5s/,
-    ),
-  );
+    ));
 
-  it("has the nines and the data loss of the main job, in under 110 words besides the line on split brain", {
-    tags: "release",
-  }, async () => {
+  it("has the nines and the data loss of the main job, in under 110 words besides the line on split brain", async () => {
     const screen = await print("run --arch n+1 --nodes 6");
     const [, minutes, seconds, nines] = /Server failures +(\d+)m (\d+)s +\S+ +(\S+)/.exec(screen)!.map(Number);
     expect(nines).toBeCloseTo(-Math.log10((60 * minutes! + seconds!) / 31_557_600), 1);
@@ -139,6 +139,7 @@ describe("a default screen", { tags: "deep" }, () => {
 
   it.each(["--arch single", "--arch backup-and-restore", "--platform patroni", `${PAIR} --set replication.mode=async`])(
     "does not say that %s loses no data",
+    { tags: "release" },
     async (flags) => expect(unwrap(await print(`run ${flags} --method episodes`))).not.toContain("no data"),
   );
 

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { copyFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -31,32 +30,36 @@ describe("an application on the page", { tags: "chromium" }, () => {
   it.each([
     ["clicks on a wide screen", mouseInput, { colorScheme: "light", viewport: { width: 1920, height: 1080 } }],
     ["keys on a dark phone", keyboardInput, { colorScheme: "dark", viewport: { width: 360, height: 740 } }],
-  ] as const)("fails a zone, a host and a service, and opens a failover, with %s", async (_, { press }, display) => {
-    const page = await openPage(chromium, DEFAULT_PAGE_URL, { ...display, refinesMetrics: true });
-    expect(await page.getByLabel("Examples").getByRole("button").count()).toBe(EXAMPLES.length);
-    await press(findButton(page, "Three-tier shop"));
-    await press(findButton(page, "Restore all"));
-    await findService(page, "payments").getByText("/year").waitFor();
+  ] as const)(
+    "fails a zone, a host and a service, and opens a failover, with %s",
+    { tags: "release" },
+    async (_, { press }, display) => {
+      const page = await openPage(chromium, DEFAULT_PAGE_URL, { ...display, refinesMetrics: true });
+      expect(await page.getByLabel("Examples").getByRole("button").count()).toBe(EXAMPLES.length);
+      await press(findButton(page, "Three-tier shop"));
+      await press(findButton(page, "Restore all"));
+      await findService(page, "payments").getByText("/year").waitFor();
 
-    await press(findButton(page, "Fail zone a"));
-    const [, length] = /is down for (3\d(?:\.\d)?s)/.exec(await readVerdict(page))!;
-    expect(await page.locator(".service.bad b").allInnerTexts()).toEqual(["web", "app", "database"]);
-    expect(await findAccessibilityViolations(page)).toEqual([]);
-    expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
-    await press(findButton(page, "database recover"));
-    expect(await findService(page, "web").innerText()).toContain(`back after ${length}`);
-    await press(findService(page, "database"));
-    expect(await readInnerText(page, ".theatre h2")).toBe("Failover of database");
-    expect(await readInnerText(page, ".outcome b")).toBe(`Failover: node-2 is active after ${length}.`);
+      await press(findButton(page, "Fail zone a"));
+      const [, length] = /is down for (3\d(?:\.\d)?s)/.exec(await readVerdict(page))!;
+      expect(await page.locator(".service.bad b").allInnerTexts()).toEqual(["web", "app", "database"]);
+      expect(await findAccessibilityViolations(page)).toEqual([]);
+      expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
+      await press(findButton(page, "database recover"));
+      expect(await findService(page, "web").innerText()).toContain(`back after ${length}`);
+      await press(findService(page, "database"));
+      expect(await readInnerText(page, ".theatre h2")).toBe("Failover of database");
+      expect(await readInnerText(page, ".outcome b")).toBe(`Failover: node-2 is active after ${length}.`);
 
-    await press(findButton(page, "Fail database node-2"));
-    expect(await readVerdict(page)).toMatch(/is down for 4h/);
-    await press(findButton(page, "Restore all"));
-    await press(page.getByLabel("Fail cache", { exact: true }));
-    expect(await readVerdict(page)).toContain("stays up, but is degraded for 4h");
-    await press(findService(page, "payments"));
-    expect(await readInnerText(page, ".service-details")).toContain("in outages of 10m on average");
-  });
+      await press(findButton(page, "Fail database node-2"));
+      expect(await readVerdict(page)).toMatch(/is down for 4h/);
+      await press(findButton(page, "Restore all"));
+      await press(page.getByLabel("Fail cache", { exact: true }));
+      expect(await readVerdict(page)).toContain("stays up, but is degraded for 4h");
+      await press(findService(page, "payments"));
+      expect(await readInnerText(page, ".service-details")).toContain("in outages of 10m on average");
+    },
+  );
 
   it("draws a repository, explains how a pod recovers, and saves the failure with the page", async () => {
     const { stdout } = await runHasim(["explore", resolve(import.meta.dirname, "../../scenarios/repository")]);

@@ -54,7 +54,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(requested).toEqual(["/"]);
   });
 
-  it("shows a retry storm and prevents it", { tags: "release" }, async () => {
+  it("shows a retry storm and prevents it", async () => {
     const page = await openPage(chromium, DEFAULT_PAGE_URL);
     await findButton(page, "Retry storm").click();
     await findButton(page, "limit each queue to 25 requests").waitFor();
@@ -64,9 +64,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     expect(await readInnerText(page, ".outcome b")).toMatch(/ 5(\.\d)?% of all requests fail/);
   });
 
-  it("shows the first example before any worker responds, as the engine then computes it", {
-    tags: "release",
-  }, async () => {
+  it("shows the first example before any worker responds, as the engine then computes it", async () => {
     const early = await chromium.newPage({ reducedMotion: "reduce", viewport: { width: 1280, height: 800 } });
     onTestFinished(() => early.close());
     await early.addInitScript("Worker.prototype.postMessage = () => {}");
@@ -158,7 +156,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     });
   });
 
-  it("injects faults into a zone, a link and a disk", { tags: "release" }, async () => {
+  it("injects faults into a zone, a link and a disk", async () => {
     const page = await openPage(chromium);
     await page.getByLabel("Sites").fill("2");
     await waitForPlayback(page);
@@ -175,7 +173,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     }
   });
 
-  it("names every state in full on a phone, above a time axis", { tags: "release" }, async () => {
+  it("names every state in full on a phone, above a time axis", async () => {
     const link = await encodeShareLink({ setting: { scenario: "architecture: active-passive\n" } });
     const page = await openPage(chromium, DEFAULT_PAGE_URL + link, {
       colorScheme: "dark",
@@ -277,7 +275,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
       ({ page } = await visitPage(chromium, DEFAULT_PAGE_URL));
     }, 120_000);
 
-    it.each(texts)("%s", async (_, text) => {
+    it.each(sampleCases(3, texts))("%s", async (_, text) => {
       await page.goto(DEFAULT_PAGE_URL + (await encodeShareLink({ setting: { scenario: text } })));
       await expect.poll(() => page.getByLabel("Scenario text").inputValue(), { timeout: 120_000 }).toBe(text);
       await waitForPlayback(page);

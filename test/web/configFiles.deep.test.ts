@@ -6,6 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import { runIn, workload, writeRepository } from "../review/repository/repositoryHelpers.js";
 import {
@@ -46,9 +47,8 @@ describe("config files on the page", { tags: "chromium" }, () => {
   }, 120_000);
   afterAll(() => chromium.close(), 120_000);
 
-  it.each(["cloudformation.yml", "cib.xml"])(
+  it.each(sampleCases(2, ["cloudformation.yml", "cib.xml"]))(
     "derives the same scenario from %s as the command",
-    { tags: "release" },
     async (name) => {
       const page = await openPage(chromium);
       await page.locator(".config-files input[type=file]").setInputFiles([toUpload(name)]);
@@ -59,7 +59,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
     },
   );
 
-  it("shows the findings of a folder, says why it is down, and applies a fix", { tags: "release" }, async () => {
+  it("shows the findings of a folder, says why it is down, and applies a fix", async () => {
     const name = "<img src=x onerror=alert(1)>.yaml";
     const folder = writeRepository({
       [name]: `${workload("web", 2, { API_URL: "http://api" })}---\n${workload("api", 0)}`,
@@ -79,7 +79,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
     expect(await readInnerText(page, ".application .caveat")).toMatch(/^Range before the fixes/);
   });
 
-  it("says where a misplaced key of a scenario belongs", { tags: "release" }, async () => {
+  it("says where a misplaced key of a scenario belongs", async () => {
     const page = await openPage(chromium);
     await unfold(page, "Scenario and commands");
     await page.getByLabel("Scenario text").fill("architecture: quorum\nrto: 1min\n");

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -14,6 +13,7 @@ import { formatPreliminaryDuration } from "../../src/web/formatPreliminaryDurati
 import { describeMetricsChange } from "../../src/web/formatTimeAndMetricChanges.js";
 import { PlaybackTimeScale } from "../../src/web/playbackTimeScale.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../releaseRun.js";
 
 const SCENARIOS = join(import.meta.dirname, "../../scenarios");
 const readScenario = (name: string) => readFileSync(join(SCENARIOS, name), "utf8");
@@ -22,23 +22,25 @@ const setControl = (scenario: string, name: string, value: string, service?: str
   applyDesignControlToScenario(scenario, service, simulateExperimentPlayback({ scenario, service }).drill, name, value);
 
 describe("a playback", () => {
-  it.each(ARCHITECTURES.map(({ name }) => name))(
-    "of %s keeps its earlier events when a later fault is added",
-    (name) => {
-      const { scenario } = setControl(PAIR, "architecture", name);
-      const first = simulateExperimentPlayback({ scenario });
-      const past = ({ actors }) => actors.map(({ spans }) => spans.filter(({ to }) => to < 700));
-      const kind = first.canPartition ? "partition" : "freeze";
-      const later = simulateExperimentPlayback({
-        scenario,
-        faults: [first.faults[0].fault, { at: "700s", kind, target: "node-1", for: "1min" }],
-      });
-      expect(later.result.faults).toHaveLength(2);
-      expect(past(later)).toEqual(past(first));
-    },
-  );
+  it.each(
+    sampleCases(
+      4,
+      ARCHITECTURES.map(({ name }) => name),
+    ),
+  )("of %s keeps its earlier events when a later fault is added", (name) => {
+    const { scenario } = setControl(PAIR, "architecture", name);
+    const first = simulateExperimentPlayback({ scenario });
+    const past = ({ actors }) => actors.map(({ spans }) => spans.filter(({ to }) => to < 700));
+    const kind = first.canPartition ? "partition" : "freeze";
+    const later = simulateExperimentPlayback({
+      scenario,
+      faults: [first.faults[0].fault, { at: "700s", kind, target: "node-1", for: "1min" }],
+    });
+    expect(later.result.faults).toHaveLength(2);
+    expect(past(later)).toEqual(past(first));
+  });
 
-  it("has the same timeline as drill for a scenario's own experiment", async () => {
+  it("has the same timeline as drill for a scenario's own experiment", { tags: "release" }, async () => {
     const scenario = readScenario("drills/zone-down.yaml");
     const { stdout } = await runHasim(["drill", "own.yaml", "--json"], { "own.yaml": scenario });
     const { result, actors } = simulateExperimentPlayback({ scenario });

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 // Each test does one job twice in one page, whose workers keep their figures: on a wide screen, and on a dark phone.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -126,7 +125,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
   const openTab = async (state: ShareLinkState, address = DEFAULT_PAGE_URL) =>
     openPage(chromium, address + (await encodeShareLink(state)));
 
-  it("simulates, and compares the designs that are added there", async () => {
+  it("simulates, and compares the designs that are added there", { tags: "release" }, async () => {
     const page = await openPage(chromium, DEFAULT_PAGE_URL, { refinesMetrics: true });
     await expectReadable(page);
     const files = { "scenario.yaml": await readDownload(page, "Save scenario.yaml") };
@@ -162,7 +161,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await expectSameAsCommand(page, files);
   });
 
-  it("compares architectures, and fails them side by side", async () => {
+  it("compares architectures, and fails them side by side", { tags: "release" }, async () => {
     const page = await openPage(chromium);
     await page.getByRole("tab", { name: "Simulate" }).press("ArrowRight");
     await page.getByRole("img", { name: "Chart:" }).waitFor();
@@ -194,7 +193,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await expectLinkToRestore(page, "Services to run", "x");
   });
 
-  it("shows what each design survives, and plays a cell", async () => {
+  it("shows what each design survives, and plays a cell", { tags: "release" }, async () => {
     const page = await openTab({ tab: "compare" });
     const row = page.locator(".survival tr", { hasText: "The heartbeat link" });
     await row.waitFor();
@@ -205,7 +204,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await page.getByText("Split brain: two nodes accept writes").first().waitFor({ state: "attached" });
   });
 
-  it("decides for a service, by sliders and on the map, and plays the design", async () => {
+  it("decides for a service, by sliders and on the map, and plays the design", { tags: "release" }, async () => {
     const page = await openTab({ tab: "decide" });
     const expectSameDecision = async () => {
       await expectSameAsCommand(page);
@@ -249,7 +248,9 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(await page.locator(".tables tbody th").allInnerTexts()).toEqual(["Neither", "DR", "HA", "Both"]);
   });
 
-  it("takes a whole question in the notation of the flags, and plays the loss of the site", async () => {
+  it("takes a whole question in the notation of the flags, and plays the loss of the site", {
+    tags: "release",
+  }, async () => {
     const page = await openTab({ tab: "decide", decide: { service: { rto: "?", rpo: "5m", "data-size": "4TB" } } });
     await skipDecisionMap(page);
     const waitForCommand = (hasText: string) => page.locator(".shell", { hasText }).waitFor({ state: "attached" });
@@ -301,7 +302,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(await field(page, "Growth a year").inputValue()).toBe("10%");
   });
 
-  it("plans the recovery of a site from dropped files, with edited tiers", async () => {
+  it("plans the recovery of a site from dropped files, with edited tiers", { tags: "release" }, async () => {
     const page = await openTab({ tab: "decide", decide: { site: { "restore-rate": "400MB/s" } } });
     const vms = readExample("recovery/vms.csv");
     const readTiers = async () => ({ "tiers.csv": await readDownload(page, "Save tiers.csv") });
@@ -349,7 +350,9 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     });
   });
 
-  it("takes targets from the VMs of a chosen sheet, and keeps the names of systems out of a link", async () => {
+  it("takes targets from the VMs of a chosen sheet, and keeps the names of systems out of a link", {
+    tags: "release",
+  }, async () => {
     const page = await openTab({ tab: "decide", decide: { site: { "restore-rate": "400MB/s" } } });
     const list = (rto) => [
       ["Name", "vCPUs", "RAM (GB)", "Disk (GB)", "Data (GB)", "RTO"],
@@ -370,7 +373,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(JSON.stringify(await copyLink(page))).not.toMatch(/ledger|wiki/);
   });
 
-  it("compares the designs of storage, and adds the hosts to the plan for a site", async () => {
+  it("compares the designs of storage, and adds the hosts to the plan for a site", { tags: "release" }, async () => {
     const files = Object.fromEntries(
       ["office.csv", "storage-quotes.csv"].map((name) => [name, readExample(`inventory/${name}`)]),
     );
@@ -412,7 +415,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(readFileSync(await (await download).path(), "utf8")).toContain("acme");
   });
 
-  it("buys hosts for an inventory and for a load, from a server that learns nothing", async () => {
+  it("buys hosts for an inventory and for a load, from a server that learns nothing", { tags: "release" }, async () => {
     const { address, requested } = await servePage();
     const page = await openTab({ tab: "buy" }, address);
     const [vms, quotes] = ["inventory/vms.csv", "inventory/quotes.csv"].map(readExample);

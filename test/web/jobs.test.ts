@@ -102,19 +102,15 @@ describe("a bad value", { tags: "deep" }, () => {
     ],
   } as const;
 
-  it.each(Object.entries(JOBS))(
-    "is shown at its field, whichever it is, for %s",
-    { tags: "release" },
-    async (_, [fields, answer]) => {
-      for (const field of fields) {
-        const error = await (async () => answer({ [field.name]: "nonsense" }))().catch((thrown) => thrown);
-        expect(error, field.name).toBeInstanceOf(InputError);
-        const problem = error.problems.find((one) => isProblemOf(field, one));
-        expect(problem, JSON.stringify([field.name, error.problems])).toBeDefined();
-        expect(describeProblem(problem, fields)).not.toContain("--");
-      }
-    },
-  );
+  it.each(Object.entries(JOBS))("is shown at its field, whichever it is, for %s", async (_, [fields, answer]) => {
+    for (const field of fields) {
+      const error = await (async () => answer({ [field.name]: "nonsense" }))().catch((thrown) => thrown);
+      expect(error, field.name).toBeInstanceOf(InputError);
+      const problem = error.problems.find((one) => isProblemOf(field, one));
+      expect(problem, JSON.stringify([field.name, error.problems])).toBeDefined();
+      expect(describeProblem(problem, fields)).not.toContain("--");
+    }
+  });
 
   it.each(["compare", "service", "load"])(
     "in another currency gets a fix that works, for %s",

@@ -11,6 +11,7 @@ import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { describeProblem, type Form } from "../../src/web/forms/field.js";
 import * as forms from "../../src/web/forms/jobFields.js";
 import { wordForPage } from "../../src/web/forms/wordForPage.js";
+import { sampleCases } from "../releaseRun.js";
 import { readPrintedText, renderWithoutCharts } from "../report/html/reportHelpers.js";
 import { PLAN_SOURCES, readStoredPlan, type StoredPlanName } from "../report/storedPlans.js";
 
@@ -53,17 +54,20 @@ async function readBoth({ source, conclusion, tables, caveats, otherCaveats }: D
 }
 
 it.each(
-  Object.entries({
-    "doubtful columns": () => buy({ ...HOST, delivery: "8w" }, DOUBTFUL_VMS),
-    "present hosts": () => buy({}, WITH_HOSTS),
-    "a target out of reach": () => buy({ ...HOST, availability: "99.9999%", license: "$300/core/y" }, WITH_HOSTS),
-    "a short history": () => carry({ delivery: "8w", availability: "99.99%" }, HISTORY),
-    "a comparison": () => compare({ availability: "99.99%" }),
-    "a site with foreign quotes": () => recover({}, DOUBTFUL_VMS, QUOTES),
-    "a site without sizes": () => recover({}, "Name,vCPUs,Memory (GB),RTO,RPO\nweb,2,8,1m,0\ndb,4,16,,\n"),
-    ransomware: () => recover({ survive: "ransomware", link: "1Gbit/s" }, VMS, "Tier,RTO,Match,Score\nA,4h,web,17\n"),
-  }),
-)("the answer and the report for %s show no flag", { tags: ["deep", "release"] }, async (_, ask) => {
+  sampleCases(
+    2,
+    Object.entries({
+      "doubtful columns": () => buy({ ...HOST, delivery: "8w" }, DOUBTFUL_VMS),
+      "present hosts": () => buy({}, WITH_HOSTS),
+      "a target out of reach": () => buy({ ...HOST, availability: "99.9999%", license: "$300/core/y" }, WITH_HOSTS),
+      "a short history": () => carry({ delivery: "8w", availability: "99.99%" }, HISTORY),
+      "a comparison": () => compare({ availability: "99.99%" }),
+      "a site with foreign quotes": () => recover({}, DOUBTFUL_VMS, QUOTES),
+      "a site without sizes": () => recover({}, "Name,vCPUs,Memory (GB),RTO,RPO\nweb,2,8,1m,0\ndb,4,16,,\n"),
+      ransomware: () => recover({ survive: "ransomware", link: "1Gbit/s" }, VMS, "Tier,RTO,Match,Score\nA,4h,web,17\n"),
+    }),
+  ),
+)("the answer and the report for %s show no flag", { tags: "deep" }, async (_, ask) => {
   for (const text of await readBoth(await ask())) expect(text).not.toMatch(ONLY_FOR_TERMINALS);
 });
 

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { tabulateClusters } from "../../src/web/engine/jobs/survivalTable.js";
 
-it("each cell plays its own faults", () => {
+it("each cell plays its own faults", { tags: "release" }, () => {
   const scenarios = [
     "{architecture: active-passive, quorum: {witness: node}, fencing: {}}",
     "{architecture: quorum}",

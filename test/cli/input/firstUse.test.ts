@@ -6,6 +6,7 @@ import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js"
 import { FLAG_SYNONYMS } from "../../../src/cli/flags/flagSynonyms.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { capacity, plan } from "../../../src/index.js";
+import { sampleCases } from "../../releaseRun.js";
 import { readRequest } from "../readRequest.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
@@ -19,17 +20,19 @@ const listPlaces = (stderr: string): string[] =>
     .sort();
 
 describe("what people type", () => {
-  test.each([
-    ["--platform patroni", "--arch active-passive --nodes 3 --platform patroni"],
-    ["--arch postgres", "--platform patroni"],
-    ["postgresql --platform repmgr", "--platform repmgr"],
-    ["--arch kafka --servers 5", "--arch quorum --nodes 5 --platform kafka"],
-    ["raft --az 3 --sla 99.9%", "quorum --zones 3 --availability 99.9%"],
-    ["single --prices aws", "single --prices cloud"],
-    ["single --prices azure", "single --prices cloud"],
-    ["single --downtime-cost 8000/h", "single --downtime-cost $8000/h"],
-    ["active-active --rps 100 --per-node 60", "active-active --demand 100/s --capacity-per-node 60/s"],
-  ])("%s builds the same model as %s", async (typed, full) => {
+  test.each(
+    sampleCases(2, [
+      ["--platform patroni", "--arch active-passive --nodes 3 --platform patroni"],
+      ["--arch postgres", "--platform patroni"],
+      ["postgresql --platform repmgr", "--platform repmgr"],
+      ["--arch kafka --servers 5", "--arch quorum --nodes 5 --platform kafka"],
+      ["raft --az 3 --sla 99.9%", "quorum --zones 3 --availability 99.9%"],
+      ["single --prices aws", "single --prices cloud"],
+      ["single --prices azure", "single --prices cloud"],
+      ["single --downtime-cost 8000/h", "single --downtime-cost $8000/h"],
+      ["active-active --rps 100 --per-node 60", "active-active --demand 100/s --capacity-per-node 60/s"],
+    ]),
+  )("%s builds the same model as %s", async (typed, full) => {
     const [one, other] = await Promise.all([typed, full].map((line) => run(`export --to json ${line}`)));
     const withoutWording = (json: string) => ({ ...JSON.parse(json), title: "", statedInputs: {} });
     expect([one!.code, other!.code]).toEqual([0, 0]);
@@ -57,7 +60,7 @@ describe("what people type", () => {
     expect(flags).toEqual(expect.arrayContaining(Object.keys(FLAG_SYNONYMS)));
   });
 
-  test("--sites spreads a design, and lets a plan use that many", async () => {
+  test("--sites spreads a design, and lets a plan use that many", { tags: "release" }, async () => {
     const { scenario } = await readRequest("run pair --sites 2");
     expect(scenario.spec.sites.map(({ kind }: { kind: string }) => kind)).toEqual(["site", "site"]);
     expect((await readRequest("plan --rto 2d --sites 2")).needs.sites.max).toBe(2);
@@ -82,7 +85,7 @@ describe("what people type", () => {
     expect(plan({ ...targets, needs: { constraints } })).toEqual(plan({ needs: { constraints, objectives: targets } }));
   });
 
-  test("compare takes products, sizes and a repeated flag", { tags: "release" }, async () => {
+  test("compare takes products, sizes and a repeated flag", async () => {
     const listDesigns = async (line: string) =>
       (await readJson(`compare ${line} --runs 2`)).results.map(
         ({ architecture, nodes }: Record<string, unknown>) => `${architecture}/${nodes}`,
@@ -102,7 +105,7 @@ describe("what people type", () => {
   test("capacity answers for GPUs as run does", async () =>
     expect((await readJson("capacity --gpus 8 --horizon 1y")).gpuJob).toMatchObject({ gpus: 8, servers: 1 }));
 
-  test("a report named .pdf is written as a page to print, and replaces no file", { tags: "release" }, async () => {
+  test("a report named .pdf is written as a page to print, and replaces no file", async () => {
     const folder = createTempFolder();
     const { code, stderr, files } = await runHasim(
       "solve single --report cio.pdf".split(" "),
@@ -154,7 +157,7 @@ test("names a running VM that has CPUs but no memory", { tags: "deep" }, async (
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/"db2" \(row 3\) has no memory\. No host/);
 });
 
-test("a quote in euros is bought in euros", { tags: "release" }, async () => {
+test("a quote in euros is bought in euros", async () => {
   const { stdout } = await runHasim("capacity --load 1200/s --per-node 500/s --host price=€7000".split(" "));
   expect(stdout).toMatch(/^You need 4 nodes .* for €28,000\./);
 });

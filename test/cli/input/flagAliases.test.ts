@@ -144,7 +144,7 @@ describe("--zones and --regions", () => {
     ["--zones 2", { architecture: "quorum", sites: [{ name: "rack", nodes: 5 }] }, domains("zone", [3, 2])],
     ["--regions 2", { architecture: "pilot-light", nodes: 6 }, domains("region", [3, 3])],
     ["--regions 2 --zones 2", { architecture: "multi-site" }, regionsOfZones],
-  ])("%s on %j equals the sites written out", async (flags, scenario, sites) => {
+  ])("%s on %j equals the sites written out", { tags: "release" }, async (flags, scenario, sites) => {
     const spread = await readRequest(`run s.yaml ${flags}`, scenario);
     const written = await readRequest("run s.yaml", { ...scenario, sites });
     expect(spread.scenario.spec).toEqual(written.scenario.spec);
@@ -156,7 +156,7 @@ describe("--zones and --regions", () => {
     expect(results[0].availability).toEqual((await readJson("solve single --mtbf 1y --zones 1")).availability);
   });
 
-  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", async (kind) => {
+  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "release" }, async (kind) => {
     const needs = {
       objectives: { rto: { [kind]: "10m" } },
       constraints: { architectures: ["single", "active-passive"] },

@@ -1,8 +1,8 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { capacity } from "../../../src/index.js";
 import { parsePower } from "../../../src/input/units/power.js";
+import { sampleCases } from "../../releaseRun.js";
 import { runHasim } from "../runCli.js";
 
 const FILES = {
@@ -51,6 +51,7 @@ describe("--set", () => {
 describe("prices", () => {
   it.each(["run --arch single", "plan --arch single"])(
     "%s takes the price of a server in three ways",
+    { tags: "release" },
     async (command) => {
       const cost = await findCost(`${command} --server-price $22k`);
       expect(cost).toBeGreaterThan(await findCost(command));
@@ -63,7 +64,7 @@ describe("prices", () => {
     expect((await ask(`${command} --server-price $22k`)).purchase.orders[0]).toMatchObject({ hosts: 2, cost: 44_000 });
   });
 
-  it("adds a dollar an hour to the cloud among several price lists", async () => {
+  it("adds a dollar an hour to the cloud among several price lists", { tags: "release" }, async () => {
     const plan =
       "plan --arch single --rto 1h --price-lists own-hardware,cloud --exchange-rate 1EUR=1.25USD --server-price";
     expect((await findCost(`${plan} $2/h`)) - (await findCost(`${plan} $1/h`))).toBeCloseTo(0.8 * 8766);
@@ -75,7 +76,7 @@ describe("prices", () => {
     "capacity vms.csv --quotes quotes.csv --host cores=32,memory=256GB,price=£9k",
     "plan vms.csv --survive site --quotes quotes.csv --downtime-cost €9000/h",
     `${LOAD} --budget €90k`,
-  ])("%s advises a flag that works", async (command) => {
+  ])("%s advises a flag that works", { tags: "release" }, async (command) => {
     const [advice] = /--exchange-rate \S+/.exec((await run(command)).stderr)!;
     const { code, stdout } = await run(`${command} ${advice}`);
     expect(code).toBe(0);
@@ -157,19 +158,21 @@ describe("the link of one cluster", () => {
     expect(disasterRecovery.dataLoss).toBeCloseTo(1 + 8 * 3600 * ((3 * AVERAGE) / 200e6 - 1), 0);
   });
 
-  it.each([
-    PILOT,
-    `run --arch warm-standby ${DATA}`,
-    `run --arch quorum --sites 3 --survive site ${DATA}`,
-    `plan --survive site ${DATA}`,
-  ])("%s misses on a slow link, unless the data shrinks", async (command) => {
+  it.each(
+    sampleCases(2, [
+      PILOT,
+      `run --arch warm-standby ${DATA}`,
+      `run --arch quorum --sites 3 --survive site ${DATA}`,
+      `plan --survive site ${DATA}`,
+    ]),
+  )("%s misses on a slow link, unless the data shrinks", async (command) => {
     const { code, stdout } = await run(`${command} --link 50Mbit/s`);
     expect(code).toBe(1);
     expect(stdout).toContain("link-too-slow");
     expect((await run(`${command} --link 50Mbit/s --set needs.data.reduction=85%`)).code).toBe(0);
   });
 
-  it("sends 15% of the data after a reduction of 85%, as for a whole site", async () => {
+  it("sends 15% of the data after a reduction of 85%, as for a whole site", { tags: "release" }, async () => {
     const flags = "--link 50Mbit/s --set needs.data.reduction=85%";
     const { link } = (await ask(`${PILOT} ${flags}`)).disasterRecovery;
     expect(link.firstCopyTime).toBeCloseTo((0.15 * 8 * 20e12) / (50e6 - 0.15 * AVERAGE));
@@ -193,7 +196,7 @@ describe("the daily change", () => {
     [" --daily-change 20%", 0.2, 0.2],
     [" --set backup.dailyChange=20%", 0.2, 0.2],
     [" --daily-change 20% --set backup.dailyChange=1%", 0.2, 0.01],
-  ])("with%s is %d on the link and %d in the backups", async (flags, onLink, retained) => {
+  ])("with%s is %d on the link and %d in the backups", { tags: "release" }, async (flags, onLink, retained) => {
     const { disasterRecovery, assessment } = await ask(RUN + flags);
     expect(disasterRecovery.link.averageBitsPerSecond).toBeCloseTo((8e13 * onLink) / 86_400);
     expect(assessment.infrastructureCost - (await findCost(`${RUN} --daily-change 0%`))).toBeCloseTo(

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -63,7 +62,7 @@ function runMerge(command: string[]) {
   return { text, csv: read(folder, csv!) };
 }
 
-test("Slurm", () => {
+test("Slurm", { tags: "release" }, () => {
   const [array, merge] = recordCalls("slurm.sh");
   const [from, to] = array!["--array"]!.split("-").map(Number);
   for (let i = from!; i <= to!; i++) run(inShell(array!["--wrap"]!), { SLURM_ARRAY_TASK_ID: i });
@@ -71,7 +70,7 @@ test("Slurm", () => {
   expect(runMerge(inShell(merge!["--wrap"]!))).toEqual(expected);
 });
 
-test("Kubernetes", () => {
+test("Kubernetes", { tags: "release" }, () => {
   const [, array, merge] = parseAllDocuments(read("deploy/kubernetes.yaml")).map((document) => document.toJS().spec);
   const [shard, merger] = [array, merge].map(({ template }) => template.spec.containers[0]);
   for (let i = 0; i < array.completions; i++) run([...shard.command, ...shard.args], { JOB_COMPLETION_INDEX: i });
@@ -88,7 +87,7 @@ test("AWS Batch", () => {
   expect(runMerge(merger)).toEqual(expected);
 });
 
-test("GitHub Actions", () => {
+test("GitHub Actions", { tags: "release" }, () => {
   const { shards, merge } = parse(read("deploy/github-actions.yml")).jobs;
   const hasimLine = (steps: { run?: string }[]) => steps.find((step) => step.run?.startsWith("hasim"))!.run!;
   const matrix: number[] = shards.strategy.matrix.shard;

@@ -62,10 +62,7 @@ it("a changed command computes only new blocks, and another seed all of them", {
   expect((await counts(sweep("3..6")))[0]).toBe(2);
 });
 
-it(`a run that is killed ${KILLS} times still gives identical output`, {
-  tags: "release",
-  timeout: 30_000 * KILLS,
-}, async () => {
+it(`a run that is killed ${KILLS} times still gives identical output`, { timeout: 30_000 * KILLS }, async () => {
   const keep = createTempFolder();
   const args = run(4_000 * KILLS);
   const kept = [...args, "--keep", keep, "--workers", "2"];

@@ -1,7 +1,7 @@
 // @module-tag deep
-// @module-tag release
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { sampleCases } from "../../releaseRun.js";
 import { runHasim } from "../runCli.js";
 import { expectMergeMatchesRun, readFiles, runShards } from "./shardHelpers.js";
 
@@ -15,18 +15,21 @@ test("merges a sweep with an infeasible point and a missed objective", () =>
     { files, code: 1 },
   ));
 
-test("merges a Monte Carlo run and compares it with an outage history", () =>
+test("merges a Monte Carlo run and compares it with an outage history", { tags: "release" }, () =>
   expectMergeMatchesRun(
     "run s.yaml --method monte-carlo --runs 300",
     [`--csv a.csv ${VISUAL_FLAGS}`, "--json --history outages.csv --impact major"],
     { files, mergeFiles: readFiles("scenarios/files", ["outages.csv"]) },
-  ));
+  ),
+);
 
-test.for([
-  ["scenarios/reference", "cold-deterministic.yaml", "rare-event"],
-  ["scenarios/reference", "cold-deterministic.yaml", "auto"],
-  ["scenarios", "ml-inference-pool.yaml", "auto"],
-] as const)("merges a run of %s/%s with the method %s", ([folder, name, method]) =>
+test.for(
+  sampleCases(3, [
+    ["scenarios/reference", "cold-deterministic.yaml", "rare-event"],
+    ["scenarios/reference", "cold-deterministic.yaml", "auto"],
+    ["scenarios", "ml-inference-pool.yaml", "auto"],
+  ] as const),
+)("merges a run of %s/%s with the method %s", ([folder, name, method]) =>
   expectMergeMatchesRun(`run ${name} --method ${method} --runs 300`, ["--json --csv a.csv"], {
     files: readFiles(folder, [name]),
   }),
@@ -50,7 +53,7 @@ test("merges a drill on imported config files", () => {
   });
 });
 
-test("pipes standard input through a shard and a merge", () => {
+test("pipes standard input through a shard and a merge", { tags: "release" }, () => {
   const piped = (call: string, input: string) =>
     execFileSync(process.execPath, ["bin/hasim.js", ...call.split(" ")], { input, encoding: "utf8", stdio: "pipe" });
   const settings = readFiles("scenarios/files", ["patroni.yml"])["patroni.yml"]!;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
-import { selectCount } from "../../releaseRun.js";
+import { sampleCases, selectCount } from "../../releaseRun.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 import { listFlagExamples, QUESTIONS, TABLES } from "./questions.js";
 
@@ -30,6 +30,7 @@ const parseResult = (json: string) =>
 describe("a saved question", { timeout: 600_000 }, () => {
   it.each(QUESTIONS.map((question) => [question.join(" "), question]))(
     "gives the same JSON: %s",
+    { tags: "release" },
     async (_, question) => {
       for (let flags of sample(fc.shuffledSubarray(await listNewFlags(question), { minLength: 5, maxLength: 5 }), 1)) {
         const folder = createTempFolder();
@@ -68,6 +69,7 @@ describe("a valid flag", { timeout: 600_000 }, () => {
   const questions = QUESTIONS.filter(([job, first]) => job !== "plan" || first.endsWith(".csv"));
   it.each(questions.map((question) => [question.join(" "), question]))(
     "still works beside an unrelated one: %s",
+    { tags: "release" },
     async (_, question) => {
       const pairs = fc
         .shuffledSubarray(await listNewFlags(question), { minLength: 2, maxLength: 2 })
@@ -90,20 +92,22 @@ function listEdgeValues(example: string): string[] {
 }
 
 describe("an edge value", { timeout: 600_000 }, () => {
-  it.each(QUESTIONS.map((question) => [question.join(" "), question]))(
-    "of a flag is no internal error: %s",
-    async (_, question) => {
-      const edges = (await listNewFlags(question)).flatMap(([flag, value = ""]) =>
-        listEdgeValues(value).map((edge) => `${flag}=${edge}`),
-      );
-      for (const edge of sample(fc.constantFrom(...edges).map(String), 6)) {
-        const { code, stderr } = await runHasim([...question, edge], TABLES);
-        expect(code, `${edge}: ${stderr}`).toBeLessThan(3);
-      }
-    },
-  );
+  it.each(
+    sampleCases(
+      2,
+      QUESTIONS.map((question) => [question.join(" "), question]),
+    ),
+  )("of a flag is no internal error: %s", async (_, question) => {
+    const edges = (await listNewFlags(question)).flatMap(([flag, value = ""]) =>
+      listEdgeValues(value).map((edge) => `${flag}=${edge}`),
+    );
+    for (const edge of sample(fc.constantFrom(...edges).map(String), 6)) {
+      const { code, stderr } = await runHasim([...question, edge], TABLES);
+      expect(code, `${edge}: ${stderr}`).toBeLessThan(3);
+    }
+  });
 
-  it("of a default is no internal error", async () => {
+  it("of a default is no internal error", { tags: "release" }, async () => {
     const edges = [...loadPresetCatalog().presets.values()].flatMap(({ id, value }) =>
       listEdgeValues(String(value)).map((edge) => `${id}=${edge}`),
     );

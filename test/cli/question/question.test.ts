@@ -5,6 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import { parse, stringify } from "yaml";
 import { capacity, check, plan, ScenarioError, simulate } from "../../../src/index.js";
 import { parseYaml } from "../../../src/input/yaml/parseYaml.js";
+import { sampleCases } from "../../releaseRun.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 import { TABLES } from "./questions.js";
 
@@ -57,11 +58,15 @@ describe("--save", () => {
     });
   });
 
-  it.each(["--budget $30M/y", "--growth 20%"])("keeps %s for a purchase of GPUs", { tags: "deep" }, async (flag) => {
-    const { hasim } = createFolder();
-    const typed = await hasim(`capacity --gpus 64 ${flag} --save q.yaml`);
-    expect(await hasim("capacity q.yaml")).toMatchObject({ code: typed.code, stdout: typed.stdout, stderr: "" });
-  });
+  it.each(sampleCases(2, ["--budget $30M/y", "--growth 20%"]))(
+    "keeps %s for a purchase of GPUs",
+    { tags: "deep" },
+    async (flag) => {
+      const { hasim } = createFolder();
+      const typed = await hasim(`capacity --gpus 64 ${flag} --save q.yaml`);
+      expect(await hasim("capacity q.yaml")).toMatchObject({ code: typed.code, stdout: typed.stdout, stderr: "" });
+    },
+  );
 
   it("keeps the flags that a platform's drill ignores, unless they make the file invalid", async () => {
     const { hasim, read } = createFolder();
@@ -102,7 +107,7 @@ describe("one file", () => {
       "vms.csv --quotes quotes.csv --growth 10% --rto node=2m --budget $90k/y --server-price $19k",
       "platform, needs.today, needs.objectives.rto.site and needs.data",
     ],
-  ])("answers %s as its flags do, and names the rest", { tags: "deep" }, async (job, flags, unused) => {
+  ])("answers %s as its flags do, and names the rest", { tags: ["deep", "release"] }, async (job, flags, unused) => {
     const { hasim } = createFolder({ "q.yaml": COMPANY });
     const [name, ...own] = job.split(" ");
     const fromFile = await hasim([name, "q.yaml", ...own].join(" "));
@@ -234,7 +239,7 @@ describe("the same input", () => {
       "plan vms.csv tiers.csv --survive site quotes.csv",
       "plan vms.csv --tiers tiers.csv --quotes quotes.csv --survive site",
     ],
-  ])("is recognized without its flag: %s", { tags: "deep" }, async (bare, flagged) => {
+  ])("is recognized without its flag: %s", { tags: ["deep", "release"] }, async (bare, flagged) => {
     const { hasim } = createFolder();
     expect(await hasim(bare)).toEqual(await hasim(flagged));
   });
@@ -249,12 +254,14 @@ describe("the same input", () => {
     expect(stderr).toContain('try "hasim plan --platform patroni --today single --details"');
   });
 
-  it.each([
-    "--demand 2400/s --capacity-per-node 500/s --growth 12%",
-    "--demand 2400/s --capacity-per-node 500/s --max-utilization 60% --zones 3 --host price=$9k",
-    "vms.csv --quotes quotes.csv --growth 20%",
-    "vms.csv --host cores=4,memory=96GB,price=$5k --growth 60% --max-utilization 70%",
-  ])("gets one size, also from the file of --out: %s", { tags: "deep" }, async (flags) => {
+  it.each(
+    sampleCases(2, [
+      "--demand 2400/s --capacity-per-node 500/s --growth 12%",
+      "--demand 2400/s --capacity-per-node 500/s --max-utilization 60% --zones 3 --host price=$9k",
+      "vms.csv --quotes quotes.csv --growth 20%",
+      "vms.csv --host cores=4,memory=96GB,price=$5k --growth 60% --max-utilization 70%",
+    ]),
+  )("gets one size, also from the file of --out: %s", { tags: "deep" }, async (flags) => {
     const { hasim, read } = createFolder();
     const first = await hasim(`capacity ${flags} --json --out c.yaml`);
     const again = await hasim("capacity c.yaml --json");
@@ -278,7 +285,7 @@ describe("the same input", () => {
     expect([unit.services, ...purchases.map(({ copies }) => copies)]).toEqual([1, 1, 1]);
   });
 
-  it("says that a plan chooses the mode of replication", { tags: "deep" }, async () => {
+  it("says that a plan chooses the mode of replication", { tags: ["deep", "release"] }, async () => {
     const { hasim } = createFolder({
       "p.yaml":
         "architecture: active-passive\nreplication: {mode: sync}\nobjectives: {rto: 2m, rpo: 1m, availability: 99%}",

@@ -52,7 +52,7 @@ describe("the targets that capacity leaves to a plan", () => {
     expect(listUnjudgedFields(capacity(POOL))).toEqual(["tables.tiers"]);
   });
 
-  it("do not include the site in the library, which judges it", { tags: "deep" }, () => {
+  it("do not include the site in the library, which judges it", { tags: ["deep", "release"] }, () => {
     const result = capacity(`needs: {survive: site, objectives: {rto: 4h}, ${LOAD}}`);
     expect(result.assessment.targets).toContainEqual(expect.objectContaining({ lostPlace: "site", verdict: "missed" }));
     expect(listUnjudgedFields(result)).toEqual([]);

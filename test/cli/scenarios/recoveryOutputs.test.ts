@@ -5,6 +5,7 @@ import { parse } from "csv-parse/sync";
 import { expect, it } from "vitest";
 import { groupBy, range } from "../../../src/kernel/collections.js";
 import { skipBrowserTests } from "../../prerequisites.js";
+import { sampleCases } from "../../releaseRun.js";
 import { launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
@@ -84,14 +85,16 @@ const CROWDED = {
 
 const WITH_HOSTS = ["--recovery-place", "cloud", "--platform", "proxmox", "--array-price", "$90k"];
 
-it.each([
-  ["the example", { "vms.csv": readFileSync(VMS, "utf8"), "tiers.csv": readFileSync(TIERS, "utf8") }],
-  ["a stretched cluster", CROWDED],
-  ["a crowded plan", CROWDED, ["--recovery-place", "cloud"]],
-  ["a crowded plan with hosts", CROWDED, [...WITH_HOSTS, "--columns", "keepEmpty=Tier"]],
-  ["a plan with doubts about its table", CROWDED, WITH_HOSTS],
-  ["the same with ransomware", CROWDED, [...WITH_HOSTS, "--survive", "site,ransomware"]],
-])("writes the runbook of %s, and a report of two pages", { tags: "release" }, async (_, files, flags = []) => {
+it.each(
+  sampleCases(4, [
+    ["the example", { "vms.csv": readFileSync(VMS, "utf8"), "tiers.csv": readFileSync(TIERS, "utf8") }],
+    ["a stretched cluster", CROWDED],
+    ["a crowded plan", CROWDED, ["--recovery-place", "cloud"]],
+    ["a crowded plan with hosts", CROWDED, [...WITH_HOSTS, "--columns", "keepEmpty=Tier"]],
+    ["a plan with doubts about its table", CROWDED, WITH_HOSTS],
+    ["the same with ransomware", CROWDED, [...WITH_HOSTS, "--survive", "site,ransomware"]],
+  ]),
+)("writes the runbook of %s, and a report of two pages", async (_, files, flags = []) => {
   const folder = createTempFolder();
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const [vms, tiers, report, csv] = ["vms.csv", "tiers.csv", "report.html", "runbook.csv"].map((name) =>
@@ -151,7 +154,7 @@ it("asks for the CPUs and memory of a list of disks", async () => {
   expect([code, stderr]).toEqual([2, expect.stringContaining('"vCPUs"')]);
 });
 
-it("misses the targets on a link that leaves no room for the first copy", { tags: "release" }, async () => {
+it("misses the targets on a link that leaves no room for the first copy", async () => {
   // The changes are 5% of 10.7 TB a day, or 49.7 Mbit/s.
   const codes = [(await planSite(["--link", "50Mbit/s"])).code, (await planSite(["--link", "70Mbit/s"])).code];
   expect(codes).toEqual([1, 0]);
@@ -164,7 +167,7 @@ it("takes the cheaper place if neither is within the budget", async () => {
   });
 });
 
-it("pays for rack space and for power, whatever the quote", { tags: "release" }, async () => {
+it("pays for rack space and for power, whatever the quote", async () => {
   const listCosts = async (price: string) => {
     const { disasterRecovery } = await planSite(["--host", `cores=32,memory=512GB,power=500W,price=${price}`]);
     const sum = (item: RegExp) =>
@@ -177,7 +180,7 @@ it("pays for rack space and for power, whatever the quote", { tags: "release" },
   expect(inEuros).toEqual([expect.closeTo(0.9 * space), expect.closeTo(0.9 * power)]);
 });
 
-it("gives a service its own RTO, and a tier that of its table", { tags: "release" }, async () => {
+it("gives a service its own RTO, and a tier that of its table", async () => {
   const files = {
     "s.yaml": `stack:
   services:

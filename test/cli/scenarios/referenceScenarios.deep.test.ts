@@ -11,7 +11,7 @@ const files = readdirSync(folder)
   .map((name) => folder + name);
 
 describe("the reference scenarios", () => {
-  it("all verify, exactly and by simulation", { tags: "release", timeout: 300_000 }, async () => {
+  it("all verify, exactly and by simulation", { timeout: 300_000 }, async () => {
     const { code, stdout, stderr } = await runHasim([
       "verify",
       ...files,

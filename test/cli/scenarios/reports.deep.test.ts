@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,6 +16,7 @@ import { formatCandidate } from "../../../src/planner/designs/candidateNames.js"
 import { capitalize } from "../../../src/report/format/labels.js";
 import type { CandidateResult } from "../../../src/results/planResultSchema.js";
 import type { RunResult } from "../../../src/results/runResult.js";
+import { sampleCases } from "../../releaseRun.js";
 import { findAccessibilityViolations, launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { INSIDER_WORDS } from "../../report/html/reportHelpers.js";
 import { includeVariedDefaults, runHasim } from "../runCli.js";
@@ -103,30 +103,33 @@ describe("--report, opened in a browser", { tags: "chromium" }, () => {
   });
   afterAll(() => browser?.close());
 
-  it.each(REPORTS)("%s: is readable on screen and in print, and agrees with --json", async (name, args, expected) => {
-    const path = join(folder, `${name}.html`);
-    const { stdout, stderr } = await runHasim([...args, "--json", "--report", path]);
-    expect(stderr).toBe("");
-    const { page, troubles } = await openInBrowser(browser, path);
-    expect(await page.evaluate("document.body.innerText"), "what is not folded away").not.toMatch(INSIDER_WORDS);
-    await page.evaluate(`for (const part of document.querySelectorAll("details")) part.open = true`);
-    const text = normalizeSpaces((await page.evaluate("document.body.innerText")) as string);
-    for (const value of expected(JSON.parse(stdout))) expect(text).toContain(normalizeSpaces(value));
-    expect(text).toMatch(/(Limits|What could make this wrong) .* Appendix A\. .* How to reproduce this report/);
-    expect(await findAccessibilityViolations(page)).toEqual([]);
-    // At the width of A4 minus its margins, nothing overflows and no row is split across pages.
-    await page.emulateMedia({ media: "print" });
-    await page.setViewportSize({ width: 680, height: 900 });
-    const cut = `[...document.querySelectorAll("table, svg, pre")].filter((part) => part.getBoundingClientRect().right > 681).length
+  it.each(sampleCases(7, REPORTS))(
+    "%s: is readable on screen and in print, and agrees with --json",
+    async (name, args, expected) => {
+      const path = join(folder, `${name}.html`);
+      const { stdout, stderr } = await runHasim([...args, "--json", "--report", path]);
+      expect(stderr).toBe("");
+      const { page, troubles } = await openInBrowser(browser, path);
+      expect(await page.evaluate("document.body.innerText"), "what is not folded away").not.toMatch(INSIDER_WORDS);
+      await page.evaluate(`for (const part of document.querySelectorAll("details")) part.open = true`);
+      const text = normalizeSpaces((await page.evaluate("document.body.innerText")) as string);
+      for (const value of expected(JSON.parse(stdout))) expect(text).toContain(normalizeSpaces(value));
+      expect(text).toMatch(/(Limits|What could make this wrong) .* Appendix A\. .* How to reproduce this report/);
+      expect(await findAccessibilityViolations(page)).toEqual([]);
+      // At the width of A4 minus its margins, nothing overflows and no row is split across pages.
+      await page.emulateMedia({ media: "print" });
+      await page.setViewportSize({ width: 680, height: 900 });
+      const cut = `[...document.querySelectorAll("table, svg, pre")].filter((part) => part.getBoundingClientRect().right > 681).length
       + [...document.querySelectorAll("tr")].filter((row) => getComputedStyle(row).breakInside !== "avoid").length`;
-    expect(await page.evaluate(cut)).toBe(0);
-    const summary = (await page.locator("#summary").boundingBox())!;
-    // A decision paper keeps its type size, so the reasons that follow its choices can continue on the second page.
-    const end = name === "plan" ? (await page.locator("#summary .table").last().boundingBox())! : summary;
-    expect(end.y + end.height - summary.y, "the first page").toBeLessThanOrEqual(LETTER_HEIGHT);
-    expect((await page.pdf({ preferCSSPageSize: true })).length).toBeGreaterThan(10_000);
-    expect(troubles).toEqual([]);
-  });
+      expect(await page.evaluate(cut)).toBe(0);
+      const summary = (await page.locator("#summary").boundingBox())!;
+      // A decision paper keeps its type size, so the reasons that follow its choices can continue on the second page.
+      const end = name === "plan" ? (await page.locator("#summary .table").last().boundingBox())! : summary;
+      expect(end.y + end.height - summary.y, "the first page").toBeLessThanOrEqual(LETTER_HEIGHT);
+      expect((await page.pdf({ preferCSSPageSize: true })).length).toBeGreaterThan(10_000);
+      expect(troubles).toEqual([]);
+    },
+  );
 
   it("the plan of a stack prints on two pages, without what is folded away", async () => {
     const path = join(folder, "stack-plan.html");

@@ -16,6 +16,7 @@ const bursty = BURSTY.map(([link, misses], i) => ({ link, misses, i }));
 describe("skip-ahead sampling matches simulating each heartbeat, over 100,000 samples", () => {
   it.each(sampleCases(2, independent, 1))(
     "loss $loss, $misses misses",
+    { tags: "release", timeout: LONG },
     ({ loss, misses, i }) => {
       const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
       expectMatchesReference(distribution, (stream) => simulateEachHeartbeat(loss, misses, stream), {
@@ -23,11 +24,11 @@ describe("skip-ahead sampling matches simulating each heartbeat, over 100,000 sa
         seed: 1100 + i,
       });
     },
-    LONG,
   );
 
   it.each(sampleCases(2, bursty, 1))(
     "$link, $misses misses",
+    { tags: "release", timeout: LONG },
     ({ link, misses, i }) => {
       const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
       expectMatchesReference(distribution, (stream) => simulateBurstyHeartbeats(link, misses, stream), {
@@ -35,7 +36,6 @@ describe("skip-ahead sampling matches simulating each heartbeat, over 100,000 sa
         seed: 1300 + i,
       });
     },
-    LONG,
   );
 });
 
@@ -46,7 +46,7 @@ describe("rare suspicions match a reference that simulates each loss", () => {
     [0.01, 2, SAMPLES],
     [0.005, 2, SAMPLES],
     [0.01, 3, 2000],
-  ])("loss %d, %i misses", { tags: "release", timeout: LONG }, (loss, misses, count) => {
+  ])("loss %d, %i misses", { timeout: LONG }, (loss, misses, count) => {
     const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
     expectMatchesReference(distribution, (stream) => simulateEachLoss(loss, misses, stream), { count, seed: 1500 });
   });

@@ -51,7 +51,7 @@ describe("a cluster in separate sites", () => {
     expect(witnessHoursPerYear(30)).toBeLessThan(0.05);
   });
 
-  it("replicates asynchronously, or else warns that it shares storage", { tags: ["deep", "release"] }, () => {
+  it("replicates asynchronously, or else warns that it shares storage", { tags: "deep" }, () => {
     const parse = (architecture: string) =>
       `architecture: ${architecture}\n${failing("1y")}${places("region", [1, 1])}`;
     expect(parseValidScenario(parse("active-passive")).spec.replication?.lag?.mean).toBe(1);

@@ -116,7 +116,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, exact.figures.nodesUp!.mean!);
   });
 
-  it("keeps enough spares for services to move to, and enough room for pods", { tags: ["deep", "release"] }, () => {
+  it("keeps enough spares for services to move to, and enough room for pods", { tags: "deep" }, () => {
     const moves = (design: string, atOnce: number) =>
       evaluate(
         patched(design, undefined, `, atOnce: ${atOnce}`).replace(

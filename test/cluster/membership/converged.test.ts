@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findArchitecture } from "../../../src/architectures/registry.js";
@@ -9,7 +8,7 @@ import { CLUSTER_MECHANISMS } from "../../../src/cluster/mechanismWiring.js";
 import { createMembershipContext } from "../../../src/cluster/membership/membershipContext.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { selectCount } from "../../releaseRun.js";
+import { sampleCases, selectCount } from "../../releaseRun.js";
 import { type ClusterDraft, clusterDrafts, draftToScenario, draftToSpec } from "./clusterDrafts.js";
 import { buildModel } from "./longRun.js";
 
@@ -80,7 +79,7 @@ const larger = fc
 
 describe("reevaluating only the changed nodes", () => {
   it("matches a full evaluation event by event, over many topologies, policies and seeds", {
-    tags: "deep",
+    tags: ["deep", "release"],
   }, () => {
     let events = 0;
     let united = 0;
@@ -113,7 +112,7 @@ describe("reevaluating only the changed nodes", () => {
 describe("a cluster in which some nodes are almost always cut off", () => {
   const designs = ["n+1", "n+m\nservice: {spares: 6}", "active-active\nservice: {need: 20}", "quorum"];
   const texts = designs.flatMap((design) => ["", "\nfencing: {}"].map((fencing) => design + fencing));
-  it.each(texts.slice(0, -1))(
+  it.each(sampleCases(7, texts.slice(0, -1)))(
     "mostly takes the fast path, and matches a full evaluation: %s",
     { tags: "deep" },
     (design) => {

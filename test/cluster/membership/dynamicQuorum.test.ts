@@ -125,7 +125,7 @@ quorum: {policy: dynamic, stop: immediate, witness: {mtbf: {exponential: 1000000
 
   it.each([[dynamic], [`quorum: {policy: dynamic, stop: {exponential: 5min}, ${witness}}\n`]])(
     "never lets two groups serve: %s",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (quorum) => {
       const fencing = "fencing: {action: {exponential: 30min}, success: 100%}\n";
       expect(solveScenario(buildQuorumScenario([1, 2], quorum + fencing)).twoWriters).toBe(0);

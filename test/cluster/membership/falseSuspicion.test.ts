@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { buildClusterModel, type ClusterModel } from "../../../src/cluster/clusterModel.js";
 import { buildFaultInjectionModel } from "../../../src/cluster/faultInjectionModel.js";
@@ -10,6 +9,7 @@ import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovCh
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
+import { sampleCases } from "../../releaseRun.js";
 import { buildModel, simulateLongRun } from "./longRun.js";
 
 const YEAR = 8766 * 3600;
@@ -34,7 +34,7 @@ describe("false suspicion in the long-run model matches individually simulated h
     ["active-active\nnodes: 3\nservice: {need: 2}", "20%", "quorum: {policy: majority, stop: immediate}\n"],
   ] as const;
 
-  it.each(cases)("%s, loss %s", (architecture, loss, extra) => {
+  it.each(sampleCases(3, cases))("%s, loss %s", (architecture, loss, extra) => {
     const model = buildModel(scenarioText(architecture, loss, extra));
     const years = simulateLongRun(model, 2000, 40);
     const drill = simulateLongRun(withSimulatedHeartbeats(model) as unknown as ClusterModel, 2000, 40, "beats");
@@ -101,7 +101,7 @@ network: {loss: 1%, resync: {exponential: 1000h}}\n`;
   expect(sample.diagnostics).toEqual([]);
 });
 
-it("rare-event simulation stays unbiased with frequent suspicions", { tags: "deep" }, () => {
+it("rare-event simulation stays unbiased with frequent suspicions", { tags: ["deep", "release"] }, () => {
   const text = scenarioText("active-passive\nnodes: 2", "1%", "fencing: {action: 2s, success: 100%, reboot: 20s}\n");
   const model = buildModel(text.replace("mttr: 10min", "mttr: {exponential: 10h}"));
   const observation = { warmup: YEAR, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;

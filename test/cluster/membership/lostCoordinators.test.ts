@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { fault, playFaults, shareSurviving } from "../../study/drill/playFaults.js";
 
 async function ask(command: string, scenario: string) {
@@ -50,9 +51,9 @@ it("replicas in three zones miss their RTO if one zone holds the control plane",
   expect([await run("a"), await run("[a, b, c]")]).toEqual([1, 0]);
 });
 
-it.each([...DESIGNS, ["active-passive", "sentinel"]])(
+it.each(sampleCases(6, [...DESIGNS, ["active-passive", "sentinel"]]))(
   "no single fault of a pair fails over without its coordinators: %s on %s",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   async (...design) => {
     const { code, failureTable } = await ask("drill s.yaml --fault all --rto 10m", describeCluster(design, 2, "nodes"));
     const outcomes = Object.fromEntries(failureTable.map((row) => [row.fault, row.outcome]));

@@ -6,6 +6,7 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { fault, inSites, playFaults, shareSurviving } from "../../study/drill/playFaults.js";
 
@@ -21,7 +22,7 @@ async function run(scenario, ...flags) {
 }
 
 describe("votes and copies", () => {
-  it("survive exactly the losses that leave a node and a majority of etcd", () => {
+  it("survive exactly the losses that leave a node and a majority of etcd", { tags: "release" }, () => {
     const place = fc.constantFrom("node-1", "node-2", "node-3", "elsewhere");
     const lost = fc.subarray([1, 2, 3], { minLength: 1, maxLength: 2 });
     fc.assert(
@@ -36,42 +37,44 @@ describe("votes and copies", () => {
     );
   });
 
-  it.each([
-    ["a killed database leaves etcd up", `${PAIR}\n${on("patroni", "nodes")}`, fault("kill", [1]), 1],
-    ["a cut splits etcd on a pair", `${PAIR}\n${on("patroni", "nodes")}`, fault("partition", [2]), 0],
-    ["two of three keep etcd in a cut", `nodes: 3\n${on("patroni", "nodes")}`, fault("partition", [1]), 1],
-    ["two Sentinels cannot fail over", `${PAIR}\n${on("sentinel", "nodes")}`, fault("shutdown", [1]), 0],
-    ["Redis serves without its Sentinels", `${PAIR}\n${on("sentinel", "nodes")}`, fault("shutdown", [2]), 1],
-    ["a witness is lost with its node", `${PAIR}\nquorum: {witness: {in: node-2}}`, fault("shutdown", [2]), 0],
-    ["and not with the other", `${PAIR}\nquorum: {witness: {in: node-2}}`, fault("shutdown", [1]), 1],
-    ["Ceph keeps two copies", `architecture: active-passive\nnodes: 5\n${CEPH}`, fault("shutdown", [1]), 1],
-    ["any two hosts share a piece", `architecture: active-passive\nnodes: 5\n${CEPH}`, fault("shutdown", [4, 5]), 0],
-    ["two hosts need a witness", `${PAIR}\n${CEPH}`, fault("shutdown", [2]), 0],
-    [
-      "a site named nodes wins",
-      `${PAIR}\nsites: [{name: nodes, nodes: 2}]\n${on("patroni", "nodes")}`,
-      fault("shutdown", [2]),
-      1,
-    ],
-    [
-      "a cut between sites splits etcd",
-      `${inSites(1, 1)}\n${on("patroni", "[a, b]", "dcsMembers: 2")}`,
-      fault("partition", "zone:b"),
-      0,
-    ],
-    [
-      "the smaller site serves if it has etcd",
-      `${inSites(2, 1)}\n${on("patroni", "b")}`,
-      fault("partition", "zone:b"),
-      1,
-    ],
-    [
-      "an array is cut off with its site",
-      `${inSites(2, 1)}\narchitecture: active-passive\nplatform: proxmox\nstorage: {kind: san, in: b}`,
-      fault("partition", "zone:b"),
-      0,
-    ],
-  ])("%s", (_, cluster, injected, share) => {
+  it.each(
+    sampleCases(3, [
+      ["a killed database leaves etcd up", `${PAIR}\n${on("patroni", "nodes")}`, fault("kill", [1]), 1],
+      ["a cut splits etcd on a pair", `${PAIR}\n${on("patroni", "nodes")}`, fault("partition", [2]), 0],
+      ["two of three keep etcd in a cut", `nodes: 3\n${on("patroni", "nodes")}`, fault("partition", [1]), 1],
+      ["two Sentinels cannot fail over", `${PAIR}\n${on("sentinel", "nodes")}`, fault("shutdown", [1]), 0],
+      ["Redis serves without its Sentinels", `${PAIR}\n${on("sentinel", "nodes")}`, fault("shutdown", [2]), 1],
+      ["a witness is lost with its node", `${PAIR}\nquorum: {witness: {in: node-2}}`, fault("shutdown", [2]), 0],
+      ["and not with the other", `${PAIR}\nquorum: {witness: {in: node-2}}`, fault("shutdown", [1]), 1],
+      ["Ceph keeps two copies", `architecture: active-passive\nnodes: 5\n${CEPH}`, fault("shutdown", [1]), 1],
+      ["any two hosts share a piece", `architecture: active-passive\nnodes: 5\n${CEPH}`, fault("shutdown", [4, 5]), 0],
+      ["two hosts need a witness", `${PAIR}\n${CEPH}`, fault("shutdown", [2]), 0],
+      [
+        "a site named nodes wins",
+        `${PAIR}\nsites: [{name: nodes, nodes: 2}]\n${on("patroni", "nodes")}`,
+        fault("shutdown", [2]),
+        1,
+      ],
+      [
+        "a cut between sites splits etcd",
+        `${inSites(1, 1)}\n${on("patroni", "[a, b]", "dcsMembers: 2")}`,
+        fault("partition", "zone:b"),
+        0,
+      ],
+      [
+        "the smaller site serves if it has etcd",
+        `${inSites(2, 1)}\n${on("patroni", "b")}`,
+        fault("partition", "zone:b"),
+        1,
+      ],
+      [
+        "an array is cut off with its site",
+        `${inSites(2, 1)}\narchitecture: active-passive\nplatform: proxmox\nstorage: {kind: san, in: b}`,
+        fault("partition", "zone:b"),
+        0,
+      ],
+    ]),
+  )("%s", (_, cluster, injected, share) => {
     expect(shareSurviving(playFaults(cluster, [injected]))).toBe(share);
   });
 
@@ -119,10 +122,14 @@ describe("votes and copies", () => {
   it.each([
     ["0%", "met"],
     ["50%", "missed"],
-  ])("with %s of rebuilds failing, two copies have an RPO of zero %s", async (unreadable, verdict) => {
-    const scenario = `${PAIR}\nmtbf: 1y\nquorum: {witness: node}\nstorage: {kind: ceph, in: nodes, mtbf: 1y, unreadable: ${unreadable}}`;
-    expect((await run(scenario, "--rpo", "0s", "--runs", "300")).rpo.verdict).toBe(verdict);
-  });
+  ])(
+    "with %s of rebuilds failing, two copies have an RPO of zero %s",
+    { tags: "release" },
+    async (unreadable, verdict) => {
+      const scenario = `${PAIR}\nmtbf: 1y\nquorum: {witness: node}\nstorage: {kind: ceph, in: nodes, mtbf: 1y, unreadable: ${unreadable}}`;
+      expect((await run(scenario, "--rpo", "0s", "--runs", "300")).rpo.verdict).toBe(verdict);
+    },
+  );
 
   it.each([
     [PAIR, true],
@@ -130,7 +137,7 @@ describe("votes and copies", () => {
     [`${PAIR}\nstate: stateless`, false],
     [`${PAIR}\nreplication: {mode: sync}`, false],
     ["platform: sql-server", false],
-  ])("an RPO that %j meets rests on assumed storage: %s", async (scenario, isAssumed) => {
+  ])("an RPO that %j meets rests on assumed storage: %s", { tags: "release" }, async (scenario, isAssumed) => {
     const { objectives, warnings } = await run(scenario, "--rpo", "1m", "--runs", "30");
     expect([objectives[0].verdict, warnings.some(({ code }) => code === "assumed-storage")]).toEqual([
       "met",
@@ -141,7 +148,7 @@ describe("votes and copies", () => {
   it.each([
     ["os", 2],
     ["application", 1],
-  ])("stop a pair with the %s failures of %i of its nodes", async (mode, nodes) => {
+  ])("stop a pair with the %s failures of %i of its nodes", { tags: "release" }, async (mode, nodes) => {
     const failures = `node: {failures: {${mode}: {mtbf: 1y, mttr: {exponential: 1h}, detection: 1s, recovery: in-place}}}`;
     const { downtimePerYear } = await run(`${PAIR}\n${CEPH}\n${failures}`, "--method", "exact");
     expect(downtimePerYear.mean / 3600).toBeCloseTo(nodes, 1);
@@ -156,13 +163,15 @@ describe("votes and copies", () => {
   });
 
   // Each node is down for a tenth of the time, independently. Failovers add under a thousandth of the result.
-  it.each([
-    [`${PAIR}\n${on("patroni", "nodes")}`, 1 - 0.9 ** 2],
-    [`nodes: 3\n${on("patroni", "nodes")}`, 3 * 0.1 ** 2 * 0.9 + 0.1 ** 3],
-    [`nodes: 3\n${on("patroni", "node-3")}`, 0.1],
-    [`architecture: active-passive\nnodes: 4\n${CEPH}`, 1 - 0.9 ** 4 - 4 * 0.1 * 0.9 ** 3],
-    [`${PAIR}\nquorum: {witness: {in: node-2, mtbf: 100000y}}`, 0.1],
-  ])("have the binomial downtime in the long run: %s", async (cluster, expected) => {
+  it.each(
+    sampleCases(4, [
+      [`${PAIR}\n${on("patroni", "nodes")}`, 1 - 0.9 ** 2],
+      [`nodes: 3\n${on("patroni", "nodes")}`, 3 * 0.1 ** 2 * 0.9 + 0.1 ** 3],
+      [`nodes: 3\n${on("patroni", "node-3")}`, 0.1],
+      [`architecture: active-passive\nnodes: 4\n${CEPH}`, 1 - 0.9 ** 4 - 4 * 0.1 * 0.9 ** 3],
+      [`${PAIR}\nquorum: {witness: {in: node-2, mtbf: 100000y}}`, 0.1],
+    ]),
+  )("have the binomial downtime in the long run: %s", async (cluster, expected) => {
     const scenario = `${cluster}\nmtbf: 90d\nmttr: {exponential: 10d}\ncrews: unlimited\ncoverage: 100%\nenvironment: none`;
     const solved = await run(scenario, "--method", "exact");
     expect(solved.unavailability.mean / expected).toBeCloseTo(1, 2);
@@ -229,15 +238,19 @@ describe("clients in a partition", () => {
     expect(playFaults(`${cluster}\nstate: stateless`, cut(clients)).dataLossSeconds).toBe(0);
   });
 
-  it.each(["both", "majority"])("count what an isolated async primary writes in the long run: %s", async (clients) => {
-    const scenario = `architecture: active-passive\nnodes: 3\ndetection: 5s\nfailover: 30s\nquorum: {stop: 20s}\nreplication: {mode: async, lag: 1s}
+  it.each(["both", "majority"])(
+    "count what an isolated async primary writes in the long run: %s",
+    { tags: "release" },
+    async (clients) => {
+      const scenario = `architecture: active-passive\nnodes: 3\ndetection: 5s\nfailover: 30s\nquorum: {stop: 20s}\nreplication: {mode: async, lag: 1s}
 network: {partitions: [{kind: one, mtbf: 30d, mttr: 2h, clients: ${clients}}]}`;
-    for (const [rpo, verdict] of [
-      ["20s", "missed"],
-      ["30s", "met"],
-    ])
-      expect((await run(scenario, "--rpo", rpo, "--runs", "30")).rpo.verdict).toBe(verdict);
-  });
+      for (const [rpo, verdict] of [
+        ["20s", "missed"],
+        ["30s", "met"],
+      ])
+        expect((await run(scenario, "--rpo", rpo, "--runs", "30")).rpo.verdict).toBe(verdict);
+    },
+  );
 
   it("lose a needed node only in the partitions that say so", async () => {
     const { unavailability } = await run(
@@ -257,7 +270,7 @@ it("fencing adds its own time to a platform's failover", () => {
   for (const [trial, seconds] of plain.entries()) expect(fenced[trial]).toBeCloseTo(seconds + 7, 3);
 });
 
-it("any placement keeps the invariants, and the service comes back", () => {
+it("any placement keeps the invariants, and the service comes back", { tags: "release" }, () => {
   const sections = fc.tuple(
     fc.constantFrom(
       "architecture: active-passive",

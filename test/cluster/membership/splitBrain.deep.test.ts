@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findArchitecture } from "../../../src/architectures/registry.js";
@@ -40,7 +39,10 @@ const stopsInTime = (draft: ClusterDraft): ClusterDraft =>
     : draft;
 
 describe("two writers", () => {
-  it("never occur with quorum and reliable fencing, over many topologies, faults and seeds", () => {
+  it("never occur with quorum and reliable fencing, over many topologies, faults and seeds", {
+    tags: "release",
+    timeout: 120_000,
+  }, () => {
     fc.assert(
       fc.property(clusterDrafts.map(stopsInTime), (draft) => {
         const split = countSplitBrains(draft);
@@ -48,7 +50,7 @@ describe("two writers", () => {
       }),
       { seed: 2026, numRuns: selectCount(1_000, 10_000) },
     );
-  }, 120_000);
+  });
 
   it("occur and are reported for two nodes without quorum or fencing", () => {
     const pair: ClusterDraft = {

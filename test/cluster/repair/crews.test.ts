@@ -71,19 +71,23 @@ describe("gotcha 13: realistic repair", () => {
     expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, nodes - down / whole);
   });
 
-  it.each([0, 1, 3])("with %d spare parts, reordered one for one, nodes that wait for a part are down", (parts) => {
-    const stock = `spareParts: {stock: ${parts}, reorder: {exponential: 50h}}`;
-    const text = servers(4, "100h", "immediate", `crews: unlimited\n${stock}`);
-    const waiting = (ordered: number) => Math.max(0, ordered - parts);
-    const down = meanDown(
-      parts + 4,
-      (k) => (4 - waiting(k)) / 100,
-      (k) => k / 50,
-      waiting,
-    );
-    expect(4 - evaluate(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
-    expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, 4 - down);
-  });
+  it.each([0, 1, 3])(
+    "with %d spare parts, reordered one for one, nodes that wait for a part are down",
+    { tags: "release" },
+    (parts) => {
+      const stock = `spareParts: {stock: ${parts}, reorder: {exponential: 50h}}`;
+      const text = servers(4, "100h", "immediate", `crews: unlimited\n${stock}`);
+      const waiting = (ordered: number) => Math.max(0, ordered - parts);
+      const down = meanDown(
+        parts + 4,
+        (k) => (4 - waiting(k)) / 100,
+        (k) => k / 50,
+        waiting,
+      );
+      expect(4 - evaluate(text).figures.nodesUp!.mean!).toBeCloseTo(down, 8);
+      expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, 4 - down);
+    },
+  );
 
   it("a four-hour repair that starts at a random time of a 40-hour week takes the expected elapsed time", () => {
     const text = servers(1, "1000h", "4h", "workingHours: {days: 5, hours: 8h, holidays: 0}");
@@ -138,7 +142,6 @@ describe("gotcha 13: realistic repair", () => {
 
   it.each(["active-passive", "n+1", "quorum"])(
     "%s with limited spare parts and maintenance gives the same result simulated and solved",
-    { tags: "release" },
     (design) => {
       const text = servers(3, "100h", "{exponential: 10h}", "spareParts: {stock: 1, reorder: {exponential: 30h}}")
         .replace("active-active", design)

@@ -96,7 +96,7 @@ describe("a server half of whose restores fail", () => {
     expect(rpo).toMatchObject({ verdict: "missed", causes: { storage: { longest: 98 * HOUR, attempts: 4 } } });
   });
 
-  it("meets that RPO at a compliance of one half", { tags: "deep" }, () => {
+  it("meets that RPO at a compliance of one half", { tags: ["deep", "release"] }, () => {
     expect(evaluate(describeServer(backup, { rpo: "27h", compliance: "50%" })).rpo!.verdict).toBe("met");
   });
 
@@ -123,7 +123,7 @@ describe("a server half of whose restores fail", () => {
   });
 });
 
-it("never gives a better verdict for a lower chance of success", { tags: "deep" }, () => {
+it("never gives a better verdict for a lower chance of success", { tags: ["deep", "release"] }, () => {
   const RANK = { missed: 0, undecided: 1, met: 2 };
   const cases = fc.record({
     chances: fc.shuffledSubarray([20, 50, 80, 90, 97, 100], { minLength: 2, maxLength: 2 }),

@@ -119,7 +119,7 @@ it("misses an RTO of hours in region outages of ten days", () => {
   expect(evaluateLongRun(REGION_OUTAGE).rto).toMatchObject({ verdict: "missed", kept: { high: expect.closeTo(0, 2) } });
 });
 
-it("plans a second region for region outages that outlast the RTO", { tags: "deep" }, async () => {
+it("plans a second region for region outages that outlast the RTO", { tags: ["deep", "release"] }, async () => {
   const { stdout } = await runHasim(
     "plan --prices cloud --availability 99.9% --rto 8h --rpo 4h --regions 2 --json".split(" "),
   );

@@ -57,7 +57,7 @@ function convolve(a: Float64Array, b: Float64Array): Float64Array {
 
 describe("site recovery as a sequence of steps", () => {
   it("declaration, DNS TTL, scale-up and verification end within two hours as often as their convolution predicts", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     // Cells are 0.1 min wide. Each of the three distributions is centered in its cell, which adds 1.5 cells to the sum.
     const grid = 0.1;

@@ -42,7 +42,7 @@ const listSubsets = (items, size) =>
 
 describe("Ceph's copies in zones", () => {
   it("survive exactly the losses that leave most monitors, and two copies in every even placement", {
-    tags: "deep",
+    tags: ["deep", "release"],
   }, () => {
     const zones = fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 2, maxLength: 4 });
     const lostNodes = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 3 });
@@ -206,14 +206,14 @@ describe("the copies of a lost node", () => {
     ["monte-carlo", 90],
     ["rare-event", 9000],
     ["episodes", 9000],
-  ])("give that downtime with the method %s", { tags: "deep" }, async (method, mtbfDays) => {
+  ])("give that downtime with the method %s", { tags: ["deep", "release"] }, async (method, mtbfDays) => {
     const { mean, low, high } = (await ask("run", buildFiveNodes(mtbfDays), "--method", method)).unavailability;
     const expected = solveFiveNodes(1 / mtbfDays, 1 / 10, 1 / 2);
     expect(Math.abs(mean - expected)).toBeLessThan(high - low);
     expect(high - low).toBeLessThan(expected / 2);
   });
 
-  it("keep the invariants, whatever fails", { tags: "deep" }, () => {
+  it("keep the invariants, whatever fails", { tags: ["deep", "release"] }, () => {
     const zones = inZones(2, 2, 2);
     const clusters = fc.record({
       architecture: fc.constantFrom("active-passive", "n+1", "quorum", "active-active"),

@@ -90,9 +90,7 @@ describe("a training job that is interrupted by one failure a day", () => {
     expectCovers(evaluate(daily("every: never, work: 2d").replace("2y", "4y")), "jobTakes", cycle * Math.expm1(2));
   });
 
-  it("saves almost nothing of a long job without checkpoints, from the first measured day", {
-    tags: "release",
-  }, () => {
+  it("saves almost nothing of a long job without checkpoints, from the first measured day", () => {
     const text = daily("every: never, work: 10d, takes: 5min").replace("2y", "1y");
     const exact = (10 * DAY) / Math.expm1(10) / cycle;
     const { low, high } = evaluate(text, { replications: 2000 }).figures.effectiveTime!;
@@ -185,7 +183,7 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
   it.each([
     [16_384, 1.8, 1],
     [131_072, 0.23, 2],
-  ])("%d GPUs run %d h between failures", { tags: "release" }, (gpus, published, digits) => {
+  ])("%d GPUs run %d h between failures", (gpus, published, digits) => {
     const hours = run(gpus / 8, "5min").figures.betweenInterruptions!.mean! / HOUR;
     expect(Number(hours.toFixed(digits))).toBeCloseTo(published, 10);
   });
@@ -209,7 +207,7 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
 describe("Llama 3, forecast from the first half of its 54 days", () => {
   const COUNTS = { gpu: 148, memory: 72, network: 35, sram: 19, system: 17, cpu: 2, other: 126 };
 
-  it("the total interruptions lie within the Poisson interval of the forecast", () => {
+  it("the total interruptions lie within the Poisson interval of the forecast", { tags: "release" }, () => {
     // Take half of each kind, rounding odd counts down and up alternately.
     let odd = 0;
     const halves = Object.entries(COUNTS).map(([kind, n]) => [kind, n % 2 ? (n + (odd++ % 2 ? 1 : -1)) / 2 : n / 2]);

@@ -47,7 +47,7 @@ describe("the PRISM export, read by an independent parser", () => {
     const text = exportPrismModel(model.cluster.config, scenario.title, scenario.horizon);
     const ours = computeHasimMetrics(model, scenario.horizon);
 
-    it("matches hasim within 1e-9", { tags: "release" }, () => expectSameMetrics(solvePrismExport(text), ours, 1e-9));
+    it("matches hasim within 1e-9", () => expectSameMetrics(solvePrismExport(text), ours, 1e-9));
 
     it("matches hasim as an explicit model", () => {
       if ("blockers" in text) throw new Error("cannot be written");
@@ -60,7 +60,7 @@ describe("the PRISM export, read by an independent parser", () => {
     });
   });
 
-  it.each(counted)("matches hasim within 1e-9 for any exportable $name", { tags: "release" }, (architecture) => {
+  it.each(counted)("matches hasim within 1e-9 for any exportable $name", (architecture) => {
     let exported = 0;
     fc.assert(
       fc.property(

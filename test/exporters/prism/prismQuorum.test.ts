@@ -281,7 +281,7 @@ describe("the export blockers", () => {
 });
 
 describe("the export of any quorum cluster", () => {
-  it("matches hasim within 1e-9", { tags: ["deep", "release"] }, () => {
+  it("matches hasim within 1e-9", { tags: "deep" }, () => {
     let partitioned = 0;
     fc.assert(
       fc.property(drafts.filter(isSmall), (draft) => {

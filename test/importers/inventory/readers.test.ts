@@ -10,7 +10,7 @@ import { DAY, explain, GIB, MIB, read, sumUp, toCsv, toFile } from "./readerHelp
 import { createWorkbook, RVTOOLS_SHEETS } from "./workbook.js";
 
 describe("a table of VMs", () => {
-  it("gives the same totals however a spreadsheet saves it", { tags: "release" }, async () => {
+  it("gives the same totals however a spreadsheet saves it", async () => {
     const vms = fc.array(fc.tuple(fc.integer({ min: 1, max: 64 }), fc.integer({ min: 1, max: 400 })), {
       minLength: 1,
       maxLength: 8,
@@ -340,7 +340,7 @@ describe("a real file", { tags: "samples" }, () => {
       { count: 1, cores: 72, memoryBytes: 540883783680 },
     ],
     ["gpu-cluster-nodes.csv", { count: 0 }, { count: 1523, cores: 125514, memoryBytes: 612028416 * MIB, gpus: 6212 }],
-  ])("%s has its known totals", { tags: "release" }, async (name, workloads, hosts) => {
+  ])("%s has its known totals", async (name, workloads, hosts) => {
     const inventory = await readSample(name);
     expect([sumUp(inventory), sumUp(inventory, "hosts")]).toMatchObject([workloads, hosts]);
   });

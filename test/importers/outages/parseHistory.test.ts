@@ -59,7 +59,7 @@ describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
   it("is recognized when given instead of a cluster's config", () =>
     expect(getImportErrors(text)).toContain('try "hasim fit file1"'));
 
-  it("is parsed or rejected cleanly when corrupted", { tags: "release" }, () => {
+  it("is parsed or rejected cleanly when corrupted", () => {
     const parts = text.split(/\b/);
     const junk = fc.constantFrom("", '"', ",", "\n", "|", "{", "0", "-1", "99999999999", "__proto__", A);
     fc.assert(

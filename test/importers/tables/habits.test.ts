@@ -1,4 +1,5 @@
 // @module-tag deep
+// @module-tag release
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseCapacityFile, parseTiersFile, planSiteRecovery } from "../../../src/index.js";
@@ -123,9 +124,7 @@ function save(records, { container, isReversed }) {
   return createWorkbook({ ...(container === "more sheets" && others), List: rows });
 }
 
-it("gives the true totals and targets under any mix of habits, and names what was in doubt", {
-  tags: "release",
-}, async () => {
+it("gives the true totals and targets under any mix of habits, and names what was in doubt", async () => {
   const property = fc.asyncProperty(inventories, habits, async (vms, form) => {
     const listed = form.isPastedTwice ? [...vms, vms[0]] : vms;
     const file = save(
@@ -186,9 +185,7 @@ function saveSideBySide(records) {
   return toCsv([[...header, "", ...header], ...left.map((row, i) => [...row, "", ...(right[i] ?? [])])]);
 }
 
-it("passes only a plan that is right for the true table, and otherwise names its doubt", {
-  tags: "release",
-}, async () => {
+it("passes only a plan that is right for the true table, and otherwise names its doubt", async () => {
   const tiers = await parseTiersFile(toFile("Tier,Match,RTO,RPO\nTier 1,,4h,1h\nTier 2,*,48h,48h"));
   const property = fc.asyncProperty(inventories, doubtfulHabits, async (listed, habit) => {
     const vms = listed.toSorted((a, b) => a.tier - b.tier);

@@ -5,6 +5,7 @@ import { parseQuotesFile, parseRestoresFile, parseTiersFile } from "../../../src
 import { readTables } from "../../../src/web/engine/jobs/readTables.js";
 import { answerSiteRecovery } from "../../../src/web/engine/jobs/recoverSite.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { explain, GIB, read, sumUp, toFile } from "../inventory/readerHelpers.js";
 import { createWorkbook } from "../inventory/workbook.js";
 import { HOUR, listWarnings, planTables } from "./tableHelpers.js";
@@ -82,15 +83,11 @@ describe("a list of VMs", () => {
     expect([code, stderr]).toEqual([2, expect.stringMatching(/"8192".*\(MB\)/s)]);
   });
 
-  it.each(["70", "see SAN"])(
-    "passes no restore of a disk of unknown size, beside %j",
-    { tags: "release" },
-    async (other) => {
-      const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,${other}` };
-      const { stdout } = await runHasim(["plan", "v.csv", "--survive", "site", "--rto", "2d", "--json"], files);
-      expect(JSON.parse(stdout).disasterRecovery.restoreOnly.tiers[0].verdict).toBe("inconclusive");
-    },
-  );
+  it.each(["70", "see SAN"])("passes no restore of a disk of unknown size, beside %j", async (other) => {
+    const files = { "v.csv": `${VM},Disk (GB),Data (GB)\na,2,8,50,see NAS\nb,2,8,50,${other}` };
+    const { stdout } = await runHasim(["plan", "v.csv", "--survive", "site", "--rto", "2d", "--json"], files);
+    expect(JSON.parse(stdout).disasterRecovery.restoreOnly.tiers[0].verdict).toBe("inconclusive");
+  });
 
   it("is no success if it has only hosts", async () => {
     const { code, stdout } = await runHasim(["capacity", "h.csv"], { "h.csv": "Host,Cores,RAM (GB)\nh,32,256" });
@@ -121,14 +118,16 @@ describe("a table of tiers", () => {
 
   const VMS = `${VM},Disk (GB),Application\na,2,8,100,Shop\nb,4,32,"2,048.0",Shop\nc,8,64,3 TB,R&D`;
 
-  it.each([
-    ["RAM (GB)>=32", "bc"],
-    ["RAM > 32", "c"],
-    ["vCPUs≤4", "ab"],
-    ["Disk<3TB & vCPUs>2", "b"],
-    ["vCPUs<>4", "ac"],
-    ["shop", "ab"],
-  ])("selects by %s the VMs %s", { tags: "release" }, async (rule, names) => {
+  it.each(
+    sampleCases(3, [
+      ["RAM (GB)>=32", "bc"],
+      ["RAM > 32", "c"],
+      ["vCPUs≤4", "ab"],
+      ["Disk<3TB & vCPUs>2", "b"],
+      ["vCPUs<>4", "ac"],
+      ["shop", "ab"],
+    ]),
+  )("selects by %s the VMs %s", async (rule, names) => {
     const { tierOf } = await planTables(VMS, `Tier,Match,RTO\nIn,${rule},4h\nOut,*,9h`);
     expect([..."abc"].filter((name) => tierOf[name].name === "In").join("")).toBe(names);
   });
@@ -144,15 +143,17 @@ describe("a table of tiers", () => {
     await expect(planTables(VMS, tiers)).rejects.toThrow(message);
   });
 
-  it.each([
-    [VMS, "Tier,Match,RTO,Freshness\nA,*,9h,15m", "inconclusive"],
-    [VMS, "Tier,Match,RTO,RPO,Freshness\nA,*,9h,1h,15m", "met"],
-    [VMS, "Tier,Match,RTO,Backup retention\nA,*,9h,30d", "met"],
-    [`${VM},Disk (GB),RTO,Max data age\na,2,8,50,9h,5m`, undefined, "inconclusive"],
-    [VMS, "System,RTO\nWebshop,9h", "inconclusive"],
-    [VMS, "System,Tier,RTO\nShop,1,9h\nR&D,1,12h", "met"],
-    [`${VM},Disk (GB),RTO\na,2,8,50,soon\nb,2,8,50,9h`, undefined, "inconclusive"],
-  ])("%#, which may have unread targets, has the right verdict", { tags: "release" }, async (vms, tiers, verdict) => {
+  it.each(
+    sampleCases(2, [
+      [VMS, "Tier,Match,RTO,Freshness\nA,*,9h,15m", "inconclusive"],
+      [VMS, "Tier,Match,RTO,RPO,Freshness\nA,*,9h,1h,15m", "met"],
+      [VMS, "Tier,Match,RTO,Backup retention\nA,*,9h,30d", "met"],
+      [`${VM},Disk (GB),RTO,Max data age\na,2,8,50,9h,5m`, undefined, "inconclusive"],
+      [VMS, "System,RTO\nWebshop,9h", "inconclusive"],
+      [VMS, "System,Tier,RTO\nShop,1,9h\nR&D,1,12h", "met"],
+      [`${VM},Disk (GB),RTO\na,2,8,50,soon\nb,2,8,50,9h`, undefined, "inconclusive"],
+    ]),
+  )("%#, which may have unread targets, has the right verdict", async (vms, tiers, verdict) => {
     expect((await planTables(vms, tiers)).verdict).toBe(verdict);
   });
 

@@ -51,7 +51,7 @@ describe("site constraints", () => {
     expect(listSettings(generate(needs("max: 2")), "active-passive")).toContain("in 2 sites, synchronous copy");
   });
 
-  test("suggests a second site if that alone makes the plan feasible", { tags: "deep" }, () => {
+  test("suggests a second site if that alone makes the plan feasible", { tags: ["deep", "release"] }, () => {
     const { obstacle } = cachedPlan(needs("max: 1", "", "rto: {region: 1h}, compliance: {years: 99%}"));
     const relaxation = obstacle?.relaxations.find(({ objective }) => objective === "sites.max");
     expect(relaxation).toMatchObject({ value: 2, to: expect.stringContaining("warm-standby") });
@@ -143,7 +143,7 @@ describe("other constraints", () => {
   });
 
   test("a design runs only on a platform that supports it, with the same timeouts as run --platform", {
-    tags: "deep",
+    tags: ["deep", "release"],
   }, () => {
     const result = cachedPlan(needs("max: 1", ", platforms: [patroni, galera]", "rto: 48h"));
     expect(listRejections(result, "quorum")).toEqual(["it does not run on patroni or galera"]);

@@ -34,9 +34,13 @@ test.each([
   ["in 2 regions, copy that lags", "in 2 sites, copy that lags"],
   ["in 1 region", null],
   ["in 1 region, the backup at another place", null],
-])("the settings %s, as 0.4.0 printed them, still name the current setup", { tags: "deep" }, (settings, expected) => {
-  const today = { architecture: "active-passive", nodes: 2, settings };
-  const needs = { objectives: { rto: { region: "4h" } }, constraints: { maxNodes: 2 }, today };
-  const { options } = cachedPlan(JSON.stringify({ needs }));
-  expect(options.find(({ is }) => is.includes("today")).settings).toBe(expected);
-});
+])(
+  "the settings %s, as 0.4.0 printed them, still name the current setup",
+  { tags: ["deep", "release"] },
+  (settings, expected) => {
+    const today = { architecture: "active-passive", nodes: 2, settings };
+    const needs = { objectives: { rto: { region: "4h" } }, constraints: { maxNodes: 2 }, today };
+    const { options } = cachedPlan(JSON.stringify({ needs }));
+    expect(options.find(({ is }) => is.includes("today")).settings).toBe(expected);
+  },
+);

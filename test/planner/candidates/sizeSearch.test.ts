@@ -55,7 +55,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     return [...totals.keys()].filter((spares) => totals[spares]! < Math.min(...totals) + 5000);
   };
 
-  it("are added while the next one pays off, and a run prices lost work as the plan does", { tags: "release" }, () => {
+  it("are added while the next one pays off, and a run prices lost work as the plan does", () => {
     const recommended = findRecommendation(job("downtimeCost: $6000/h,"))!;
     expect(bestAt(6000 * HOURS)).toContain(recommended.nodes - 16);
     expect(recommended.nodes - 16).toBeGreaterThan(10);
@@ -63,7 +63,7 @@ needs: {services: [{kind: training}], ${price} constraints: {repairContracts: [s
     expect(cost.outage!.mean).toBeCloseTo((1 - figures.effectiveTime!.mean!) * 6000 * HOURS, 3);
   });
 
-  it("are weighed against the price of idle nodes if downtime has no cost", { tags: "release" }, () => {
+  it("are weighed against the price of idle nodes if downtime has no cost", () => {
     const { recommendation, assumptions, candidates } = plan(job(""));
     const withoutSpares = candidates.find(({ nodes }) => nodes === 16)!.infrastructure;
     expect(bestAt(withoutSpares)).toContain(recommendation!.candidate.nodes - 16);
@@ -145,7 +145,7 @@ needs:
     expect(listCandidates(tier(FREQUENT_FAILURES, 200)).map(({ nodes }) => nodes)).toContain(200 + sparesNeeded(200));
   });
 
-  it("capacity planning tries more than twelve spares", { tags: "release" }, () => {
+  it("capacity planning tries more than twelve spares", () => {
     const text = tier("{mtbf: 1y, mttr: {exponential: 1y}, crew: false}", 3).replace("99.9%", "99.7%");
     const result = sizeLoad({ text, fileName: "x.yaml", catalog: shippedCatalog });
     if ("problems" in result) throw new Error(JSON.stringify(result.problems));

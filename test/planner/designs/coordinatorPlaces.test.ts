@@ -61,7 +61,9 @@ it.each([
 });
 
 describe("a whole plan", { tags: "deep" }, () => {
-  it("names its layout, and exports a scenario that has the same bill and passes its table of faults", async () => {
+  it("names its layout, and exports a scenario that has the same bill and passes its table of faults", {
+    tags: "release",
+  }, async () => {
     const folder = createTempFolder();
     const ask = (command: string) => runHasim(command.split(" "), {}, folder);
     const question = "plan --platform patroni --rto 1m --rpo 1m";
@@ -77,7 +79,7 @@ describe("a whole plan", { tags: "deep" }, () => {
     expect([run.code, (await ask("drill plan.yaml --fault all")).code]).toEqual([0, 0]);
   });
 
-  it("does not say that a setting has no effect because the places depend on it", async () => {
+  it("does not say that a setting has no effect because the places depend on it", { tags: "release" }, async () => {
     const { stdout } = await runHasim("plan --platform patroni --rto 2m --set dcsMembers=5".split(" "));
     expect(stdout).not.toContain("setting-without-effect");
   });

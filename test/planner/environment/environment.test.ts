@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { plan, simulate, solve } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
@@ -158,7 +157,7 @@ describe("a run of the scenario that a plan writes", () => {
     expect(recommended.downtimePerYear.mean! / solved).toBeCloseTo(1, 2);
   });
 
-  it("meets its RTO, which covers the cluster alone", { tags: "deep" }, () => {
+  it("meets its RTO, which covers the cluster alone", { tags: ["deep", "release"] }, () => {
     const planned = plan(buildRequest("objectives: {rto: 2min}", "", "active-active"));
     const { objectives } = simulate(
       formatRecommendedScenario(planned)!,
@@ -170,7 +169,9 @@ describe("a run of the scenario that a plan writes", () => {
 });
 
 describe("an RTO or RPO without a class", () => {
-  it("lists what it does not cover, at the cost that a plan for that class finds", { tags: "deep" }, () => {
+  it("lists what it does not cover, at the cost that a plan for that class finds", {
+    tags: ["deep", "release"],
+  }, () => {
     const request = (rto: string): string =>
       buildRequest(`objectives: {rto: ${rto}}`, "environment: datacenter", "active-active").replace(
         "prices: cloud",

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -26,7 +25,9 @@ const MINUTE =
   "objectives: {rto: 60s}, constraints: {architectures: [backup-and-restore, active-passive], maxNodes: 3}";
 
 describe("the smallest change from the current setup", () => {
-  test("is no change if the current setup is feasible, even if another is cheaper", { tags: "deep" }, () => {
+  test("is no change if the current setup is feasible, even if another is cheaper", {
+    tags: ["deep", "release"],
+  }, () => {
     const result = planFromCurrent("architecture: active-passive, repairContract: four-hour", MINUTE);
     expect(result.recommendation?.candidate.id).toBe("active-passive/2/next-business-day");
     expect(findOption(result, "leastChange")).toMatchObject({
@@ -36,7 +37,7 @@ describe("the smallest change from the current setup", () => {
     });
   });
 
-  test("adds only a witness to a pair that can be partitioned", { tags: "deep" }, () => {
+  test("adds only a witness to a pair that can be partitioned", { tags: ["deep", "release"] }, () => {
     const network =
       "node: {failures: {hardware: {mtbf: {exponential: 3y}}}}\nnetwork: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}";
     const result = planFromCurrent(
@@ -87,13 +88,13 @@ describe("the best option for the budget", () => {
     "objectives: {rto: 48h}, constraints: {architectures: [backup-and-restore, active-passive], maxNodes: 2}";
   const withBudget = (budget: string, request = needs) => cachedPlan(`needs: {budget: ${budget}, ${request}}`);
 
-  test("is the pair if it is affordable, and the recommendation otherwise", { tags: "deep" }, () => {
+  test("is the pair if it is affordable, and the recommendation otherwise", { tags: ["deep", "release"] }, () => {
     expect(findOption(withBudget("$18k/y"), "bestForBudget")?.architecture).toBe("active-passive");
     expect(findOption(withBudget("$9k/y"), "bestForBudget")?.is).toEqual(["cheapest", "bestForBudget"]);
   });
 
   test("offers the nearest option if nothing is feasible, which becomes the recommendation under the suggested RTO", {
-    tags: "deep",
+    tags: ["deep", "release"],
   }, () => {
     const result = withBudget("$10.1k/y", MINUTE);
     expect(result.recommendation).toBeNull();
@@ -109,7 +110,7 @@ describe("the best option for the budget", () => {
 
 describe("properties", () => {
   test("the current setup never changes the recommendation, and no feasible candidate has significantly less downtime than the best for the budget", {
-    tags: "deep",
+    tags: ["deep", "release"],
   }, () => {
     fc.assert(
       fc.property(smallRequest, fc.constantFrom("single", "active-passive"), (request, architecture) => {
@@ -140,7 +141,9 @@ describe("presentation of options", () => {
     expect(formatPlanDetails(result, PLAIN)).toContain("There is no replica or backup to recover from");
   });
 
-  test("--today accepts a candidate id, and its problems are reported under the flag", async () => {
+  test("--today accepts a candidate id, and its problems are reported under the flag", {
+    tags: "release",
+  }, async () => {
     const quick = ["--architectures", "single,active-passive", "--max-nodes", "2", "--state", "stateless"];
     const { stdout } = await runHasim(["plan", "--today", "active-passive/2/four-hour", ...quick, "--json"]);
     expect(findOption(JSON.parse(stdout), "today")?.id).toBe("active-passive/2/four-hour");

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { describe, expect, it } from "vitest";
 import { buildPlanAnswer } from "../../../src/report/answer/planAnswer.js";
@@ -26,7 +25,7 @@ describe("every given input is used", () => {
     expect(readDecision(planFor("prices: [cloud]", "", "single"))).toMatch(/use a single server in the cloud\.$/);
   });
 
-  it("the data size sets the restore time after corruption: 18 TB at 100 MB/s take 50 h", () => {
+  it("the data size sets the restore time after corruption: 18 TB at 100 MB/s take 50 h", { tags: "release" }, () => {
     const needs = "data: {size: 18TB, restoreRate: 100MB/s}, objectives: {rto: {corruption: 24h}}";
     const [relaxation] = planFor(needs, "corruption: {found: 1h}").obstacle!.relaxations;
     expect(relaxation!.value / 3600).toBeCloseTo(51, 0);
@@ -40,7 +39,7 @@ describe("every given input is used", () => {
     );
   });
 
-  it("the summary names an input that is not used", () => {
+  it("the summary names an input that is not used", { tags: "release" }, () => {
     const plan = planFor("data: {restoreRate: 1MB/s}", "backup: {restore: 3h}", "single");
     expect(plan.warnings).toMatchObject([{ field: "needs.data.restoreRate" }, { field: "backup.restore" }]);
     expect(formatPlanDetails(plan, { color: false, width: 160 })).toContain(plan.warnings![0]!.text);
@@ -53,7 +52,7 @@ describe("failure domains that only an objective names", () => {
     expect(candidate.settings).toBe("logs shipped every 5 min");
   });
 
-  it("a restore is enough if the RTO for a lost region is long, but waiting never is", () => {
+  it("a restore is enough if the RTO for a lost region is long, but waiting never is", { tags: "release" }, () => {
     const recover = (region: string) =>
       planFor(`objectives: {rto: {node: 10min, region: ${region}}}`).recommendation!.disasterRecovery;
     expect([recover("30d"), recover("10min")]).toMatchObject([

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { describe, test } from "vitest";
 import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";
@@ -76,7 +75,9 @@ describe.each(Object.entries(REQUESTS))("%s", (_name, text) => {
       { seed: 7, numRuns: 100 },
     );
 
-  test("a higher downtime cost never raises the recommended downtime", () => holds(expectMonotoneInDowntimeCost));
-  test("looser requirements never raise the cost", () => holds(expectLooserIsCheaper));
+  test("a higher downtime cost never raises the recommended downtime", { tags: "release" }, () =>
+    holds(expectMonotoneInDowntimeCost),
+  );
+  test("looser requirements never raise the cost", { tags: "release" }, () => holds(expectLooserIsCheaper));
   test("a dominated candidate is never recommended", () => holds(expectNotDominated));
 });

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import fc from "fast-check";
 import seedrandom from "seedrandom";
@@ -56,7 +55,7 @@ const FOUR = [
 ];
 
 describe("without overhead", () => {
-  it("needs 725 MB/s for 125.2 TB in the 48 hours that containment leaves", async () => {
+  it("needs 725 MB/s for 125.2 TB in the 48 hours that containment leaves", { tags: "release" }, async () => {
     const overrides = { ...ALONE, ...NO_OVERHEAD, "ransomware.contain": "24h", [RTO]: "72h" };
     const { fixes, ransomware } = await ask(280, 125.2, overrides, VARIED);
     expect(fixes).toEqual([{ event: "ransomware", restoreRate: 730e6, meets: ["All"], savingPerYear: 0 }]);
@@ -68,7 +67,9 @@ describe("without overhead", () => {
       expect((await ask(280, 125.2, { ...overrides, [RATE]: rate })).verdict).toBe(verdict);
   });
 
-  it("takes four people 17.5 hours for 280 checks of 15 minutes, and seven people 10", async () => {
+  it("takes four people 17.5 hours for 280 checks of 15 minutes, and seven people 10", {
+    tags: "release",
+  }, async () => {
     const overrides = {
       ...ALONE,
       ...NO_OVERHEAD,
@@ -134,7 +135,9 @@ it("widens the range, but not the time, by the range of an assumed restore rate"
   expect([low, recoveryTime, high].map((time) => Number((1e9 / time).toPrecision(2)))).toEqual([680, 100, 21]);
 });
 
-it("gains nothing from more VMs, more data or fewer people, and after ransomware nothing from replicas", async () => {
+it("gains nothing from more VMs, more data or fewer people, and after ransomware nothing from replicas", {
+  tags: "release",
+}, async () => {
   const property = fc.asyncProperty(sites, fc.nat(3), fc.integer({ min: 2, max: 40 }), async (site, at, factor) => {
     const fixed = { "recovery.strategy": "pilot-light", "needs.constraints.settings": "false", [RATE]: "2GB/s" };
     const grow = (key) =>
@@ -216,7 +219,7 @@ it("weighs downtime costs in their currency, restores the costlier tier first, a
   expect(yen.warnings.map(({ text }) => text).join()).toMatch(/applies to no tier.*guessed rate/);
 });
 
-it("gives fixes and stakes that a plan with those values confirms", async () => {
+it("gives fixes and stakes that a plan with those values confirms", { tags: "release" }, async () => {
   const { fixes, toMeasure, costPerYear } = await askSite(FOUR, {}, VARIED);
   const price = async (key, value) => (await askSite(FOUR, { [key]: value })).costPerYear;
   const [{ restoreRate, savingPerYear }] = fixes;
@@ -232,7 +235,7 @@ it("gives fixes and stakes that a plan with those values confirms", async () => 
   }
 });
 
-it("raises two limits together if neither is enough", async () => {
+it("raises two limits together if neither is enough", { tags: "release" }, async () => {
   const overrides = { ...ALONE, [RTO]: "16d" };
   const { fixes, toMeasure, ransomware } = await ask(800, 400, overrides, VARIED);
   // A larger budget would buy a longer retention, which makes up for a slower recovery.
@@ -268,6 +271,7 @@ it("prices a link that shortens a long first copy", async () => {
 
 it.each(["site", "ransomware", "site,ransomware"])(
   "covers %s in 180 words besides its order, in the runbook and in the chart",
+  { tags: "release" },
   async (survive) => {
     const overrides = { "needs.survive": survive, ...(survive !== "site" && { [RTO]: "{corruption: 20d}" }) };
     const result = await planSite(listGroups(FOUR), listTiers(FOUR), overrides, VARIED);

@@ -6,6 +6,7 @@ import { sumBy } from "../../../src/kernel/collections.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";
 import { stackPlanResultSchema } from "../../../src/results/stackPlanResultSchema.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import {
   buy,
   DISKLESS,
@@ -60,7 +61,7 @@ it("stretches a cluster that may lose nothing with its site", () => {
 it.each([
   ["a quote", [{ workloads: SIXTY }], { host: HOST }, false],
   ["an assumed host", [{ workloads: TEN }], {}, true],
-])("names the purchased model of a stretched cluster: %s", (_, clusters, options, isAssumed) => {
+])("names the purchased model of a stretched cluster: %s", { tags: "release" }, (_, clusters, options, isAssumed) => {
   const overrides = { ...targets("30m", "0s"), "needs.survive": "site" };
   const { purchase, disasterRecovery } = planAll(toInventory(...clusters), overrides, options).result;
   const { cores, memoryBytes } = purchase.host;
@@ -96,7 +97,7 @@ it("sizes each present cluster by itself", () => {
   expect(total.now).toBe(clusters[0].purchase.orders[0].cost);
 });
 
-it("agrees with capacity and with the recovery alone, and its total is their sum", () => {
+it("agrees with capacity and with the recovery alone, and its total is their sum", { tags: "release" }, () => {
   const question = fc.record({
     count: fc.integer({ min: 2, max: 90 }),
     storage: fc.constantFrom(undefined, "ceph", "vsan", "shared"),
@@ -121,7 +122,7 @@ it("agrees with capacity and with the recovery alone, and its total is their sum
   fc.assert(fc.property(question, check), { seed: 114, numRuns: 15 });
 });
 
-it("never charges less for more data on an assumed host", () => {
+it("never charges less for more data on an assumed host", { tags: "release" }, () => {
   for (const overrides of [{}, { "platform.name": "vsphere", ...targets("15m", "0s") }]) {
     const prices = [0, 50, 400, 3000, 12_000, 16_000, 40_000].map(
       (disk) =>
@@ -132,12 +133,14 @@ it("never charges less for more data on an assumed host", () => {
   }
 });
 
-it.each([
-  ["--rto 15m --rpo 0s", 0],
-  ["--rto 5s", 1],
-  ["--rto node=15m,site=9h", 0],
-  ["--rto node=15m,site=9h --budget $20k/y", 1],
-])("%s has one exit code for every output, and JSON keeps today", async (flags, code) => {
+it.each(
+  sampleCases(3, [
+    ["--rto 15m --rpo 0s", 0],
+    ["--rto 5s", 1],
+    ["--rto node=15m,site=9h", 0],
+    ["--rto node=15m,site=9h --budget $20k/y", 1],
+  ]),
+)("%s has one exit code for every output, and JSON keeps today", async (flags, code) => {
   const ask = (output) => runHasim(["plan", OFFICE, ...`${flags} ${output}`.split(" ")]);
   for (const output of [
     "--details --report r.html",

@@ -7,9 +7,9 @@ import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../../src/study/siteLoss/summarizeRecovery.js";
 import { runHasim } from "../../cli/runCli.js";
 import { choosePlan } from "../../corpus/answerPlan.js";
+import { sampleCases } from "../../releaseRun.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { assessLoss } from "../../study/siteLoss/siteLossHelpers.js";
-
 import { planSite } from "./recoveryHelpers.js";
 
 const RPOS = ["1m", "1h", "7h", "24h", "30h", "9d"];
@@ -109,25 +109,31 @@ it.each([askAsFlags, askAsInventory])("a laxer target never costs more: %o", { t
 const ask = async (command: string) => JSON.parse((await runHasim([...command.split(" "), "--json"])).stdout);
 const listCodes = ({ warnings }) => warnings.map(({ code }) => code);
 
-it.each(["restore", "pilot-light"])("a slower repair never shortens the downtime with a %s", async (strategy) => {
-  let least = 0;
-  for (const mttr of ["30min", "2h", "8h", "12h", "3d"]) {
-    const { unavailability } = await ask(
-      `run --arch single --recovery-strategy ${strategy} --recovery-place cloud --mttr ${mttr}`,
-    );
-    expect(unavailability.high, mttr).toBeGreaterThanOrEqual(least);
-    least = Math.max(least, unavailability.low);
-  }
-});
+it.each(["restore", "pilot-light"])(
+  "a slower repair never shortens the downtime with a %s",
+  { tags: "release" },
+  async (strategy) => {
+    let least = 0;
+    for (const mttr of ["30min", "2h", "8h", "12h", "3d"]) {
+      const { unavailability } = await ask(
+        `run --arch single --recovery-strategy ${strategy} --recovery-place cloud --mttr ${mttr}`,
+      );
+      expect(unavailability.high, mttr).toBeGreaterThanOrEqual(least);
+      least = Math.max(least, unavailability.low);
+    }
+  },
+);
 
-it.each([
-  ["run --arch backup-and-restore --rto 6h --restore-rate 100MB/s", "assumed-restore-rate"],
-  ["run --arch backup-and-restore --survive site --rpo 2d", "assumed-backup-place"],
-  ["run --arch backup-and-restore --rto 24h --set backup.in=off-site", "assumed-link"],
-  ["run --arch single --recovery-strategy pilot-light --replica-kind vm --write-rate 20MB/s", "replica-write-limit"],
-  ["plan --arch single --survive site --rpo 1m --replica-kind vm", "replica-too-slow"],
-  ["plan --arch single --survive site --rto 4h --failover-success 10%", "assumed-recovery-success"],
-])("%s says what it rests on", async (command, code) => {
+it.each(
+  sampleCases(2, [
+    ["run --arch backup-and-restore --rto 6h --restore-rate 100MB/s", "assumed-restore-rate"],
+    ["run --arch backup-and-restore --survive site --rpo 2d", "assumed-backup-place"],
+    ["run --arch backup-and-restore --rto 24h --set backup.in=off-site", "assumed-link"],
+    ["run --arch single --recovery-strategy pilot-light --replica-kind vm --write-rate 20MB/s", "replica-write-limit"],
+    ["plan --arch single --survive site --rpo 1m --replica-kind vm", "replica-too-slow"],
+    ["plan --arch single --survive site --rto 4h --failover-success 10%", "assumed-recovery-success"],
+  ]),
+)("%s says what it rests on", async (command, code) => {
   const result = await ask(command);
   expect(listCodes(result.recommendation ?? result)).toContain(code);
 });
@@ -153,6 +159,7 @@ it("bills only the owned hosts that the recovery needs", async () => {
 
 it.each(["--rto 4d --rpo 1h", "--rto 4d --rpo 2d", "--survive site --rto 4d"])(
   "a waived backup is still bought if %s needs it",
+  { tags: "release" },
   async (targets) => {
     const usual = await choosePlan(`plan ${targets}`);
     const waived = await choosePlan(`plan ${targets} --waive backup`);
@@ -161,7 +168,7 @@ it.each(["--rto 4d --rpo 1h", "--rto 4d --rpo 2d", "--survive site --rto 4d"])(
   },
 );
 
-it("says if staff time decides the choice", async () => {
+it("says if staff time decides the choice", { tags: "release" }, async () => {
   const { recommendation } = await ask("plan --rto 8h");
   const free = await ask("plan --rto 8h --set prices.staffHour=$0");
   expect(recommendation.staffCostPerYear).toBe(1000);
@@ -177,6 +184,7 @@ it("a dead server that is restored beyond a slow link loses what has not arrived
 
 it.each([{ architecture: "active-passive", platform: "rds" }, { managed: "aws-rds-multi-az" }])(
   "%j has the lag of RDS in a stack",
+  { tags: "release" },
   (db) => {
     const overrides = { "needs.survive": "region", "objectives.rpo": "{region: 10s}" };
     const { tiers } = planSiteRecovery({ prices: "cloud", stack: { services: { db } } }, overrides).disasterRecovery;
@@ -196,7 +204,7 @@ it("a restore of a failed server in a stack takes the 44h that 2 TB need at 100 
   ]);
 });
 
-it("a service of a stack keeps the lag that it states", () => {
+it("a service of a stack keeps the lag that it states", { tags: "release" }, () => {
   const db = { architecture: "single", recovery: { strategy: "pilot-light", place: "cloud", lag: "20min" } };
   const overrides = { "needs.survive": "site", "objectives.rpo": "{site: 10min}" };
   const { tiers } = planSiteRecovery({ stack: { services: { db } } }, overrides).disasterRecovery;

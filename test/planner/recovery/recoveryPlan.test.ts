@@ -91,7 +91,9 @@ const THREE = listVms([
   ["rest", "Other", 20],
 ]);
 
-it("meets each RTO at the restore rate that it names, and not at a tenth less", { tags: "deep" }, async () => {
+it("meets each RTO at the restore rate that it names, and not at a tenth less", {
+  tags: ["deep", "release"],
+}, async () => {
   const tiers = "Tier,RTO,After\nCore,1h,\nERP,8h,Core\nOther,24h,Core";
   const ask = async (rate) =>
     byName((await planSite(THREE, tiers, { [RATE]: `${rate}B/s` })).disasterRecovery.restoreOnly);
@@ -236,7 +238,7 @@ describe("a stack", () => {
     ]);
   });
 
-  it("adds the recovery to a plan of local changes that may use a second site", { tags: "deep" }, () => {
+  it("adds the recovery to a plan of local changes that may use a second site", { tags: ["deep", "release"] }, () => {
     const scenario = { stack: { services: { db: store("1TB") } }, needs: { constraints: { keep: "all" } } };
     const targets = { "objectives.rto": "4h", "objectives.rpo": "15m" };
     const result = planStack(scenario, { ...targets, "needs.sites.max": "2" });

@@ -50,7 +50,7 @@ function measure(simulator, schedule) {
   return { lateness, cost: priceDowntime(simulator.tiers, getTier) };
 }
 
-it("finds the order that trying every permutation finds", () => {
+it("finds the order that trying every permutation finds", { tags: "release" }, () => {
   const property = fc.property(sites, fc.nat(15), (site, replicated) => {
     const simulator = createSimulator(site);
     const strategies = site.map((_, i) => ((replicated >> i) % 4 === 3 ? "pilot-light" : "restore"));

@@ -20,7 +20,7 @@ function recommendAt(request: SmallRequest, { input, value }: BreakEvenPoint, fa
   return chooseCandidate(changed).recommendation?.candidate.id ?? null;
 }
 
-test("the recommendation differs 5% to either side of each break-even point", { tags: "release" }, () => {
+test("the recommendation differs 5% to either side of each break-even point", () => {
   const property = (request: SmallRequest) => {
     const { recommendation } = freshPlan(formatSmallRequest(request, SAME_PRICE));
     const points = recommendation?.wouldChangeIf ?? [];

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { describe, expect, test } from "vitest";
 import { plan } from "../../../src/index.js";
@@ -37,6 +36,7 @@ describe.each(Object.entries(requests))("%s", (_, text) => {
 
   test.each(points)(
     "$input $direction $value: replanning on both sides gives the reported recommendations",
+    { tags: "release" },
 
     (flip) => {
       const { value, surelyAt, direction, to } = flip;
@@ -64,7 +64,7 @@ test("prints a low price to within 1%, in the period that the request used", () 
   expect(printed / (flip?.value ?? 0)).toBeLessThan(1.01);
 });
 
-test("the nearest relaxation is feasible, and a slightly smaller one is not", () => {
+test("the nearest relaxation is feasible, and a slightly smaller one is not", { tags: "release" }, () => {
   const text = `${requests["one minute, with a downtime cost"]}`;
   const at = (rto: string) => chooseCandidate(text, { "objectives.rto": rto });
   const [relaxation] = cachedPlan(text, { "objectives.rto": "20s" }).obstacle?.relaxations ?? [];
@@ -78,6 +78,7 @@ test.each([
   ["100000000h", false],
 ])(
   "reports no break-even point at which an hour costs more than a thousand years of servers: MTBF %s",
+  { tags: "release" },
   (life, isNamed) => {
     // The second server costs $9560 a year more and saves an hour per failure: $109,000 an hour, or a thousand times as
     // much.
@@ -94,7 +95,9 @@ needs: {constraints: {architectures: [single, active-passive], maxNodes: 2}}`);
   },
 );
 
-test("break-even points at the defaults hold among all designs and settings, not only those on the shortlist", () => {
+test("break-even points at the defaults hold among all designs and settings, not only those on the shortlist", {
+  tags: "release",
+}, () => {
   const chooseAt = (rto: number, cost: number) =>
     findRecommendation(`needs: {objectives: {rto: ${rto}s, rpo: 30m}, downtimeCost: $${cost}/s, sites: {max: 1}}`).id;
   const { candidate, wouldChangeIf } = plan(

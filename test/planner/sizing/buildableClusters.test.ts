@@ -8,6 +8,7 @@ import { findHostOverhead } from "../../../src/planner/sizing/purchase/nodeReser
 import { buildFleet } from "../../../src/planner/sizing/purchase/splitFleet.js";
 import { inventoryCapacityResultSchema } from "../../../src/results/inventoryCapacityResultSchema.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { buy, GIB, HOST, listHosts, planAll, sizeCluster, TEN, targets, toInventory, vms } from "./hostDesigns.js";
 
 const size = (workloads, options, overrides = {}) => sizeCluster({ workloads }, { host: HOST, ...options }, overrides);
@@ -39,14 +40,16 @@ describe("an estate that is too large for one cluster", () => {
     expect(buy(estate(240), options).split.clusters).toBe(2);
   });
 
-  it.each([
-    [{ storage: "nutanix" }, {}, 32],
-    [{ storage: "vsan", zones: 2 }, {}, 40],
-    [{}, on("windows"), 16],
-    [{ storage: "san" }, on("windows"), 64],
-    [{ storage: "san" }, on("vsphere"), 96],
-    [{ storage: "ceph" }, on("proxmox"), undefined],
-  ])("shows no size beyond the limit with %j and %j", { tags: "deep" }, (options, overrides, most) => {
+  it.each(
+    sampleCases(2, [
+      [{ storage: "nutanix" }, {}, 32],
+      [{ storage: "vsan", zones: 2 }, {}, 40],
+      [{}, on("windows"), 16],
+      [{ storage: "san" }, on("windows"), 64],
+      [{ storage: "san" }, on("vsphere"), 96],
+      [{ storage: "ceph" }, on("proxmox"), undefined],
+    ]),
+  )("shows no size beyond the limit with %j and %j", { tags: "deep" }, (options, overrides, most) => {
     const { split, sizes, orders, otherGrowth } = buy(estate(2000), { ...options, growth: "4%" }, overrides);
     expect(split?.mostHosts).toBe(most);
     const shown = [...sizes.map(({ hosts }) => hosts), ...orders.map(({ totalHosts }) => totalHosts)];
@@ -94,16 +97,18 @@ describe("an estate that is too large for one cluster", () => {
 });
 
 describe("a stated layout", () => {
-  it.each([
-    [{ storage: "ceph,copies=2", zones: 2 }, { storage: "ceph,copies=4" }],
-    [{ storage: "vsan,8+3" }, { storage: "vsan,4+2" }],
-    [{ storage: "vsan,copies=5" }, { storage: "vsan,copies=4" }],
-    [{ storage: "s2d,3+2" }, { storage: "s2d,2+2" }],
-    [{ storage: "s2d,raid5" }, { storage: "s2d,2+1" }],
-    [{ storage: "nutanix,6+1" }, { storage: "nutanix,4+1" }],
-    [{ storage: "s2d", witness: "disk" }, { witness: "cloud" }],
-    [{ storage: "vsan", witness: "cloud" }, { witness: "node" }],
-  ])("%j gets its figures and no pass, and names %j, which passes", { tags: "deep" }, (stated, nearest) => {
+  it.each(
+    sampleCases(3, [
+      [{ storage: "ceph,copies=2", zones: 2 }, { storage: "ceph,copies=4" }],
+      [{ storage: "vsan,8+3" }, { storage: "vsan,4+2" }],
+      [{ storage: "vsan,copies=5" }, { storage: "vsan,copies=4" }],
+      [{ storage: "s2d,3+2" }, { storage: "s2d,2+2" }],
+      [{ storage: "s2d,raid5" }, { storage: "s2d,2+1" }],
+      [{ storage: "nutanix,6+1" }, { storage: "nutanix,4+1" }],
+      [{ storage: "s2d", witness: "disk" }, { witness: "cloud" }],
+      [{ storage: "vsan", witness: "cloud" }, { witness: "node" }],
+    ]),
+  )("%j gets its figures and no pass, and names %j, which passes", { tags: "deep" }, (stated, nearest) => {
     const outcome = size(TEN, stated, targets("1h", "1m"));
     const [[flag, value]] = Object.entries(nearest);
     expect(listUnchecked(outcome)).toEqual([expect.stringContaining(`--${flag} ${value}`)]);
@@ -130,10 +135,14 @@ describe("a free search", () => {
     expect([listKinds("cloud"), listKinds("disk")]).toEqual([["pair", "hosts"], ["hosts"]]);
   });
 
-  it.each(["vsphere", "proxmox", "windows"])("offers only layouts that exist on %s", { tags: "deep" }, (platform) => {
-    for (const options of [{}, { witness: "node" }, { zones: 2 }, { zones: 3 }])
-      expect(listUnchecked(size(TEN, options, on(platform)))).toEqual([]);
-  });
+  it.each(["vsphere", "proxmox", "windows"])(
+    "offers only layouts that exist on %s",
+    { tags: ["deep", "release"] },
+    (platform) => {
+      for (const options of [{}, { witness: "node" }, { zones: 2 }, { zones: 3 }])
+        expect(listUnchecked(size(TEN, options, on(platform)))).toEqual([]);
+    },
+  );
 });
 
 describe("anti-affinity", () => {

@@ -82,7 +82,7 @@ describe("the size of a fleet", () => {
     },
   };
 
-  it("does not depend on the seed", { tags: "deep" }, () => {
+  it("does not depend on the seed", { tags: ["deep", "release"] }, () => {
     const [first, second] = ["1", "2"].map((seed) => capacity(request, { seed }).purchase!);
     expect([first!.hosts, second!.sizes]).toEqual([207, first!.sizes]);
     const { downtimePerYear, maintenanceDowntimePerYear } = first!.sizes.find(({ hosts }) => hosts === 208)!;
@@ -106,7 +106,7 @@ describe("the size of a fleet", () => {
     },
   );
 
-  it("has a bound on its downtime if no outage was sampled", { tags: "deep" }, async () => {
+  it("has a bound on its downtime if no outage was sampled", { tags: ["deep", "release"] }, async () => {
     const command = "capacity --demand 4700/s --capacity-per-node 600/s --availability 99.99% --zones 3".split(" ");
     const { hosts, sizes } = JSON.parse((await runHasim([...command, "--json"])).stdout).purchase;
     const size = sizes.find((one) => one.hosts === hosts);

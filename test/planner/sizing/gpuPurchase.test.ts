@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { capacity } from "../../../src/index.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 
 /** The p99 of the response time in an M/M/c queue: Erlang C from its sums, and the wait added to the service by integration. */
 function computeErlangP99(workers: number, takes: number, demand: number): number {
@@ -63,7 +64,7 @@ describe("an inference pool", { tags: "deep" }, () => {
     expect(text).not.toContain("rules out");
   });
 
-  it("has the same latency from its saved question, and from the run of its size", async () => {
+  it("has the same latency from its saved question, and from the run of its size", { tags: "release" }, async () => {
     const folder = createTempFolder();
     const sized = await ask(
       `capacity ${POOL} --request-time 400ms --save question.yaml --out size.yaml --json`,
@@ -76,17 +77,20 @@ describe("an inference pool", { tags: "deep" }, () => {
     expect([figures.latencyP99.mean, figures.latencyP99OneLost.mean]).toEqual([latency.p99, latency.p99OneDown]);
   });
 
-  it("does not pass in run, if the time of a request was never stated", async () => {
+  it("does not pass in run, if the time of a request was never stated", { tags: "release" }, async () => {
     const folder = createTempFolder();
     await ask(`capacity ${POOL} --out size.yaml`, folder);
     const { assessment } = JSON.parse((await ask("run size.yaml --runs 2 --json", folder)).stdout);
     expect(assessment.targets.find(({ name }) => name === "p99 latency").verdict).toBe("inconclusive");
   });
 
-  it.each(["capacity", "capacity --arch active-active", "plan"])("%s uses the time of a request", async (command) => {
-    const { code, text } = await ask(`${command} ${POOL} --request-time 1s`);
-    expect([code, text]).toEqual([1, expect.stringMatching(/4\.6\d?s/)]);
-  });
+  it.each(sampleCases(3, ["capacity", "capacity --arch active-active", "plan"]))(
+    "%s uses the time of a request",
+    async (command) => {
+      const { code, text } = await ask(`${command} ${POOL} --request-time 1s`);
+      expect([code, text]).toEqual([1, expect.stringMatching(/4\.6\d?s/)]);
+    },
+  );
 });
 
 describe("a training job", { tags: "deep" }, () => {
@@ -95,7 +99,7 @@ describe("a training job", { tags: "deep" }, () => {
   it.each([
     ["", "run"],
     [" --budget $2M/y", "plan"],
-  ])("with '%s' gets an order, beside every key of %s", async (more, other) => {
+  ])("with '%s' gets an order, beside every key of %s", { tags: "release" }, async (more, other) => {
     const { purchase, ...rest } = JSON.parse((await ask(`capacity ${JOB}${more} --json`)).stdout);
     expect(rest).toEqual(JSON.parse((await ask(`${other} ${JOB}${more} --json`)).stdout));
     expect(purchase.orders).toMatchObject([{ hosts: 128 / 8 + 1, cost: 17 * 290_000 }]);

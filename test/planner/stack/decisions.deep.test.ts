@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import { planStack, stack } from "../../../src/index.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { checkExpectedMetricValues } from "../../../src/study/verify/checkExpectations.js";
+import { sampleCases } from "../../releaseRun.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 const folder = new URL("../../../scenarios/decisions/", import.meta.url);
@@ -14,7 +15,7 @@ const stackPlans = readdirSync(folder).filter((name) =>
 );
 
 describe("a shipped plan for a stack is as expected, and a simulation of its scenario confirms the downtime", () => {
-  it.each(stackPlans)("%s", { tags: "release" }, (name) => {
+  it.each(sampleCases(6, stackPlans))("%s", (name) => {
     const parsed = parseScenario(readText(name), name, shippedCatalog);
     const plan = planStack(readText(name));
     const checks = "scenario" in parsed ? checkExpectedMetricValues(parsed.scenario.expect, plan, null) : [];

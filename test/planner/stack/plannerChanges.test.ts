@@ -54,7 +54,7 @@ const proposeInZones = (s: object) =>
   });
 
 describe("the changes proposed for a cluster of a stack", () => {
-  it("give a single stateful server a standby with the safeguards of a cluster's plan", () => {
+  it("give a single stateful server a standby with the safeguards of a cluster's plan", { tags: "release" }, () => {
     const { apply, labels } = proposeFor({ architecture: "single", mtbf: "2y" });
     const pair = apply("2-node active-passive");
     expect(pair).toMatchObject({
@@ -99,7 +99,7 @@ describe("the changes proposed for a cluster of a stack", () => {
     });
   });
 
-  it("combine a design with a contract and settings, but not with another design", { tags: "release" }, () => {
+  it("combine a design with a contract and settings, but not with another design", () => {
     const platform = { name: "kubernetes" };
     const { apply, conflict, labels } = proposeFor({
       architecture: "active-passive",

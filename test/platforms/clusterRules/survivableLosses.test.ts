@@ -8,6 +8,7 @@ import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatform
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { withRoughPlatformTiming } from "../../../src/study/platform/platformFaultTiming.js";
+import { sampleCases } from "../../releaseRun.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
@@ -112,17 +113,19 @@ describe("a drill, an experiment and a long run agree on the losses that a clust
 });
 
 describe("a quorum that shrinks", () => {
-  test.each([
-    ["galera", {}, 4, 3],
-    ["innodb-cluster", {}, 4, 3],
-    ["windows", {}, 4, 4],
-    ["elasticsearch", {}, 3, 3],
-    ["consul", { leaves: true }, 4, 2],
-    ["consul", {}, 2, 2],
-    ["etcd", {}, 2, 2],
-  ])(
+  test.each(
+    sampleCases(7, [
+      ["galera", {}, 4, 3],
+      ["innodb-cluster", {}, 4, 3],
+      ["windows", {}, 4, 4],
+      ["elasticsearch", {}, 3, 3],
+      ["consul", { leaves: true }, 4, 2],
+      ["consul", {}, 2, 2],
+      ["etcd", {}, 2, 2],
+    ]),
+  )(
     "five nodes of %s with %j survive %i stops and %i failures in turn",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (name, settings, stops, failures) => {
       // The limit on failovers is not the subject here, so the primary is the last to go.
       const lastFirst = (faults) => faults.map((fault, i) => ({ ...fault, target: `node-${5 - i}` }));
@@ -176,7 +179,7 @@ describe("pairs", () => {
     },
   );
 
-  test("the witness that the warning suggests cures it", { tags: ["deep", "release"] }, () => {
+  test("the witness that the warning suggests cures it", { tags: "deep" }, () => {
     const pair = { ...describeCluster("etcd", 2), architecture: "active-passive", quorum: { witness: "node" } };
     expect(codes(run(pair))).not.toContain("survives-no-loss");
     expect(run(pair).perService.unavailability.mean).toBeLessThan(EITHER_DOWN / 100);

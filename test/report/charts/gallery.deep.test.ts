@@ -1,11 +1,11 @@
 // @module-tag deep
-// @module-tag release
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { sampleCases } from "../../releaseRun.js";
 import { INSIDER_WORDS } from "../html/reportHelpers.js";
 import { findAccessibilityViolations, launchFullBrowser, openInBrowser } from "./browserHelpers.js";
 
@@ -137,26 +137,29 @@ describe("the gallery, in a browser", { tags: "chromium" }, () => {
     return { page, troubles };
   }
 
-  it.each(["light", "dark"] as const)("has no clipped, tiny or overlapping text on a %s page", async (theme) => {
-    const { page, troubles } = await openWithFonts(theme);
-    // A plan and a drill each have a chart named recovery.
-    const drawn = (await measureCharts(page)).map((chart) =>
-      chart.name === "recovery" && chart.texts.includes("Recommended")
-        ? { ...chart, name: "recovery of a site" }
-        : chart,
-    );
-    expect(drawn.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(AXES)));
-    const points = drawn.filter(({ name }) => name === "downtime").map(({ symbols }) => symbols);
-    expect(points).toEqual([3, 20]);
-    for (const { name, texts, overlapping, cut, smallest, width, marks } of drawn) {
-      expect({ name, overlapping, cut }).toEqual({ name, overlapping: [], cut: [] });
-      expect(smallest * Math.min(1, PRINT_WIDTH / width), name).toBeGreaterThanOrEqual(MIN_FONT_SIZE);
-      expect(texts.length, name).toBeGreaterThan(3);
-      expect(marks, name).toBeGreaterThan(1);
-      expect(texts, name).toEqual(expect.arrayContaining([...AXES[name]!]));
-    }
-    expect(troubles).toEqual([]);
-  });
+  it.each(sampleCases(2, ["light", "dark"] as const))(
+    "has no clipped, tiny or overlapping text on a %s page",
+    async (theme) => {
+      const { page, troubles } = await openWithFonts(theme);
+      // A plan and a drill each have a chart named recovery.
+      const drawn = (await measureCharts(page)).map((chart) =>
+        chart.name === "recovery" && chart.texts.includes("Recommended")
+          ? { ...chart, name: "recovery of a site" }
+          : chart,
+      );
+      expect(drawn.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(AXES)));
+      const points = drawn.filter(({ name }) => name === "downtime").map(({ symbols }) => symbols);
+      expect(points).toEqual([3, 20]);
+      for (const { name, texts, overlapping, cut, smallest, width, marks } of drawn) {
+        expect({ name, overlapping, cut }).toEqual({ name, overlapping: [], cut: [] });
+        expect(smallest * Math.min(1, PRINT_WIDTH / width), name).toBeGreaterThanOrEqual(MIN_FONT_SIZE);
+        expect(texts.length, name).toBeGreaterThan(3);
+        expect(marks, name).toBeGreaterThan(1);
+        expect(texts, name).toEqual(expect.arrayContaining([...AXES[name]!]));
+      }
+      expect(troubles).toEqual([]);
+    },
+  );
 
   it("gives every chart a title that states a finding, and a subtitle of one whole line", async () => {
     const { page } = await openInBrowser(browser, file);

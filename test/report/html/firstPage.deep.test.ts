@@ -4,6 +4,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { report } from "../../../src/api/htmlReport.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
+import { sampleCases } from "../../releaseRun.js";
 import { launchBrowser } from "../charts/browserHelpers.js";
 import { buildExampleMap } from "../charts/exampleMap.js";
 import { readStoredPlan } from "../storedPlans.js";
@@ -73,9 +74,8 @@ describe("a plan's report, printed", { tags: "chromium" }, () => {
   });
   afterAll(() => browser?.close());
 
-  it.each(Object.entries(PLANS))(
+  it.each(sampleCases(7, Object.entries(PLANS)))(
     "has at most four pages with its map, and no type under 9 pt, on A4 and Letter, with %s",
-    { tags: "release" },
     async (_, create) => {
       const page = await browser.newPage({ viewport: { width: 375, height: 700 } });
       await page.setContent(await report({ ...create(), map: MAP }));

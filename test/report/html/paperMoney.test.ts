@@ -174,7 +174,7 @@ prices: {like: own-hardware, server: $3000, siteSpace: $13200/y, siteFailoverTes
 
 it.each(["run --arch single", "compare --arch single,backup-and-restore"])(
   "%s prints the rate of a lost site that its costs count, and heads its report as asked",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   async (command) => {
     const folder = createTempFolder();
     const args = `${command} --survive site --downtime-cost $900/h --title Billing --date 2027-01-15`.split(" ");

@@ -65,9 +65,7 @@ it("the saving of a stack's plan is the difference of the amounts that are shown
   expect(saving).toBe(before! - after! - extra!);
 });
 
-it("a capacity report names the cause of a missed target first, and advises no order", {
-  tags: ["deep", "release"],
-}, async () => {
+it("a capacity report names the cause of a missed target first, and advises no order", { tags: "deep" }, async () => {
   const services = [{ demand: "12000/s", capacityPerNode: "1000/s", growth: "5%" }];
   const result = capacity({
     environment: "cloud",

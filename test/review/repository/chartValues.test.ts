@@ -1,6 +1,6 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
+import { sampleCases } from "../../releaseRun.js";
 import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const writeChart = (replicas: string, values: Record<string, string>) => ({
@@ -145,12 +145,14 @@ describe("a chart", { tags: "helm" }, () => {
   const chart = writeChart(COUNT, { "shop/values.yaml": "count: 1" });
   const store = workload("postgres", 1, {}, "postgres");
 
-  it.each([
-    ["the same workload", `${workload("web", 1, {}, "other/web")}---\n${store}`, true],
-    ["its image and a database", `${workload("site", 1, {}, "shop/web")}---\n${store}`, true],
-    ["only its image", workload("site", 1, {}, "shop/web"), false],
-    ["another application", `${workload("blog", 1)}---\n${store}`, false],
-  ])("is an alternative to manifests with %s", async (_, manifests, isAlternative) => {
+  it.each(
+    sampleCases(3, [
+      ["the same workload", `${workload("web", 1, {}, "other/web")}---\n${store}`, true],
+      ["its image and a database", `${workload("site", 1, {}, "shop/web")}---\n${store}`, true],
+      ["only its image", workload("site", 1, {}, "shop/web"), false],
+      ["another application", `${workload("blog", 1)}---\n${store}`, false],
+    ]),
+  )("is an alternative to manifests with %s", async (_, manifests, isAlternative) => {
     const output = await check({ ...chart, "manifests/all.yaml": manifests });
     expect(output.includes("another installation of the same services")).toBe(isAlternative);
   });

@@ -1,5 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
+import { sampleCases } from "../../releaseRun.js";
 import { checkAsJson, commitAll, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 type Files = Record<string, string>;
@@ -202,10 +203,12 @@ describe("the headline", () => {
 });
 
 describe("the pull request comment", () => {
-  it.each([
-    ["changes nothing", ""],
-    ["adds a service", "  db:\n    image: postgres\n"],
-  ])("names a Compose file for development if the request %s", { tags: "release" }, async (_, added) => {
+  it.each(
+    sampleCases(2, [
+      ["changes nothing", ""],
+      ["adds a service", "  db:\n    image: postgres\n"],
+    ]),
+  )("names a Compose file for development if the request %s", async (_, added) => {
     const compose = 'services:\n  web:\n    image: shop/web\n    ports: ["80:80"]\n    command: npm run dev\n';
     const folder = commitAll(writeRepository({ "compose.yaml": compose }));
     const { stdout } = await runIn(writeRepository({ "compose.yaml": compose + added }, folder), "check . --base main");

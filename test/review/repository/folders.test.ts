@@ -175,9 +175,7 @@ describe("the end-to-end downtime", () => {
     ]);
   });
 
-  it("names a needed service that is unknown, and then never denies single points of failure", {
-    tags: "release",
-  }, async () => {
+  it("names a needed service that is unknown, and then never denies single points of failure", async () => {
     const folder = writeRepository({
       "web.yaml": workload("web", 3, { DATABASE_URL: "postgres://u:hunter2@orders-db:5432/x" }),
       "api.yaml": workload("api", 2),
@@ -196,7 +194,7 @@ describe("the end-to-end downtime", () => {
     expect(endToEnd).toEqual((await checkAsJson(writeRepository(SHOP))).review.endToEnd);
   });
 
-  it("can be explored and planned", { tags: "release" }, async () => {
+  it("can be explored and planned", async () => {
     const folder = writeRepository({ ...SHOP, "hasim.yaml": "downtimeCost: $100/min\n" });
     expect((await runIn(folder, "explore . --out page.html")).code).toBe(0);
     expect(readFileSync(join(folder, "page.html"), "utf8")).toContain("usersSee");

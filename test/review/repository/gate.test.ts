@@ -137,11 +137,13 @@ const writeShop = (api: Chain[number][1]): Files => ({
   "hasim.yaml": "availability: 99.9%\n",
 });
 
-it.each([
-  [0, "missed"],
-  ["invalid", "inconclusive"],
-  ["deleted", "inconclusive"],
-] as const)("check and run agree on a needed service that is %s: %s", { tags: "release" }, async (api, verdict) => {
+it.each(
+  sampleCases(3, [
+    [0, "missed"],
+    ["invalid", "inconclusive"],
+    ["deleted", "inconclusive"],
+  ] as const),
+)("check and run agree on a needed service that is %s: %s", async (api, verdict) => {
   const folder = writeRepository(writeShop(api));
   for (const command of ["check . --fail-on missed-target", "run . --runs 20"]) {
     const { code, stdout } = await runIn(folder, `${command} --json`);
@@ -186,7 +188,7 @@ it("does not pass a Compose file whose depends_on names a deleted service", asyn
   expect((await compareFiles(files, files)).review.endToEnd!.targets).toMatchObject([{ verdict: "inconclusive" }]);
 });
 
-it("keeps the findings of a workload that nothing names, unless it is ignored", { tags: "release" }, async () => {
+it("keeps the findings of a workload that nothing names, unless it is ignored", async () => {
   const write = (replicas: number, settings = ""): Files => ({
     ...writeShop(3),
     "web.yaml": workload("web", 3, { API_URL: "http://api", USERS_URL: "http://users" }),

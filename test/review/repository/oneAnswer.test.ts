@@ -1,11 +1,11 @@
 // @module-tag deep
-// @module-tag release
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { formatRoughDuration } from "../../../src/input/units/duration.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { checkAsJson, commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const SCENARIOS = fileURLToPath(new URL("../../../scenarios", import.meta.url));
@@ -64,17 +64,19 @@ const expectClose = (actual: number, expected: number, what: string) =>
   expect(Math.abs(actual - expected), what).toBeLessThan(0.1 * expected + 2);
 
 describe("one folder has one answer", () => {
-  it.each([
-    [
-      "Terraform",
-      { "main.tf": SCALING_GROUP },
-      ["aws_db_instance.db", "aws_elasticache_cluster.cache"],
-      ["us-east-1", "us-east-1a"],
-    ],
-    ["Compose", { "compose.yaml": COMPOSE }, ["Docker host"], []],
-    ["Kubernetes", { "app.yaml": PODS, "hasim.yaml": "availability: 99.99%" }, ["api"], []],
-    ["Patroni with two etcd members", { "patroni.yml": PATRONI }, ["etcd"], []],
-  ])("in check, run, and import then run: %s", async (_, files, singlePoints, singlePointSites) => {
+  it.each(
+    sampleCases(2, [
+      [
+        "Terraform",
+        { "main.tf": SCALING_GROUP },
+        ["aws_db_instance.db", "aws_elasticache_cluster.cache"],
+        ["us-east-1", "us-east-1a"],
+      ],
+      ["Compose", { "compose.yaml": COMPOSE }, ["Docker host"], []],
+      ["Kubernetes", { "app.yaml": PODS, "hasim.yaml": "availability: 99.99%" }, ["api"], []],
+      ["Patroni with two etcd members", { "patroni.yml": PATRONI }, ["etcd"], []],
+    ]),
+  )("in check, run, and import then run: %s", async (_, files, singlePoints, singlePointSites) => {
     const folder = writeRepository(files);
     const { assessment, review } = await checkAsJson(folder);
     const run = await runAsJson(folder, ".");
@@ -100,12 +102,14 @@ describe("one folder has one answer", () => {
     expect(listed.replace(/ \([^)]*\)/g, "").split(", ")).toEqual([...singlePoints, ...singlePointSites]);
   });
 
-  it("has a container as a single point of failure only if nothing restarts it", async () => {
+  it("has a container as a single point of failure only if nothing restarts it", { tags: "release" }, async () => {
     const folder = writeRepository({ "compose.yaml": COMPOSE.replace("restart: always, ", "") });
     expect((await checkAsJson(folder)).review.endToEnd.singlePoints).toEqual(["Docker host", "web"]);
   });
 
-  it("is judged in the same scope by check and run, whether a flag or hasim.yaml gives the environment", async () => {
+  it("is judged in the same scope by check and run, whether a flag or hasim.yaml gives the environment", {
+    tags: "release",
+  }, async () => {
     for (const [settings, flags, scope] of [
       ["{}", "--environment cloud", "production"],
       ["environment: cloud", "", "production"],
@@ -120,7 +124,7 @@ describe("one folder has one answer", () => {
 });
 
 describe("one Docker host and a redundant cloud design", () => {
-  it("rank the same by themselves and in a comparison", async () => {
+  it("rank the same by themselves and in a comparison", { tags: "release" }, async () => {
     const folder = commitAll(writeRepository({ "compose.yaml": COMPOSE }));
     const before = (await checkAsJson(folder)).review.endToEnd;
     writeRepository({ "compose.yaml": null, "main.tf": FARGATE }, folder);
@@ -150,7 +154,7 @@ describe("a folder whose files show a cloud", () => {
   it.each([
     ["Compose", { "compose.yaml": HINT + COMPOSE }],
     ["Kubernetes", { "app.yaml": ANNOTATED }],
-  ])("has the prices and repair times of one: %s", async (_, files) => {
+  ])("has the prices and repair times of one: %s", { tags: "release" }, async (_, files) => {
     const folder = writeRepository(files);
     const { assessment, review } = await checkAsJson(folder);
     const { stdout: scenario } = await runIn(folder, "import .");
@@ -181,7 +185,7 @@ describe("the default output of check", () => {
     ["repository", "infrastructure"],
     ["tutorial/patroni.yml", "cluster"],
     ["files/patroni.yml", "cluster"],
-  ])("is short for %s, and begins with its downtime in the %s scope", async (path, scope) => {
+  ])("is short for %s, and begins with its downtime in the %s scope", { tags: "release" }, async (path, scope) => {
     const lines = (await runHasim(["check", path], {}, SCENARIOS)).stdout.trimEnd().split("\n");
     expect(lines[0]).toMatch(new RegExp(`^Expected downtime of \\w+: .*/year \\(${scope} scope\\)\\.$`));
     expect(lines.length).toBeLessThanOrEqual(36);

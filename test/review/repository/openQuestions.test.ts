@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -231,7 +230,7 @@ describe("generated repositories", () => {
     return { "compose.yaml": stringify({ services: Object.fromEntries(containers) }) };
   }
 
-  it.each([...cases.keys()])("stay in the range, which no answer widens (case %i)", async (n) => {
+  it.each([...cases.keys()])("stay in the range, which no answer widens (case %i)", { tags: "release" }, async (n) => {
     const { choices } = cases[n]!;
     const files = writeFiles(cases[n]!, n % 2 === 1);
     const estimateWith = (settings: string) =>

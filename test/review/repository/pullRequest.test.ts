@@ -1,9 +1,9 @@
 // @module-tag deep
-// @module-tag release
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { sampleCases } from "../../releaseRun.js";
 import { checkAsJson, commitAll, git, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const SHOP = {
@@ -32,7 +32,7 @@ describe("check --base", () => {
       "a variable of a service that users do not need",
       { "k8s/grafana.yaml": workload("grafana", 1, { A: "b" }, "grafana/grafana") },
     ],
-  ])("says in one line that changing %s moves nothing", async (_, files) => {
+  ])("says in one line that changing %s moves nothing", { tags: "release" }, async (_, files) => {
     const folder = change(files);
     const { code, stdout } = await comment(folder, "--fail-on note,missed-target");
     expect([code, stdout]).toEqual([
@@ -43,21 +43,21 @@ describe("check --base", () => {
     expect(after).toBe(before);
   });
 
-  it("blames the count of an operator's database that is left with one instance", async () => {
+  it("blames the count of an operator's database that is left with one instance", { tags: "release" }, async () => {
     const write = (instances: number) => ({
       "db.yaml": `apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\nspec:\n  instances: ${instances}\n`,
     });
     expect((await comment(change(write(1), write(3)))).stdout).toContain("3 pods → 1 pod (`db.yaml:5`)");
   });
 
-  it("keeps an address in a name from becoming a link", async () => {
+  it("keeps an address in a name from becoming a link", { tags: "release" }, async () => {
     const machine = 'resource "aws_instance" "a" {\n for_each = toset(["www.example.org http://example.org"])\n}\n';
     const { stdout } = await comment(change({ "main.tf": machine }));
     expect(stdout).toContain("www\\.example.org http\\://example.org");
     expect(stdout).not.toMatch(/www\.|http:/);
   });
 
-  it("blames the line that removes a replica, and gates on the new finding", async () => {
+  it("blames the line that removes a replica, and gates on the new finding", { tags: "release" }, async () => {
     const folder = change({ "k8s/api.yaml": workload("api", 1) });
     const { code, stdout } = await comment(folder);
     expect(code).toBe(0);
@@ -166,7 +166,7 @@ describe("check --base", () => {
     ],
     ["scales a called service to 0", { "k8s/api.yaml": workload("api", 0) }, "api, which users may need"],
     ["removes a service that is still called", { "k8s/api.yaml": null }, "api, which users may need"],
-  ])("warns first about a change that %s", async (_, files, loss) => {
+  ])("warns first about a change that %s", { tags: "release" }, async (_, files, loss) => {
     const { code, stdout } = await comment(change(files), "--fail-on new-finding");
     expect([code, stdout]).toEqual([1, expect.stringContaining(`### hasim: this change takes away ${loss};`)]);
     expect(stdout).not.toContain("Resolved");
@@ -195,7 +195,7 @@ describe("check --base", () => {
           )
           .join("\n---\n"),
     ],
-  ])("warns if %s scales %s to 0", async (file, name, write) => {
+  ])("warns if %s scales %s to 0", { tags: "release" }, async (file, name, write) => {
     const { stdout } = await comment(change({ [file]: write(0) }, { [file]: write(2) }));
     expect(stdout).toContain(`this change takes away ${name}, which users need;`);
   });
@@ -205,10 +205,12 @@ describe("check --base", () => {
     expect((await comment(folder, "--fail-on new-finding")).code).toBe(0);
   });
 
-  it.each([
-    ["deleted", "", /^### hasim: .*downtime unknown, 2 new findings/],
-    ["marked down", "server b down;", /^### hasim: \+.*app has only one server/s],
-  ])("does not take an upstream's second server that is %s for an improvement", async (_, line, expected) => {
+  it.each(
+    sampleCases(2, [
+      ["deleted", "", /^### hasim: .*downtime unknown, 2 new findings/],
+      ["marked down", "server b down;", /^### hasim: \+.*app has only one server/s],
+    ]),
+  )("does not take an upstream's second server that is %s for an improvement", async (_, line, expected) => {
     const write = (second: string) => ({
       "nginx.conf": `upstream app {\nserver a;\n${second}\n}\nserver {\nlocation / {\nproxy_pass http://app;\n}\n}\n`,
     });
@@ -224,7 +226,7 @@ describe("check --base", () => {
     expect(stdout).toContain("because of web: 3 pods → 30 pods (`k8s/web.yaml:5`)");
   });
 
-  it("says where a service runs that is confined to one of the cluster's zones", async () => {
+  it("says where a service runs that is confined to one of the cluster's zones", { tags: "release" }, async () => {
     const place = (name: string, rule: string) => workload(name, 3).replace("      containers:", `      ${rule}\n$&`);
     const spread =
       "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, labelSelector: {}}]";

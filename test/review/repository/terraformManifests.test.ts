@@ -249,7 +249,7 @@ describe("an application gives the same result as manifests and as Terraform", (
     return describeSystem(importSystemFromFiles(sources, catalog) as ImportedSystem);
   };
 
-  it("in its services, edges, findings and scenario", { tags: "release" }, () => {
+  it("in its services, edges, findings and scenario", () => {
     const property = fc.property(applications, fc.nat(2), (application, form) => {
       const { yaml, sources, yamlWithPlan, plans } = writeNotations(application);
       const expected = readFolder(yaml);

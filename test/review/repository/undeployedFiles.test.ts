@@ -147,9 +147,7 @@ describe("Compose files beside the main one", () => {
   });
 });
 
-it("tells findings of one rule apart, says what an effect is for, and locates background work", {
-  tags: "release",
-}, async () => {
+it("tells findings of one rule apart, says what an effect is for, and locates background work", async () => {
   const compose = `services:
   web: {image: shop, ports: ["80:80"], depends_on: [api]}
   api: {image: api, deploy: {restart_policy: {condition: none}}}

@@ -23,18 +23,28 @@ function covers(hold: (run: number) => boolean): { accepted: boolean; runs: numb
 
 describe("95% intervals of sequentially stopped runs have nominal coverage", () => {
   // Each model takes about a hundred full runs.
-  it.each(sampleCases(3, ["cold standby, gamma repair", "L2", "2 of 3, 8760/1 h"]))("%s", (name) => {
-    const { model, exact, warmup } = RARE_EVENT_ORACLES.find((oracle) => oracle.name === name)!;
-    const observation = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
-    const found = covers((run) => {
-      const plan = { seed: `run ${run}`, replications: "auto" as const, precision: 0.05, maxEvents: 2e7, level: 0.95 };
-      const sample = new ImportanceSamplingRun(model, observation, plan.seed).runUntil(plan);
-      if ("refused" in sample) throw new Error(sample.refused);
-      const { low, high } = estimateRareEventUnavailability(sample, 0.95);
-      return low <= exact && exact <= high;
-    });
-    expect(found.accepted).toBe(true);
-  });
+  it.each(sampleCases(3, ["cold standby, gamma repair", "L2", "2 of 3, 8760/1 h"]))(
+    "%s",
+    { tags: "release" },
+    (name) => {
+      const { model, exact, warmup } = RARE_EVENT_ORACLES.find((oracle) => oracle.name === name)!;
+      const observation = { warmup, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
+      const found = covers((run) => {
+        const plan = {
+          seed: `run ${run}`,
+          replications: "auto" as const,
+          precision: 0.05,
+          maxEvents: 2e7,
+          level: 0.95,
+        };
+        const sample = new ImportanceSamplingRun(model, observation, plan.seed).runUntil(plan);
+        if ("refused" in sample) throw new Error(sample.refused);
+        const { low, high } = estimateRareEventUnavailability(sample, 0.95);
+        return low <= exact && exact <= high;
+      });
+      expect(found.accepted).toBe(true);
+    },
+  );
 
   it("the test itself rejects 85% coverage", () => {
     expect(covers((run) => run % 20 >= 3).accepted).toBe(false);

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
@@ -23,6 +22,7 @@ import {
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { buildMeasurementSpecWithWorkload } from "../../../src/study/measureDesign.js";
 import { anyDraft, buildDraftModel, HOUR, runOptions } from "../../architectures/specArbitraries.js";
+import { sampleCases } from "../../releaseRun.js";
 import { createReplicationRunner } from "./createRunner.js";
 
 const MASTER = deriveRngKeyFromSeed("engine");
@@ -95,36 +95,42 @@ describe("the simulation engine", () => {
     expect(selectWasmOrJsEngine(2 ** 32)).toBe(javaScriptEngine);
   });
 
-  it.each(["pacemaker-pair-two-node", "common-cause", "batch-job-deadline", "five-services-one-spare"])(
+  it.each(sampleCases(2, ["pacemaker-pair-two-node", "common-cause", "batch-job-deadline", "five-services-one-spare"]))(
     "matches the uncached JavaScript engine while running few handlers: %s",
     (name) => {
       expect(compareWithUncached(...fromFile(`${name}.yaml`), 30_000)).toBeLessThan(0.2);
     },
   );
 
-  it.each(Object.entries(LARGE))("matches the uncached engine while running few handlers, with %s", (_, text) => {
-    expect(compareWithUncached(...fromText(text), 150_000)).toBeLessThan(0.2);
-  });
-
-  it("runs each handler exactly once if states do not recur", () => {
-    expect(compareWithUncached(...fromFile("bench/problem-b.yaml", { nodes: "200" }), 30_000)).toBe(1);
-  });
-
-  it.each(ARCHITECTURES.map((architecture) => [architecture.name, architecture] as const))(
-    "matches the uncached engine for any cluster of %s",
-    (_, architecture) => {
-      const observe = (randomAges: boolean) => () =>
-        ({ warmup: 100 * HOUR, horizon: 10_000 * HOUR, rto: HOUR, rtoFrom: "declaration", randomAges }) as const;
-      fc.assert(
-        fc.property(anyDraft(architecture), fc.boolean(), (draft, randomAges) => {
-          compareWithUncached(buildDraftModel(architecture, draft), observe(randomAges), 3000);
-        }),
-        runOptions(4),
-      );
+  it.each(Object.entries(LARGE))(
+    "matches the uncached engine while running few handlers, with %s",
+    { tags: "release" },
+    (_, text) => {
+      expect(compareWithUncached(...fromText(text), 150_000)).toBeLessThan(0.2);
     },
   );
 
-  it.each([10, 0.5])("keeps working after its memory has grown: %s years", (years) => {
+  it("runs each handler exactly once if states do not recur", { tags: "release" }, () => {
+    expect(compareWithUncached(...fromFile("bench/problem-b.yaml", { nodes: "200" }), 30_000)).toBe(1);
+  });
+
+  it.each(
+    sampleCases(
+      3,
+      ARCHITECTURES.map((architecture) => [architecture.name, architecture] as const),
+    ),
+  )("matches the uncached engine for any cluster of %s", (_, architecture) => {
+    const observe = (randomAges: boolean) => () =>
+      ({ warmup: 100 * HOUR, horizon: 10_000 * HOUR, rto: HOUR, rtoFrom: "declaration", randomAges }) as const;
+    fc.assert(
+      fc.property(anyDraft(architecture), fc.boolean(), (draft, randomAges) => {
+        compareWithUncached(buildDraftModel(architecture, draft), observe(randomAges), 3000);
+      }),
+      runOptions(4),
+    );
+  });
+
+  it.each(sampleCases(2, [10, 0.5]))("keeps working after its memory has grown: %s years", (years) => {
     const [model, observe] = fromFile("what-a-minute-costs-a-shop.yaml");
     const engine = selectWasmOrJsEngine(0);
     const watched = { ...observe(), horizon: years * YEAR };
@@ -164,7 +170,7 @@ describe("the simulation engine", () => {
     ["always", () => fromFile("five-services-one-spare.yaml")],
     ["on return to the initial state", () => fromText(LARGE["a standby site"])],
     ["when the spare is the last node again", () => fromText("{architecture: n+1, nodes: 22}")],
-  ])("gives the same per-service results without slot renumbering: %s", (_, load) => {
+  ])("gives the same per-service results without slot renumbering: %s", { tags: "release" }, (_, load) => {
     const [model, observe] = load();
     expect(model.renumbering).toBeDefined();
     const [one, other] = [model, { ...model, renumbering: undefined }].map((each) =>
@@ -177,7 +183,7 @@ describe("the simulation engine", () => {
     expect(compareWithUncached(...fromText("{architecture: active-active, nodes: 5}"), 60_000)).toBeLessThan(0.1);
   });
 
-  it("matches the uncached engine once the state cache is full", { tags: "deep" }, () => {
+  it("matches the uncached engine once the state cache is full", { tags: ["deep", "release"] }, () => {
     const take = vi.spyOn(WorldStateInterner.prototype, "spend");
     expect(
       compareWithUncached(...fromText("{architecture: active-active, nodes: 300, state: stateless}"), 5_000_000),
@@ -189,7 +195,7 @@ describe("the simulation engine", () => {
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));
   it.each(files)(
     "matches the uncached engine on %s, so its mechanisms keep all state in the world",
-    { tags: "deep" },
+    { tags: ["deep", "release"] },
     (file) => {
       compareWithUncached(...fromFile(file), 60_000);
     },
@@ -197,7 +203,7 @@ describe("the simulation engine", () => {
 
   it.skipIf(process.platform !== "linux")(
     "gives the same output if the system has no address space for WebAssembly",
-    { tags: "deep" },
+    { tags: ["deep", "release"] },
     () => {
       const [free, limited] = ["", "ulimit -v 4000000;"].map((limit) =>
         spawnSync("bash", ["-c", `${limit} exec "$0" bin/hasim.js run n+1 --json`, process.execPath], {

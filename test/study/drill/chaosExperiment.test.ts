@@ -128,9 +128,7 @@ describe("a chaos experiment", () => {
     expect(Math.abs(many.errorRate.mean! - 7.5 / 600)).toBeLessThan(4 * (0.289 / Math.sqrt(600) / 600));
   });
 
-  it("simulates individual heartbeats in agreement with the distribution kH − U(0, H)", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("simulates individual heartbeats in agreement with the distribution kH − U(0, H)", { tags: "deep" }, () => {
     const delays = (detection: string, seed: string) => {
       const faults = "{at: 20s, kind: shutdown, target: primary, for: 20s, every: {uniform: [40s, 90s]}}";
       const text = `${pair.replace("3s", detection)}seed: ${seed}\nexperiment: {faults: [${faults}], lasts: 20h}\n`;
@@ -169,7 +167,7 @@ describe("a chaos experiment", () => {
   });
 
   it("reports latency before, during and after a fault, as an M/M/1 queue on the serving node", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const load = "service: {demand: 300/s, capacityPerNode: 500/s}\n";
     const slow = runExperiment(
@@ -188,7 +186,7 @@ describe("a chaos experiment", () => {
     expect(slow.errorRate.mean).toBe(0);
   });
 
-  it("builds a backlog when two nodes cannot carry the load of three", { tags: ["deep", "release"] }, () => {
+  it("builds a backlog when two nodes cannot carry the load of three", { tags: "deep" }, () => {
     const load = "service: {demand: 140/s, capacityPerNode: 50/s, minimum: 50%}\n";
     const text = `${pool.replace("service: {need: 1}\n", load).replace("4", "3")}${experiment("{at: 1min, kind: stop, target: one, for: 1min}")}`;
     const { requests, errorRate, faults } = runExperiment(text);
@@ -304,9 +302,7 @@ describe("partitions", () => {
     expect(runExperiment(three + cut("node-3")).faults).toMatchObject([{ detectedAfter: 3, recoveredAfter: 0 }]);
   });
 
-  it("with a quorum and reliable fencing never have two writers, whatever other faults occur", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("with a quorum and reliable fencing never have two writers, whatever other faults occur", { tags: "deep" }, () => {
     const fault = fc
       .record({
         kind: fc.constantFrom("partition", "freeze", "shutdown", "kill"),

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 
 async function listVerdicts(cluster, faults, thresholds) {
   const scenario = `${cluster}
@@ -43,12 +44,14 @@ it.each([
   ]);
 });
 
-it.each([
-  ["40s", "undecided"],
-  ["10s", "met"],
-])(
+it.each(
+  sampleCases(2, [
+    ["40s", "undecided"],
+    ["10s", "met"],
+  ]),
+)(
   "passes no data loss for a standby that was cut off for %s before the primary fails",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   async (lasts, verdict) => {
     const cluster = `architecture: active-passive
 nodes: 2
@@ -59,20 +62,18 @@ replication: {mode: async, lag: 1s}`;
   },
 );
 
-it.each([
-  [1, ["missed", "met"]],
-  ["majority", ["met", "met"]],
-])(
-  "passes no loss at all only if writes wait for a replica (w: %s)",
-  { tags: ["deep", "release"] },
-  async (w, verdicts) => {
-    const cluster = `architecture: quorum\nnodes: 3\nplatform: {name: mongodb, settings: {writeConcern: ${w}}}`;
-    const fault = "{at: 1m, kind: shutdown, target: primary, for: 5m}";
-    expect(await listVerdicts(cluster, fault, "dataLoss < 1ms, dataLoss < 5s")).toEqual(verdicts);
-  },
-);
+it.each(
+  sampleCases(2, [
+    [1, ["missed", "met"]],
+    ["majority", ["met", "met"]],
+  ]),
+)("passes no loss at all only if writes wait for a replica (w: %s)", { tags: "deep" }, async (w, verdicts) => {
+  const cluster = `architecture: quorum\nnodes: 3\nplatform: {name: mongodb, settings: {writeConcern: ${w}}}`;
+  const fault = "{at: 1m, kind: shutdown, target: primary, for: 5m}";
+  expect(await listVerdicts(cluster, fault, "dataLoss < 1ms, dataLoss < 5s")).toEqual(verdicts);
+});
 
-it("misses a time to recover while requests to a lost host go on failing", { tags: ["deep", "release"] }, async () => {
+it("misses a time to recover while requests to a lost host go on failing", { tags: "deep" }, async () => {
   const cluster = `architecture: active-active
 nodes: 4
 state: stateless

@@ -34,13 +34,17 @@ function chooseArchitecture(name: PlatformName): string {
 }
 
 describe("the loss of a site on a platform", () => {
-  it.each(sampleCases(3, PLATFORMS))("ends the same in a drill and in a long run of $name", ({ name, seed }) => {
-    const property = fc.property(anySizes, fc.integer({ min: 0, max: 1 }), (sizes, lost) => {
-      const { drill, run } = checkSurvival(build(chooseArchitecture(name), { name }, sizes, lost), lost);
-      expect(drill).toBe(run);
-    });
-    fc.assert(property, { seed, numRuns: selectCount(1, 8), endOnFailure: true });
-  });
+  it.each(sampleCases(3, PLATFORMS))(
+    "ends the same in a drill and in a long run of $name",
+    { tags: "release" },
+    ({ name, seed }) => {
+      const property = fc.property(anySizes, fc.integer({ min: 0, max: 1 }), (sizes, lost) => {
+        const { drill, run } = checkSurvival(build(chooseArchitecture(name), { name }, sizes, lost), lost);
+        expect(drill).toBe(run);
+      });
+      fc.assert(property, { seed, numRuns: selectCount(1, 8), endOnFailure: true });
+    },
+  );
 
   // The primary is in the first site. `holds` is false if the service stops for lack of a majority of the coordinators.
   it.each([
@@ -70,7 +74,7 @@ describe("the loss of a site on a platform", () => {
   it.each([
     { name: "mongodb", settings: { members: 3 } },
     { name: "windows", settings: {} },
-  ])("takes the outside vote of a $name pair", { tags: "release" }, (platform) => {
+  ])("takes the outside vote of a $name pair", (platform) => {
     const check = (place: string) =>
       checkSurvival(build("active-passive", { ...platform, coordinatorsIn: place }, [1, 1, 0], 0), 0);
     expect([check("s0"), check("s2")]).toEqual([both(false), both(true)]);

@@ -51,7 +51,7 @@ describe("the production forecast", () => {
   it.each([
     ["one node", SINGLE],
     ["five services with a spare", { architecture: "n+1", nodes: 6, ...SIMPLE }],
-  ])("agrees with the simulation and the exact solution of the environment: %s", { tags: "release" }, (_, scenario) => {
+  ])("agrees with the simulation and the exact solution of the environment: %s", (_, scenario) => {
     const { forecast } = solve({ ...scenario, prices: "cloud" });
     const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
     const solved = solve(modeled);
@@ -116,16 +116,16 @@ describe("an environment", () => {
     ["three racks", { sites: ZONES.map((zone) => ({ ...zone, kind: "rack" })) }, ["facility"]],
     ["three hosts", { sites: ZONES.map((zone) => ({ ...zone, kind: "host" })) }, ["facility", "network", "rack"]],
     ["Jeff Dean's first year", { disruptions: [{ kind: "first-year" }] }, []],
-  ])("adds only the failure domains that are missing, given %s", (_, given, added) => {
+  ])("adds only the failure domains that are missing, given %s", { tags: "release" }, (_, given, added) => {
     expect(listCauses({ ...pool, ...given })).toEqual([...TEAM, ...added].sort());
   });
 
-  it("puts a zone into each of several regions", { tags: "release" }, () => {
+  it("puts a zone into each of several regions", () => {
     const { layout } = simulate({ architecture: "multi-site", environment: "cloud" }, {}, QUICK);
     expect(layout!.places.map(({ kind }) => kind)).toEqual(["region", "zone", "region", "zone"]);
   });
 
-  it("uses the scenario's own disruption or storage instead of the preset", () => {
+  it("uses the scenario's own disruption or storage instead of the preset", { tags: "release" }, () => {
     const disruptions = [{ kind: "overload", every: "1y", found: "immediate", mended: { exponential: "10min" } }];
     const { downtimeByOrigin } = solve({ ...SINGLE, environment: "cloud", disruptions });
     expect(downtimeByOrigin.overload!.mean! / MINUTE).toBeCloseTo(10, 1);
@@ -181,7 +181,7 @@ describe("a team's way of working", () => {
     expect(getCauseMinutes(result, "dependency")).toBeCloseTo(0.4 * 0.2 * 120, 1);
   });
 
-  it("has no bad releases if no deploy fails", () => {
+  it("has no bad releases if no deploy fails", { tags: "release" }, () => {
     const careful = { ...SINGLE, environment: "cloud", changes: { failureRate: "0%" } };
     expect(getCauseMinutes(solve(careful), "release")).toBe(0);
     expect(getCauseMinutes(simulate(careful, {}, QUICK), "release")).toBe(0);

@@ -30,7 +30,7 @@ describe("a truncated list", () => {
     expect(notes[0]).toContain("the period starts on 2024-11-12, not on 2024-01-01");
   });
 
-  it("is shortened in the same way when compared with a scenario", { tags: "release" }, async () => {
+  it("is shortened in the same way when compared with a scenario", async () => {
     const argv = "solve s.yaml --history h.json --since 2024-01-01 --until 2024-12-31 --json".split(" ");
     const { stdout } = await runHasim(argv, { "s.yaml": "architecture: single", "h.json": LAST_50 });
     expect(JSON.parse(stdout).history.had.downtimePerYear).toBeCloseTo(365.25 * 3600, 3);
@@ -141,7 +141,7 @@ describe("a file in which most rows fail", () => {
     expect(() => fitHistory(text, YEAR)).toThrow("30 still open");
   });
 
-  it("exits with 2 in both commands", { tags: "release" }, async () => {
+  it("exits with 2 in both commands", async () => {
     const files = { "s.yaml": "architecture: single", "h.csv": file("start,end", good, (day) => `${at(day)},`) };
     for (const command of ["fit h.csv", "solve s.yaml --history h.csv"]) {
       const argv = `${command} --since 2024-01-01`.split(" ");

@@ -91,9 +91,7 @@ describe("--method auto", () => {
     expect(result.rto!.violationsPerYear.high).toBeGreaterThan(expected);
   });
 
-  it("simulates frequent outages plainly and rare ones by importance sampling, and reports why and the effective sample size", {
-    tags: "release",
-  }, () => {
+  it("simulates frequent outages plainly and rare ones by importance sampling, and reports why and the effective sample size", () => {
     const frequent = evaluate(servers("active-passive", 2, "100h", LOGNORMAL));
     expect(frequent).toMatchObject({ method: "crude", choice: { asked: "auto", fellBack: false } });
     expect(frequent.choice.why).toMatch(/outages are frequent/);

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { clopperPearsonInterval } from "../../../src/kernel/statistics/proportions/clopperPearson.js";
 import { COVERAGE_MODELS, computeReferenceValues, measureIntervalCoverage } from "./intervalCoverage.js";
@@ -18,7 +17,7 @@ const LEVEL = 0.998;
 const frequent = Object.entries(COVERAGE_MODELS).filter(([name]) => /^(one server|n\+1)/.test(name));
 
 describe("every metric's confidence intervals have the nominal coverage over 200 runs", () => {
-  it.each(frequent)("%s, by plain Monte Carlo", (_, text) => {
+  it.each(frequent)("%s, by plain Monte Carlo", { tags: "release" }, (_, text) => {
     const { cells } = measureIntervalCoverage(text, "crude", 200, computeReferenceValues(text, 8_000_000), WORK);
     const judged = cells.filter(({ runs }) => runs >= 100);
     expect(judged.map(({ figure }) => figure)).toContain("mission.downtime");

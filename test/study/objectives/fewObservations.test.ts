@@ -54,9 +54,7 @@ describe("an RTO judged from drill results", () => {
     expect(run(twoRegions(DRILLS, "{rto: {region: 2h}}", "84%")).rto!.verdict).toBe("missed");
   });
 
-  it("is inconclusive in a plan too, which asks for drills and not for a longer simulation", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("is inconclusive in a plan too, which asks for drills and not for a longer simulation", { tags: "deep" }, () => {
     const constraints = "{architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}";
     const result = plan(
       `${twoRegions(DRILLS).replace("fails: false", "mtbf: 2y, mttr: 8h")}needs: {constraints: ${constraints}}`,

@@ -92,7 +92,7 @@ platform: {name: ${platform}, faults: {application: ${fault}}}\nobjectives: {rto
     },
   );
 
-  it("the exact solver and the simulation agree, including incident classes", { tags: ["deep", "release"] }, () => {
+  it("the exact solver and the simulation agree, including incident classes", { tags: "deep" }, () => {
     const { scenario: read, design } = toQuery(`architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
 platform: {name: sentinel, faults: {application: hostLoss}}`);
     const { unavailability, notes } = evaluateDesign(read, design, { ...DEFAULT_RUN_OPTIONS, method: "exact" });

@@ -44,7 +44,7 @@ describe.each(Object.entries(CAUSES))("a node that is lost through %s", (_, caus
     ["{name: vsphere}", 0.5 + 17 + 6 + 180],
     // Only an operator can evict the pod of a StatefulSet; startup is U(5, 30).
     ["{name: kubernetes, settings: {workload: statefulset}}", 45 + 2.5 + 3600 + 17.5],
-  ])("is handled by the platform like any lost host: %s", { tags: ["deep", "release"] }, (platform, mean) => {
+  ])("is handled by the platform like any lost host: %s", { tags: "deep" }, (platform, mean) => {
     expectMedian(evaluate(`${NODES}${cause}\nplatform: ${platform}`), mean);
   });
 });

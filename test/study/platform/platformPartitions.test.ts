@@ -66,7 +66,7 @@ describe("a partition in an experiment on a platform", () => {
   });
 
   it("stops Proxmox altogether when no side has a majority, without a quorum: in the scenario", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const result = drill("proxmox", cut({ target: ["node-3", "node-4"] }), { nodes: 4 });
     expect(result.splitBrainSeconds).toBe(0);

@@ -168,20 +168,16 @@ describe("batches", () => {
     { retries: 2, queueLimit: 100 },
     { retries: 2, dropExpired: true },
     { retries: 1, retryBudget: 0.1 },
-  ])(
-    "give the error rate of single requests within a point, plus the sampling error: %j",
-    { tags: "release" },
-    (policy) => {
-      const settings = { concurrency: 20, timeout: 2, ...policy };
-      const load = { demand: 720, capacityPerNode: 300, policy: resolveRequestPolicy(settings, 300) };
-      const { batchSize, isCoarse } = chooseRequestResolution(outage, load, 5000);
-      const [single, batched] = [1, batchSize].map((size) =>
-        simulate(outage, 720, 300, settings, { runs: 4, batchSize: size })(errors),
-      );
-      expect([batchSize > 10, isCoarse]).toEqual([true, false]);
-      expect(Math.abs(single.mean - batched.mean)).toBeLessThan(0.01 + 3 * Math.hypot(single.error, batched.error));
-    },
-  );
+  ])("give the error rate of single requests within a point, plus the sampling error: %j", (policy) => {
+    const settings = { concurrency: 20, timeout: 2, ...policy };
+    const load = { demand: 720, capacityPerNode: 300, policy: resolveRequestPolicy(settings, 300) };
+    const { batchSize, isCoarse } = chooseRequestResolution(outage, load, 5000);
+    const [single, batched] = [1, batchSize].map((size) =>
+      simulate(outage, 720, 300, settings, { runs: 4, batchSize: size })(errors),
+    );
+    expect([batchSize > 10, isCoarse]).toEqual([true, false]);
+    expect(Math.abs(single.mean - batched.mean)).toBeLessThan(0.01 + 3 * Math.hypot(single.error, batched.error));
+  });
 
   it.each([1, 8])("give the latency far from saturation within 15%%, with %i workers", (concurrency) => {
     const [single, batched] = [1, 100].map(

@@ -65,7 +65,7 @@ describe("the recovery of a managed database", () => {
     expect(recoveryTime).toBeGreaterThan(20 * MINUTE);
   });
 
-  it("lets a plan meet 10 minutes with one server and a running replica", { tags: "deep" }, async () => {
+  it("lets a plan meet 10 minutes with one server and a running replica", { tags: ["deep", "release"] }, async () => {
     const files = { "db.yaml": JSON.stringify({ ...FIXED, platform: "aurora", recovery: DECISION }) };
     const { code, stdout } = await runHasim(["plan", "db.yaml", "--rto", "10m", "--explain"], files);
     expect(code).toBe(0);

@@ -145,7 +145,7 @@ test.each([
   expect(await runHasim(command.split(" "))).toMatchObject({ code: 2, stderr: expect.stringMatching(message) });
 });
 
-test("a drill of a pair in one site fails an RPO of zero", { tags: ["deep", "release"] }, async () => {
+test("a drill of a pair in one site fails an RPO of zero", { tags: "deep" }, async () => {
   const drill = "drill --arch active-passive --survive site --rpo 0s --json";
   const { code, stdout } = await runHasim(drill.split(" "));
   expect([code, JSON.parse(stdout).allDataLost]).toEqual([1, true]);

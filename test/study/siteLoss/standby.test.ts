@@ -168,7 +168,7 @@ describe("the same servers, as an architecture and as a strategy", () => {
     );
   });
 
-  test("have the same name and downtime", { tags: ["deep", "release"] }, () => {
+  test("have the same name and downtime", { tags: "deep" }, () => {
     fc.assert(
       fc.property(anyDesign, (design) => {
         const [architecture, strategy] = write(design).map(solve);

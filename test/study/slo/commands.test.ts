@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { CHART_AND_REPORT_BUILDERS } from "../../../src/report/chartAndReportBuilders.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { readExampleFile } from "../../review/importHelpers.js";
 
 const QUICK = ["--max-events", "4000", "--precision", "30%"];
@@ -30,9 +31,7 @@ describe("run", () => {
     expect(others).toEqual(await json(["run", "s.yaml"]));
   });
 
-  test("the production metrics equal those of the same scenario with its environment named", {
-    tags: "release",
-  }, async () => {
+  test("the production metrics equal those of the same scenario with its environment named", async () => {
     const argv = ["run", "s.yaml", "--arch", "active-passive", "--slo", "99.9%", "--longer-than", "15min"];
     const { inProduction, missProbability } = (await json(argv)).slo;
     const modeled = (await json([...argv, "--environment", inProduction.environment])).slo;
@@ -81,13 +80,15 @@ describe("run", () => {
 
 describe("an SLO file", () => {
   const withConfig = { ...files, "patroni.yml": readExampleFile("patroni.yml") };
-  test.each([
-    [["run", "s.yaml", "--slo", "sloth.yml"]],
-    [["run", "s.yaml", "sloth.yml"]],
-    [["solve", "sloth.yml", "s.yaml"]],
-    [["run", "sloth.yml", "--arch", "single", "--years", "1"]],
-    [["run", "sloth.yml", "patroni.yml", "--method", "monte-carlo", "--years", "1"]],
-  ])("gives the target in %j", { tags: "release" }, async (argv) => {
+  test.each(
+    sampleCases(2, [
+      [["run", "s.yaml", "--slo", "sloth.yml"]],
+      [["run", "s.yaml", "sloth.yml"]],
+      [["solve", "sloth.yml", "s.yaml"]],
+      [["run", "sloth.yml", "--arch", "single", "--years", "1"]],
+      [["run", "sloth.yml", "patroni.yml", "--method", "monte-carlo", "--years", "1"]],
+    ]),
+  )("gives the target in %j", async (argv) => {
     const { slo } = await json([...argv, "--environment", "none"], withConfig);
     expect(slo).toMatchObject({ target: 0.999, errorBudget: 2592 });
   });
@@ -134,7 +135,7 @@ test("a stack also has production metrics, in which its environment burns the bu
   expect(slo.inProduction.missProbability).toBe(modeled.slo.missProbability);
 });
 
-test("compare reports the SLO metrics of each design", { tags: "release" }, async () => {
+test("compare reports the SLO metrics of each design", async () => {
   const argv = ["compare", "s.yaml", "sloth.yml", "--arch", "single,active-passive", "--environment", "none"];
   const [single, pair] = (await json(argv)).results;
   expect(single.slo.promisable).toBeLessThan(pair.slo.promisable);
@@ -143,7 +144,7 @@ test("compare reports the SLO metrics of each design", { tags: "release" }, asyn
   );
 });
 
-test("a sweep over deploys shows how often a team may release", { tags: "release" }, async () => {
+test("a sweep over deploys shows how often a team may release", async () => {
   // Every deploy that fails misses the SLO, so 5% of windows are reached at 5.2 deploys a month.
   const scenario = `architecture: single
 environment: none

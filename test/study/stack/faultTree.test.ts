@@ -201,7 +201,7 @@ it.each([1, 2, 3, 4, 5, 6, 7, 8])("the fault tree agrees with a simulation of ra
   expectWithin(late, simulated.violations!.perYear, 0.02 * whole.countOutagesPerYear());
 });
 
-it("the estimate for clusters in shared zones agrees with their simulation", { tags: ["deep", "release"] }, () => {
+it("the estimate for clusters in shared zones agrees with their simulation", { tags: "deep" }, () => {
   const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, mtbf: {exponential: 2000h}, mttr: 10h}`);
   const query = parseStackQuery(
     stack(

@@ -17,7 +17,7 @@ describe("a thousand services", { tags: "deep" }, () => {
     expect(singlePoints).toHaveLength(1000);
   });
 
-  it("in layers of clusters are up when three of every five are", { tags: "release" }, () => {
+  it("in layers of clusters are up when three of every five are", () => {
     const { availability } = solved(
       stackScenario(1000, DEPENDENCY_SHAPES.layers, () => "architecture: single") + EXPONENTIAL_SERVERS,
     );

@@ -157,7 +157,7 @@ describe("the fault tree and the simulation", () => {
       "a: {pool: p, count: 3, cores: 2, priority: low}, db: {architecture: quorum, nodes: 3, pool: p, cores: 1}",
       "  usersSee: a\n",
     ],
-  ])("agree with %s", { tags: ["deep", "release"] }, (_, pool, services, rest) => {
+  ])("agree with %s", { tags: "deep" }, (_, pool, services, rest) => {
     const query = parseStackQuery(stack(pool, services, rest));
     const { whole } = createStackEstimator()(query);
     const options = {

@@ -7,6 +7,7 @@ import { countMinimumHosts } from "../../../src/scenario/stack/resolvePools.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createStackEstimator } from "../../../src/study/stack/estimateStack.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { sampleCases } from "../../releaseRun.js";
 import { parseStackQuery } from "./parseStack.js";
 
 const stack = (pool: string, services: string, rest = "") =>
@@ -179,26 +180,28 @@ describe("the fault tree and the simulation of a pool", () => {
     "bronze: {pool: p, count: 5, memory: 32GB, priority: low}",
   ].join(", ");
   const BUSY = "memory: 256GB, mtbf: 0.5y, mttr: 2d, failover: 10min";
-  it.each([
-    ["no spare host", `hosts: 3, ${BUSY}`, MIXED, ""],
-    ["no spare host, for the highest priority", `hosts: 3, ${BUSY}`, MIXED, "  usersSee: gold\n"],
-    ["one spare host and one crew", `hosts: 4, ${BUSY}`, MIXED, ""],
-    ["preemption", `hosts: 3, preemption: true, ${BUSY}`, MIXED, "  usersSee: bronze\n"],
-    [
-      "two crews and long-tailed repairs",
-      "hosts: 5, memory: 256GB, mtbf: 60d, repairContract: next-business-day, crews: 2",
-      MIXED,
-      "",
-    ],
-    ["the default failure modes on Kubernetes", "hosts: 3, memory: 256GB, platform: kubernetes", MIXED, ""],
-    ["two sites", "hosts: 4, memory: 256GB, mtbf: 2y, in: [x, y]", MIXED, SITES],
-    [
-      "replicas",
-      "hosts: 3, mtbf: 20d, mttr: 1d, failover: 6h, crews: 3",
-      "a: {pool: p, count: 4, replicas: 3, need: 2}",
-      "",
-    ],
-  ])("agree with %s", { tags: ["deep", "release"] }, (_, pool, services, rest) => {
+  it.each(
+    sampleCases(3, [
+      ["no spare host", `hosts: 3, ${BUSY}`, MIXED, ""],
+      ["no spare host, for the highest priority", `hosts: 3, ${BUSY}`, MIXED, "  usersSee: gold\n"],
+      ["one spare host and one crew", `hosts: 4, ${BUSY}`, MIXED, ""],
+      ["preemption", `hosts: 3, preemption: true, ${BUSY}`, MIXED, "  usersSee: bronze\n"],
+      [
+        "two crews and long-tailed repairs",
+        "hosts: 5, memory: 256GB, mtbf: 60d, repairContract: next-business-day, crews: 2",
+        MIXED,
+        "",
+      ],
+      ["the default failure modes on Kubernetes", "hosts: 3, memory: 256GB, platform: kubernetes", MIXED, ""],
+      ["two sites", "hosts: 4, memory: 256GB, mtbf: 2y, in: [x, y]", MIXED, SITES],
+      [
+        "replicas",
+        "hosts: 3, mtbf: 20d, mttr: 1d, failover: 6h, crews: 3",
+        "a: {pool: p, count: 4, replicas: 3, need: 2}",
+        "",
+      ],
+    ]),
+  )("agree with %s", { tags: "deep" }, (_, pool, services, rest) => {
     const query = parseStackQuery(stack(pool, services, rest));
     const { whole } = createStackEstimator()(query);
     const simulated = evaluateStack(query, {

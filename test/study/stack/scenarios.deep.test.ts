@@ -7,7 +7,7 @@ import { selectSeeds } from "../../releaseRun.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/stack/", import.meta.url));
 
-it.each(readdirSync(folder))("%s meets its expectations", { tags: "release" }, async (name) => {
+it.each(readdirSync(folder))("%s meets its expectations", async (name) => {
   const { stdout, code } = await runHasim(["verify", `${folder}${name}`, "--seeds", selectSeeds(1, 2, 3).join()]);
   expect(stdout).toMatch(/^PASS: /);
   expect(code).toBe(0);

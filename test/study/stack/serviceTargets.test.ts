@@ -78,7 +78,7 @@ stack:
 it.each([
   ["30min", "missed"],
   ["2d", "met"],
-])("judges an RPO of %s by the service's own daily backup", { tags: ["deep", "release"] }, (rpo, verdict) => {
+])("judges an RPO of %s by the service's own daily backup", { tags: "deep" }, (rpo, verdict) => {
   const text = `environment: none\nstack: {services: {db: {architecture: single, backup: {every: 24h}, objectives: {rpo: ${rpo}}}}}`;
   expect(run(text).objectives).toMatchObject([{ service: "db", name: "rpo", verdict }]);
   const query = parseStackQuery(text);

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import fc from "fast-check";
 import { expect, it } from "vitest";
@@ -20,7 +19,7 @@ const WINDOWS = [
   [5, false, { "in-turn": 0, "two-at-once": 0 }],
 ] as const;
 
-it.each(WINDOWS)("Windows with %i nodes, witness: %s", async (nodes, hasWitness, stops) => {
+it.each(WINDOWS)("Windows with %i nodes, witness: %s", { tags: "release" }, async (nodes, hasWitness, stops) => {
   const witness = `--witness ${hasWitness ? "disk" : "none"}`;
   const forms = [
     `--platform windows ${witness}`,
@@ -41,49 +40,53 @@ it.each(WINDOWS)("Windows with %i nodes, witness: %s", async (nodes, hasWitness,
 it.each([
   ...ARCHITECTURES.map(({ name }) => `--arch ${name}`),
   ...Object.keys(PLATFORM_REGISTRY).map((name) => `--platform ${name}`),
-])("%s has a table", async (flags) => {
+])("%s has a table", { tags: "release" }, async (flags) => {
   const result = await survive(flags);
   expect(survivalResultSchema.parse(result).failureTable.length).toBeLessThanOrEqual(12);
   expect(result.server.recoveryTime).toBeGreaterThan(0);
   expect(result.code).toBe(0);
 });
 
-it("gives the verdict of run except for network faults without a rate, and passes no row that exceeds its target", () =>
-  fc.assert(
-    fc.asyncProperty(
-      fc.constantFrom(
-        "--arch active-passive --witness node --fencing yes",
-        "--arch quorum --zones 3",
-        "--platform patroni",
-        "--arch n+1 --nodes 3",
+it(
+  "gives the verdict of run except for network faults without a rate, and passes no row that exceeds its target",
+  { tags: "release" },
+  () =>
+    fc.assert(
+      fc.asyncProperty(
+        fc.constantFrom(
+          "--arch active-passive --witness node --fencing yes",
+          "--arch quorum --zones 3",
+          "--platform patroni",
+          "--arch n+1 --nodes 3",
+        ),
+        fc.subarray(["--storage san", "--partitions 4/y,5m", "--survive site", "--rpo 1s"]),
+        fc.constantFrom("30s", "1m", "5m", "12h"),
+        async (design, more, rto) => {
+          const flags = [design, ...more, `--rto ${rto}`].join(" ");
+          const result = await survive(flags);
+          const run = await ask(`run ${flags}`);
+          const unmet = result.failureTable
+            .filter(({ verdict }) => verdict && verdict !== "met")
+            .map(({ fault }) => fault);
+          const withoutRate = more.includes("--partitions 4/y,5m") ? [] : ["heartbeat", "network"];
+          expect(result.code).toBe(unmet.some((fault) => withoutRate.includes(fault)) ? 1 : run.code);
+          for (const { rto, rpo, recoveryTime, dataLoss } of result.failureTable) {
+            if (rto?.verdict === "met") expect(recoveryTime).toBeLessThanOrEqual(rto.target);
+            if (rpo?.verdict === "met") expect(dataLoss).toBeLessThanOrEqual(rpo.target);
+          }
+          expect([result.power.verdict, result["two-at-once"].verdict]).toEqual([null, null]);
+          expect(result.site.verdict !== null).toBe(more.includes("--survive site"));
+        },
       ),
-      fc.subarray(["--storage san", "--partitions 4/y,5m", "--survive site", "--rpo 1s"]),
-      fc.constantFrom("30s", "1m", "5m", "12h"),
-      async (design, more, rto) => {
-        const flags = [design, ...more, `--rto ${rto}`].join(" ");
-        const result = await survive(flags);
-        const run = await ask(`run ${flags}`);
-        const unmet = result.failureTable
-          .filter(({ verdict }) => verdict && verdict !== "met")
-          .map(({ fault }) => fault);
-        const withoutRate = more.includes("--partitions 4/y,5m") ? [] : ["heartbeat", "network"];
-        expect(result.code).toBe(unmet.some((fault) => withoutRate.includes(fault)) ? 1 : run.code);
-        for (const { rto, rpo, recoveryTime, dataLoss } of result.failureTable) {
-          if (rto?.verdict === "met") expect(recoveryTime).toBeLessThanOrEqual(rto.target);
-          if (rpo?.verdict === "met") expect(dataLoss).toBeLessThanOrEqual(rpo.target);
-        }
-        expect([result.power.verdict, result["two-at-once"].verdict]).toEqual([null, null]);
-        expect(result.site.verdict !== null).toBe(more.includes("--survive site"));
-      },
+      { numRuns: 6, examples: [["--arch n+1 --nodes 3", [], "1m"]] },
     ),
-    { numRuns: 6, examples: [["--arch n+1 --nodes 3", [], "1m"]] },
-  ));
+);
 
 it.each([
   "--arch active-passive --witness node --fencing yes --storage san",
   "--platform patroni --zones 3",
   "--arch hot-standby",
-])("each row of %s can be replayed", async (flags) => {
+])("each row of %s can be replayed", { tags: "release" }, async (flags) => {
   for (const { experiment, recoveryTime, name } of (await survive(flags)).failureTable) {
     if (!experiment || recoveryTime === null) continue;
     const { timeToRecover } = await ask(
@@ -95,7 +98,7 @@ it.each([
   }
 });
 
-it("needs a majority of the coordinators", async () => {
+it("needs a majority of the coordinators", { tags: "release" }, async () => {
   const { coordinator, coordinators } = await survive("--platform patroni");
   expect([coordinator.outcome, coordinators.outcome]).toEqual(["stays-up", "stops"]);
 });
@@ -115,12 +118,12 @@ it.each([
   ["300ms", true],
   ["1s", false],
   ["10ms --stalls 1s/week", false],
-])("a heartbeat of %s is too short: %s", async (flags, isShort) => {
+])("a heartbeat of %s is too short: %s", { tags: "release" }, async (flags, isShort) => {
   const { warnings } = await ask(`run --arch active-passive --heartbeat ${flags}`);
   expect(warnings.some(({ code }) => code === "heartbeat-too-short")).toBe(isShort);
 });
 
-it("a comparison concludes from lost traffic, and points to the picture of a tie", async () => {
+it("a comparison concludes from lost traffic, and points to the picture of a tie", { tags: "release" }, async () => {
   const { stdout } = await runHasim("compare --arch active-passive,n+1,multi-site".split(" "));
   expect(stdout).not.toMatch(/\dms/);
   expect(stdout).toMatch(/ 1m 8s +1m 8s\n.*The downtime of multi-site includes the requests that fail/s);
@@ -139,7 +142,7 @@ it("counts failovers that mostly fail as stops", async () => {
   });
 });
 
-it("stops Patroni with the only DCS server of its config", async () => {
+it("stops Patroni with the only DCS server of its config", { tags: "release" }, async () => {
   const files = {
     "patroni.yml": "scope: pg\netcd3: {hosts: etcd1:2379}\nbootstrap: {dcs: {ttl: 30, loop_wait: 10}}\n",
   };
@@ -149,7 +152,7 @@ it("stops Patroni with the only DCS server of its config", async () => {
   expect(failureTable.filter(({ fault }) => fault.startsWith("coordinator"))).toMatchObject([{ outcome: "stops" }]);
 });
 
-it("compares a single server with a partitioned pair", async () => {
+it("compares a single server with a partitioned pair", { tags: "release" }, async () => {
   const { results } = await ask("compare --arch single,active-passive --partitions 4/y,10m");
   expect(results.map(({ downtimeByOrigin }) => "partition" in downtimeByOrigin)).toEqual([false, true]);
 });
@@ -166,7 +169,7 @@ it.each([
   });
 });
 
-it("judges the zone that a platform must survive", async () => {
+it("judges the zone that a platform must survive", { tags: "release" }, async () => {
   expect(await survive("--platform etcd --zones 3 --survive zone")).toMatchObject({
     code: 0,
     site: { verdict: "met" },
@@ -178,7 +181,7 @@ const SYNC_PAIR = "--arch active-passive --set replication.mode=sync --witness n
 it.each([
   [60, "met"],
   [300, "missed"],
-])("makes writes wait %is for a sync standby that is cut off", async (seconds, verdict) => {
+])("makes writes wait %is for a sync standby that is cut off", { tags: "release" }, async (seconds, verdict) => {
   const { heartbeat } = await survive(`${SYNC_PAIR} --set replication.stall=${seconds}s --rto 2m`);
   expect(heartbeat).toMatchObject({ outcome: "pauses", verdict });
   expect(heartbeat.recoveryTime).toBeCloseTo(seconds, -1);
@@ -191,6 +194,7 @@ it("ends that wait when the partition heals", async () => {
 
 it.each(["run", "drill", "drill --fault all", "plan"])(
   "%s confirms no failover with one local disk",
+  { tags: "release" },
   async (command) => {
     const question = `${command} --arch active-passive --rto 5m,storage=any,network=any --rpo 0,storage=any,network=any --storage`;
     expect((await ask(`${question} san`)).code).toBe(0);

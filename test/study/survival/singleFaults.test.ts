@@ -2,6 +2,7 @@
 
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { ask, survive } from "./survivalHelpers.js";
 
 const FIXED_PAIR =
@@ -16,7 +17,7 @@ it("fails a pair by the cleanup and the lost writes of a split brain that has no
   expect(network).toMatchObject({ dataLoss: 0, rto: { verdict: "missed" }, rpo: { verdict: "met" } });
 });
 
-it("names both ways out of a split brain, and each of them passes", { tags: "deep" }, async () => {
+it("names both ways out of a split brain, and each of them passes", { tags: ["deep", "release"] }, async () => {
   const question = "drill --arch active-passive --fault all";
   const { stdout } = await runHasim(`${question} --rto 2m --rpo 0s`.split(" "));
   expect(stdout).toContain("--safeguards");
@@ -37,7 +38,7 @@ it("needs no cleanup without data", async () => {
   expect(await survive(`${FIXED_PAIR} --state stateless --rto 2m`)).toMatchObject({ code: 0 });
 });
 
-it("loses no more with a server's network than with the server", { tags: "deep" }, async () => {
+it("loses no more with a server's network than with the server", { tags: ["deep", "release"] }, async () => {
   const { server, network, heartbeat } = await survive("--platform patroni");
   expect(network.dataLoss).toBeLessThan(1.3 * server.dataLoss);
   expect(heartbeat.dataLoss).toBeGreaterThan(20);
@@ -59,14 +60,16 @@ it.each([
   });
 });
 
-it("exports the faults of the network that a plan does not ride out as accepted", { tags: "deep" }, async () => {
+it("exports the faults of the network that a plan does not ride out as accepted", {
+  tags: ["deep", "release"],
+}, async () => {
   const { recommendation } = await ask("plan --architectures active-passive --rto 1m --rpo 1h --waive fencing");
   expect(recommendation.acceptedFaults.map(({ fault }) => fault)).toEqual(["heartbeat", "network"]);
   // Ten minutes of lost writes are within the RPO.
   expect(recommendation.scenario.objectives).toMatchObject({ rto: { default: "1m", network: "any" }, rpo: "1h" });
 });
 
-it("takes --fencing no to Pacemaker, which fences by default", { tags: "deep" }, async () => {
+it("takes --fencing no to Pacemaker, which fences by default", { tags: ["deep", "release"] }, async () => {
   const question = "--platform pacemaker --rto 5m --rpo 0s";
   expect((await survive(question)).code).toBe(0);
   expect(await survive(`${question} --fencing no`)).toMatchObject({ code: 1, heartbeat: { outcome: "split-brain" } });
@@ -77,10 +80,12 @@ it("shows no split brain for a cut that ends before the failover", async () => {
   expect(heartbeat).toMatchObject({ outcome: "stays-up", recoveryTime: 0, dataLoss: 0 });
 });
 
-it.each([
-  ["r1", "missed"],
-  ["r2", "met"],
-])("judges the RTO for a destroyed rack whose backup is in %s", { tags: "deep" }, async (place, verdict) => {
+it.each(
+  sampleCases(2, [
+    ["r1", "missed"],
+    ["r2", "met"],
+  ]),
+)("judges the RTO for a destroyed rack whose backup is in %s", { tags: "deep" }, async (place, verdict) => {
   const sites =
     "[{name: r1, kind: rack, nodes: 1, mtbf: 5y, mttr: 2h, destroys: true}, {name: r2, kind: rack, nodes: 0, fails: false}]";
   const flags = ["--set", `sites=${sites}`, "--set", `backup.in=${place}`];
@@ -90,7 +95,7 @@ it.each([
     expect(failureTable.find(({ cause }) => cause === "rack").verdict).toBe(verdict);
 });
 
-it("puts the miss of a run on the server whose failures it counts", { tags: "deep" }, async () => {
+it("puts the miss of a run on the server whose failures it counts", { tags: ["deep", "release"] }, async () => {
   const { server, standby } = await survive(
     "--arch active-passive --safeguards --witness node --set quorum.witness.mtbf=3d --set quorum.witness.mttr=2d --rto 3m",
   );

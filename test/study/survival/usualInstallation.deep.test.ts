@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../releaseRun.js";
 import { ask, survive } from "./survivalHelpers.js";
 
 const CLUSTER = "--platform redis-cluster --nodes 6";
@@ -75,6 +76,7 @@ describe("Redis Cluster", () => {
     [10, 5, 1 / 9],
   ])(
     "of %i nodes and %i masters stops for the pairs that take most masters or a whole shard",
+    { tags: "release" },
     async (nodes, masters, share) => {
       const { "two-at-once": row } = await survive(
         `--platform redis-cluster --nodes ${nodes} --set masters=${masters}`,
@@ -84,7 +86,7 @@ describe("Redis Cluster", () => {
     },
   );
 
-  it("survives any of three zones, and not the worse of two sites", async () => {
+  it("survives any of three zones, and not the worse of two sites", { tags: "release" }, async () => {
     expect((await ask(`run ${CLUSTER} --zones 3 --survive zone`)).code).toBe(0);
     expect((await ask(`run ${CLUSTER} --sites 2 --survive site`)).code).toBe(1);
   });
@@ -98,21 +100,27 @@ describe("writes that are not yet on disk", () => {
     ["kafka", 35],
     ["nats", 120],
     ["cassandra --set consistency=quorum", 10],
-  ])("of %s are lost in a power cut", async (platform, every) => {
+  ])("of %s are lost in a power cut", { tags: "release" }, async (platform, every) => {
     const { power } = await survive(`--platform ${platform}`);
     // A failover to an async replica may add its lag.
     if (every > 1) expectNinthDecile(power.dataLoss, every);
     else expect(power.dataLoss).toBeLessThan(5);
   });
 
-  it.each(["kafka --set flushEvery=0s", "etcd", "mongodb"])("do not exist in %s", async (platform) => {
-    expect((await survive(`--platform ${platform}`)).power).toMatchObject({ outcome: "restarts", dataLoss: 0 });
-  });
+  it.each(["kafka --set flushEvery=0s", "etcd", "mongodb"])(
+    "do not exist in %s",
+    { tags: "release" },
+    async (platform) => {
+      expect((await survive(`--platform ${platform}`)).power).toMatchObject({ outcome: "restarts", dataLoss: 0 });
+    },
+  );
 
-  it.each([
-    ["the outages of its environment", ["--set", "objectives.covers=all", "--scope", "infrastructure"]],
-    ["a rack that holds all nodes", ["--set", "sites=[{name: a, kind: rack, nodes: 3, mtbf: 2y}]"]],
-  ])("count in a run with %s", async (_, words) => {
+  it.each(
+    sampleCases(2, [
+      ["the outages of its environment", ["--set", "objectives.covers=all", "--scope", "infrastructure"]],
+      ["a rack that holds all nodes", ["--set", "sites=[{name: a, kind: rack, nodes: 3, mtbf: 2y}]"]],
+    ]),
+  )("count in a run with %s", async (_, words) => {
     const verdict = async (more: string) => (await ask(`run --platform sentinel ${more}`, ...words)).rpo.verdict;
     // The time since the last snapshot is uniform, so 90% of outages lose under 270 s.
     expect(await verdict("--rpo zone=260s")).toBe("missed");
@@ -135,7 +143,7 @@ describe("MongoDB with an arbiter", () => {
     ["--set arbiters=1", "stays-up", "stops"],
     ["--set arbiters=1 --set writeConcern=majority", "stops", "stops"],
     ["--set arbiters=1 --nodes 5", "stays-up", "fails-over"],
-  ])("%s needs no arbiter for a write, but needs its vote", async (flags, ofSecondary, ofBoth) => {
+  ])("%s needs no arbiter for a write, but needs its vote", { tags: "release" }, async (flags, ofSecondary, ofBoth) => {
     const table = await survive(`--platform mongodb ${flags}`);
     expect(table.witness).toMatchObject({ name: "The arbiter", outcome: "stays-up" });
     expect(table.standby.outcome).toBe(ofSecondary);
@@ -144,11 +152,15 @@ describe("MongoDB with an arbiter", () => {
 });
 
 describe("a platform that holds no data", () => {
-  it.each(["keepalived", "haproxy", "nginx", "aws-alb"])("%s loses none, and has no storage", async (platform) => {
-    const table = await survive(`--platform ${platform}`);
-    expect(table.storage).toBeUndefined();
-    for (const { dataLoss } of table.failureTable) expect(dataLoss).toBe(0);
-  });
+  it.each(["keepalived", "haproxy", "nginx", "aws-alb"])(
+    "%s loses none, and has no storage",
+    { tags: "release" },
+    async (platform) => {
+      const table = await survive(`--platform ${platform}`);
+      expect(table.storage).toBeUndefined();
+      for (const { dataLoss } of table.failureTable) expect(dataLoss).toBe(0);
+    },
+  );
 
   it.each(["--state stateful", "--storage san"])("has data with %s", async (flags) => {
     const table = await survive(`--platform keepalived ${flags}`);
@@ -167,7 +179,7 @@ describe("a platform that holds no data", () => {
 });
 
 describe("two common layouts", () => {
-  it("give both outcomes of a row that differs, until one is stated", async () => {
+  it("give both outcomes of a row that differs, until one is stated", { tags: "release" }, async () => {
     const table = await survive("--platform patroni");
     expect(table.server.otherLayouts).toBeUndefined();
     expect(table["two-at-once"]).toMatchObject({ outcome: "fails-over", otherLayouts: [{ outcome: "stops" }] });
@@ -179,13 +191,13 @@ describe("two common layouts", () => {
     ["--platform patroni --nodes 2 --rto 5m", "platform.coordinatorsIn=nodes", 0],
     ["--platform k3s --nodes 2 --state stateless --rto 10m", "platform.coordinatorsIn=nodes", 0],
     ["--platform kafka --nodes 4 --zones 2 --set replicationFactor=4 --rto 5m", "platform.coordinatorsIn=elsewhere", 1],
-  ])("%s names the flag that turns its verdict", async (flags, set, code) => {
+  ])("%s names the flag that turns its verdict", { tags: "release" }, async (flags, set, code) => {
     expect((await survive(flags)).code).toBe(code);
     expect((await survive(`${flags} --set ${set}`)).code).toBe(1 - code);
     expect((await screen(flags)).split("Set-up:")[0]).toContain(`With --set ${set}`);
   });
 
-  it("of Ceph differ in the loss of a zone", async () => {
+  it("of Ceph differ in the loss of a zone", { tags: "release" }, async () => {
     const { domain } = await survive(
       "--arch n+m --nodes 6 --spares 2 --zones 3 --set storage.kind=ceph --set storage.in=nodes",
     );
@@ -198,11 +210,11 @@ describe("two common layouts", () => {
   });
 });
 
-it.each(["kafka", "ceph", "vsphere", "proxmox"])("%s has no idle member", async (platform) => {
+it.each(sampleCases(4, ["kafka", "ceph", "vsphere", "proxmox"]))("%s has no idle member", async (platform) => {
   expect((await survive(`--platform ${platform}`)).standby).toBeUndefined();
 });
 
-it("gives Kafka only the controllers that are stated, spread over its zones", async () => {
+it("gives Kafka only the controllers that are stated, spread over its zones", { tags: "release" }, async () => {
   const { "two-at-once": row } = await survive("--platform kafka --nodes 5 --set controllers=3");
   // The first node is a controller, and so are two of the other four.
   expect(row.outcome).toBe("stops");
@@ -215,16 +227,16 @@ it("gives both outcomes of a zone if a platform may or may not spread its copies
   expect(domain).toMatchObject({ outcome: "stops", otherLayouts: [{ outcome: "fails-over" }] });
 });
 
-it("loses no data with an arbiter", async () => {
+it("loses no data with an arbiter", { tags: "release" }, async () => {
   expect((await survive("--platform mongodb --nodes 2 --set arbiters=1")).witness.dataLoss).toBe(0);
 });
 
-it("needs no sync standby to succeed a primary that keeps the majority", async () => {
+it("needs no sync standby to succeed a primary that keeps the majority", { tags: "release" }, async () => {
   const flags = "--platform patroni --zones 2 --set synchronousMode=true --set platform.coordinatorsIn=nodes";
   expect((await survive(flags)).heartbeat.outcome).toBe("pauses");
 });
 
-it.each(["--platform", "--platforms"])("plans Kafka as a quorum with %s", async (flag) => {
+it.each(["--platform", "--platforms"])("plans Kafka as a quorum with %s", { tags: "release" }, async (flag) => {
   const { recommendation } = await ask(`plan ${flag} kafka --rto 1m --rpo 0s`);
   expect(recommendation.candidate).toMatchObject({ architecture: "quorum", nodes: 3 });
 });

@@ -200,7 +200,7 @@ const SITUATIONS: readonly [name: string, text: string, asked?: Parameters<typeo
 ];
 
 describe("traces", () => {
-  it.each(SITUATIONS)("%s", { tags: "release" }, async (name, text, request) => {
+  it.each(SITUATIONS)("%s", async (name, text, request) => {
     const output = formatSimulationTrace({ ...trace(text, request), scenario: name }, { color: false, width: 110 });
     await expect(output).toMatchFileSnapshot(`stories/${name.replaceAll(/\W+/g, "-")}.txt`);
   });

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
 import { listContradictions } from "../../corpus/laws/denyingWarnings.js";
+import { sampleCases } from "../../releaseRun.js";
 
 async function ask(command: string, scenario: string) {
   const { code, stdout, stderr } = await runHasim(`${command} --json`.split(" "), {
@@ -53,7 +54,7 @@ it.each([
   ["the RPO leaves out corruption", withCorruption("14d"), "--rpo node=30h"],
   ["the replica keeps up", pilotLight, "--rpo site=1h --data 1TB"],
   ["the replica is near", `${PAIR}replication: {mode: sync, distance: 30km, writeWithin: 5ms}`, "--rpo 0s"],
-])("a run passes if %s", { tags: "deep" }, async (_, scenario, flags) => {
+])("a run passes if %s", { tags: ["deep", "release"] }, async (_, scenario, flags) => {
   expect((await ask(`run s.yaml ${flags}`, scenario)).code).toBe(0);
 });
 
@@ -73,20 +74,22 @@ it("the law notices a pass beside a warning that denies it", async () => {
   expect(listContradictions({ ...result, warnings: [{ code: "single-copy" }] })).toHaveLength(1);
 });
 
-it.each([
-  "drill s.yaml --rto 5m --trials 100",
-  "drill s.yaml --rto 5m --fault all",
-  "plan s.yaml --rpo 0s --architectures active-passive",
-  "capacity vms.csv --host cores=32,memory=512GB,storage=4TB --platform proxmox --storage vsan --rto 10m",
-  "capacity vms.csv --host cores=32,memory=512GB,storage=4TB --platform proxmox --storage vsan --availability 99%",
-])("%s confirms nothing that the platform lacks", { tags: "deep" }, async (command) => {
+it.each(
+  sampleCases(4, [
+    "drill s.yaml --rto 5m --trials 100",
+    "drill s.yaml --rto 5m --fault all",
+    "plan s.yaml --rpo 0s --architectures active-passive",
+    "capacity vms.csv --host cores=32,memory=512GB,storage=4TB --platform proxmox --storage vsan --rto 10m",
+    "capacity vms.csv --host cores=32,memory=512GB,storage=4TB --platform proxmox --storage vsan --availability 99%",
+  ]),
+)("%s confirms nothing that the platform lacks", { tags: "deep" }, async (command) => {
   const result = await ask(command, SYNC_REDIS);
   expect(result.code).toBe(1);
   expect(JSON.stringify(result)).toContain("does not offer");
   expect((result.failureTable ?? []).filter(({ verdict }) => verdict === "met" || verdict === "missed")).toEqual([]);
 });
 
-it("a plan confirms no RPO of a tier whose replica cannot keep up", { tags: "deep" }, async () => {
+it("a plan confirms no RPO of a tier whose replica cannot keep up", { tags: ["deep", "release"] }, async () => {
   const plan = "plan vms.csv --host cores=32,memory=512GB --rto site=2d --rpo site=1h --replica-kind vm --write-rate";
   expect([(await ask(`${plan} 1MB/s`, "")).code, (await ask(`${plan} 200MB/s`, "")).code]).toEqual([0, 1]);
 });
@@ -104,7 +107,7 @@ it.each([
 
 it.each(["run", "plan"])(
   "%s confirms no target of a stack whose platform lacks a mode",
-  { tags: "deep" },
+  { tags: ["deep", "release"] },
   async (job) => {
     const db = "{architecture: active-passive, platform: sentinel, replication: {mode: sync}}";
     const result = await ask(`${job} s.yaml --rto 1h`, `stack: {services: {db: ${db}}}`);

@@ -210,7 +210,7 @@ describe("a busy hour in other outputs", () => {
     expect(up!.at - down!.at).toBeCloseTo(HOUR, 3);
   });
 
-  it("is when an experiment runs, as a note says", { tags: "release" }, () => {
+  it("is when an experiment runs, as a note says", () => {
     const found = buildDesignFromScenario(
       parseValidScenario(
         `${text}\nexperiment: {lasts: 1h, faults: [{at: 1min, kind: shutdown, target: one, for: 10min}]}`,

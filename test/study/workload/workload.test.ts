@@ -157,9 +157,7 @@ requests: {takes: 10ms${more}}`;
     return times.sort((a, b) => a - b)[Math.floor(0.99 * times.length)]!;
   }
 
-  it("match individually simulated requests with all nodes and with one lost; with two lost the queue is unstable", {
-    tags: "release",
-  }, () => {
+  it("match individually simulated requests with all nodes and with one lost; with two lost the queue is unstable", () => {
     const { figures } = evaluate(pool(), { replications: 3 });
     expect(figures.latencyP99!.mean! / simulateP99(4, 250, 0.01)).toBeCloseTo(1, 1);
     expect(figures.latencyP99OneLost!.mean! / simulateP99(3, 250, 0.01)).toBeCloseTo(1, 1);
@@ -178,7 +176,7 @@ requests: {takes: 10ms${more}}`;
       expect(together![name]!.mean).toBeCloseTo(alone![name]!.mean!, 12);
   });
 
-  it("exceed the latency limit while too few nodes work", () => {
+  it("exceed the latency limit while too few nodes work", { tags: "release" }, () => {
     // Four nodes meet 60 ms (52 ms) and three do not (86 ms). All four work (10/11)⁴ of the time.
     expectCovers(evaluate(pool(", p99: 60ms"), { replications: 100 }), "timeAboveLatency", 1 - (10 / 11) ** 4);
   });

@@ -361,9 +361,7 @@ describe("the size of a chain", () => {
     expect(() => buildChain({ nodes: 50_000 }, { maxStates: 1 })).toThrow(TooManyStatesError);
   });
 
-  it("is refused early when many pods each may or may not recover, instead of enumerating 2¹⁰⁰ outcomes", {
-    tags: "release",
-  }, () => {
+  it("is refused early when many pods each may or may not recover, instead of enumerating 2¹⁰⁰ outcomes", () => {
     const takeover = { law: hours(0.1), coverage: 0.9, manual: hours(1) };
     const pods: Overrides = { nodes: 3, slots: 200, room: 100, hosting: "shared", takeover };
     expect(() => buildChain(pods, { maxStates: 50 })).toThrow(/too many transitions.*simulate/);

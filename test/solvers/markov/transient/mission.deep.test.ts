@@ -19,14 +19,10 @@ const GROUPS: UnitGroup[] = [
   { units: 20, life: 20_000 * HOUR, repair: 300 * HOUR, spare: 4 },
 ];
 
-it.each([HOUR, YEAR, 1e6 * YEAR])(
-  "a mission of 9261 states over %d s matches the product form",
-  { tags: "release" },
-  (time) => {
-    const chain = buildIndependentUnitsChain(GROUPS);
-    expect(chain.states).toBe(9261);
-    const found = solveMissionReliability(chain, time, SYSTEM_DOWN_REWARD_INDEX, solveSteadyState(chain))!;
-    expect(Math.abs(found.downtime / expectedDowntime(GROUPS, time) - 1)).toBeLessThan(1e-9);
-    expect(Math.abs(found.unreliability / outageProbabilityBy(GROUPS, time) - 1)).toBeLessThan(1e-9);
-  },
-);
+it.each([HOUR, YEAR, 1e6 * YEAR])("a mission of 9261 states over %d s matches the product form", (time) => {
+  const chain = buildIndependentUnitsChain(GROUPS);
+  expect(chain.states).toBe(9261);
+  const found = solveMissionReliability(chain, time, SYSTEM_DOWN_REWARD_INDEX, solveSteadyState(chain))!;
+  expect(Math.abs(found.downtime / expectedDowntime(GROUPS, time) - 1)).toBeLessThan(1e-9);
+  expect(Math.abs(found.unreliability / outageProbabilityBy(GROUPS, time) - 1)).toBeLessThan(1e-9);
+});

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildClusterModel } from "../../../../src/cluster/clusterModel.js";
@@ -88,7 +87,7 @@ describe("every transient method agrees with 900-bit arithmetic to 1e-9", () => 
   /** Reference values by question: all methods get the same questions, and the reference is the slowest part. */
   const references = new Map<string, number>();
 
-  it.each(methods)("%s", (_, solver, maxJumps, minSolved) => {
+  it.each(methods)("%s", { tags: "release" }, (_, solver, maxJumps, minSolved) => {
     let solved = 0;
     fc.assert(
       fc.property(cases, ({ states, edges, earning, time }) => {
@@ -161,7 +160,7 @@ describe("Euler extrapolation", () => {
   });
 
   it("gives up when errors accumulate over many stages, and matrix squaring takes over", {
-    tags: "deep",
+    tags: ["deep", "release"],
   }, () => {
     const chain = wear(30, 1);
     const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
@@ -206,7 +205,7 @@ describe("Euler extrapolation", () => {
     );
   });
 
-  it("agrees with uniformization and squaring on a cluster", { tags: "deep" }, () => {
+  it("agrees with uniformization and squaring on a cluster", { tags: ["deep", "release"] }, () => {
     const chain = generateMarkovChain(eightNodeModel({ nodes: 4, slots: 3 }));
     for (const time of [HOUR, 30 * HOUR]) {
       const known = missionBy(solveByUniformization, chain, time);
@@ -238,12 +237,12 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
     expect(metrics.notes.join()).not.toContain("metrics for the simulated period are omitted");
   });
 
-  it("matches uniformization over a few hours", { tags: "deep" }, () => {
+  it("matches uniformization over a few hours", { tags: ["deep", "release"] }, () => {
     const [downtime, outages, first] = missionBy(solveByEulerExtrapolation, chain, 8 * HOUR);
     expectSame([downtime, outages, first], missionBy(solveByUniformization, chain, 8 * HOUR));
   });
 
-  it("adds the steady-state downtime and outages for each further year", { tags: "deep" }, () => {
+  it("adds the steady-state downtime and outages for each further year", { tags: ["deep", "release"] }, () => {
     const pi = solveSteadyState(chain);
     const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
     const edgeRate = solveMissionReliability(chain, YEAR)!;
@@ -259,7 +258,7 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
   });
 
   it("has an exponentially decaying survival probability, consistent with the mean time to the first outage", {
-    tags: "deep",
+    tags: ["deep", "release"],
   }, () => {
     const mean = meanTimeToFirstOutage(chain);
     const survival = [1, 2, 3].map((times) => 1 - solveMissionReliability(chain, times * mean)!.unreliability);
