@@ -37,12 +37,12 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(taskNames).toEqual(expect.arrayContaining([...tasks]));
   });
 
-  it("a run with downtime costs that reaches its precision in the middle of a block", { tags: "release" }, async () => {
+  it("a run with downtime costs that reaches its precision in the middle of a block", async () => {
     const run = () => simulate(file("bench/problem-b"), { downtimeCost: "$50/min" }, { method: "crude" });
     expect(await expectSameWhenIsolated(run)).toContain("replications");
   });
 
-  it("a comparison", { tags: "release" }, async () => {
+  it("a comparison", async () => {
     const designs = ["single", "backup-and-restore", "n+1"].map((architecture) => ({ architecture }));
     expect(await expectSameWhenIsolated(() => compare(designs, {}, SHORT))).toContain("contender");
   });
@@ -58,7 +58,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     expect(await expectSameWhenIsolated(run)).toContain("strikes");
   });
 
-  it("a plan", { tags: "release" }, async () => {
+  it("a plan", async () => {
     const needs = {
       downtimeCost: "$500/min",
       constraints: { architectures: ["single", "active-passive"], maxNodes: 2 },

@@ -256,7 +256,7 @@ function defineQueueTests(make: () => Promise<TestQueueServer>): void {
     expect(await worker.end("SIGTERM")).toBe(0);
   });
 
-  it("does not appear in reports or shard files", { tags: "release" }, async () => {
+  it("does not appear in reports or shard files", async () => {
     const url = `redis://127.0.0.1:${server.port}?password=${encodeURIComponent(TEST_QUEUE_PASSWORD)}`;
     const report = start([...runArgs(50), "--queue", url, "--report", "r.html"], "");
     const part = start([...runArgs(500), `--Queue=${url}`, "--shard", "1/2"], "");

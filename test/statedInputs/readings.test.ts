@@ -151,7 +151,7 @@ it("offers a value to set that changes the recommendation", { tags: ["deep", "re
 });
 
 it("passes no table of faults whose platform ignores a stated time that would miss the RTO", {
-  tags: ["deep", "release"],
+  tags: "deep",
 }, async () => {
   const ask = async (flags: string) => {
     const { code, stdout } = await run(`drill --platform etcd --fault all --json ${flags}`);

@@ -202,9 +202,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
     for (const [i, tick] of ticks.entries()) expect(tick.right).toBeLessThan(ticks[i + 1]?.left ?? 360);
   });
 
-  it("treats a title as text, and keeps its state after an invalid scenario or link", {
-    tags: "release",
-  }, async () => {
+  it("treats a title as text, and keeps its state after an invalid scenario or link", async () => {
     const title = "</script><!-- <b>R&D</b> $& {{view}}";
     const page = await openExplored(`title: '${title}'\narchitecture: quorum\n`);
     await unfold(page, "Scenario and commands");

@@ -77,7 +77,7 @@ describe("an inference pool", { tags: "deep" }, () => {
     expect([figures.latencyP99.mean, figures.latencyP99OneLost.mean]).toEqual([latency.p99, latency.p99OneDown]);
   });
 
-  it("does not pass in run, if the time of a request was never stated", { tags: "release" }, async () => {
+  it("does not pass in run, if the time of a request was never stated", async () => {
     const folder = createTempFolder();
     await ask(`capacity ${POOL} --out size.yaml`, folder);
     const { assessment } = JSON.parse((await ask("run size.yaml --runs 2 --json", folder)).stdout);
