@@ -18,6 +18,7 @@ import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { withCurrentKeys } from "../jobs/migration/currentKeys.js";
 import { listTypes } from "./listTypes.js";
 import { fingerprintFiles, RELEASES, readFiles, SHARDED_COMMANDS } from "./releaseFolders.mjs";
 
@@ -54,7 +55,7 @@ describe.each(releases)("files that %s stored", (release) => {
   it.each(listStored("plan.json", "map-plan.json", "stack-plan.json"))(
     "the saved %s opens with all its content",
     (name) => {
-      expect(JSON.parse(formatJson(parseSavedPlan(files[name]!)!))).toMatchObject(parse(name));
+      expect(JSON.parse(formatJson(parseSavedPlan(files[name]!)!))).toMatchObject(withCurrentKeys(parse(name)));
     },
   );
 
@@ -75,7 +76,7 @@ describe.each(releases)("files that %s stored", (release) => {
     expect(code, stderr).toBe(0);
     const stored = readSavedPlan(join(folder, "files", name));
     const text = formatDiff(stored, JSON.parse(stdout), detectTerminalStyle()).replace(/\s+/g, " ");
-    expect(text).toMatch(new RegExp(` ${savedBy}\\. The model changed .* The inputs have not changed\\.`));
+    expect(text).toMatch(new RegExp(` ${savedBy}\\. A release can correct .* The inputs have not changed\\.`));
   });
 
   it("check --diff of an unchanged manifest reports no changed setting, and explains any changed figure", async () => {
@@ -88,7 +89,7 @@ describe.each(releases)("files that %s stored", (release) => {
   it("check --diff still reports a changed setting", async () => {
     const changed = { "patroni.yml": files["patroni.yml"]!.replace("ttl: 25", "ttl: 40") };
     const { moved } = JSON.parse((await run("check patroni.yml --diff check.json --json", undefined, changed)).stdout);
-    expect(moved[0]).toMatch(new RegExp(`^The baseline was ${savedBy}\\. The model changed`));
+    expect(moved[0]).toMatch(new RegExp(`^The baseline was ${savedBy}\\. A release can correct`));
     expect(moved).toContain("orders: platform.settings.ttl 25s → 40s");
   });
 

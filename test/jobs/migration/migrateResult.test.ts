@@ -15,6 +15,7 @@ import { stackResultSchema } from "../../../src/results/serviceStackResult.js";
 import { stackPlanResultSchema } from "../../../src/results/stackPlanResultSchema.js";
 import { stackSweepResultSchema, sweepResultSchema } from "../../../src/results/sweepResultSchema.js";
 import { PLAN_SOURCES, readStoredPlan } from "../../report/storedPlans.js";
+import { withCurrentKeys } from "./currentKeys.js";
 import { readStored, STORED_RESULTS } from "./storedResults.js";
 
 /** The results of this release have every key that the current formats require. */
@@ -34,18 +35,6 @@ const SCHEMAS = {
   drill: drillResultSchema,
   review: configReviewSchema,
 };
-
-const CURRENT_KEYS = { life: "mtbf", repair: "mttr", takeover: "failover", law: "distribution" };
-
-const respell = (inputs) =>
-  JSON.parse(JSON.stringify(inputs).replace(/(?<=[".])(life|repair|takeover|law)(?=":)/g, (key) => CURRENT_KEYS[key]));
-
-/** Spells the inputs in a plan or a check as the manual does, and leaves all else as it was stored. */
-function withCurrentKeys(stored) {
-  if (stored.asked) return { ...stored, asked: respell(stored.asked) };
-  if (!stored.findings) return stored;
-  return { ...stored, services: stored.services.map((one) => ({ ...one, values: respell(one.values) })) };
-}
 
 it("the stored results cover every kind", () => {
   expect(new Set(STORED_RESULTS.map(({ kind }) => kind))).toEqual(new Set(Object.keys(SCHEMAS)));

@@ -36,7 +36,6 @@ node: {failures: {hardware: {mtbf: 2y}}}
 nodeClasses: [{name: old, count: 1}]
 detection: 5h
 failover: 5h
-failover: 5h
 restartTime: 5h
 startTime: 5h
 defaults: {operations.coverage: 10%}

@@ -1,0 +1,11 @@
+const CURRENT_KEYS = { life: "mtbf", repair: "mttr", takeover: "failover", law: "distribution" };
+
+const respell = (inputs) =>
+  JSON.parse(JSON.stringify(inputs).replace(/(?<=[".])(life|repair|takeover|law)(?=":)/g, (key) => CURRENT_KEYS[key]));
+
+/** Spells the inputs in a plan or a check as the manual does, and leaves all else as it was stored. */
+export function withCurrentKeys(stored) {
+  if (stored.asked) return { ...stored, asked: respell(stored.asked) };
+  if (!stored.findings) return stored;
+  return { ...stored, services: stored.services.map((one) => ({ ...one, values: respell(one.values) })) };
+}
