@@ -2,6 +2,7 @@
 
 import { expect, it } from "vitest";
 import { parse } from "yaml";
+import { isOlderKey } from "../../../src/input/document/olderKeys.js";
 import { listUnusedPlanInputs } from "../../../src/planner/advice/explanation/unusedPlanInputs.js";
 import { exportCandidateScenario } from "../../../src/planner/designs/exportScenario.js";
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
@@ -188,7 +189,8 @@ const baseline = evaluateAll(parse(REQUEST));
 
 it("every key of a scenario and of its needs has an extreme value here", async () => {
   const { properties } = JSON.parse((await runHasim(["schema"])).stdout);
-  const keys = [...Object.keys(properties), ...Object.keys(properties.needs.properties).map((key) => `needs.${key}`)];
+  const current = Object.keys(properties).filter((key) => !isOlderKey(key));
+  const keys = [...current, ...Object.keys(properties.needs.properties).map((key) => `needs.${key}`)];
   const tried = [...NO_INPUT, ...Object.keys(QUESTION_FIELDS), ...Object.keys(EXTREME)];
   expect(keys.filter((key) => !tried.some((tested) => `${tested}.`.startsWith(`${key}.`)))).toEqual([]);
 });
