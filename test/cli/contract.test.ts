@@ -1,9 +1,10 @@
 // @module-tag deep
-// @module-tag release
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { runHasim, spawnHasim } from "./runCli.js";
+import { includeVariedDefaults, runHasim, spawnHasim } from "./runCli.js";
+
+includeVariedDefaults();
 
 const scenario = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}`, import.meta.url));
 
