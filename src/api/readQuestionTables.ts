@@ -3,7 +3,7 @@
 import type { Inventory } from "../importers/inventory/inventoryTypes.js";
 import type { InputFile } from "../importers/tables/sheets.js";
 import { createImportedTextFile } from "../input/configFiles/configFileText.js";
-import { decodeLeniently } from "../input/configFiles/decodeText.js";
+import { decodeText } from "../input/configFiles/decodeText.js";
 import { InputError, runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
 import type { Flags } from "../jobs/question/flagValues.js";
 import { listRepeatedFlagValues } from "../jobs/question/flagValues.js";
@@ -37,7 +37,7 @@ export function openFiles(store: TableStore, paths: readonly string[]): InputFil
   const mayBeScenario = !/\.(csv|xlsx)$/i.test(files[0]);
   if (
     mayBeScenario &&
-    textHasScenarioMarkerKey(createImportedTextFile(files[0], decodeLeniently(store.readFile(files[0]).bytes)).text)
+    textHasScenarioMarkerKey(createImportedTextFile(files[0], decodeText(store.readFile(files[0]).bytes)).text)
   )
     return undefined;
   return files.map(store.readFile);

@@ -7,7 +7,7 @@ import {
   type ImportedTextFile,
   normalizeLineEnds,
 } from "../input/configFiles/configFileText.js";
-import { decodeLeniently, detectEncoding } from "../input/configFiles/decodeText.js";
+import { decodeText } from "../input/configFiles/decodeText.js";
 import { findClosestMatch } from "../input/diagnostics/didYouMean.js";
 import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
@@ -102,27 +102,25 @@ export const STDIN_PATH = process.env.HASIM_STDIN_NAME ?? "/dev/stdin";
  * @throws InputError if it cannot be read.
  */
 export const readInputText = (file: string): string =>
-  (importedScenarios.get(file) ?? selectedScenarios.get(file))?.text ?? decodeTextFile(readInputBytes(file), file);
+  (importedScenarios.get(file) ?? selectedScenarios.get(file))?.text ?? decodeText(readInputBytes(file));
 
 /**
- * Reads another program's file. It decodes leniently, because comments may be in any code page and the parts that
- * matter are ASCII.
+ * Reads another program's file, which may be a template.
  * @throws InputError if it cannot be read.
  */
 export const readThirdPartyFile = (file: string): ImportedTextFile =>
-  createImportedTextFile(file, decodeLeniently(readInputBytes(file)));
+  createImportedTextFile(file, decodeText(readInputBytes(file)));
 
 /**
  * Reads another program's export, such as a list of outages, which is never a template.
  * @throws InputError if it cannot be read.
  */
-export const readDataFile = (file: string): ImportedTextFile =>
-  createDataFile(file, decodeLeniently(readInputBytes(file)));
+export const readDataFile = (file: string): ImportedTextFile => createDataFile(file, decodeText(readInputBytes(file)));
 
 /** Reads the lines of a file as an editor shows them. Returns none if it cannot be read. */
 export function readFileLines(file: string): string[] {
   try {
-    return normalizeLineEnds(decodeLeniently(readInputBytes(file))).split("\n");
+    return normalizeLineEnds(decodeText(readInputBytes(file))).split("\n");
   } catch (error) {
     if (error instanceof InputError) return [];
     throw error;
@@ -199,24 +197,6 @@ function findSimilarFile(file: string): string | undefined {
 function findFirstFile(folder: string, extension: string): string | undefined {
   const first = listFolder(folder)?.find((name) => name.endsWith(extension));
   return first === undefined ? undefined : join(folder, first);
-}
-
-/**
- * Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark, as PowerShell's `>` writes it.
- * @throws InputError with the position of the first invalid character, because other encodings cannot be guessed.
- */
-export function decodeTextFile(bytes: Uint8Array, file: string): string {
-  const encoding = detectEncoding(bytes);
-  const text = new TextDecoder(encoding).decode(bytes);
-  try {
-    new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return text;
-  } catch {
-    const before = text.slice(0, text.indexOf("\uFFFD")).split("\n");
-    const message = `contains a character that is not valid ${encoding.toUpperCase()}, possibly from a Windows code page; save the file as UTF-8`;
-    const column = before[before.length - 1]!.length + 1;
-    throw new InputError([{ file, line: before.length, column, path: "", message }]);
-  }
 }
 
 /** Matches the name of a table. */

@@ -4,7 +4,7 @@ import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { type LoadTestLog, LoadTestLogReader } from "../importers/loadTests/logReader.js";
 import { UnparsableFileError } from "../input/configFiles/configFileText.js";
-import { detectEncoding } from "../input/configFiles/decodeText.js";
+import { createChunkDecoder } from "../input/configFiles/decodeText.js";
 import { InputError } from "../input/diagnostics/inputError.js";
 import type { Problem } from "../input/diagnostics/inputProblem.js";
 import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
@@ -21,14 +21,13 @@ export async function readLoadTestLogFile(
   { columns = "", maxBytes = Number.POSITIVE_INFINITY } = {},
 ): Promise<{ log: LoadTestLog; sha256: string }> {
   const hash = createHash("sha256");
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  const decode = createChunkDecoder();
   let length = 0;
   try {
     const reader = new LoadTestLogReader(file, columns);
     const raw: Readable = file === STDIN_PATH ? process.stdin : createReadStream(file);
     for await (const bytes of file.endsWith(".gz") ? pipeline(raw, createGunzip(), () => {}) : raw) {
-      decoder ??= new TextDecoder(detectEncoding(bytes));
-      reader.push(decoder.decode(bytes, { stream: true }));
+      reader.push(decode(bytes));
       hash.update(bytes);
       length += bytes.length;
       if (length > maxBytes) break;

@@ -1,7 +1,7 @@
 import { relative, sep } from "node:path";
 import { loadHclParser } from "../api/hclParser.js";
 import { type ImportedTextFile, normalizeLineEnds, UnparsableFileError } from "../input/configFiles/configFileText.js";
-import { decodeLeniently } from "../input/configFiles/decodeText.js";
+import { decodeText } from "../input/configFiles/decodeText.js";
 import { createInputError, InputError } from "../input/diagnostics/inputError.js";
 import { joinWithAnd } from "../input/format/wordingHelpers.js";
 import { groupBy } from "../kernel/collections.js";
@@ -50,7 +50,7 @@ export async function readNamedFiles(paths: readonly string[], notes: ImportDiag
   const files: RepositoryFiles = {
     paths: [...bytes.keys()].sort(),
     has: (path) => bytes.has(path),
-    read: (path) => (bytes.has(path) ? normalizeLineEnds(decodeLeniently(bytes.get(path)!)) : undefined),
+    read: (path) => (bytes.has(path) ? normalizeLineEnds(decodeText(bytes.get(path)!)) : undefined),
     readBytes: (path) => bytes.get(path),
   };
   const { projects } = createTerraformFormat(await loadHclParser()).find(files);

@@ -25,7 +25,7 @@ export const createTempFolder = (): string => mkdtempSync(join(tmpdir(), "hasim-
 
 type CliRunner = (
   args: readonly string[],
-  files?: Readonly<Record<string, string>>,
+  files?: Readonly<Record<string, string | Uint8Array>>,
   folder?: string,
 ) => Promise<CliOutcome>;
 
@@ -62,7 +62,11 @@ const OWN_POOL_ARGS = /^(merge$|--(workers|keep|queue|shard)\b)/;
 const forwardTasks = (pool: TaskPool) =>
   vi.spyOn(TaskDispatcher.prototype, "submit").mockImplementation((task) => pool.submit(task));
 
-async function runInFolder(folder: string, args: readonly string[], files: Readonly<Record<string, string>>) {
+async function runInFolder(
+  folder: string,
+  args: readonly string[],
+  files: Readonly<Record<string, string | Uint8Array>>,
+) {
   const { argv, exitCode } = process;
   const home = process.cwd();
   const output = { stdout: "", stderr: "" };
@@ -103,6 +107,6 @@ export const spawnHasim: CliRunner = (args, files = {}, folder = createTempFolde
   });
 };
 
-function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
+function writeFiles(folder: string, files: Readonly<Record<string, string | Uint8Array>>): void {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
 }

@@ -2,7 +2,7 @@
 
 import type { OutageHistoryOptions } from "../../importers/outages/options.js";
 import { createDataFile } from "../../input/configFiles/configFileText.js";
-import { decodeLeniently } from "../../input/configFiles/decodeText.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { runStepsCollectingProblems, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { compareJob } from "../../jobs/compare.js";
 import { drillJob } from "../../jobs/drill.js";
@@ -55,7 +55,7 @@ function prepareHistory(
 ): <Result extends RunResult | StackResult>(result: Result) => Result {
   if (flags.history === undefined) return (result) => result;
   const { name, bytes } = store.readFile(String(flags.history));
-  const sources = [createDataFile(name, decodeLeniently(bytes))];
+  const sources = [createDataFile(name, decodeText(bytes))];
   const options: OutageHistoryOptions = Object.fromEntries(
     taken
       .filter(({ path, flag }) => isWithin(path, "history") || flag === "columns")

@@ -2,7 +2,7 @@ import type { LoadTestLog } from "../../importers/loadTests/logReader.js";
 import { LoadTestLogReader } from "../../importers/loadTests/logReader.js";
 import type { InputFile } from "../../importers/tables/sheets.js";
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
-import { detectEncoding } from "../../input/configFiles/decodeText.js";
+import { createChunkDecoder } from "../../input/configFiles/decodeText.js";
 import { createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
@@ -69,9 +69,9 @@ export async function readGivenLog({ name, bytes }: InputFile, columns: string):
     throw createInputError(name, "cannot be decompressed; pass the bytes of a gzip file, or remove .gz from the name");
   const log = catchUnparsable(() => {
     const reader = new LoadTestLogReader(name, columns);
-    const decoder = new TextDecoder(detectEncoding(plain));
+    const decode = createChunkDecoder();
     for (let start = 0; start < plain.length; start += CHUNK_BYTES)
-      reader.push(decoder.decode(plain.subarray(start, start + CHUNK_BYTES), { stream: true }));
+      reader.push(decode(plain.subarray(start, start + CHUNK_BYTES)));
     return reader.finish();
   });
   if (log instanceof UnparsableFileError) throw new InputError([log.problem]);

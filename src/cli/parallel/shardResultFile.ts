@@ -1,10 +1,11 @@
 import { z } from "zod";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { getBuildId, sha256Hex } from "../../parallel/serializedTask.js";
 import { findUnreadableVersion, getVersionedFormatName } from "../../results/formatVersions.js";
 import { MAX_SHARDS } from "../flags/shardFlags.js";
-import { decodeTextFile, readInputBytes } from "../inputFiles.js";
+import { readInputBytes } from "../inputFiles.js";
 
 /** The size limit of a shard file, which must fit into one string. */
 export const MAX_SHARD_FILE_BYTES = 400 * 1024 * 1024;
@@ -58,8 +59,7 @@ const SHARD_FILE_PATTERN = /"format"\s*:\s*"part \d|^\s*\{\s*"blocks"\s*:/;
  * @throws InputError for a shard file that cannot be used.
  */
 export function readShardFile(file: string): ShardResultFile | undefined {
-  const bytes = readInputBytes(file, MAX_SHARD_FILE_BYTES);
-  const text = undefinedIfThrows(() => decodeTextFile(bytes, file)) ?? new TextDecoder().decode(bytes);
+  const text = decodeText(readInputBytes(file, MAX_SHARD_FILE_BYTES));
   if (!SHARD_FILE_PATTERN.test(text)) return undefined;
   const { sha256, ...document } = undefinedIfThrows(() => JSON.parse(text)) ?? {};
   const newer = findUnreadableVersion("part", document);

@@ -3,12 +3,13 @@
 import { basename } from "node:path";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { findSubjectKind, openFiles } from "../../api/readQuestionTables.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import { findMalformedOverrides } from "../../scenario/parseScenario.js";
 import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../flags/planRequirementFlags.js";
-import { decodeTextFile, isFolder, readInputBytes, TABLE_FILE } from "../inputFiles.js";
+import { isFolder, readInputBytes, TABLE_FILE } from "../inputFiles.js";
 import { TABLE_FILES } from "../tableFiles.js";
 import { listScenarios } from "../thirdPartyConfigDetection.js";
 import { composeQuestion } from "./saveQuestion.js";
@@ -47,7 +48,7 @@ export async function composePageQuestion(flags: Flags): Promise<PageQuestion | 
   const { out: _, ...typed } = flags.typed as Flags;
   const [file] = await listScenarios(flags);
   const table = await findGivenTable(flags);
-  const original = file === undefined ? undefined : decodeTextFile(readInputBytes(file), file);
+  const original = file === undefined ? undefined : decodeText(readInputBytes(file));
   const split = file === undefined ? undefined : splitQuestion(original!, file, { job: "check", flags: {} });
   const scenario = split && { file: file!, text: original!, split };
   const named = scenario

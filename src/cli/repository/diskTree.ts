@@ -1,6 +1,7 @@
 import { type Dirent, existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { getFolder } from "../../review/model/paths.js";
 import type { FileTree, TreeEntry } from "../../review/model/walkTree.js";
 import { runGit } from "./runGit.js";
@@ -64,7 +65,7 @@ function readOuterIgnoreFiles(root: string): NonNullable<FileTree["outerIgnoreFi
   return parents.flatMap((folder) => {
     const file = join(folder, ".gitignore");
     return lstatSync(file, { throwIfNoEntry: false })?.isFile()
-      ? [{ text: readFileSync(file, "utf8"), prefix: toPortablePath(relative(folder, start)) }]
+      ? [{ text: decodeText(readFileSync(file)), prefix: toPortablePath(relative(folder, start)) }]
       : [];
   });
 }

@@ -4,7 +4,7 @@ import {
   type ImportedTextFile,
   UnparsableFileError,
 } from "../../input/configFiles/configFileText.js";
-import { decodeLeniently, detectEncoding } from "../../input/configFiles/decodeText.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { readMarkdownTables } from "./markdownTables.js";
 import type { InputFile, Sheet } from "./sheets.js";
 import { isWorkbook, readCsv, readWorkbook } from "./sheets.js";
@@ -16,12 +16,7 @@ const MARKDOWN_FILE = /\.(?:md|markdown)$/i;
 /** A pipe has no extension. */
 const MAYBE_TABLE_FILE = /(?:^|[\\/])[^.]*$|\.(?:txt|tab|dat)$/i;
 
-/** Decodes text. Excel saves CSV in the Windows code page, where the euro sign is 0x80, unless it is told otherwise. */
-export function decode({ name, bytes }: InputFile): ImportedTextFile {
-  const text = decodeLeniently(bytes);
-  const isLegacy = text.includes("\uFFFD") && detectEncoding(bytes) === "utf-8" && bytes[0] !== 0xef;
-  return createDataFile(name, isLegacy ? new TextDecoder("windows-1252").decode(bytes).replaceAll("\x80", "€") : text);
-}
+export const decode = ({ name, bytes }: InputFile): ImportedTextFile => createDataFile(name, decodeText(bytes));
 
 /**
  * Reads the sheets of a file. Text that is not named like a table and does not parse as one has none.

@@ -1,6 +1,7 @@
 // Reads a workbook or a CSV file as rows of cells, without knowing what they mean.
 
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { groupBy, isObject, maxBy, sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
@@ -77,7 +78,7 @@ export async function readWorkbook({ name: file, bytes }: InputFile, wanted: rea
     if (unpacked > MAX_UNPACKED_MEBIBYTES)
       throw createTooLargeError(file, `unpacks to ${formatInteger(unpacked)} MiB`, `${MAX_UNPACKED_MEBIBYTES} MiB`);
     const parts = unzipSync(bytes, { filter: isXml });
-    const readPart = (path: string): string => new TextDecoder().decode(parts[path]);
+    const readPart = (path: string): string => decodeText(parts[path] ?? new Uint8Array());
     const listed = listSheetEntries(readPart("xl/workbook.xml"), readPart("xl/_rels/workbook.xml.rels"));
     const entries = selectSheets(listed, wanted);
     const textPaths = ["xl/sharedStrings.xml", ...entries.map(({ path }) => path)];

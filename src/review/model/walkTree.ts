@@ -1,6 +1,6 @@
 import ignore, { type Ignore } from "ignore";
 import { catchUnparsable, normalizeLineEnds, UnparsableFileError } from "../../input/configFiles/configFileText.js";
-import { decodeLeniently } from "../../input/configFiles/decodeText.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { memoize } from "../../kernel/memoize.js";
 import { getFileName, getFolder, joinPath } from "./paths.js";
@@ -116,7 +116,7 @@ export function openRepository(trees: readonly FileTree[], patterns: readonly st
   const readBytes = (path: string): Uint8Array | undefined => found.get(path)?.();
   const read = memoize((path: string) => {
     const content = readBytes(path);
-    return content && normalizeLineEnds(decodeLeniently(content));
+    return content && normalizeLineEnds(decodeText(content));
   });
   const files: RepositoryFiles = {
     paths: [...found.keys()].sort(),
@@ -152,7 +152,7 @@ function walkTree(tree: FileTree, extraRules: Ignore) {
     const scopes = [...outer];
     if (own && own.getSize() <= MAX_TEXT_BYTES)
       scopes.push({
-        rules: parseIgnoreRules(decodeLeniently(tree.readBytes(joinPath(folder, own.name)))),
+        rules: parseIgnoreRules(decodeText(tree.readBytes(joinPath(folder, own.name)))),
         toRelative: (path) => (folder === "." ? path : path.slice(folder.length + 1)),
       });
     visited.set(folder, { entries, scopes });

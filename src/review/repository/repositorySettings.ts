@@ -1,4 +1,4 @@
-import { decodeLeniently } from "../../input/configFiles/decodeText.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import {
   compareBySourcePosition,
   type InvalidInputResult,
@@ -83,7 +83,7 @@ export function readRepositorySettings(
     const reject = (message: string): InvalidInputResult => ({ problems: [{ file, path: "", message }] });
     if (entry.kind !== "file") return reject("is not a regular file; replace it with one");
     if (entry.getSize() > MAX_SETTINGS_BYTES) return reject("is larger than the limit of 1 MiB");
-    return parseRepositorySettings({ file, text: decodeLeniently(tree.readBytes(entry.name)) });
+    return parseRepositorySettings({ file, text: decodeText(tree.readBytes(entry.name)) });
   }
   return undefined;
 }

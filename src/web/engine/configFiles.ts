@@ -1,7 +1,7 @@
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { type DisplayedReview, reviewForPage } from "../../api/reviewForPage.js";
 import { createImportedTextFile, type ImportedTextFile } from "../../input/configFiles/configFileText.js";
-import { decodeLeniently } from "../../input/configFiles/decodeText.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { createInputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../../input/units/duration.js";
@@ -28,8 +28,7 @@ export interface ConfigFilesImport {
   readonly isScenarioFile?: true;
 }
 
-const toSource = ({ name, bytes }: OpenedFile): ImportedTextFile =>
-  createImportedTextFile(name, decodeLeniently(bytes));
+const toSource = ({ name, bytes }: OpenedFile): ImportedTextFile => createImportedTextFile(name, decodeText(bytes));
 
 const isTerraformSource = ({ file, text }: ImportedTextFile): boolean =>
   /\.(tf|tofu|tfvars)(\.json)?$|^terragrunt\.hcl$/.test(file) ||
@@ -61,7 +60,7 @@ function rejectFile(source: ImportedTextFile): Problem[] {
 export function importConfigFiles(files: readonly OpenedFile[]): ConfigFilesImport {
   let sources = files.map(toSource);
   if (sources.length === 1 && !isTerraformSource(sources[0]!) && isScenario(sources[0]!))
-    return { read: [], problems: [], scenario: decodeLeniently(files[0]!.bytes), isScenarioFile: true };
+    return { read: [], problems: [], scenario: decodeText(files[0]!.bytes), isScenarioFile: true };
   const problems = sources.flatMap(rejectFile);
   const isWithoutProblems = ({ file }: ImportedTextFile) => problems.every((problem) => problem.file !== file);
   for (sources = sources.filter(isWithoutProblems); sources.length > 0; sources = sources.filter(isWithoutProblems)) {

@@ -1,5 +1,7 @@
 // The state of all tabs, as links and saved pages carry it, and the files that are dropped on any of them.
+
 import { batch } from "@preact/signals";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import type { PlaybackScenarioAndFaults, ShareLinkState, Tab } from "../shareLink.js";
 import { whenParsed } from "../whenParsed.js";
 import { activeTab, userNoticeMessage } from "./activeTab.js";
@@ -70,7 +72,8 @@ const openQuestion = (text: string, tables: readonly File[]): Promise<void> =>
 /** Opens files in the tab on display if it takes any. Otherwise tables go to Buy, and other files to Simulate. */
 export async function openDroppedFiles(files: readonly File[]): Promise<void> {
   const others = files.filter(({ name }) => !TABLE_FILE.test(name));
-  const text = others.length === 1 && /\.ya?ml$/i.test(others[0].name) ? await others[0].text().catch(() => "") : "";
+  const isYaml = others.length === 1 && /\.ya?ml$/i.test(others[0].name);
+  const text = isYaml ? decodeText(new Uint8Array(await others[0].arrayBuffer().catch(() => []))) : "";
   if (isQuestion(text))
     return openQuestion(
       text,
