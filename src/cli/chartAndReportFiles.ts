@@ -10,11 +10,9 @@ import type { ReportHeading, ReportProvenance } from "../report/html/reportDocum
 import { type ChartFileRequest, parseChartFlags, writeChartFile } from "./chartFile.js";
 import { isFlagGiven } from "./flags/flagAliases.js";
 import { readInputText } from "./inputFiles.js";
-import { writeFileAtomically } from "./outputs/atomicWrite.js";
+import { attemptAllFileWrites, writeOutputFile } from "./outputs/outputFiles.js";
 import { validateOutputPathFlag } from "./outputs/outputPathValidation.js";
-import { attemptAllFileWrites } from "./outputs/writeFilesAndPrint.js";
 import { getReproductionArgs } from "./parallel/reproductionArgs.js";
-import { printDiagnostic } from "./terminal/printDiagnostic.js";
 import { readPackageVersion } from "./version.js";
 
 /** The chart file and HTML report to write for a result. */
@@ -85,17 +83,16 @@ export async function writeChartAndReportFiles<Kind extends keyof Reports>(
     chart && (() => writeChartFile(chart, presenter.charts(escaped))),
     report &&
       (async () =>
-        writeFileAtomically(
+        writeOutputFile(
           report,
           await renderReportHtml(
             presenter.report(escaped, heading),
             presenter.reportCharts(escaped),
             createProvenance(origin),
           ),
+          pdf && `Wrote ${report}. To get ${pdf}, open it in a browser and choose Print, then Save as PDF.`,
         )),
   ]);
-  if (pdf !== undefined)
-    printDiagnostic(`Wrote ${report}. To get ${pdf}, open it in a browser and choose Print, then Save as PDF.`);
 }
 
 /** Collects the scenario files of a result and the command that reproduces it. */

@@ -2,7 +2,7 @@ import { loadPngRenderer, renderPng } from "../api/pngRenderer.js";
 import { createInputError } from "../input/diagnostics/inputError.js";
 import type { ChartsByName } from "../report/charts/chartsByCommand.js";
 import type { ChartTheme } from "../report/charts/style/theme.js";
-import { writeFileAtomically } from "./outputs/atomicWrite.js";
+import { writeOutputFile } from "./outputs/outputFiles.js";
 import { validateOutputPathFlag } from "./outputs/outputPathValidation.js";
 
 /** The file extensions that a chart can be written with. */
@@ -24,7 +24,8 @@ export interface ChartFileRequest {
  * @throws InputError if it could not be written, so that this is known before a long run.
  */
 export async function parseChartFlags(flags: Readonly<Record<string, unknown>>): Promise<ChartFileRequest | undefined> {
-  const file = validateOutputPathFlag(flags, "chart", CHART_FILE_EXTENSIONS);
+  const format = String(flags.chart).endsWith(".json") ? "vega-lite" : undefined;
+  const file = validateOutputPathFlag(flags, "chart", CHART_FILE_EXTENSIONS, format);
   if (file === undefined) {
     const unused = ["draw", "dark"].find((flag) => flags[flag] !== undefined);
     if (unused === undefined) return undefined;
@@ -36,7 +37,7 @@ export async function parseChartFlags(flags: Readonly<Record<string, unknown>>):
 
 /** Renders the requested chart and writes it to its file. An HTML page gets all charts unless one is named. */
 export async function writeChartFile(request: ChartFileRequest, charts: ChartsByName): Promise<void> {
-  writeFileAtomically(request.file, await renderChart(request, charts));
+  writeOutputFile(request.file, await renderChart(request, charts));
 }
 
 async function renderChart(

@@ -5,8 +5,9 @@ import type { Job } from "../scenario/question/keyUses.js";
 import type { ImportedScenarioKind } from "./configImport.js";
 import { listKnownFlags, stringFlag } from "./flags/flagHelpers.js";
 import { withFormatFlag } from "./flags/formatFlag.js";
-import { SAVE_QUESTION_HELP } from "./flags/outputFlags.js";
+import { FORCE_FLAG, SAVE_QUESTION_HELP } from "./flags/outputFlags.js";
 import { withWorkerPoolFlags } from "./flags/workerPoolFlags.js";
+import { REPLACING_FLAGS } from "./outputs/outputPathValidation.js";
 
 /** What a file in `commands/` exports. Its summary and examples are in `help/commandHelp.ts`. */
 export interface Command {
@@ -50,6 +51,7 @@ export const takesOneScenario = ({ scope, command }: Command): boolean =>
 export function withCommandFlags(parser: Argv, { builder, isLong, job }: Command): Argv {
   builder(parser);
   if (job && !listKnownFlags(parser).includes("save")) parser.option("save", stringFlag("Output:", SAVE_QUESTION_HELP));
+  if (listKnownFlags(parser).some((flag) => REPLACING_FLAGS.includes(flag))) parser.option("force", FORCE_FLAG);
   if (listKnownFlags(parser).includes("json")) withFormatFlag(parser);
   return isLong ? withWorkerPoolFlags(parser) : parser;
 }

@@ -16,7 +16,7 @@ import { undefinedIfThrows } from "../kernel/undefinedIfThrows.js";
 import type { ImportedSystem } from "../review/repository/importSystem.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import type { AppliedQuestion } from "../scenario/question/applyQuestion.js";
-import { writeFileAtomically } from "./outputs/atomicWrite.js";
+import { writeFilesAtomically } from "./outputs/atomicWrite.js";
 
 /** Parses and validates `models/`, and writes the presets for `loadPresetCatalog`. This is a build step. */
 export function compilePresets(): void {
@@ -24,7 +24,8 @@ export function compilePresets(): void {
   const files = names
     .filter((name) => name.endsWith(".yaml"))
     .map((name) => ({ name: `models/${name}`, text: readFileSync(join(packageRootDir, "models", name), "utf8") }));
-  writeFileAtomically(COMPILED_PRESETS_PATH, JSON.stringify([...parsePresetCatalog(files).presets.values()]));
+  const content = JSON.stringify([...parsePresetCatalog(files).presets.values()]);
+  writeFilesAtomically([{ file: COMPILED_PRESETS_PATH, content }]);
 }
 
 /**
@@ -71,6 +72,14 @@ export const stripLineNumberIfImported = (problem: Problem): Problem =>
     ? { ...problem, line: undefined, file: `the scenario imported from ${problem.file} (see hasim import)` }
     : problem;
 
+/** The files that this invocation has read. */
+const readFiles = new Set<string>();
+
+/** Records a file that was read in another way, as part of a repository. */
+export const recordReadFile = (file: string): void => void readFiles.add(file);
+
+export const listReadFiles = (): string[] => [...readFiles];
+
 /** The files that this invocation has read, and that hold nothing but white space. */
 const emptyFiles = new Set<string>();
 
@@ -88,6 +97,7 @@ const MAX_BLANK_BYTES = 64;
 export function forgetImportedScenarios(): void {
   importedScenarios.clear();
   selectedScenarios.clear();
+  readFiles.clear();
   emptyFiles.clear();
 }
 
@@ -139,7 +149,8 @@ export function readInputBytes(file: string, maxBytes = MAX_FILE_BYTES): Uint8Ar
     const stats = file === STDIN_PATH ? undefined : statSync(file);
     if (stats?.isDirectory()) throw createInputError(file, "is a folder, not a file", findFirstFile(file, ".yaml"));
     const bytes = readAll(file, stats, maxBytes);
-    if (!stats?.isFile()) pipeContents.set(file, bytes);
+    if (stats?.isFile()) readFiles.add(file);
+    else pipeContents.set(file, bytes);
     if (bytes.length <= MAX_BLANK_BYTES && bytes.every((byte) => BLANK_BYTES.includes(byte))) emptyFiles.add(file);
     return bytes;
   } catch (error) {

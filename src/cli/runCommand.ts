@@ -8,6 +8,7 @@ import { type CommandName, loadCommand } from "./commandRegistry.js";
 import { formatFlag, resolveFlagAliases } from "./flags/flagAliases.js";
 import { resolveOutputFormat } from "./flags/formatFlag.js";
 import { addNodeReserve, interpretFlags } from "./flags/interpretFlags.js";
+import { setForcedReplacement } from "./outputs/replacementRules.js";
 import { runWithWorkerPool } from "./parallel/runWithWorkerPool.js";
 import { type ParsedArguments, parseArguments } from "./parseArguments.js";
 import { type OpenQuestion, openQuestion } from "./question/openQuestion.js";
@@ -96,6 +97,7 @@ async function runHandler(
   question: OpenQuestion,
 ): Promise<number> {
   const { scope = "cluster", isLong, handler } = command;
+  setForcedReplacement(given.force === true);
   /** The flags and tables, once the files have been read. */
   let read: { flags: Flags; tables: QuestionTables } | undefined;
   try {

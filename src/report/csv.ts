@@ -5,6 +5,8 @@ import type { StackResult } from "../results/serviceStackResult.js";
 
 const COLUMNS = ["scenario", "architecture", "figure", "mean", "low", "high", "level"];
 
+export const RESULTS_CSV_HEADER: string = COLUMNS.join();
+
 /** A CSV cell; null is written as an empty cell. */
 export type CsvCell = string | number | null;
 

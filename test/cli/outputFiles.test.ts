@@ -161,7 +161,8 @@ describe("an existing output file", () => {
     chmodSync(join(folder, "private.json"), 0o600);
     symlinkSync("private.json", join(folder, "link.json"));
     symlinkSync("later.json", join(folder, "dangling.json"));
-    for (const name of ["link.json", "dangling.json"]) expect((await runHasim(toJson(name), {}, folder)).code).toBe(0);
+    for (const name of ["link.json", "dangling.json"])
+      expect((await runHasim([...toJson(name), "--force"], {}, folder)).code).toBe(0);
     const { "private.json": written, "later.json": later } = contents(folder);
     expect(JSON.parse(written!)).toEqual(JSON.parse(later!));
     expect(statSync(join(folder, "private.json")).mode & 0o777).toBe(0o600);
@@ -172,7 +173,7 @@ describe("an existing output file", () => {
   it.concurrent("keeps its hard links, and nothing of its longer previous content", async () => {
     const folder = folderWith({ "s.yaml": PAIR, "a.json": "x".repeat(100_000) });
     linkSync(join(folder, "a.json"), join(folder, "twin.json"));
-    await runHasim(toJson("a.json"), {}, folder);
+    await runHasim([...toJson("a.json"), "--force"], {}, folder);
     const { "a.json": a, "twin.json": twin } = contents(folder);
     expect(a).toBe(twin);
     expect(JSON.parse(a!)).toMatchObject({ architecture: "active-passive" });

@@ -34,7 +34,7 @@ import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
 import { SCOPE_FLAGS } from "../flags/scopeFlag.js";
 import { readFileLines, readInputText, selectPartOfScenario } from "../inputFiles.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { findNamedTables, isServingMcp } from "../question/tablePaths.js";
@@ -79,8 +79,8 @@ export const builder = (yargs: Argv): Argv =>
 
 /** Checks all files before reporting any problem. */
 export async function handler(flags: Flags): Promise<number> {
-  const save = validateOutputPathFlag(flags, "save", [".json"]);
-  const sarifFile = validateOutputPathFlag(flags, "sarif", [".sarif", ".json"]);
+  const save = validateOutputPathFlag(flags, "save", [".json"], "check");
+  const sarifFile = validateOutputPathFlag(flags, "sarif", [".sarif", ".json"], "sarif");
   const gate = parseFailOnFlag(flags);
   if (flags.base !== undefined && flags.diff !== undefined)
     throw createInputError(
@@ -93,10 +93,10 @@ export async function handler(flags: Flags): Promise<number> {
   const findings = review?.findings ?? [];
   await writeFilesAndPrint(
     [
-      save && problems.length === 0 && (() => writeFileAtomically(save, formatProblemsJson([], review))),
+      save && problems.length === 0 && (() => writeOutputFile(save, formatProblemsJson([], review))),
       sarifFile &&
         (() =>
-          writeFileAtomically(
+          writeOutputFile(
             sarifFile,
             formatSarif(problems, findings, {
               version: readPackageVersion(),

@@ -7,7 +7,7 @@ import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValu
 import { addSurvival } from "../../jobs/survive.js";
 import { formatComparisonAnswer } from "../../report/answer/comparisonAnswer.js";
 import { formatComparisonDetails } from "../../report/comparison/detailsText.js";
-import { formatResultsCsv } from "../../report/csv.js";
+import { formatResultsCsv, RESULTS_CSV_HEADER } from "../../report/csv.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { createJsonFormatter } from "../../results/json.js";
 import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
@@ -20,7 +20,7 @@ import { EXPLAIN_FLAG, withOutputFlags } from "../flags/outputFlags.js";
 import { withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
 import { warnOfUnusedMethodFlags } from "../flags/unusedFlags.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import {
   formatCommandOutput,
@@ -58,7 +58,7 @@ export const parseCommandInputs = (flags: Flags) =>
   runStepsCollectingProblemsAsync(
     () => readCompareRequest(flags),
     () => parseEvaluationMethodFlags(flags),
-    () => validateOutputPathFlag(flags, "csv", [".csv"]),
+    () => validateOutputPathFlag(flags, "csv", [".csv"], RESULTS_CSV_HEADER),
     () => parseChartAndReportFlags(flags),
   );
 
@@ -73,7 +73,7 @@ export async function handler(flags: Flags): Promise<number> {
   const origin = { scenarios: listScenarioFiles(flags) };
   await writeFilesAndPrint(
     [
-      csv && (() => writeFileAtomically(csv, formatResultsCsv(comparison.results))),
+      csv && (() => writeOutputFile(csv, formatResultsCsv(comparison.results))),
       () => writeChartAndReportFiles(visuals, "comparison", comparison, origin),
     ],
     () =>

@@ -35,7 +35,7 @@ import { listFlagsUnusedOnPlatform, readScenarioOverrides, withScenarioFlags } f
 import { withShardFlags } from "../flags/shardFlags.js";
 import { warnOfUnusedFlags, warnOfUnusedSetKeys } from "../flags/unusedFlags.js";
 import { readLoadTestLogFile } from "../loadTestLogFile.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { openScenario } from "../scenarioLoading.js";
@@ -122,7 +122,7 @@ const parseOutputFlags = (flags: Flags) =>
     },
     () => validateOutputPathFlag(flags, "junit", [".xml"]),
     () => parseChartAndReportFlags(flags),
-    () => validateOutputPathFlag(flags, "evidence", [".json"]),
+    () => validateOutputPathFlag(flags, "evidence", [".json"], "evidence"),
   );
 
 export const parseCommandInputs = (flags: Flags) =>
@@ -167,10 +167,9 @@ export async function handler(flags: Flags): Promise<number> {
   let drills: readonly DrillHistoryEntry[] = [];
   await writeFilesAndPrint(
     [
-      junit && (() => writeFileAtomically(junit, formatJunitXml(result))),
+      junit && (() => writeOutputFile(junit, formatJunitXml(result))),
       evidence &&
-        (() =>
-          writeFileAtomically(evidence, `${JSON.stringify(createDrillAuditRecord(result, provenance), null, 2)}\n`)),
+        (() => writeOutputFile(evidence, `${JSON.stringify(createDrillAuditRecord(result, provenance), null, 2)}\n`)),
       history !== undefined &&
         (() => {
           drills = appendToDrillHistory(history, createDrillHistoryEntry(result, provenance));

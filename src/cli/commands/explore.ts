@@ -27,7 +27,7 @@ import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags
 import { readScopeFlags } from "../flags/scopeFlag.js";
 import { applyOverridesToSystem } from "../importOverrides.js";
 import { getImportedSystem, getStatedOverrides, readInputText, selectPartOfScenario } from "../inputFiles.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { composePageQuestion, findGivenTable } from "../question/pageQuestion.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
@@ -67,7 +67,7 @@ export async function readTables(flags: Flags): Promise<QuestionTables> {
 /** Writes the page and prints its URL. */
 export async function handler(flags: Flags, { replacesScenario }: QuestionTables): Promise<number> {
   const out = validateOutputPathFlag({ ...flags, out: flags.out ?? DEFAULT_FILE }, "out", [".html"])!;
-  if (flags.out === undefined && isFile(out) && !readFileSync(out, "utf8").includes(INITIAL_STATE_TAG))
+  if (flags.out === undefined && !flags.force && isFile(out) && !readFileSync(out, "utf8").includes(INITIAL_STATE_TAG))
     throw createInputError(
       out,
       "already exists and was not written by hasim explore, so it is not overwritten",
@@ -79,7 +79,7 @@ export async function handler(flags: Flags, { replacesScenario }: QuestionTables
   const given = { ...(played !== undefined && buildInitialState(played, flags)), question };
   const state = JSON.stringify(question || played ? given : null).replaceAll("<", "\\u003c");
   const template = readFileSync(join(packageRootDir, "dist/page/hasim.html"), "utf8");
-  writeFileAtomically(
+  writeOutputFile(
     out,
     template.replace(`${INITIAL_STATE_TAG}null`, () => INITIAL_STATE_TAG + state),
   );

@@ -11,7 +11,7 @@ import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.j
 import { parseEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { choiceFlag, stringFlag } from "../flags/flagHelpers.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
-import { writeFileAtomically, writeFilesAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile, writeOutputFiles } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { loadScenarioAndClusterDesign } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
@@ -73,7 +73,7 @@ function validateOutput(to: string, flags: Flags): string | undefined {
   const checkSibling = (ending: string) =>
     validateOutputPathFlag({ ...flags, out: `${outputStem(to, String(out))}${ending}` }, "out");
   if (to === "prism-explicit" && typeof out === "string") checkSibling(".tra");
-  else validateOutputPathFlag(flags, "out", EXTENSIONS[to]);
+  else validateOutputPathFlag(flags, "out", EXTENSIONS[to], to === "json" ? "scenario" : undefined);
   if (to !== "json" && out !== undefined) checkSibling(".props");
   return out as string | undefined;
 }
@@ -83,7 +83,7 @@ const outputStem = (to: string, out: string): string => out.replace(to === "pris
 
 function print(text: string, out: string | undefined): void {
   if (out === undefined) process.stdout.write(escapeJsonControlChars(text));
-  else writeFileAtomically(out, text);
+  else writeOutputFile(out, text);
 }
 
 /** Writes the PRISM model and its properties file. On standard output, the properties follow as comments. */
@@ -100,7 +100,7 @@ function exportModel({ scenario, design }: ScenarioWithDesign, out: string | und
     );
   }
   if (out !== undefined) {
-    writeFilesAtomically([
+    writeOutputFiles([
       { file: out, content: text.model },
       { file: `${outputStem("prism", out)}.props`, content: text.properties },
     ]);
@@ -127,5 +127,5 @@ function exportStates({ scenario, design }: ScenarioWithDesign, out: string | un
     ({ activity, kind, by }) => `The ${kind} distribution of ${activity} is approximated as ${by}.`,
   );
   const properties = formatPrismProperties(scenario.title, scenario.horizon, replaced);
-  writeFilesAtomically([...files, { file: `${base}.props`, content: properties }]);
+  writeOutputFiles([...files, { file: `${base}.props`, content: properties }]);
 }

@@ -16,9 +16,9 @@ import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withInputSelectionFlags } from "../flags/scenarioFlags.js";
 import { readScopeFlags, SCOPE_FLAGS } from "../flags/scopeFlag.js";
 import { readThirdPartyFile } from "../inputFiles.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { formatCommandOutput } from "../outputs/writeFilesAndPrint.js";
 import { TABLE_FILES } from "../tableFiles.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { isThirdPartyConfigFile } from "../thirdPartyConfigDetection.js";
@@ -55,7 +55,8 @@ export async function handler(flags: Flags): Promise<number> {
   const imported = convertSystemToScenario(system, given);
   const { name, why } = inferHostingEnvironment(system, given.environment);
   const chosen = `${name} (${why})${given.environment ? "" : ". Change it with --environment."}`;
-  await writeFilesAndPrint([out && (() => writeFileAtomically(out, imported.scenario))], () =>
+  if (out) writeOutputFile(out, imported.scenario);
+  process.stdout.write(
     formatCommandOutput(flags, imported, createJsonFormatter(importResultSchema), (read, style) =>
       out
         ? formatImportSummary(

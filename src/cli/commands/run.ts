@@ -7,7 +7,7 @@ import type { RunRequest } from "../../jobs/run.js";
 import { createRunRequest, runJob } from "../../jobs/run.js";
 import { buildRunAnswer, formatRunAnswer } from "../../report/answer/runAnswer.js";
 import { formatStackAnswer } from "../../report/answer/stackAnswer.js";
-import { formatResultsCsv } from "../../report/csv.js";
+import { formatResultsCsv, RESULTS_CSV_HEADER } from "../../report/csv.js";
 import { listReproductionFlags } from "../../report/format/assumptionsAndProvenance.js";
 import { formatRunResultDetails } from "../../report/run/detailsText.js";
 import { formatServiceStackDetails } from "../../report/serviceStackOutput.js";
@@ -23,7 +23,7 @@ import { withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
 import { warnOfUnusedMethodFlags } from "../flags/unusedFlags.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import {
   formatCommandOutput,
@@ -86,7 +86,7 @@ export function parseCommandInputs(flags: Record<string, unknown>) {
   return runStepsCollectingProblemsAsync(
     () => readRunRequest(flags),
     () => parseEvaluationMethodFlags(flags),
-    () => validateOutputPathFlag(named, "csv", [".csv"]),
+    () => validateOutputPathFlag(named, "csv", [".csv"], RESULTS_CSV_HEADER),
     () => parseChartAndReportFlags(named),
     async () => {
       // Without a history, `--columns` is for an inventory.
@@ -119,7 +119,7 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const result = withHistory?.(outcome.result, scenario) ?? outcome.result;
   clearProgressLine();
   warnOfUnusedMethodFlags(flags, [result]);
-  const write = csv && (() => writeFileAtomically(csv, formatResultsCsv([result])));
+  const write = csv && (() => writeOutputFile(csv, formatResultsCsv([result])));
   if ("services" in result)
     await writeFilesAndPrint(
       [write, () => writeChartAndReportFiles(visuals, "stack", result, { scenarios: [file] })],

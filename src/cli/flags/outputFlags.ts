@@ -41,3 +41,8 @@ export const withDetailsFlag = <T>(yargs: Argv<T>): Argv<T> =>
 export const EXPLAIN_FLAG = booleanFlag("Output:", "Show the arithmetic behind the answer.");
 
 export const SAVE_QUESTION_HELP = "Save what you have stated to this .yaml file, which every job can read.";
+
+export const FORCE_FLAG = booleanFlag(
+  "Output:",
+  "Replace an existing file even if it may hold your own work. An input is never replaced.",
+);

@@ -23,15 +23,8 @@ import { describeFileWriteError, type ResolvedOutputPath, resolveOutputPath } fr
 type Content = string | Uint8Array;
 
 /**
- * Writes a file completely or not at all.
- * @throws InputError if it cannot be written.
- */
-export function writeFileAtomically(file: string, content: Content): void {
-  writeFilesAtomically([{ file, content }]);
-}
-
-/**
- * Writes all files or none: if one fails, the earlier ones are restored.
+ * Writes all files or none: if one fails, the earlier ones are restored. It replaces any file, so commands use
+ * `writeOutputFile`.
  * @throws InputError if one cannot be written.
  */
 export function writeFilesAtomically(files: readonly { readonly file: string; readonly content: Content }[]): void {

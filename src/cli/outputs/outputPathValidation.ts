@@ -10,6 +10,7 @@ import {
   type ResolvedOutputPath,
   resolveOutputPath,
 } from "./outputPathResolution.js";
+import { requireReplaceable } from "./replacementRules.js";
 
 /** The arguments that name input files. `OUTPUT_FLAGS` has those that name output files. */
 const INPUT_FLAGS = [
@@ -25,10 +26,22 @@ const INPUT_FLAGS = [
   "restores",
   "questionFiles",
 ];
-const OUTPUT_FLAGS = ["out", "save", "csv", "chart", "report", "junit", "sarif", "evidence", "history"];
+/** The flags whose output replaces a file. `--history` appends to one. */
+export const REPLACING_FLAGS: readonly string[] = [
+  "out",
+  "save",
+  "csv",
+  "chart",
+  "report",
+  "junit",
+  "sarif",
+  "evidence",
+];
+const OUTPUT_FLAGS = [...REPLACING_FLAGS, "history"];
 
 /**
  * Returns the output file that a flag names, if any. If `extensions` is empty, any extension is accepted.
+ * @param format the name of its JSON format, or how its CSV header begins.
  * @throws InputError if the file could not be written, or writing it would lose data, so that this is known before a
  * long run.
  */
@@ -36,6 +49,7 @@ export function validateOutputPathFlag(
   flags: Flags,
   flag: string,
   extensions: readonly string[] = [],
+  format?: string,
 ): string | undefined {
   const raw = flags[flag];
   if (Array.isArray(raw)) throw createInputError(`--${flag}`, `is given ${raw.length} times, but takes only one file`);
@@ -45,6 +59,7 @@ export function validateOutputPathFlag(
   requireExtension(file, target, extensions);
   requireWritable(file, target, extensions);
   requireNoConflict(flags, flag, file, target);
+  requireReplaceable(file, { format });
   return file;
 }
 

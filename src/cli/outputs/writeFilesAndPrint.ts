@@ -1,7 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { escapeControlCharsDeep, escapeJsonControlChars } from "../../input/diagnostics/escapeControlChars.js";
-import { extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
-import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { type AnswerOpening, layOutOpening } from "../../report/answer/answer.js";
 import { renderStagedAnswer, type StagedAnswer } from "../../report/answer/stagedAnswer.js";
 import type { TerminalStyle } from "../../report/format/renderDocument.js";
@@ -9,25 +7,7 @@ import { renderDocument } from "../../report/format/renderDocument.js";
 import { printDiagnostic } from "../terminal/printDiagnostic.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
 import { detectTerminalStyle } from "../terminal/terminalStyle.js";
-
-/** A function that writes an output file, or a falsy value if the file was not requested. */
-export type OptionalFileWriter = (() => unknown) | undefined | false | "";
-
-/**
- * Runs every write, even if earlier ones fail.
- * @throws InputError listing those that failed.
- */
-export async function attemptAllFileWrites(writes: readonly OptionalFileWriter[]): Promise<void> {
-  const problems: Problem[] = [];
-  for (const write of writes) {
-    try {
-      if (write) await write();
-    } catch (error) {
-      problems.push(...extractInputProblems(error));
-    }
-  }
-  if (problems.length > 0) throw new InputError(problems);
-}
+import { attemptAllFileWrites, type OptionalFileWriter } from "./outputFiles.js";
 
 /**
  * Finishes a command: writes its files, prints its result even if that failed, and only then reports any errors. Files

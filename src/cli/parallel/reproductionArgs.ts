@@ -12,9 +12,11 @@ export function removeFlagsFromArgs(argv: readonly string[], flags: readonly str
 
 let replayArgs: readonly string[] = [];
 
-/** Records the arguments of the current command, without the compute flags. */
+/** Records the arguments of the current command, without the compute flags and `--force`, which change no result. */
 export function setReproductionArgs(argv: readonly string[]): void {
-  replayArgs = removeFlagsFromArgs(argv, WORKER_POOL_FLAG_NAMES);
+  replayArgs = removeFlagsFromArgs(argv, WORKER_POOL_FLAG_NAMES).filter(
+    (arg, i, all) => !/^--force(=|$)/.test(arg) && !(all[i - 1] === "--force" && /^(true|false)$/.test(arg)),
+  );
 }
 
 /** Returns the command-line arguments that reproduce the current result. */

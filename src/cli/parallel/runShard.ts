@@ -12,7 +12,7 @@ import { encodeTaskResult, serializeTask } from "../../parallel/serializedTask.j
 import { MODEL_VS_HISTORY_FLAGS } from "../flags/outageHistoryFlags.js";
 import { parseShardFlag } from "../flags/shardFlags.js";
 import { readInputText } from "../inputFiles.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../terminal/progressLine.js";
@@ -40,6 +40,7 @@ const NON_QUERY_FLAGS = [
   ...WORKER_POOL_FLAG_NAMES,
   "shard",
   "out",
+  "force",
   "json",
   "format",
   "details",
@@ -74,7 +75,7 @@ export async function runShardCommand(
   const { shard, shards } = parseShardFlag(String(flags.shard));
   requireDivisible(command, flags);
   const out = String(flags.out ?? "part-{shard}.json").replaceAll("{shard}", String(shard));
-  validateOutputPathFlag({ ...flags, out }, "out", [".json"]);
+  validateOutputPathFlag({ ...flags, out }, "out", [".json"], "part");
   const name = flags.scenario as string | undefined;
   const question = {
     command,
@@ -91,7 +92,7 @@ export async function runShardCommand(
     details: flags.details === true,
     ...(flags.format === "markdown" && { format: "markdown" as const }),
   };
-  writeFileAtomically(out, serializeShardFile({ shard, shards, question, words, printed, understood, blocks }));
+  writeOutputFile(out, serializeShardFile({ shard, shards, question, words, printed, understood, blocks }));
   process.stderr.write(
     escapeControlChars(
       `${out}: wrote shard ${shard} of ${shards} (${own} of ${all} tasks); combine the shards with hasim merge\n`,

@@ -127,10 +127,12 @@ export async function openQuestion(
 
 const keepProblems = async (problems: readonly Problem[]): Promise<readonly Problem[]> => problems;
 
+/** Returns the flags that the user gave. `--force` is no part of a question. */
 const selectTypedFlags = ({ flags, defaulted, argv }: ParsedArguments): Flags =>
   Object.fromEntries(
     Object.entries(flags).filter(
       ([name, value]) =>
+        name !== "force" &&
         listRepeatedFlagValues(value ?? undefined).length > 0 &&
         (!defaulted.includes(name) || name === "others" || isFlagGiven(`--${name}`, argv)),
     ),

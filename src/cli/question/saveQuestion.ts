@@ -23,8 +23,9 @@ import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../flags/pla
 import { listFlagsUnusedOnPlatform } from "../flags/scenarioFlags.js";
 import { yearsToYaml } from "../flags/yearsFlag.js";
 import { isSubstituted, readInputText, STDIN_PATH } from "../inputFiles.js";
-import { writeFileAtomically } from "../outputs/atomicWrite.js";
+import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
+import { requireReplaceable } from "../outputs/replacementRules.js";
 import { openScenario, peekDocument } from "../scenarioLoading.js";
 import { TABLE_FILES } from "../tableFiles.js";
 import type { CommandInput } from "./commandInput.js";
@@ -49,7 +50,8 @@ export async function prepareSaving(
   const files = [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
   const table = tables.history ? "load" : tables.inventory ? "inventory" : await findImportedTable(files);
   const text = composeQuestion(job, flags, question, table, target);
-  return () => writeFileAtomically(target, text);
+  requireReplaceable(target, { content: text });
+  return () => writeOutputFile(target, text);
 }
 
 /**

@@ -6,7 +6,7 @@ import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js"
 import type { FileTree } from "../../review/model/walkTree.js";
 import type { ImportedRepository } from "../../review/repository/importRepository.js";
 import type { SettingsTolerance } from "../../review/repository/repositorySettings.js";
-import { isFolder } from "../inputFiles.js";
+import { isFolder, recordReadFile } from "../inputFiles.js";
 import { readFilesBesideFolders } from "../terraformSourceFiles.js";
 import { openDiskTree } from "./diskTree.js";
 import { renderWithHelm } from "./helmRenderer.js";
@@ -44,5 +44,7 @@ export async function readRepository(
     ),
     formatEnvironmentOption: (name) => `--env ${quoteShellWord(name)}`,
   });
-  return unwrapOrThrowInputError(imported);
+  const repository = unwrapOrThrowInputError(imported);
+  for (const { file } of repository.files) recordReadFile(file);
+  return repository;
 }

@@ -16,6 +16,8 @@ const COLUMNS = [
   "description",
 ];
 
+export const BILL_CSV_HEADER: string = COLUMNS.join();
+
 const round = (value: number, decimals: number): number => Number(value.toFixed(decimals));
 
 /** Lists the rows of one purchase. The running total is rounded, not each cost, so that they add up to `totalCost`. */

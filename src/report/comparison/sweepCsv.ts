@@ -30,8 +30,7 @@ export function formatSweepCsv({ vary, points }: SweepResult): string {
   const results = points.map(({ at, result }) => ({ at, result: result && toComparableResult(result) }));
   const services = unique(results.flatMap(({ result }) => Object.keys(result?.services ?? {})));
   const head = [
-    ...vary.map(({ name }) => name),
-    "architecture",
+    ...listFirstColumns(vary),
     ...names.flatMap(estimateColumns),
     "infrastructure",
     "objectives",
@@ -55,6 +54,13 @@ export function formatSweepCsv({ vary, points }: SweepResult): string {
   ]);
   return formatCsv([head, ...rows]);
 }
+
+type Axes = readonly { readonly name: string }[];
+
+const listFirstColumns = (vary: Axes): string[] => [...vary.map(({ name }) => name), "architecture"];
+
+/** Formats the part of the header that is known before the sweep is computed. */
+export const formatSweepCsvHeaderStart = (vary: Axes): string => formatCsv([listFirstColumns(vary)]).trimEnd();
 
 const estimateColumns = (name: string): string[] => [name, `${name}.low`, `${name}.high`];
 

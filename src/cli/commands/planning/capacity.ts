@@ -17,7 +17,7 @@ import {
 } from "../../../jobs/question/sizeRequest.js";
 import { sizeJob } from "../../../jobs/size.js";
 import { isStackPlanRequest, type PlanRequest, parsePlanRequest } from "../../../planner/request/planRequest.js";
-import { formatBillOfMaterialsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
+import { BILL_CSV_HEADER, formatBillOfMaterialsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
 import { omitSpreadOverrides } from "../../../scenario/spreadOverFailureDomains.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { booleanFlag, stringFlag } from "../../flags/flagHelpers.js";
@@ -33,7 +33,7 @@ import { readScenarioOverrides, withScenarioFlags } from "../../flags/scenarioFl
 import { parseStartDateFlag, withStartDateFlag } from "../../flags/startDateFlag.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
 import { readInputText } from "../../inputFiles.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { peekDocument, printScenarioInputWarnings } from "../../scenarioLoading.js";
@@ -110,7 +110,7 @@ export const parseCommandInputs = (flags: Flags, tables: QuestionTables) =>
     () => parseStartDateFlag(flags),
     () => flags.zones !== undefined && flags.scenario === undefined && parseIntegerFlag("--zones", flags.zones, 2),
     () => validateOutputPathFlag(flags, "out", [".yaml", ".yml"]),
-    () => validateOutputPathFlag(flags, "csv", [".csv"]),
+    () => validateOutputPathFlag(flags, "csv", [".csv"], BILL_CSV_HEADER),
   );
 
 function readRequest(flags: Flags, { replacesScenario, inventory }: QuestionTables): PlanRequest {
@@ -140,7 +140,7 @@ export async function handler(flags: Flags, tables: QuestionTables): Promise<num
   if (sizing.kind === "poolCapacity")
     return (await import("./hostCapacity.js")).printPoolCapacity(flags, sizing, visuals);
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
-  const csv = validateOutputPathFlag(flags, "csv", [".csv"]);
+  const csv = validateOutputPathFlag(flags, "csv", [".csv"], BILL_CSV_HEADER);
   const outcome = sizeJob({ ...sizing, progress: createProgressLine("sizes") });
   clearProgressLine();
   const { kind, result, document } = outcome;
@@ -148,7 +148,7 @@ export async function handler(flags: Flags, tables: QuestionTables): Promise<num
   await writeFilesAndPrint(
     [
       out && (() => writeSizedScenario(out, document!, "load", { flags, purchase: result.purchase })),
-      csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
+      csv && (() => writeOutputFile(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: history ? [] : [file] }),
     ],
     () => formatCapacityOutput(flags, result),

@@ -5,10 +5,14 @@ import type { Flags } from "../../../jobs/question/flagValues.js";
 import type { SizeRequest } from "../../../jobs/size.js";
 import { sizeJob } from "../../../jobs/size.js";
 import { sumBy } from "../../../kernel/collections.js";
-import { formatBillOfMaterialsCsv, formatPoolBillsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
+import {
+  BILL_CSV_HEADER,
+  formatBillOfMaterialsCsv,
+  formatPoolBillsCsv,
+} from "../../../report/capacity/billOfMaterialsCsv.js";
 import { MAX_STACK_SERVICES } from "../../../scenario/stack/stackSchema.js";
 import { type ChartAndReportRequest, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
@@ -22,7 +26,7 @@ export async function printInventoryCapacity(
   visuals: ChartAndReportRequest,
 ): Promise<number> {
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
-  const csv = validateOutputPathFlag(flags, "csv", [".csv"]);
+  const csv = validateOutputPathFlag(flags, "csv", [".csv"], BILL_CSV_HEADER);
   const outcome = sizeJob(request);
   const { kind, result, document } = outcome;
   if (out && !document) throw createInputError("--out", "writes the scenario of one cluster; choose it with --cluster");
@@ -40,7 +44,7 @@ export async function printInventoryCapacity(
   await writeFilesAndPrint(
     [
       out && (() => writeSizedScenario(out, document!, "inventory", { flags, purchase: result.purchase })),
-      csv && (() => writeFileAtomically(csv, formatBillOfMaterialsCsv(result.purchase!))),
+      csv && (() => writeOutputFile(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: [] }),
     ],
     () => formatCapacityOutput(flags, result),
@@ -56,14 +60,14 @@ export async function printPoolCapacity(
   visuals: ChartAndReportRequest,
 ): Promise<number> {
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
-  const csv = validateOutputPathFlag(flags, "csv", [".csv"]);
+  const csv = validateOutputPathFlag(flags, "csv", [".csv"], BILL_CSV_HEADER);
   const outcome = sizeJob(request);
   const { kind, result, document } = outcome;
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await writeFilesAndPrint(
     [
       out && (() => writeSizedScenario(out, document!, "pools", { flags, purchase: result.pools[0]?.purchase })),
-      csv && (() => writeFileAtomically(csv, formatPoolBillsCsv(result.pools))),
+      csv && (() => writeOutputFile(csv, formatPoolBillsCsv(result.pools))),
       () => writeChartAndReportFiles(visuals, kind, result, origin),
     ],
     () => formatCapacityOutput(flags, result),

@@ -6,11 +6,13 @@ import { createInputError, runStepsCollectingProblems } from "../../../input/dia
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import { quoteShellWord } from "../../../report/format/assumptionsAndProvenance.js";
+import { FORCE_FLAG } from "../../flags/outputFlags.js";
 import { FOLDER_FLAGS, rejectFolderFlags } from "../../flags/scenarioFlags.js";
 import { isFolder } from "../../inputFiles.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { writeFilesAtomically } from "../../outputs/atomicWrite.js";
 import { describeFileWriteError } from "../../outputs/outputPathResolution.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
+import { readExistingText } from "../../outputs/replacementRules.js";
 import { ExitCode } from "../../terminal/exitCodes.js";
 import { printDiagnostic } from "../../terminal/printDiagnostic.js";
 
@@ -24,7 +26,7 @@ export const builder = (yargs: Argv): Argv =>
       describe: "The scenario file to create, or a repository's folder, which gets a hasim.yaml.",
       default: "hasim.yaml",
     })
-    .options(FOLDER_FLAGS);
+    .options({ ...FOLDER_FLAGS, force: FORCE_FLAG });
 
 /**
  * Interviews the user, writes the scenario, then runs the matching command on it and returns that command's exit code.
@@ -81,10 +83,13 @@ function createFolder(folder: string): void {
 
 const hasTerminal = (): boolean => process.stdin.isTTY && process.stdout.isTTY;
 
-/** Writes the scenario. If that fails, as on a full disk, it is printed so that the answers are not lost. */
+/**
+ * Writes the scenario. The answers are the user's work, so it gets no checksum that would let an output replace it. If writing
+ * fails, as on a full disk, it is printed.
+ */
 function saveScenario(file: string, text: string): void {
   try {
-    writeFileAtomically(file, text);
+    writeFilesAtomically([{ file, content: text }]);
   } catch (error) {
     process.stdout.write(text);
     throw error;
@@ -93,12 +98,16 @@ function saveScenario(file: string, text: string): void {
 
 /**
  * Returns the file to write.
- * @throws InputError if it already exists.
+ * @throws InputError if it already holds something.
  */
 function requireNewFile(flags: Record<string, unknown>): string {
   const file = validateOutputPathFlag(flags, "scenario", [".yaml", ".yml"])!;
-  if (existsSync(file))
-    throw createInputError(file, "already exists, and init does not overwrite files", "hasim init another.yaml");
+  if (!flags.force && readExistingText(file) !== undefined)
+    throw createInputError(
+      file,
+      "already exists, and init does not overwrite files without --force",
+      "hasim init another.yaml",
+    );
   return file;
 }
 

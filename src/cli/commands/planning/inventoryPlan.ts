@@ -31,7 +31,7 @@ import type { StackPlanResult } from "../../../results/stackPlanResultSchema.js"
 import { type ChartAndReportRequest, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
 import { importInventoryAsScenario } from "../../inventoryImport.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import {
   formatCommandOutput,
@@ -83,8 +83,11 @@ export async function printInventoryPlan(
   warnOfUnusedFlags(["--env", "--render"], "it applies to the folder of a repository");
   const inputs = readPlanInputs(flags, tables, readPlanRequest(flags, true));
   if (asksForSiteRecovery(flags)) return printRecoveryPlan(flags, inputs, visuals);
+  const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
+  const save = validateOutputPathFlag(flags, "save", [".json"], "stack-plan");
+  const writeRunbook = prepareRunbook(flags);
   const outcome = planInventoryInputs(inputs, flags);
-  if (!("problems" in outcome)) return printOutcome(flags, tables, visuals, outcome);
+  if (!("problems" in outcome)) return printOutcome(flags, tables, { out, save, writeRunbook, visuals }, outcome);
   try {
     if (!canPlanAsStack(flags)) throw new InputError([]);
     const read = importInventoryAsScenario(String(flags.scenario), tables.inventory!, flags);
@@ -96,15 +99,20 @@ export async function printInventoryPlan(
   }
 }
 
+interface RequestedFiles {
+  readonly out: string | undefined;
+  readonly save: string | undefined;
+  readonly writeRunbook: ReturnType<typeof prepareRunbook>;
+  readonly visuals: ChartAndReportRequest;
+}
+
 async function printOutcome(
   flags: Flags,
   tables: QuestionTables,
-  visuals: ChartAndReportRequest,
+  { out, save, writeRunbook, visuals }: RequestedFiles,
   outcome: SitePlanOutcome,
 ): Promise<number> {
   const { kind, result, hostScenario } = outcome;
-  const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
-  const save = validateOutputPathFlag(flags, "save", [".json"]);
   const before = flags.diff === undefined ? undefined : readSavedPlan(String(flags.diff));
   if (before && !isStackPlan(before))
     throw createInputError(
@@ -117,13 +125,13 @@ async function printOutcome(
   const drawsStack = STACK_CHARTS.includes(visuals.chart?.name);
   await writeFilesAndPrint(
     [
-      save && (() => writeFileAtomically(save, serializePlan(getStack()))),
+      save && (() => writeOutputFile(save, serializePlan(getStack()))),
       out &&
         (() =>
           hostScenario
             ? writeSizedScenario(out, hostScenario, "inventory", { flags, purchase: result.purchase })
             : writeRecommendedScenario(out, formatRecommendedStack(getStack()))),
-      kind === "recoveryPlan" && prepareRunbook(flags)(result.disasterRecovery),
+      kind === "recoveryPlan" && writeRunbook(result.disasterRecovery),
       drawsStack &&
         (() =>
           writeChartAndReportFiles({ chart: visuals.chart, report: undefined }, "stackPlan", getStack(), {

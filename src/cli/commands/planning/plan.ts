@@ -44,10 +44,9 @@ import { withRecoveryFlags } from "../../flags/recoveryFlags.js";
 import { withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { parseStartDateFlag, withStartDateFlag } from "../../flags/startDateFlag.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { attemptAllFileWrites, writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import {
-  attemptAllFileWrites,
   formatCommandOutput,
   isJsonWanted,
   printExplanation,
@@ -163,7 +162,7 @@ async function printScenarioPlan(
   const isStack = kind === "stackPlan";
   const writeRunbook = hasRecovery ? (await import("./siteRecovery.js")).prepareRunbook(flags) : undefined;
   const out = validateOutputPathFlag(flags, "out", [".yaml", ".yml"]);
-  const save = validateOutputPathFlag(flags, "save", [".json"]);
+  const save = validateOutputPathFlag(flags, "save", [".json"], isStack ? "stack-plan" : "plan");
   const before = flags.diff === undefined ? undefined : readSavedPlan(String(flags.diff));
   const format = createPlanFormatter(flags, before);
   if (before && isStackPlan(before) !== isStack)
@@ -184,7 +183,7 @@ async function printScenarioPlan(
   if (flags.buy || before) for (const warning of plan.warnings ?? []) if (warning.field) printWarning(warning);
   await writeFilesAndPrint(
     [
-      save && (() => writeFileAtomically(save, serializePlan(plan))),
+      save && (() => writeOutputFile(save, serializePlan(plan))),
       out && (() => writeRecommendedScenario(out, formats.formatScenario(plan))),
       isStackPlan(plan) && writeRunbook?.(plan.disasterRecovery),
       () => writeChartAndReportFiles(visuals, kind, plan, { scenarios: [file] }),

@@ -10,7 +10,7 @@ import {
   formatRecoveryPurchases,
   formatTotalPurchases,
 } from "../../../report/recoveryPlan/recoveryPlanText.js";
-import { formatRunbookCsv } from "../../../report/recoveryPlan/runbookCsv.js";
+import { formatRunbookCsv, RUNBOOK_CSV_HEADER_START } from "../../../report/recoveryPlan/runbookCsv.js";
 import {
   formatRecommendedStack,
   formatStackPlanDetails,
@@ -21,7 +21,7 @@ import { formatJson } from "../../../results/json.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../../results/recoveryPlanResultSchema.js";
 import type { ChartAndReportRequest } from "../../chartAndReportFiles.js";
 import { writeChartAndReportFiles } from "../../chartAndReportFiles.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
@@ -31,8 +31,8 @@ import { writeRecommendedScenario } from "./recommendedScenario.js";
 
 /** Returns the writer of the runbook, if `--csv` asks for one. */
 export function prepareRunbook(flags: Flags): (plan: SiteRecovery | undefined) => (() => void) | undefined {
-  const csv = validateOutputPathFlag(flags, "csv", [".csv"]);
-  return (plan) => (csv && plan ? () => writeFileAtomically(csv, formatRunbookCsv(plan)) : undefined);
+  const csv = validateOutputPathFlag(flags, "csv", [".csv"], RUNBOOK_CSV_HEADER_START);
+  return (plan) => (csv && plan ? () => writeOutputFile(csv, formatRunbookCsv(plan)) : undefined);
 }
 
 /** Prints when each tier is back and how to protect it, with the local changes to a stack. The exit code says whether that meets all targets. */

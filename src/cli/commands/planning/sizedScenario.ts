@@ -7,7 +7,7 @@ import { toFlagName } from "../../../jobs/requests/purchaseOptions.js";
 import { omitUndefined } from "../../../kernel/collections.js";
 import type { InventoryCapacityResult } from "../../../results/inventoryCapacityResultSchema.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { writeOutputFile } from "../../outputs/outputFiles.js";
 
 type Purchase = NonNullable<InventoryCapacityResult["purchase"]>;
 
@@ -33,7 +33,7 @@ export function writeSizedScenario(
     ...Object.fromEntries(KEPT_OPTIONS[kind].map((name) => [name, flags[toFlagName(name)]])),
   });
   const whole = { ...document, ...(Object.keys(rules).length > 0 && { purchase: rules }) };
-  writeFileAtomically(file, stringify(JSON.parse(JSON.stringify(whole))));
+  writeOutputFile(file, stringify(JSON.parse(JSON.stringify(whole))));
 }
 
 /** A pool has no disks and no smallest size, so the hosts that an inventory needs for those count as its spares. */

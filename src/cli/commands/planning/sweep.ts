@@ -2,7 +2,7 @@ import type { Argv } from "yargs";
 import { runStepsCollectingProblemsAsync } from "../../../input/diagnostics/inputError.js";
 import { resolveSweepPoints, sweepDesigns } from "../../../jobs/compare/sweep.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
-import { formatSweepCsv } from "../../../report/comparison/sweepCsv.js";
+import { formatSweepCsv, formatSweepCsvHeaderStart } from "../../../report/comparison/sweepCsv.js";
 import { formatSweepDetails, formatSweepText } from "../../../report/comparison/sweepText.js";
 import { createJsonFormatter } from "../../../results/json.js";
 import { getSweepResultSchema, type SweepAxis } from "../../../results/sweepResultSchema.js";
@@ -18,7 +18,7 @@ import { createScenarioOverride, readScenarioOverrides, withScenarioFlags } from
 import { withShardFlags } from "../../flags/shardFlags.js";
 import { withSloFlags } from "../../flags/sloFlags.js";
 import { parseSweepAxisFlags } from "../../flags/sweepAxisFlags.js";
-import { writeFileAtomically } from "../../outputs/atomicWrite.js";
+import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { loadComparedScenario } from "../../scenarioLoading.js";
@@ -57,14 +57,15 @@ export const parseCommandInputs = (flags: Flags) =>
 
 /** Evaluates every combination. The exit code is 1 if there are objectives and no combination meets them. */
 export async function handler(flags: Flags): Promise<number> {
-  const [{ vary, questions: queries }, options, csv, visuals] = await parseCommandInputs(flags);
+  const [{ vary, questions: queries }, options, , visuals] = await parseCommandInputs(flags);
+  const csv = validateOutputPathFlag(flags, "csv", [".csv"], formatSweepCsvHeaderStart(vary));
   const outcome = sweepDesigns(vary, queries, { ...options, mttfEvents: SWEEP_EVENT_BUDGETS.mttfEvents });
   const sweep = outcome.result;
   clearProgressLine();
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await writeFilesAndPrint(
     [
-      csv && (() => writeFileAtomically(csv, formatSweepCsv(sweep))),
+      csv && (() => writeOutputFile(csv, formatSweepCsv(sweep))),
       () => writeChartAndReportFiles(visuals, "sweep", sweep, origin),
     ],
     () =>
