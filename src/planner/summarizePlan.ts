@@ -20,7 +20,7 @@ import {
   warnOfUnusedInputs,
   withUncheckedTargets,
 } from "../study/unusedInputs/findUnusedInputs.js";
-import { AMBIGUOUS_INPUT_WARNING_CODE, listAmbiguousInputWarnings } from "../study/warnings/ambiguousInputWarnings.js";
+import { INPUT_NOTICE_CODE, listInputNotices } from "../study/warnings/inputWarnings.js";
 import { qualifySlowDetection } from "../study/warnings/resultWarnings.js";
 import { buildCheckpointEfficiencyCurve } from "../study/workload/checkpoints/lostWork.js";
 import { listBillOfMaterials } from "./advice/billOfMaterials.js";
@@ -280,7 +280,7 @@ function summarizeRecommendation(
     }),
     because: factors.map(({ decides, instead, ...factor }) => ({ decides, instead, ...toTypedText(factor) })),
     warnings: [
-      ...listAmbiguousInputWarnings(context.base),
+      ...listInputNotices(context.base),
       ...context.assumed.map(({ warning }) => warning),
       ...warnOfReplacedValues(context, candidate),
       ...warnOfNodesForZoneLoss(context, candidate, outcome.rejected),
@@ -288,7 +288,7 @@ function summarizeRecommendation(
       ...warnOfPilotLight(candidate),
       ...(context.document.coverage === undefined ? [] : warnOfRecoverySuccess(candidate)),
       ...qualifySlowDetection(candidate.scenario, metrics.warnings, chosen.byObjective.rto?.verdict === "met").filter(
-        ({ code }) => code !== AMBIGUOUS_INPUT_WARNING_CODE,
+        ({ code }) => code !== INPUT_NOTICE_CODE,
       ),
     ],
     ...(nearMiss && { nearMiss: describeNearMiss(candidateSet, nearMiss, chosen, requirements) }),

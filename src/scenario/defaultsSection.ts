@@ -57,8 +57,9 @@ function readStatedDefaults(document: unknown, catalog: PresetCatalog): StatedDe
     }
     const { value, findings } = readStatedPreset(
       catalog.presets.get(id)!,
-      toDollars(stated, document),
+      stated,
       catalog,
+      (price) => toDollars(price, document),
       findSettingSchema(id),
     );
     return { id, value, findings: findings.map((finding) => ({ ...finding, path: [...path, ...finding.path] })) };

@@ -62,17 +62,17 @@ export const findSimilarFailureMode = (name: string, presets: readonly string[])
       );
 
 /**
- * Warns of custom failure modes that are named like a preset and have no repair time. A misspelled `aplication` waits
+ * Finds the custom failure modes that are named like a preset and have no repair time. A misspelled `aplication` would wait
  * for a technician instead of restarting.
  */
-export const warnOfMisspelledFailureModes = (data: unknown, presets: readonly string[]): ValidationFinding[] =>
+export const findMisspelledFailureModes = (data: unknown, presets: readonly string[]): ValidationFinding[] =>
   findModeBlocks(data).flatMap(({ path, modes }) =>
     Object.entries(modes).flatMap(([name, mode]): ValidationFinding[] => {
       const preset = presets.includes(name) ? undefined : findSimilarFailureMode(name, presets);
-      if (preset === undefined || Object(mode).mttr !== undefined) return [];
+      if (preset === undefined || Object(mode).mtbf === undefined || Object(mode).mttr !== undefined) return [];
       // A longer name that contains a preset's name, such as `wornHardware`, is deliberate.
       if (name.toLowerCase().includes(preset) && name.length > preset.length + 1) return [];
-      const message = `${quoteValueForMessage(name)} can mean the preset ${quoteValueForMessage(preset)} or a custom failure mode, and is read as a custom one. Write ${preset}, or give it an mttr`;
+      const message = `${quoteValueForMessage(name)} can mean the preset ${quoteValueForMessage(preset)} or a custom failure mode; write ${preset}, or give it an mttr`;
       return [{ path: [...path, name], message, at: "key" }];
     }),
   );

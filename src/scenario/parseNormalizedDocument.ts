@@ -27,9 +27,9 @@ import { completeQuorum, declinesWitness } from "./completeQuorum.js";
 import { declineFencing } from "./declinedFencing.js";
 import { expandFlagNotations } from "./expandFlagNotations.js";
 import {
+  findMisspelledFailureModes,
   listFailureModesSpelledAlike,
   listReservedFailureModes,
-  warnOfMisspelledFailureModes,
 } from "./failureModeNameChecks.js";
 import { warnOfOrdinaryRepairs } from "./gpuJob/gpuFailures.js";
 import { expandNodeShorthand, listReplacedFailureModes } from "./nodeShorthand.js";
@@ -62,7 +62,7 @@ export interface NormalizedScenarioData {
   readonly stated?: { readonly written: unknown; readonly before: unknown; readonly after: unknown };
   /** True if it said `witness: none`, of which `data` keeps no trace. */
   readonly declinesWitness?: boolean;
-  /** Values and names that are accepted but may not mean what their author meant. */
+  /** What hasim assumes about the input, or leaves out of it. */
   readonly warnings: readonly Problem[];
   /** Converts a finding to a problem located in the source text, or attributed to the flag that set the field. */
   toProblem(finding: ValidationFinding): Problem;
@@ -137,16 +137,12 @@ export function parseAndNormalizeScenario(
     ...file.findings.map(locate),
     ...expanded.findings.map((finding) => locate({ ...finding, path: file.sourcePath(finding.path) })),
     ...[merged, expandedAgain, withSpares, withSurvive].flatMap((step) => step?.findings ?? []).map(toProblem),
-    ...findings.map(toProblem),
+    ...[...findings, ...findMisspelledFailureModes(data, listReservedFailureModes(catalog))].map(toProblem),
   ];
-  const isFlag = ({ path }: ValidationFinding) => findOverrideForPath(path, overrides) !== undefined;
   const warnings = [
-    ...file.warnings.filter((finding) => !isFlag(finding)),
-    ...(merged?.warnings.filter(isFlag) ?? []),
     ...flags.replaced,
     ...warnOfReplacedFailureModes(expanded.data, overrides),
     ...warnOfOrdinaryRepairs(data),
-    ...warnOfMisspelledFailureModes(data, listReservedFailureModes(catalog)),
   ];
   const reported = warnings.slice(0, MAX_REPORTED_INPUT_ERRORS).map(toProblem);
   return {

@@ -142,15 +142,7 @@ export function buildFromDocument(
 
 /** @param sections the document, with any sections that hasim has added. Those do not count as stated. */
 function buildSections(
-  {
-    data,
-    overrides,
-    spellings,
-    stated,
-    problems: unreadable,
-    warnings: ambiguities,
-    toProblem,
-  }: NormalizedScenarioData,
+  { data, overrides, spellings, stated, problems: unreadable, warnings: assumed, toProblem }: NormalizedScenarioData,
   sections: unknown,
   { text, fileName, catalog }: ScenarioText,
   validateSections?: SectionValidator,
@@ -167,7 +159,7 @@ function buildSections(
   const { architecture, needs, drill, stack } = raw;
   const isForPlan = needs !== undefined && [architecture, drill, stack].every((other) => other === undefined);
   const statedInputs = listStatedInputs(data, overrides, spellings);
-  const warnings = [...ambiguities, ...warnOfUnusedHostKeys(raw).map(toProblem)];
+  const warnings = [...assumed, ...warnOfUnusedHostKeys(raw).map(toProblem)];
   const source: ScenarioSource = {
     document: data,
     listValues: () => listStatedValues({ data, overrides, spellings }),

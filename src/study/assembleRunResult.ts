@@ -22,7 +22,6 @@ import type { Measurement } from "./measureDesign.js";
 import { warnOfEpisodeFallback } from "./method/episodeMethod.js";
 import { settleDegradedTime } from "./platform/evictionStall.js";
 import { warnOfAssumedRestores, warnOfPilotLight } from "./siteLoss/clusterCaveats.js";
-import { warnIfRtoRpoMetOnlyPerYear } from "./warnings/ambiguousInputWarnings.js";
 import { listModelingAssumptionNotes } from "./warnings/modelingAssumptionNotes.js";
 import { listResultWarnings, listUnmodeledEffects, qualifySlowDetection } from "./warnings/resultWarnings.js";
 import { warnOfUncountedIsolation } from "./warnings/safeguardWarnings.js";
@@ -83,7 +82,6 @@ export function assembleRunResult(
         : []),
       ...warnOfPilotLight({ scenario: given, design }),
       ...warnOfSmallSample(rto, rpo),
-      ...warnIfRtoRpoMetOnlyPerYear(scenario, rto, rpo),
     ],
     splitBrain,
     figures,

@@ -1,5 +1,5 @@
 // @module-tag deep
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { plan, simulate } from "../../src/index.js";
 
 it("a plan repeats the number 1 as a number", () => {
@@ -20,28 +20,14 @@ it.each([undefined, 365 * 86_400])(
   },
 );
 
-describe("compliance as a share of incidents, which 0.1.0 read as a share of years", () => {
-  // Every failure misses the objective. A year has none with probability exp(-1/life): 99% for 100 years, 90.5% for 10.
-  const judge = (life: string, objectives: string) => {
-    const server = `architecture: single\nnode: {failures: {hardware: {life: ${life}, repair: 8h}}}\nhorizon: 100y`;
-    const { rto, warnings } = simulate(
-      `${server}\nobjectives: {${objectives}}`,
-      {},
-      { method: "crude", replications: 100 },
-    );
-    return [rto!.verdict, warnings.find(({ code }) => code === "compliance-by-years")?.text];
+it("judges a compliance as a share of incidents, unless it is stated for years", () => {
+  // Every failure misses the objective. A year has none with probability exp(-1/mtbf): 99% for 100 years, 90.5% for 10.
+  const judge = (mtbf: string, compliance: string) => {
+    const server = `architecture: single\nnode: {failures: {hardware: {mtbf: ${mtbf}, mttr: 8h}}}\nhorizon: 100y`;
+    const scenario = `${server}\nobjectives: {rto: 1h, compliance: ${compliance}}`;
+    return simulate(scenario, {}, { method: "crude", replications: 100 }).rto!.verdict;
   };
-
-  it.each(["rto: 1h", "rto: {node: 1h}"])("suggests the per-year form if %s is met that way", (rto) => {
-    expect(judge("100y", `${rto}, compliance: 95%`)).toEqual([
-      "missed",
-      expect.stringContaining("compliance: {years: 95%}"),
-    ]);
-    expect(judge("100y", `${rto}, compliance: {years: 95%}`)).toEqual(["met", undefined]);
-  });
-
-  it("does not warn if the per-year form is missed too, or if no compliance was given", () => {
-    expect(judge("10y", "rto: 1h, compliance: 95%")).toEqual(["missed", undefined]);
-    expect(judge("100y", "rto: 1h")).toEqual(["missed", undefined]);
-  });
+  expect(judge("100y", "95%")).toBe("missed");
+  expect(judge("100y", "{years: 95%}")).toBe("met");
+  expect(judge("10y", "{years: 95%}")).toBe("missed");
 });

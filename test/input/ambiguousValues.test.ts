@@ -1,12 +1,18 @@
-// @module-tag deep
+import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { parseDataRate, parseDataSize, parseMemorySize } from "../../src/input/units/dataSize.js";
+import { parseDistance } from "../../src/input/units/distance.js";
+import { parseDuration } from "../../src/input/units/duration.js";
+import { parseEventRate } from "../../src/input/units/eventRate.js";
+import { parseMoney, parseMoneyRate, parsePricePerTerabyte } from "../../src/input/units/money.js";
+import { formatForInput, parseLeadingNumber } from "../../src/input/units/parseNumber.js";
+import { parsePower } from "../../src/input/units/power.js";
 import { parseThroughput } from "../../src/input/units/throughput.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
 
 const PAIR = "architecture: active-passive\n";
 const DAY = 86_400;
@@ -33,107 +39,182 @@ function expectSameMeaning(template: string, typed: string, plain: string): stri
 const mode = (fields: string) => `node: {failures: {hardware: {${fields}}}}`;
 const LOAD = "service: {demand: #, capacityPerNode: 1e15/s}";
 
-describe("an ambiguous value that 0.1.0 accepted keeps its meaning, and the warning names both", () => {
+const HOST = "host: cores=8,#";
+
+describe("a value with two plausible readings is an error that shows both", () => {
   it.each([
-    ["coverage: #", "1", "100%", "1%"],
-    ["fencing: {success: #}", "1", "100%", "1%"],
-    ["objectives: {degraded: #}", "1", "100%", "1%"],
-    ["architecture: hot-standby\nrecovery: {steps: [{name: failover, takes: 1h, success: #}]}", "1", "100%", "1%"],
-    ["experiment: {faults: [{at: 1s, kind: shutdown}], thresholds: [availability == #]}", "1", "100%", "1%"],
-    ["needs: {horizon: 1y, services: [{demand: 1/s, capacityPerNode: 2/s, growth: #}]}", "2", "200%", "2%"],
-    ["prices: {like: cloud, instance: #}", "$1.536/h", "$1.5360/h", "$1536/h"],
+    ["downtimeCost: #", "$5.000/h", "$5/h", "$5000/h"],
+    ["downtimeCost: #", "$1.667/m", "$1.6670/min", "$1667/min"],
+    ["downtimeCost: #", "5.000 Euro/h", "5 Euro/h", "5000 Euro/h"],
+    ["downtimeCost: #", "1,250 Mio EUR/h", "1250Mio EUR/h", "1.25Mio EUR/h"],
+    ["needs: {budget: #}", "$900/m", "$900/min", "$900/month"],
     ["prices: {like: own-hardware, support: #}", "$5/m", "$5/min", "$5/month"],
     ["prices: {like: own-hardware, server: #}", "9.500 USD", "9.5 USD", "9500 USD"],
-    ["downtimeCost: #", "$1.667/min", "$1.6670/min", "$1667/min"],
-    ["downtimeCost: #", "$5000/m", "$5000/min", "$5000/month"],
-    ["needs: {data: {size: #}}", "1.024TB", "1.0240TB", "1024TB"],
-    ["needs: {data: {restoreRate: #}}", "1.250GB/s", "1.25GB/s", "1250GB/s"],
+    ["prices:\n  like: cloud\n  instance: #", "$2,304/h", "$2304/h", "$2.3040/h"],
+    ["prices:\n  exchange: #", "83,125 INR", "83125 INR", "83.1250 INR"],
+    ["dataSize: #", "20.000 GB", "20GB", "20000GB"],
+    ["dataSize: #", "1.024TB", "1.0240TB", "1024TB"],
+    ["dataSize: #", "1,125TB", "1125TB", "1.1250TB"],
+    ["dataSize: #", "1,125GB", "1125GB", "1.1250GB"],
+    ["needs: {data: {restoreRate: #}}", "1.250MB/s", "1.25MB/s", "1250MB/s"],
+    ["needs: {data: {writeRate: #}}", "500GB/m", "500GB/min", "500GB/month"],
+    ["objectives: {rto: #}", "1.440min", "1.44min", "1440min"],
+    ["objectives: {rto: #}", "1.445min", "1.4450min", "1445min"],
+    ["objectives: {rpo: #}", "86.400s", "86.4s", "86400s"],
+    ["failover: #", "1.800s", "1.8s", "1800s"],
+    ["failover: #", "12,250s", "12250s", "12.25s"],
+    ["detection: {heartbeat: {every: #, misses: 2}}", "1.500ms", "1.5ms", "1500ms"],
     ["objectives: {degraded: #}", "6s/m", "6s/min", "6s/month"],
     ["objectives: {degraded: #}", "1.500h/y", "1.5h/y", "1500h/y"],
-    [mode("mtbf: #"), "87.600h", "87.6h", "87600h"],
-    [LOAD, "1.500/s", "1.5/s", "1500/s"],
-    [LOAD, "500B/s", "500/s", "500 billion/s"],
-    ["nodes: #", "2.000", "2", "2000"],
-    [mode("mtbf: #"), "6m", "6 minutes", "6 months"],
-    [mode("mtbf: {weibull: {mean: #, shape: 2}}"), "18m", "18 minutes", "18 months"],
+    ["objectives: {degraded: #}", "1", "100%", "1%"],
+    ["needs: {horizon: 1y, services: [{demand: 1/s, capacityPerNode: 2/s, growth: #}]}", "2", "200%", "2%"],
+    [mode("mtbf: #"), "50.000h", "50h", "50000h"],
+    [mode("mtbf: #"), "171.464h", "171.4640h", "171464h"],
+    [mode("mtbf: #"), "1.825d", "1.8250d", "1825d"],
+    [mode("mtbf: #"), "1.200 FIT", "1.2 FIT", "1200 FIT"],
+    [mode("mtbf: #"), "6m", "6min", "6months"],
+    [mode("mtbf: {weibull: {mean: #, shape: 2}}"), "18m", "18min", "18months"],
     [mode("mtbf: #"), "2/m", "2/min", "2/month"],
-    ["maintenance: [{kind: patching, every: #}]", "3m", "3 minutes", "3 months"],
-    ["horizon: #", "12m", "12 minutes", "12 months"],
-  ])("%s with %s", (template, typed, meaning, other) => {
-    const [warning, ...more] = expectSameMeaning(template, typed, meaning);
-    expect(more).toEqual([]);
-    expect(warning).toMatch(/^x\.yaml:\d+:\d+ /);
-    for (const part of [`"${typed}" can mean`, other, `is read as ${meaning}.`]) expect(warning).toContain(part);
+    ["defaults: {failures.os.mtbf: #}", "6m", "6min", "6months"],
+    ["maintenance: [{kind: patching, every: #}]", "3m", "3min", "3months"],
+    ["backup: {every: #}", "1m", "1min", "1months"],
+    ["backup: {every: 1d, retention: #}", "3m", "3min", "3months"],
+    ["horizon: #", "12m", "12min", "12months"],
+    [LOAD, "1.200/s", "1.2/s", "1200/s"],
+    [LOAD, "2M/m", "2M/min", "2M/month"],
+    [LOAD, "2B/s", "2/s", "2 billion/s"],
+    [HOST, "power=1.200W", "1.2W", "1200W"],
+    [HOST, "memory=1.024GB", "1.0240GB", "1024GB"],
+    [HOST, "storage=3,840TB", "3840TB", "3.84TB"],
+    ["replication: {mode: async, distance: #}", "1.200km", "1.2km", "1200km"],
+    ["nodes: #", "2.000", "2", "2000"],
+    ["downtimeCost: {staff: {people: #, each: $60/h, idle: 50%}}", "1.200", "1.2", "1200"],
+  ])("%s with %s", (template, typed, one, other) => {
+    const attempt = () => read(template.replace("#", () => typed));
+    expect(attempt).toThrow(/^x\.yaml:\d+:\d+ [^\n]*$/);
+    expect(attempt).toThrow(`can mean ${one} or ${other}; write the one you mean`);
+  });
+
+  it("names the flag that has the value", () => {
+    expect(() => read("", { mtbf: "6m" })).toThrow(/^--mtbf [^\n]*"6m" can mean 6min or 6months[^\n]*$/);
   });
 
   it.each([
-    "coverage: 1.0",
-    "Coverage: 1.0",
-    "failover: 2m",
-    "objectives: {rto: 5m}",
-    "detection: {heartbeat: {every: 1m, misses: 2}}",
-  ])("%s is unambiguous", (text) => expect(read(text).warnings).toEqual([]));
+    ["nines 99.9% --downtime-cost $5.000/h", "$5/h or $5000/h"],
+    ["run --years 1.000", "1y or 1000y"],
+    ["run --heartbeat 1.500ms", "1.5ms or 1500ms"],
+    ["run --partitions 4/y,1.440min", "1.44min or 1440min"],
+    ["run --server-price $900/m", "$900/min or $900/month"],
+    ["run --exchange-rate 1EUR=1,085USD", "1085 USD or 1.0850 USD"],
+    ["run --arch single --exchange-rate 6.5DKK --power-price 1,125DKK", "1125 DKK or 1.1250 DKK"],
+    ["capacity --demand 1.200/s --capacity-per-node 300/s", "1.2/s or 1200/s"],
+    ["capacity --demand 900/s --capacity-per-node 300/s --horizon 36m", "36min or 36months"],
+    ["drill --platform etcd --fault kill --threshold ttr<1.500h", "1.5h or 1500h"],
+    ["sweep --arch active-passive --vary coverage=0,50%,100%", "0.50%,100% or 0;50%;100%"],
+  ])("in hasim %s", { tags: "deep" }, async (command, spellings) => {
+    const { code, stdout, stderr } = await runHasim(command.split(" "));
+    expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
+    expect(stderr.replace(/\s+/g, " ")).toContain(`can mean ${spellings};`);
+  });
+});
 
-  it.each(["downtimeCost: $5,000/m", "downtimeCost: 5.000 Euro/h", mode("mtbf: 87.600 Stunden")])(
-    "still rejects %s, which no release accepted",
-    (text) => expect(() => read(text)).toThrow("write the one you mean"),
-  );
-
-  it("a warning names the flag instead of the value that it overrides", () => {
-    expect(read("coverage: 1", { coverage: "99%" }).warnings).toEqual([]);
-    expect(read("coverage: 1", { downtimeCost: "$5/m" }).warnings).toEqual([
-      expect.stringMatching(/^x\.yaml:2:11 coverage: /),
-      expect.stringMatching(/^--downtime-cost /),
-    ]);
+describe("a value whose default reading is the only plausible one has it, without a warning", () => {
+  it.each([
+    ["downtimeCost: #", "$750/m", "$750/min"],
+    ["downtimeCost: #", "$5,000/m", "$5000/min"],
+    ["downtimeCost: #", "$1,536/h", "$1536/h"],
+    ["downtimeCost: #", "$1.125M/h", "$1125000/h"],
+    ["dataLossCost: #", "$20/m", "$20/min"],
+    ["prices: {like: cloud, instance: #}", "$2.304/h", "$2.3040/h"],
+    ["prices: {like: cloud, instance: #}", "$2.300/h", "$2.3/h"],
+    ["failover: #", "11.103s", "11103ms"],
+    ["failover: {empirical: [#, 9s]}", "12.250s", "12250ms"],
+    ["failover: #", "2m", "120s"],
+    ["detection: {heartbeat: {every: #, misses: 2}}", "1.500s", "1500ms"],
+    ["detection: {heartbeat: {every: #, misses: 2}}", "1m", "60s"],
+    ["backup: {every: #}", "15m", "900s"],
+    ["objectives:\n  rto: #", "1,440min", "1d"],
+    ["mttr: #", "12.175min", "730.5s"],
+    ["mttr: #", "4.125h", "14850s"],
+    ["mtbf: #", "50,000h", "50000h"],
+    ["mtbf: #", "171,464h", "171464h"],
+    ["dataSize: #", "1,500GB", "1.5TB"],
+    ["needs: {data: {restoreRate: #}}", "1.250GB/s", "1250MB/s"],
+    ["service:\n  demand: #\n  capacityPerNode: 1e15/s", "1,200/s", "1200/s"],
+    [LOAD, "600/m", "10/s"],
+    [LOAD, "500B/s", "500/s"],
+    [HOST, "memory=4,096GB", "memory=4TB"],
+    [`prices: cloud\n${HOST}`, "price=$2.304/h", "price=$2.3040/h"],
+    ["coverage: #", "1", "100%"],
+    ["fencing: {success: #}", "1", "100%"],
+    ["objectives: {degraded: #}", "1.0", "100%"],
+    ["experiment: {faults: [{at: 1s, kind: shutdown}], thresholds: [availability == #]}", "1", "100%"],
+  ])("%s with %s", (template, typed, plain) => {
+    expect(expectSameMeaning(template, typed, plain)).toEqual([]);
   });
 
-  const files = {
-    "pair.yaml": `${PAIR}downtimeCost: $5/m\nhorizon: 1y\nexpect: [{figure: architecture, equals: active-passive}]`,
-    "stack.yaml": "stack: {services: {a: {availability: 99.9%}}}\ndowntimeCost: $5/m",
-    "plan.yaml": "needs: {downtimeCost: $5/m, constraints: {architectures: [single], repairContracts: [four-hour]}}",
-  };
-  it.each(
-    sampleCases(3, [
-      ["solve pair.yaml", "$5/month"],
-      ["run stack.yaml --json", "$5/month"],
-      ["check stack.yaml", "$5/month"],
-      ["check pair.yaml", "$5/month"],
-      ["check pair.yaml --json", "$5/month"],
-      ["export pair.yaml --to json", "$5/month"],
-      ["verify pair.yaml --seeds 1 --max-events 1000", "$5/month"],
-      ["plan plan.yaml", "$5/month"],
-      ["plan plan.yaml --downtime-cost $5/min --failover-success 1", "1% or 100%"],
-      ["nines 99.9% --downtime-cost $5/m", "$5/month"],
-      ["drill --platform etcd --fault kill --trials 20 --threshold ttr<1.500h", "1500h"],
-      ["sweep --arch active-passive --vary coverage=0,50%,100% --method exact", "0.50%,100%"],
-    ]),
-  )("hasim %s shows the warning once", async (command, other) => {
-    const { code, stdout, stderr } = await runHasim(command.split(" "), files);
-    expect(code, stderr).toBe(0);
-    expect((stdout + stderr).split("ambiguous-input")).toHaveLength(2);
-    expect(stdout + stderr).toContain(other);
+  it("keeps the reading of a file's 1.0 when a flag is added", () => {
+    expect(read("objectives: {degraded: 1.0}", { nodes: "2" })).toEqual(read("objectives: {degraded: 100%}\nnodes: 2"));
+  });
+});
+
+describe("the spellings of a value", () => {
+  const KINDS = [
+    ...["s", "ms", "min", "m", "h", "d", "y"].map((unit) => [parseDuration, `#${unit}`]),
+    ...["$#", "#k EUR", "# Mio. €", "₹# lakh"].map((text) => [parseMoney, text]),
+    ...["$#/m", "#€/h"].map((text) => [parseMoneyRate, text]),
+    [parsePricePerTerabyte, "$#/GB-month"],
+    [parseDataSize, "#TB"],
+    [parseMemorySize, "#GB"],
+    ...["#MB/s", "#Gbit/m"].map((text) => [parseDataRate, text]),
+    ...["#/s", "#k requests/m", "#B/d"].map((text) => [parseThroughput, text]),
+    ...["#/y", "#%/m", "# FIT", "#/6m"].map((text) => [parseEventRate, text]),
+    [parsePower, "#"],
+    [parseDistance, "#km"],
+  ];
+  const digits = fc.tuple(fc.integer({ min: 1, max: 999 }), fc.stringMatching(/^\d\d[01]$/));
+
+  it("that an error offers each have one reading, and differ in value", () => {
+    fc.assert(
+      fc.property(fc.constantFrom(...KINDS), digits, fc.constantFrom(".", ","), ([parse, template], parts, mark) => {
+        const offered = parse(template.replace("#", parts.join(mark))).readings?.all ?? [];
+        const parsed = offered.map(({ canonical }) => parse(canonical));
+        for (const one of parsed) expect(Object.keys(one)).toEqual(["value"]);
+        expect(new Set(parsed.map((one) => JSON.stringify(one))).size).toBe(parsed.length);
+      }),
+      { numRuns: 1000, seed: 1 },
+    );
+  });
+
+  it("that hasim writes have one reading, which is the number", () => {
+    fc.assert(
+      fc.property(digits, (parts) => {
+        const value = Number(parts.join("."));
+        expect(parseLeadingNumber(formatForInput(value)).variants.map(({ number }) => number)).toEqual([value]);
+      }),
+      { seed: 1 },
+    );
   });
 });
 
 describe("a custom failure mode named like a preset", () => {
-  const listModes = ({ scenario }) => scenario.spec.classes[0].modes;
-
   it.each([
     ["app", "application"],
     ["grey", "gray"],
     ["operatingSystem", "os"],
-  ])("%s behaves like any custom mode, and the warning names %s", (name, preset) => {
-    const [similar, other] = [name, "zzz"].map((one) => read(`node: {failures: {${one}: {mtbf: 90d}}}`));
-    expect(listModes(similar)).toEqual([{ ...listModes(other)[0], name }]);
-    expect(similar.warnings).toEqual([expect.stringContaining(`the preset "${preset}" or a custom failure mode`)]);
+  ])("%s needs an mttr, since it may mean %s", (name, preset) => {
+    expect(() => read(`node: {failures: {${name}: {mtbf: 90d}}}`)).toThrow(
+      `the preset "${preset}" or a custom failure mode`,
+    );
     expect(read(`node: {failures: {${name}: {mtbf: 90d, mttr: 1h}}}`).warnings).toEqual([]);
   });
 
   it("OS and os stay separate modes, also in references", () => {
-    const both = read("node: {failures: {os: {}, OS: {mtbf: 90d}}}\nplatform: {name: etcd, faults: {OS: freeze}}");
-    expect(listModes(both).map(({ name }) => name)).toEqual(["os", "OS"]);
-    expect(both.scenario.platform.faults).toMatchObject({ os: "hostLoss", OS: "freeze" });
-    expect(both.warnings).toHaveLength(1);
+    const { scenario } = read(
+      "node: {failures: {os: {}, OS: {mtbf: 90d, mttr: 1h}}}\nplatform: {name: etcd, faults: {OS: freeze}}",
+    );
+    expect(scenario.spec.classes[0].modes.map(({ name }) => name)).toEqual(["os", "OS"]);
+    expect(scenario.platform.faults).toMatchObject({ os: "hostLoss", OS: "freeze" });
   });
 });
 
@@ -162,14 +243,12 @@ describe("a multiplier word in a work rate", () => {
     "4 milion/d",
     "2 Bio/y",
     "2 requests million/s",
+    "2 wan requests/s",
+    "2Bwidgets/s",
   ])("rejects %s", (text) => expect(parseThroughput(text)).not.toHaveProperty("value"));
 
-  it("warns about an unknown word that may be a multiplier", () => {
-    expect(expectSameMeaning(LOAD, "2 wan requests/s", "2 HTTP requests/s")).toEqual([
-      expect.stringContaining('"wan"'),
-    ]);
-    expect(expectSameMeaning(LOAD, "2Bwidgets/s", "2 widgets/s")).toEqual([expect.stringContaining('"Bwidgets"')]);
-    expect(expectSameMeaning(LOAD, "2B/d", "2 billion/d")).toEqual([expect.stringContaining("read as 2 billion/d")]);
+  it("takes any longer word for the name of what is counted", () => {
+    expect(expectSameMeaning(LOAD, "200 Anfragen/s", "200/s")).toEqual([]);
   });
 });
 

@@ -93,11 +93,11 @@ describe("ambiguous or unknown input is rejected with its source location", () =
       'x.yaml:2:1 nodes: is another name for "Nodes", which is also set; keep one of them',
     ],
     ["both life and MTBF", `${n1}node: {failures: {os: {life: 1y, MTBF: 2y}}}`, 'MTBF: is another name for "life"'],
-    ["one or a thousand", "architecture: n+1\nnodes: 1,000", 'x.yaml:2:8 nodes: "1,000" is ambiguous (1 or 1000)'],
+    ["one or a thousand", "architecture: n+1\nnodes: 1,000", 'x.yaml:2:8 nodes: "1,000" can mean 1 or 1000'],
     [
       "twelve or twelve thousand",
       "architecture: n+1\nnodes: 12,000",
-      'x.yaml:2:8 nodes: "12,000" is ambiguous (12 or 12000)',
+      'x.yaml:2:8 nodes: "12,000" can mean 12 or 12000',
     ],
     ["an out-of-range number with grouped digits", "architecture: n+1\nnodes: 1,000,000", "at most 20000, not 1000000"],
     ["an ambiguous empty block", `${n1}backup:\n`, "x.yaml:3:1 backup: is empty; write {} to use the defaults"],

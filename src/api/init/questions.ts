@@ -1,6 +1,6 @@
 import { ARCHITECTURES, findArchitecture } from "../../architectures/registry.js";
 import type { FieldPathSegment } from "../../input/diagnostics/inputProblem.js";
-import { parseMoneyRate } from "../../input/units/money.js";
+import { parseLossRate } from "../../input/units/money.js";
 import { formatExampleExchangeRate } from "../../scenario/prices/pricesSchema.js";
 
 /** The answers so far, keyed by field path, such as `needs.downtimeCost`. */
@@ -229,7 +229,7 @@ const RUN_QUESTIONS: readonly InitQuestion[] = [
 
 /** Returns the currency of an answer that is money per time; undefined for any other answer. */
 export function findCurrency(answer: unknown): string | undefined {
-  const parsed = parseMoneyRate(String(answer));
+  const parsed = parseLossRate(String(answer));
   return "value" in parsed ? parsed.value.currency : undefined;
 }
 

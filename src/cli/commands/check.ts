@@ -25,7 +25,7 @@ import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { applyQuestion } from "../../scenario/question/applyQuestion.js";
 import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import { formatStackSizeSummary } from "../../study/stack/notesAndWarnings.js";
-import { listAmbiguousInputWarnings } from "../../study/warnings/ambiguousInputWarnings.js";
+import { listInputNotices } from "../../study/warnings/inputWarnings.js";
 import { listPreEvaluationWarnings } from "../../study/warnings/resultWarnings.js";
 import { isGateFailed, parseFailOnFlag, warnOfMissingTarget } from "../checkGate.js";
 import { BACKEND_LOAD_FLAGS } from "../flags/backendLoadFlags.js";
@@ -230,7 +230,7 @@ function describeScenario(file: string, overrides: ScenarioOverrides, isJson: bo
   const request = { text: readInputText(file), fileName: file, catalog: loadPresetCatalog(), overrides };
   const problems = stack && parsed.scenario.needs ? checkStackPlanRequest(request) : [];
   if (problems.length > 0) throw new InputError(problems);
-  const describeAs = (text: string, warnings = listAmbiguousInputWarnings(parsed.scenario)): ValidFile => ({
+  const describeAs = (text: string, warnings = listInputNotices(parsed.scenario)): ValidFile => ({
     file,
     description: `${file}: ${text}`,
     warnings,

@@ -1,12 +1,12 @@
 import type { Argv } from "yargs";
 import { createInputError } from "../../input/diagnostics/inputError.js";
-import { parseMoneyRate } from "../../input/units/money.js";
+import { parseLossRate } from "../../input/units/money.js";
+import { quantity } from "../../input/units/optionParsers.js";
 import { parseAvailability } from "../../input/units/timeFraction.js";
 import type { Flags } from "../../jobs/question/flagValues.js";
 import { buildNinesTable, formatNinesTable } from "../../report/ninesTable.js";
 import { createJsonFormatter } from "../../results/json.js";
 import { ninesResultSchema } from "../../results/ninesResultSchema.js";
-import { parseQuantityFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { detectOutputStyle } from "../terminal/terminalStyle.js";
@@ -44,4 +44,4 @@ function parseAvailabilityArg(text: unknown): number | undefined {
 }
 
 const parseCostFlag = (text: unknown) =>
-  text === undefined ? undefined : parseQuantityFlag("--downtime-cost", parseMoneyRate, text);
+  text === undefined ? undefined : quantity(parseLossRate)(String(text), "--downtime-cost");

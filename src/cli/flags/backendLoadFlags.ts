@@ -1,6 +1,7 @@
 import { MAX_WORKERS_PER_NODE } from "../../cluster/workload/requestPolicy.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { parseDuration } from "../../input/units/duration.js";
+import { quantity } from "../../input/units/optionParsers.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseThroughput } from "../../input/units/throughput.js";
 import { type Flags, parseIntegerFlag } from "../../jobs/question/flagValues.js";
@@ -9,7 +10,7 @@ import { formatDistinctNames } from "../../review/model/listHelpers.js";
 import type { ImportedSystem } from "../../review/repository/importSystem.js";
 import { getServiceNodeCount } from "../../review/scenario/toScenario.js";
 import { checkOverload } from "../../review/study/checkOverload.js";
-import { parseQuantityFlag, stringFlag } from "./flagHelpers.js";
+import { stringFlag } from "./flagHelpers.js";
 
 const MAX_SERVERS = 1000;
 const GROUP = "Load on a backend of HAProxy or nginx:";
@@ -31,7 +32,7 @@ export function applyBackendLoadFlags<System extends ImportedSystem>(system: Sys
   if (!given) return system;
   const parsePositive = (flag: string, parse: (text: string) => QuantityParseResult<number>): number => {
     if (flags[flag] === undefined) throw createInputError(`--${given}`, `needs --${flag} too`, `--${flag} 100/s`);
-    const value = parseQuantityFlag(`--${flag}`, parse, flags[flag]);
+    const value = quantity(parse)(String(flags[flag]), `--${flag}`);
     if (!(value > 0)) throw createInputError(`--${flag}`, "must be more than 0");
     return value;
   };

@@ -3,7 +3,6 @@ import type { Flags } from "../../jobs/question/flagValues.js";
 import { METHOD_CHOICES, parseMethodOptions } from "../../jobs/question/methodOptions.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../study/method/solverRunOptions.js";
 import { createChainProgress } from "../terminal/chainProgress.js";
-import { printInputWarnings } from "../terminal/inputWarnings.js";
 import { createProgressLine } from "../terminal/progressLine.js";
 import { choiceFlag, stringFlag } from "./flagHelpers.js";
 
@@ -49,7 +48,7 @@ export function withEvaluationMethodFlags<T>(yargs: Argv<T>): Argv<T> {
  * @throws InputError listing every invalid flag.
  */
 export function parseEvaluationMethodFlags(flags: Flags): SolverRunOptions {
-  const options = parseMethodOptions(flags, { readClockMs: () => performance.now(), warn: printInputWarnings });
+  const options = parseMethodOptions(flags, { readClockMs: () => performance.now() });
   const progress = createChainProgress(flags.method === "exact" && flags["max-states"] === undefined);
   return { ...options, exact: { ...options.exact, progress }, progress: createProgressLine() };
 }

@@ -1,6 +1,4 @@
-import type { QuantityParseResult } from "../../input/units/quantityParser.js";
-import { findChoice, parseQuantityOfFlag } from "../../jobs/question/flagValues.js";
-import { printInputWarnings } from "../terminal/inputWarnings.js";
+import { findChoice } from "../../jobs/question/flagValues.js";
 
 /** Defines a flag that takes one of `choices`, in any spelling. */
 export const choiceFlag = <W extends string>(choices: readonly W[]) => ({
@@ -20,13 +18,6 @@ export const setFlag = (group: string) =>
     group,
     "Set any key of a scenario or any default, such as recovery.declare=3m, a platform setting, such as heartbeat=200ms, or a key of a stack, such as database.nodes=3. Can be repeated.",
   );
-
-/**
- * Parses the quantity given to a flag, and warns if it is ambiguous.
- * @throws InputError
- */
-export const parseQuantityFlag = <T>(flag: string, parse: (text: string) => QuantityParseResult<T>, text: unknown): T =>
-  parseQuantityOfFlag(flag, parse, text, printInputWarnings);
 
 /** Lists the flags of the command being parsed. It calls `getOptions`, which yargs' types omit. */
 export const listKnownFlags = (cli: unknown): string[] =>

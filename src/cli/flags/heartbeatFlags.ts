@@ -3,9 +3,10 @@
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { parseDuration, serializeDuration } from "../../input/units/duration.js";
+import { quantity } from "../../input/units/optionParsers.js";
 import { type Flags, parseIntegerFlag } from "../../jobs/question/flagValues.js";
 import { printAssumption } from "../terminal/inputWarnings.js";
-import { parseQuantityFlag, stringFlag } from "./flagHelpers.js";
+import { stringFlag } from "./flagHelpers.js";
 
 const GROUP = "Failures and recovery:";
 
@@ -61,7 +62,7 @@ export function joinHeartbeatFlags(flags: Flags): Flags {
 /** @throws InputError if a timeout is no multiple of the interval. */
 function countMisses(name: string, text: unknown, interval: number): number {
   if (name === "missed-heartbeats") return parseIntegerFlag(`--${name}`, text, 1);
-  const count = parseQuantityFlag(`--${name}`, parseDuration, text) / interval;
+  const count = quantity(parseDuration)(String(text), `--${name}`) / interval;
   const whole = Math.max(1, Math.round(count));
   if (Math.abs(count - whole) < 1e-9 * whole) return whole;
   throw createInputError(

@@ -6,7 +6,7 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import { findProduct } from "../../platforms/products.js";
 import type { PlatformName } from "../../platforms/registry.js";
-import { printAssumption, printInputWarnings } from "../terminal/inputWarnings.js";
+import { printAssumption } from "../terminal/inputWarnings.js";
 import { joinHeartbeatFlags } from "./heartbeatFlags.js";
 
 /** Returns the flags to change. */
@@ -132,7 +132,8 @@ function addDollarSign(flag: string, text: string, period?: string): string {
     );
   if (period && bare === amount)
     throw createInputError(flag, `${quoted} has no currency and no time unit`, `${flag} '$${amount}${period}'`);
-  const message = `${quoted} is read as $${amount}. If you typed a $, the shell removed it and the first digit: use single quotes`;
-  printInputWarnings([{ file: flag, path: "", message }]);
+  printAssumption(
+    `${flag} ${quoted} is read as $${amount}. If you typed a $, the shell removed it and the first digit: use single quotes`,
+  );
   return `$${amount}`;
 }

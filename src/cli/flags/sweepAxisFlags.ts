@@ -3,14 +3,13 @@ import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { type AcceptedInputShapes, getAcceptedInputShapes } from "../../input/document/acceptedInputShapes.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
-import { formatAmbiguousValueWarning } from "../../input/units/quantityParser.js";
+import { describeAmbiguousText } from "../../input/units/plausibleReadings.js";
 import { MAX_SWEEP_POINTS } from "../../jobs/compare/sweep.js";
 import { listRepeatedFlagValues, NAME_AND_VALUE } from "../../jobs/question/flagValues.js";
 import type { SweepAxis } from "../../results/sweepResultSchema.js";
 import { resolveOverridePath } from "../../scenario/commandLineOverrides.js";
 import { findFieldOfFlag } from "../../scenario/overrides/flaggedFields.js";
 import { scenarioSchema } from "../../scenario/schema.js";
-import { printInputWarnings } from "../terminal/inputWarnings.js";
 import { isSameFlag } from "./flagAliases.js";
 import { createScenarioOverride } from "./scenarioFlags.js";
 
@@ -65,9 +64,8 @@ function splitItems(text: string, name: string): string[] {
 }
 
 /**
- * Checks a list whose commas could be decimal commas. It stays a list, with a warning, if release 0.1.0 accepted it as
- * one.
- * @throws InputError otherwise.
+ * Checks a list whose commas could be decimal commas.
+ * @throws InputError
  */
 function checkDecimalCommas(items: readonly string[], text: string, name: string): void {
   const joined = joinDecimalCommas(items);
@@ -78,17 +76,7 @@ function checkDecimalCommas(items: readonly string[], text: string, name: string
   // Counts and seeds have no decimals.
   if (forms?.text || (forms?.number === "whole" && items.every((item) => /^ *\d+$/.test(item)))) return;
   const decimal = joined ?? `0.${rest}`;
-  const list = items.join(";");
-  const largest = /growth$/.test(name) ? 10 : forms?.number ? Number.POSITIVE_INFINITY : 1;
-  if (items.every((item) => /^ *[\d.]+ *%$/.test(item) || Number(item) <= largest)) {
-    printInputWarnings([
-      { file: "--vary", path: "", message: formatAmbiguousValueWarning(text, [decimal, `the list ${list}`], list) },
-    ]);
-    return;
-  }
-  const message = joined
-    ? `${quoteValueForMessage(text)} seems to have commas inside numbers, but commas separate the values; write ${joined}, or separate the values with semicolons`
-    : `"0,${rest}" can mean ${decimal}, or 0 and ${rest}; write ${decimal}, or ${list}`;
+  const message = describeAmbiguousText(text, [decimal, items.join(";")]);
   throw createInputError("--vary", message);
 }
 

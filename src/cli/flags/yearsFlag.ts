@@ -1,6 +1,7 @@
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { parseDuration } from "../../input/units/duration.js";
+import { isOfKind } from "../../input/units/quantityParser.js";
 import { MAX_HORIZON_SECONDS } from "../../scenario/semanticChecks.js";
 
 /**
@@ -8,10 +9,11 @@ import { MAX_HORIZON_SECONDS } from "../../scenario/semanticChecks.js";
  * @throws InputError
  */
 export function yearsToYaml(text: string): string {
-  const duration = [`${text}y`, text].find((candidate) => "value" in parseDuration(candidate));
+  const duration = [`${text}y`, text].find((candidate) => isOfKind(parseDuration(candidate)));
   if (duration === undefined)
     throw createInputError("--years", `${quoteValueForMessage(text)} is not a number of years (such as 10)`);
   const parsed = parseDuration(duration);
-  if ("value" in parsed && parsed.value <= MAX_HORIZON_SECONDS) return duration;
+  if (!("value" in parsed)) throw createInputError("--years", parsed.message);
+  if (parsed.value <= MAX_HORIZON_SECONDS) return duration;
   throw createInputError("--years", `${text} is above the limit of one million years`);
 }

@@ -1,9 +1,6 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { formatInputError, type Problem } from "../../input/diagnostics/inputProblem.js";
-import {
-  AMBIGUOUS_INPUT_WARNING_CODE,
-  ASSUMED_INPUT_WARNING_CODE,
-} from "../../study/warnings/ambiguousInputWarnings.js";
+import { ASSUMED_INPUT_WARNING_CODE, INPUT_NOTICE_CODE } from "../../study/warnings/inputWarnings.js";
 import { withFlagAsTyped } from "../flags/flagAliases.js";
 import { getReproductionArgs } from "../parallel/reproductionArgs.js";
 import { printDiagnostic } from "./printDiagnostic.js";
@@ -11,11 +8,11 @@ import { printDiagnostic } from "./printDiagnostic.js";
 /** The lines already printed, per invocation. A command reads its scenario several times. */
 const printed = new WeakMap<object, Set<string>>();
 
-/** Prints warnings about ambiguous input to stderr, each once per invocation. Use it where no result lists them. */
+/** Prints the warnings about a scenario's input to stderr, each once per invocation. Use it where no result lists them. */
 export function printInputWarnings(warnings: readonly Problem[] = []): void {
   for (const warning of warnings)
     printOnce({
-      code: AMBIGUOUS_INPUT_WARNING_CODE,
+      code: INPUT_NOTICE_CODE,
       text: formatInputError(withFlagAsTyped(warning, getReproductionArgs())),
     });
 }

@@ -13,7 +13,7 @@ export function findDecimalMark(cells: readonly (string | number | undefined)[])
   for (const cell of cells) {
     const text = typeof cell === "string" ? cell.replace(/^[$€£] ?/, "") : "";
     const [, digits, mark] = /^([\d.,' ]*([.,])\d+)[^\d.,-]*$/.exec(text) ?? [];
-    const parsed = digits && !AMBIGUOUS_NUMBER.test(digits) ? parseLeadingNumber(digits, true) : undefined;
+    const parsed = digits && !AMBIGUOUS_NUMBER.test(digits) ? parseLeadingNumber(digits) : undefined;
     // A mark that is repeated separates thousands, so the other one is the decimal mark.
     if (parsed) marks.add(parsed.variants[0]!.digits.includes(".") === (mark === ".") ? "." : ",");
   }

@@ -317,7 +317,7 @@ export class Table<Role extends string> {
 
   private parseQuantity(row: SheetRow, column: Column, text: string, isWhole: boolean): Quantity {
     const { before = "", factor, amount: digits = "" } = parseTerm(text) ?? {};
-    const parsed = parseLeadingNumber(digits, true);
+    const parsed = parseLeadingNumber(digits);
     if (!parsed) {
       const problem = FORMULA_ERROR.test(text) ? "is the error of a formula" : "is not a number of 0 or more";
       throw this.reject(row, column, `${problem}; correct it, or leave the cell empty`);

@@ -1,54 +1,52 @@
-import { type AcceptedScalarTypes, INTEGER_DOT_000_PATTERN } from "../document/coerceScalar.js";
+import { type AcceptedScalarTypes, AMBIGUOUS_THOUSANDS_PATTERN } from "../document/coerceScalar.js";
 import { parseDaysPerWeek } from "../units/daysPerWeek.js";
 import { isFrequencyPhrase, parseDuration } from "../units/duration.js";
-import { formatAmbiguousValueWarning, parseAllowingLegacyAmbiguity } from "../units/quantityParser.js";
+import { formatForInput } from "../units/parseNumber.js";
+import { findRangeOfKeys } from "../units/plausibleRanges.js";
+import { describeAmbiguousText, listPlausibleReadings } from "../units/plausibleReadings.js";
 import { type FieldPathSegment, quoteValueForMessage, type ValidationFinding } from "./inputProblem.js";
 
+/** Keys of plain numbers that may be in the thousands, and may have decimals. */
+const LARGE_NUMBER = /^(?:people|staffHours|cores)$/;
+
 /**
- * Finds the warning for a value that is accepted but may not mean what its author meant.
+ * Decides between the readings of a value by what is plausible under its key.
  * @param getSource the value as it was typed, which tells `1` from `1.0`.
+ * @returns the value, respelled if its schema could not decide without the key, or else the error.
  */
-export function findAmbiguousValueWarning(
-  { quantity, number, text }: AcceptedScalarTypes,
+export function chooseReading(
+  { quantity, number }: AcceptedScalarTypes,
   value: unknown,
   path: readonly FieldPathSegment[],
   getSource: () => string,
-): string | undefined {
-  if (typeof value !== "string" && typeof value !== "number") return undefined;
-  const typed = String(value).trim();
+): { readonly value: unknown; readonly error?: string } {
+  if (typeof value !== "string" && typeof value !== "number") return { value };
   if (!quantity) {
-    if (number !== "whole" || text || !INTEGER_DOT_000_PATTERN.test(typed)) return undefined;
-    const count = typed.slice(0, -4);
-    return formatAmbiguousValueWarning(typed, [count, `${count}000`], count);
+    const typed = number && LARGE_NUMBER.test(String(path.at(-1))) ? getSource() : "";
+    const isAmbiguous = AMBIGUOUS_THOUSANDS_PATTERN.test(typed) && typed.endsWith("0");
+    return isAmbiguous ? { value, error: describeAmbiguousNumber(typed) } : { value };
   }
-  const parsed = parseAllowingLegacyAmbiguity(quantity, typed);
-  if (!("value" in parsed)) return undefined;
-  if (parsed.warning === undefined) return isLongTime(path) ? describeMinutesOrMonths(typed) : undefined;
-  return value === 1 && "value" in quantity(getSource()) ? undefined : parsed.warning;
+  const text = String(value).trim();
+  const parsed = quantity(text);
+  const { readings } = parsed;
+  if (!readings) return { value };
+  const spellings = listPlausibleReadings(readings, findRangeOfKeys(listKeys(path), readings.range.kind)).map(
+    ({ canonical }) => canonical,
+  );
+  if (spellings.length === 1) return { value: "value" in parsed || value === 1 ? value : spellings[0] };
+  if (value === 1 && "value" in quantity(getSource())) return { value: spellings[0] };
+  return { value, error: describeAmbiguousText(text, spellings) };
 }
 
-/**
- * Keys whose durations are usually days or more. This includes `every`, except for things that repeat within minutes.
- */
-const LONG_TIME = /^(?:mtbf|every|horizon|warmup|reorder|work)$/;
-const REPEATS_OFTEN = /^(?:heartbeat|check|checkpoints|logs|snapshots|batch|backup|experiment)$/;
+/** Words the error for a plain number whose mark may separate thousands or decimals, such as `12.000`. */
+export const describeAmbiguousNumber = (text: string): string =>
+  describeAmbiguousText(text, [formatForInput(Number(text.replace(",", "."))), text.replace(/[.,]/, "")]);
 
-function isLongTime(path: readonly FieldPathSegment[]): boolean {
-  const keys = listKeys(path);
-  const at = keys.findLastIndex((key) => LONG_TIME.test(key));
-  return at >= 0 && (keys[at] !== "every" || !keys.some((key) => REPEATS_OFTEN.test(key)));
-}
-
-/** The schema's keys in a path, without the names that users give to services and failure modes. */
+/** The schema's keys in a path, without indexes and the names that users give to services and failure modes. */
 const listKeys = (path: readonly FieldPathSegment[]): string[] =>
-  path.filter((_, i) => path[i - 1] !== "services" && path[i - 1] !== "failures").map(String);
-
-function describeMinutesOrMonths(text: string): string | undefined {
-  const [, amount, per] = /^(?:every )?([\d.,]+) ?(\/ ?)?m$/.exec(text) ?? [];
-  if (amount === undefined || Number(amount) === 0) return undefined;
-  const [minutes, months] = per ? [`${amount}/min`, `${amount}/month`] : [`${amount} minutes`, `${amount} months`];
-  return formatAmbiguousValueWarning(text, [minutes, months], minutes);
-}
+  path.filter(
+    (key, i): key is string => typeof key === "string" && path[i - 1] !== "services" && path[i - 1] !== "failures",
+  );
 
 /** Keys that may hold the time between two occurrences. */
 const INTERVAL = /^(?:mtbf|every|rate|logs|snapshots|rpo|expect)$/;

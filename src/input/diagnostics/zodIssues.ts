@@ -2,6 +2,7 @@ import type { z } from "zod";
 import { AMBIGUOUS_THOUSANDS_PATTERN } from "../document/coerceScalar.js";
 import { isShorthandKey } from "../document/quantityFieldSchemas.js";
 import { withIndefiniteArticle } from "../format/wordingHelpers.js";
+import { describeAmbiguousNumber } from "./ambiguousValueChecks.js";
 import {
   type FieldPathSegment,
   formatFieldPath,
@@ -58,10 +59,7 @@ function describeIssue(
     case "invalid_type":
       if (issue.input === undefined)
         return report(`is missing; expected ${EXPECTED[issue.expected] ?? issue.expected}`);
-      if (isAmbiguousNumber(issue))
-        return report(
-          `${quoteValueForMessage(issue.input)} is ambiguous (${formatMeanings(String(issue.input))}); write it without the separator`,
-        );
+      if (isAmbiguousNumber(issue)) return report(describeAmbiguousNumber(String(issue.input)));
       if (lacksSpaceAfterColon(issue))
         return report(`${quoteValueForMessage(issue.input)} needs a space after the colon`);
       return report(
@@ -98,13 +96,6 @@ function describeIssue(
  */
 const isAmbiguousNumber = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>
   (expected === "number" || expected === "int") && typeof input === "string" && AMBIGUOUS_THOUSANDS_PATTERN.test(input);
-
-/**
- * Lists the meanings of an ambiguous number: "12.000" → "12 or 12000". Repeated marks can only be thousands
- * separators.
- */
-const formatMeanings = (text: string): string =>
-  [text.replace(",", "."), text.replace(/[.,]/g, "")].map(Number).filter(Number.isFinite).join(" or ");
 
 /** Detects `need:2` below `service:`, which YAML parses as a string instead of a mapping. */
 const lacksSpaceAfterColon = ({ expected, input }: z.core.$ZodIssueInvalidType): boolean =>

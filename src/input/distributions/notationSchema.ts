@@ -64,7 +64,8 @@ function parseBareLifetime(raw: string): QuantityParseResult<number> {
   // Datasheets give an MTBF as a lower bound.
   const text = stripLeadingComparator(raw, "lower");
   const frequency = parseEventRate(text);
-  return "value" in frequency && frequency.value > 0 ? { value: 1 / frequency.value } : parseDuration(text);
+  if ("value" in frequency && frequency.value > 0) return { value: 1 / frequency.value };
+  return "isAmbiguous" in frequency ? frequency : parseDuration(text);
 }
 
 const bareDistribution = createQuantitySchema(parseBareDistribution, "duration or distribution", "string", "30s");

@@ -1,7 +1,8 @@
 import type { z } from "zod";
 import { getOrCompute } from "../../kernel/memoize.js";
+import type { QuantityParser } from "../units/quantityParser.js";
 import { OLDER_KEYS } from "./olderKeys.js";
-import { findQuantityParser, type QuantityParser } from "./quantityFieldSchemas.js";
+import { findQuantityParser } from "./quantityFieldSchemas.js";
 import {
   findEnumValueSynonyms,
   mapSpellingsToCanonicalKeys,

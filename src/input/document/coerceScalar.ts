@@ -26,8 +26,6 @@ export function parseYesOrNo(value: unknown): boolean | undefined {
 
 /** Matches a number such as `1.000` or `1,000`, which is one or a thousand depending on the locale. */
 export const AMBIGUOUS_THOUSANDS_PATTERN = /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/;
-/** Matches a count such as `2.000`, which release 0.1.0 read as 2. */
-export const INTEGER_DOT_000_PATTERN = /^[1-9]\d{0,2}\.000$/;
 /** Keywords that are accepted in place of a quantity. */
 const QUANTITY_KEYWORDS = mapSpellingsToEnumValues(["immediate", "unlimited"]);
 
@@ -75,9 +73,8 @@ export function stripNounFromCount(text: string, path: readonly FieldPathSegment
 }
 
 function parseNumber(text: string, kind: "whole" | "any"): number | undefined {
-  const isAmbiguous = AMBIGUOUS_THOUSANDS_PATTERN.test(text) && (kind === "whole" || text.includes(","));
-  if (isAmbiguous && !INTEGER_DOT_000_PATTERN.test(text)) return undefined;
+  if (AMBIGUOUS_THOUSANDS_PATTERN.test(text) && (kind === "whole" || text.includes(","))) return undefined;
   const parsed = parseLeadingNumber(text.replace(/^[+-]/, ""));
-  if (parsed?.rest !== "" || parsed.variants.length > 1) return undefined;
+  if (parsed?.rest !== "") return undefined;
   return text.startsWith("-") ? -parsed.variants[0]!.number : parsed.variants[0]!.number;
 }

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { findAmbiguousValueWarning, findValueUnsuitedToKey } from "../diagnostics/ambiguousValueChecks.js";
+import { chooseReading, findValueUnsuitedToKey } from "../diagnostics/ambiguousValueChecks.js";
 import { type FieldPathSegment, quoteValueForMessage, type ValidationFinding } from "../diagnostics/inputProblem.js";
 import { AROUND_THE_CLOCK_PATTERN } from "../units/dailyTimeRange.js";
 import { parseDaysPerWeek } from "../units/daysPerWeek.js";
@@ -19,8 +19,6 @@ export interface SpellingNormalizationResult {
   readonly data: unknown;
   /** Errors for ambiguous input. Their paths use the source spelling. */
   readonly findings: readonly ValidationFinding[];
-  /** Values that are accepted but may not mean what their author meant. Their paths use the canonical spelling. */
-  readonly warnings: readonly ValidationFinding[];
   /** Converts a canonical path back to the path as spelled in the source. */
   sourcePath(path: readonly FieldPathSegment[]): readonly FieldPathSegment[];
 }
@@ -28,7 +26,8 @@ export interface SpellingNormalizationResult {
 interface Context {
   readonly names: CanonicalSpellingsByField;
   readonly findings: ValidationFinding[];
-  readonly warnings: ValidationFinding[];
+  /** The keys of the block that the document stands in. */
+  readonly above: readonly string[];
   /** Maps a canonical path to the key written in the source, or to null if normalization added that level. */
   readonly sourceKeys: Map<string, FieldPathSegment | null>;
   getSourceText(path: readonly FieldPathSegment[], value: unknown, isQuantity: boolean): string;
@@ -39,17 +38,19 @@ interface Context {
  * converts numbers and booleans given as text, and wraps a single item where a list is expected. Only unambiguous input
  * is changed; the schema rejects the rest.
  * @param getSourceText returns the source text of a value that was parsed as a non-string.
+ * @param above the keys above the document, if it is one value of a larger one.
  */
 export function normalizeInputSpelling(
   schema: z.core.$ZodType,
   data: unknown,
   names: CanonicalSpellingsByField,
   getSourceText: Context["getSourceText"] = (_, value) => String(value),
+  above: readonly string[] = [],
 ): SpellingNormalizationResult {
-  const context: Context = { names, findings: [], warnings: [], sourceKeys: new Map(), getSourceText };
+  const context: Context = { names, findings: [], above, sourceKeys: new Map(), getSourceText };
   const result = normalizeValue(context, schema, data, [], "");
-  const { findings, warnings, sourceKeys } = context;
-  return { data: result, findings, warnings, sourcePath: (path) => toSourcePath(sourceKeys, path) };
+  const { findings, sourceKeys } = context;
+  return { data: result, findings, sourcePath: (path) => toSourcePath(sourceKeys, path) };
 }
 
 const toPathKey = (path: readonly FieldPathSegment[]): string => path.join("\0");
@@ -111,11 +112,11 @@ function checkAndNormalizeScalar(
 ): unknown {
   const getPath = () => toSourcePath(context.sourceKeys, path);
   const getSource = () => context.getSourceText(getPath(), data, scalarForms.quantity !== undefined);
-  const warning = findAmbiguousValueWarning(scalarForms, data, path, getSource);
-  if (warning !== undefined) context.warnings.push({ path, message: warning });
+  const { value, error } = chooseReading(scalarForms, data, [...context.above, ...path], getSource);
+  if (error !== undefined) context.findings.push({ path: getPath(), message: error });
   const misplaced = findValueUnsuitedToKey(scalarForms, data, path);
   if (misplaced) context.findings.push({ ...misplaced, path: getPath() });
-  return coerceScalarToFieldType(scalarForms, data, path, () =>
+  return coerceScalarToFieldType(scalarForms, value, path, () =>
     context.getSourceText(path, data, scalarForms.quantity !== undefined),
   );
 }

@@ -7,14 +7,11 @@ import { parseDistance } from "../units/distance.js";
 import { parseDuration } from "../units/duration.js";
 import { parseEventRate } from "../units/eventRate.js";
 import { parseFraction, parseRatio } from "../units/fraction.js";
-import { parseMoney, parseMoneyRate, parseWage } from "../units/money.js";
-import { parseAllowingLegacyAmbiguity, type QuantityParseResult } from "../units/quantityParser.js";
+import { parseLossRate, parseMoney, parseMoneyRate, parseWage } from "../units/money.js";
+import type { QuantityParseResult, QuantityParser } from "../units/quantityParser.js";
 import { parseThroughput } from "../units/throughput.js";
 import { parseAvailability, parseTimeFraction } from "../units/timeFraction.js";
 import { parseYearlyGrowth } from "../units/yearlyGrowth.js";
-
-/** Parses the text of one kind of quantity. */
-export type QuantityParser = (text: string) => QuantityParseResult<unknown>;
 
 const parsers = new WeakMap<object, QuantityParser>();
 
@@ -46,7 +43,8 @@ export function createQuantitySchema<T>(
           kind,
         });
       }
-      const parsed = parseAllowingLegacyAmbiguity(parse, String(input));
+      // The number 1 is a program's ratio. `normalizeInputSpelling` has checked one that a person typed.
+      const parsed = parse(input === 1 && parse("1").readings ? "1.0" : String(input));
       return "value" in parsed ? parsed.value : issue(parsed.message, { suggestion: parsed.suggestion, kind });
     })
     .meta({ type } as Record<string, unknown>);
@@ -74,6 +72,12 @@ export const throughputSchema = createQuantitySchema(parseThroughput, "request r
 export const moneySchema = createQuantitySchema(parseMoney, "amount of money", "string", "$5000");
 export const moneyRateSchema = createQuantitySchema(
   parseMoneyRate,
+  "amount of money per unit of time",
+  "string",
+  "$5000/min",
+);
+export const lossRateSchema = createQuantitySchema(
+  parseLossRate,
   "amount of money per unit of time",
   "string",
   "$5000/min",

@@ -23,6 +23,7 @@ import {
   strictObjectSchema,
 } from "../document/quantityFieldSchemas.js";
 import { formatPresetValue, type Preset, type PresetCatalog } from "./catalog.js";
+import { formatDefaultName } from "./formatDefaultName.js";
 
 /** Folds an id, so that it matches the same id as results print it: `site.zone.mtbf` for `site.zone.life`. */
 const foldId = (id: string): string => id.split(".").map(toCurrentKey).map(foldCaseAndSeparators).join(".");
@@ -93,6 +94,7 @@ function inferValueSchema(
 
 /**
  * Reads a value that is to replace a preset's.
+ * @param toDollars converts a price to the currency of presets, and returns any other value unchanged.
  * @param schema default: that of values of the same kind as the preset's own.
  * @returns the value in the notation of presets, and its errors, with paths inside it.
  */
@@ -100,9 +102,13 @@ export function readStatedPreset(
   preset: Preset,
   stated: unknown,
   catalog: PresetCatalog,
+  toDollars: (value: unknown) => unknown,
   schema: z.ZodType = inferValueSchema(preset, catalog),
 ): { readonly value: unknown; readonly findings: readonly ValidationFinding[] } {
-  const { data: value } = normalizeInputSpelling(schema, stated, {});
+  const keys = formatDefaultName(preset.id).split(".");
+  const { data, findings: ambiguities } = normalizeInputSpelling(schema, stated, {}, undefined, keys);
+  if (ambiguities.length > 0) return { value: data, findings: ambiguities };
+  const value = toDollars(data);
   const { error } = schema.safeParse(value, { reportInput: true });
   const usual = `the default is ${quoteValueForMessage(formatPresetValue(preset.value))}`;
   const findings = zodIssuesToFindings(error?.issues ?? [], []).map((finding) =>

@@ -1,5 +1,11 @@
-import { disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
-import { createQuantityParser, type QuantityInterpretation } from "./quantityParser.js";
+import {
+  allowExactThousands,
+  disambiguateDecimalPoint,
+  type NumberInterpretation,
+  type ParsedLeadingNumber,
+  parseLeadingNumber,
+} from "./parseNumber.js";
+import { createQuantityParser, type QuantityInterpretation, type QuantityParser } from "./quantityParser.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
 const PREFIXES = ["", "k", "m", "g", "t", "p", "e"];
@@ -47,25 +53,28 @@ const MAX_BYTES = 1e24;
 /** The slowest nonzero data rate, in bytes per second. */
 const MIN_RATE = 1;
 const UNIT_NAMES = [...LONG_PREFIXES.flatMap((prefix) => [`${prefix}byte`, `${prefix}bytes`])];
-/** Release 0.1.0 always read a point as the decimal point. */
-const LEGACY = {
-  pattern: /^[\d.]+ *(?:(?:[kMGTP]|[KMGTP]i)?B(?: *\/ *[a-zµμ]+)?|[kMGT]? *b(?:it\/|p)s)$/,
-  index: 0,
-} as const;
 
-const createSizeParser = (getBytes: (unit: string) => number | undefined) =>
+/** How one kind of size is written. */
+interface SizeNotation {
+  getBytes(unit: string): number | undefined;
+  listNumbers(amount: ParsedLeadingNumber): readonly NumberInterpretation[];
+  readonly maxPlausibleBytes: number;
+}
+
+const createSizeParser = ({ getBytes, listNumbers, maxPlausibleBytes }: SizeNotation): QuantityParser<number> =>
   createQuantityParser<number>({
     name: "data size",
     accepted: "a number with kB, MB, GB, TB or KiB, MiB…",
     unitNames: UNIT_NAMES,
     bound: "upper",
-    legacy: LEGACY,
+    plausible: { min: 1e9, max: maxPlausibleBytes },
     interpret(text) {
-      const amount = parseLeadingNumber(text, true);
+      const amount = parseLeadingNumber(text);
       const unit = getBytes(amount?.rest ?? "");
       if (!amount || unit === undefined) return [];
-      return amount.variants
-        .map(({ number, digits }) => ({
+      return listNumbers(amount)
+        .map(({ number, digits, isUnusual }) => ({
+          isUnusual,
           value: number * unit,
           canonical: `${disambiguateDecimalPoint(digits)}${amount.rest}`,
         }))
@@ -76,12 +85,22 @@ const createSizeParser = (getBytes: (unit: string) => number | undefined) =>
   });
 
 /** Parses a data size such as `500GB` or `2 TiB` into bytes, from 0 to 10²⁴. */
-export const parseDataSize = createSizeParser(bytesPerStorageUnit);
+export const parseDataSize = createSizeParser({
+  getBytes: bytesPerStorageUnit,
+  listNumbers: allowExactThousands,
+  maxPlausibleBytes: 100e15,
+});
 
 /** Parses an amount of RAM into bytes. It is sold in binary units, so `512GB` is 512 GiB. */
-export const parseMemorySize = createSizeParser((word) => {
-  const bytes = bytesPerStorageUnit(word);
-  return BINARY[DECIMAL.indexOf(bytes ?? -1)] ?? bytes;
+export const parseMemorySize = createSizeParser({
+  getBytes(word) {
+    const bytes = bytesPerStorageUnit(word);
+    return BINARY[DECIMAL.indexOf(bytes ?? -1)] ?? bytes;
+  },
+  // Nobody buys thousandths of a gigabyte, so `4,096GB` is four terabytes.
+  listNumbers: (amount) =>
+    amount.variants.map((variant, i) => ({ ...variant, isUnusual: i > 0 && variant.number < 1000 })),
+  maxPlausibleBytes: 100e12,
 });
 
 /** Parses a data rate such as `100MB/s` or `1Gbit/s` into bytes per second: 0, or at least 1. */
@@ -89,7 +108,7 @@ export const parseDataRate = createQuantityParser<number>({
   name: "data rate",
   accepted: "such as 100MB/s or 1Gbit/s",
   unitNames: UNIT_NAMES,
-  legacy: LEGACY,
+  plausible: { min: 1e3, max: 100e9 },
   interpret(text) {
     // Network cards and switches are named by their speed, as in 10GbE.
     const split = splitRateText(
@@ -98,19 +117,20 @@ export const parseDataRate = createQuantityParser<number>({
         .replace(/(b)ps$/i, "$1/s")
         .replace(/g(?:b|ig)e$/i, "Gbit/s"),
     );
-    const amount = parseLeadingNumber(split?.of ?? "", true);
+    const amount = parseLeadingNumber(split?.of ?? "");
     const unit = amount && parseDataUnit(amount.rest);
     if (!split || !amount || !unit) return [];
     const isUppercase = /BPS$/.test(text);
     const isLinkSpeed = /bps$/.test(text) || (!isUppercase && /^[MGTPE]?i?b$/.test(amount.rest));
     const resolved = { ...unit, isBits: isUppercase ? undefined : unit.isBits };
-    return amount.variants.flatMap(({ number, digits }) =>
+    return allowExactThousands(amount).flatMap(({ number, digits, isUnusual }) =>
       listTimeUnitInterpretations(split.per)
         .flatMap((period) =>
           listRateUnits(resolved, isLinkSpeed).map(
             ({ value, canonical }): QuantityInterpretation<number> => ({
               value: (number * value) / period.value,
               canonical: `${disambiguateDecimalPoint(digits)}${canonical}/${period.canonical}`,
+              isUnusual,
             }),
           ),
         )

@@ -1,4 +1,4 @@
-import { parseLeadingNumber } from "./parseNumber.js";
+import { allowExactThousands, disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser } from "./quantityParser.js";
 import { createMeasurementUnitTable } from "./unitTable.js";
 
@@ -13,13 +13,15 @@ export const parseDistance = createQuantityParser<number>({
   name: "distance",
   accepted: "a number with m, km or mi",
   unitNames: METERS.names,
+  plausible: { min: 100, max: 20_000e3 },
   interpret(text) {
     const amount = parseLeadingNumber(text);
     const unit = METERS.lookUp(amount?.rest ?? "");
     if (!amount || unit === undefined) return [];
-    return amount.variants.map(({ number, digits }) => ({
+    return allowExactThousands(amount).map(({ number, digits, isUnusual }) => ({
       value: number * unit,
-      canonical: `${digits}${amount.rest}`,
+      canonical: `${disambiguateDecimalPoint(digits)}${amount.rest}`,
+      isUnusual,
     }));
   },
   diagnose: (text) =>

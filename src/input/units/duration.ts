@@ -20,17 +20,14 @@ const DURATION: QuantitySyntax<number> = {
   accepted: ACCEPTED,
   unitNames: [...TIME_UNITS.names, "month", "months"],
   bound: "upper",
-  legacy: {
-    pattern: /^(?:[\d.]+ *(?:[nuµμm]?s|sec|min|hr|yr|[mhdwy]|(?:second|minute|hour|day|week|year)s?) *)+$/,
-    index: 0,
-  },
+  plausible: { min: 0, max: 100_000 * YEAR },
   interpret: (text) => (isFrequencyPhrase(text) ? interpretFrequency(text) : listDurationInterpretations(text)),
   diagnose,
 };
 
 /**
  * Parses a duration such as `500ms`, `30 secs`, `8h`, `1h30` or `5y` into seconds ≥ 0. Only 0 may omit its unit. `m` is
- * minutes, a year is 8,766 h, and a month is a twelfth of that. Compound parts must go from large to small. A frequency
+ * minutes where months make no more sense. A year is 8,766 h, and a month is a twelfth of that. Compound parts must go from large to small. A frequency
  * such as `twice daily` gives its interval.
  */
 export const parseDuration = createQuantityParser(DURATION);
@@ -66,7 +63,9 @@ export function listDurationInterpretations(raw: string): readonly QuantityInter
   if (text.includes(":")) return interpretClockDuration(text);
   const parts = parseDurationParts(expandIsoDuration(text));
   if (!parts?.length || parts.some(({ unit }, i) => i > 0 && unit >= parts[i - 1]!.unit)) return [];
-  return sumDurationParts(parts).filter(({ value }) => value <= MAX_INPUT_DURATION_SECONDS);
+  const months = parts.length === 1 && parts[0]!.word === "m" ? [{ ...parts[0]!, unit: MONTH, word: "months" }] : [];
+  const inMonths = months.flatMap((part) => sumDurationParts([part])).map((sum) => ({ ...sum, isUnusual: true }));
+  return [...sumDurationParts(parts), ...inMonths].filter(({ value }) => value <= MAX_INPUT_DURATION_SECONDS);
 }
 
 /** Rewrites an ISO 8601 duration (`PT1H30M`, `P1DT12H`, `P6M`) with ordinary units. */

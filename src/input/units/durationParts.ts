@@ -1,7 +1,13 @@
 import { magnitudeWordToFactor } from "./magnitudeWords.js";
-import { type NumberInterpretation, type ParsedLeadingNumber, parseLeadingNumber } from "./parseNumber.js";
+import {
+  allowExactThousands,
+  disambiguateDecimalPoint,
+  type NumberInterpretation,
+  type ParsedLeadingNumber,
+  parseLeadingNumber,
+} from "./parseNumber.js";
 import type { QuantityInterpretation } from "./quantityParser.js";
-import { DAY, HOUR } from "./timeConstants.js";
+import { DAY, HOUR, MINUTE } from "./timeConstants.js";
 import { secondsPerMonthOrQuarter, TIME_UNITS } from "./timeUnits.js";
 
 /** One part of a duration, such as `30min`, with every interpretation of its digits. */
@@ -29,7 +35,8 @@ export function parseDurationParts(text: string): DurationPart[] | undefined {
     const unit = TIME_UNITS.lookUp(word) ?? secondsPerMonthOrQuarter(word) ?? impliedUnit(amount.rest, parts.at(-1));
     if (unit === undefined) return undefined;
     parts.push({
-      variants: addThousandsVariant(amount.variants, unit),
+      // Outages and targets of up to a week may be stated to the minute.
+      variants: unit === MINUTE && amount.variants[0]!.number < 10 ? allowExactThousands(amount) : amount.variants,
       unit,
       word: word || (unit === 1 ? "s" : "min"),
     });
@@ -42,9 +49,9 @@ export function parseDurationParts(text: string): DurationPart[] | undefined {
 function applyMultiplier(amount: ParsedLeadingNumber | undefined): ParsedLeadingNumber | undefined {
   const [match, word = ""] = MULTIPLIER.exec(amount?.rest ?? "") ?? [];
   if (amount === undefined || match === undefined || word === "m") return amount;
-  const variants = amount.variants.map(({ number }) => {
-    const scaled = number * magnitudeWordToFactor(word)!;
-    return { number: scaled, digits: String(scaled) };
+  const variants = amount.variants.map((variant) => {
+    const scaled = variant.number * magnitudeWordToFactor(word)!;
+    return { ...variant, number: scaled, digits: String(scaled) };
   });
   return { variants, rest: amount.rest.slice(match.length) };
 }
@@ -53,25 +60,15 @@ function applyMultiplier(amount: ParsedLeadingNumber | undefined): ParsedLeading
 const impliedUnit = (rest: string, before: DurationPart | undefined): number | undefined =>
   rest === "" && (before?.unit === HOUR || before?.unit === 60) ? before.unit / 60 : undefined;
 
-/**
- * Also reads `50.000h` and `87.600h` as thousands. Lifetimes are quoted in thousands of hours, and nobody writes a zero
- * as a third decimal.
- */
-function addThousandsVariant(variants: readonly NumberInterpretation[], unit: number): readonly NumberInterpretation[] {
-  const [, whole, after] = /^([1-9]\d{0,2})\.(\d\d0)$/.exec(variants[0]!.digits) ?? [];
-  if (unit !== HOUR || whole === undefined) return variants;
-  const digits = `${whole}${after}`;
-  return [variants[0]!, { number: Number(digits), digits }];
-}
-
 /** Returns every total that the interpretations of the parts can add up to. */
 export const sumDurationParts = (parts: readonly DurationPart[]): readonly QuantityInterpretation<number>[] =>
   parts.reduce<readonly QuantityInterpretation<number>[]>(
     (before, { variants, unit, word }) =>
-      before.flatMap(({ value, canonical }) =>
-        variants.map(({ number, digits }) => ({
-          value: value + number * unit,
-          canonical: `${canonical}${canonical && " "}${variants.length > 1 ? number : digits}${word}`,
+      before.flatMap((sum) =>
+        variants.map(({ number, digits, isUnusual }) => ({
+          value: sum.value + number * unit,
+          canonical: `${sum.canonical}${sum.canonical && " "}${disambiguateDecimalPoint(digits)}${word === "m" ? "min" : word}`,
+          isUnusual: sum.isUnusual || isUnusual,
         })),
       ),
     [{ value: 0, canonical: "" }],

@@ -14,14 +14,13 @@ const fractionKind = (
   accepted: "0% to 100%, or a ratio from 0 to 1",
   unitNames: ["percent", "nines"],
   bound,
-  legacy: { pattern: /^[\d.e+]+$/i, index: -1 },
   interpret(text) {
     const nines = /^(\d|[a-z]+) (?:nines?|9s)$/.exec(text.toLowerCase())?.[1];
     const count = nines === undefined ? 0 : /\d/.test(nines) ? Number(nines) : DIGIT_WORDS.indexOf(nines);
     if (count > 0) return [{ value: 1 - Number(`1e-${count}`), canonical: text }];
     const amount = parseLeadingNumber(text);
     return (amount?.variants ?? [])
-      .flatMap((variant) => interpretFraction(variant, amount!.rest, bareOne))
+      .flatMap((variant) => interpretFraction(variant, amount!.rest, text === "1" ? bareOne : [WHOLE]))
       .filter(({ value }) => value <= 1);
   },
   diagnose(text) {
@@ -32,7 +31,7 @@ const fractionKind = (
 });
 
 const WHOLE: QuantityInterpretation<number> = { value: 1, canonical: "100%" };
-const PERCENT_OR_WHOLE: readonly QuantityInterpretation<number>[] = [{ value: 0.01, canonical: "1%" }, WHOLE];
+const PERCENT_OR_WHOLE: readonly QuantityInterpretation<number>[] = [WHOLE, { value: 0.01, canonical: "1%" }];
 
 /**
  * Parses a fraction in [0, 1]: `99.95%`, the ratio `0.9995`, or `four nines`. A number above 1 is a percentage. A bare
@@ -49,13 +48,13 @@ export const parseRatio = createQuantityParser<number>(fractionKind([WHOLE], "lo
 function interpretFraction(
   { number, digits }: NumberInterpretation,
   unit: string,
-  bareOne: readonly QuantityInterpretation<number>[],
+  meaningsOfOne: readonly QuantityInterpretation<number>[],
 ): readonly QuantityInterpretation<number>[] {
   const percent = { value: percentToFraction(digits), canonical: `${digits}%` };
   if (PERCENT_UNIT_PATTERN.test(unit)) return [percent];
   if (unit !== "") return [];
   if (number < 1) return [{ value: number, canonical: digits }];
-  if (number === 1) return digits.includes(".") ? [WHOLE] : bareOne;
+  if (number === 1) return meaningsOfOne;
   return [percent];
 }
 

@@ -39,7 +39,7 @@ export function parseLicense(text: string): QuantityParseResult<LicenseTerms> {
     counts[key!] = value;
   }
   const parsed = period ? parseMoneyRate(amount + period) : parseMoney(amount);
-  if (!("value" in parsed)) return parsed;
+  if (!("value" in parsed)) return { message: parsed.message, suggestion: parsed.suggestion };
   const { value: paid } = parsed;
   return {
     value: {

@@ -1,8 +1,15 @@
 import { bytesPerStorageUnit } from "./dataSize.js";
 import { magnitudeWordToFactor } from "./magnitudeWords.js";
-import { disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
+import {
+  allowExactThousands,
+  disambiguateDecimalPoint,
+  type NumberInterpretation,
+  type ParsedLeadingNumber,
+  parseLeadingNumber,
+} from "./parseNumber.js";
 import { createQuantityParser, type QuantityInterpretation, type QuantitySyntax } from "./quantityParser.js";
-import { DAY } from "./timeConstants.js";
+import { findRoughExchangeRate } from "./roughExchangeRates.js";
+import { DAY, MONTH } from "./timeConstants.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
 const CURRENCY_SYMBOLS: Readonly<Record<string, string>> = {
@@ -61,14 +68,25 @@ const SUFFIX = new RegExp(`^([a-z]*?)\\.?\\s*(${NAMES}|)$`, "i");
 
 function interpretAmount(text: string): readonly QuantityInterpretation<Money>[] {
   const before = PREFIX.exec(text)?.[0] ?? "";
-  const amount = parseLeadingNumber(text.slice(before.length).trimStart(), true);
+  const amount = parseLeadingNumber(text.slice(before.length).trimStart());
   const [, scale = "", after = ""] = SUFFIX.exec(amount?.rest ?? "") ?? [];
   const factor = magnitudeWordToFactor(scale) ?? (/^b$/i.test(scale) ? 1e9 : undefined);
   const currency = findCurrencyCode(before, after);
   if (!amount || amount.rest.replace(/[\s.]/g, "") !== scale + after || factor === undefined || !currency) return [];
-  return amount.variants.map(({ number, digits }) => ({
+  return weighSpellings(amount, factor).map(({ number, digits, isUnusual }) => ({
     value: { amount: number * factor, currency },
     canonical: `${before}${disambiguateDecimalPoint(digits)}${scale}${after && " "}${after}`,
+    size: (number * factor) / findRoughExchangeRate(currency).amount,
+    isUnusual,
+  }));
+}
+
+/** Money has two decimals, so three digits are usually thousands. Before a word such as "million", they are usually decimals. */
+function weighSpellings(amount: ParsedLeadingNumber, factor: number): readonly NumberInterpretation[] {
+  if (factor === 1000) return allowExactThousands(amount);
+  return amount.variants.map((variant, i) => ({
+    ...variant,
+    isUnusual: i > 0 && variant.number >= 1000 === factor > 1000,
   }));
 }
 
@@ -78,13 +96,6 @@ const diagnoseAmount: QuantitySyntax<Money>["diagnose"] = (text) =>
     ? { message: "has no currency (such as $5000, €20k, 120 USD)" }
     : undefined;
 
-/** Release 0.1.0 read a point as the decimal point and `/m` as per minute. */
-const LEGACY: QuantitySyntax<unknown>["legacy"] & object = {
-  pattern:
-    /^(?:[$€£¥₹]|[A-Z]{3})? *[\d.]+(?:[eE][+-]?\d+)? *(?:bn|[kKMB])? *(?:[$€£¥₹]|[A-Z]{3})?(?: *\/ *[GT]B)?(?: *[/-] *[a-zµμ]+)?$/,
-  index: 0,
-};
-
 /**
  * Parses an amount of money ≥ 0: `$5000`, `€20k`, `1.5M USD`, `$5,000`. k is a thousand, M a million and B a billion.
  */
@@ -93,7 +104,6 @@ export const parseMoney = createQuantityParser<Money>({
   accepted: "such as $5000, €20k, 120 USD",
   unitNames: [],
   bound: "upper",
-  legacy: LEGACY,
   interpret: interpretAmount,
   diagnose: diagnoseAmount,
 });
@@ -107,9 +117,11 @@ function interpretPerPeriod<T>(
   return split === undefined
     ? []
     : interpretAmount(split.of).flatMap((sum) =>
-        listTimeUnitInterpretations(split.per, true).map((period) => ({
+        listTimeUnitInterpretations(split.per).map((period) => ({
           value: value(sum.value, period.value),
           canonical: `${sum.canonical}/${period.canonical}`,
+          size: sum.size! / period.value,
+          isUnusual: sum.isUnusual,
         })),
       );
 }
@@ -122,7 +134,6 @@ const PER_TIME: Omit<QuantitySyntax<never>, "interpret"> = {
   accepted: "such as $5000/min, €1M/h, $300/y",
   unitNames: [],
   bound: "upper",
-  legacy: LEGACY,
   diagnose(text) {
     if (interpretAmount(text).length > 0)
       return { message: `has no time unit; write ${text}/min, ${text}/h or ${text}/y` };
@@ -134,6 +145,12 @@ const PER_TIME: Omit<QuantitySyntax<never>, "interpret"> = {
 
 /** Parses money per time: `$5000/min`, `€1M an hour`, `$300/month`. A month is a twelfth of a year. */
 export const parseMoneyRate = createQuantityParser<MoneyRate>({ ...PER_TIME, interpret: interpretRate });
+
+/** Parses what downtime or lost writes cost per time. Nobody states that per month, so `$750/m` is per minute. */
+export const parseLossRate = createQuantityParser<MoneyRate>({
+  ...PER_TIME,
+  interpret: (text) => interpretRate(text.replace(/(?<=[/ ])m$/, "min")),
+});
 
 /** A person's pay. An hourly or daily wage applies to time worked; any other applies to calendar time. */
 export interface Wage extends MoneyRate {
@@ -162,19 +179,24 @@ export const parsePricePerTerabyte = createQuantityParser<MoneyPerTerabyte>({
   accepted: "such as $0.02/GB, $0.08/GB-month",
   unitNames: [],
   bound: "upper",
-  legacy: LEGACY,
+  // Dollars for a terabyte, or for a terabyte and a month.
+  plausible: { min: 0, max: 10_000 },
   interpret(text) {
     const [, sum = "", data = "", time] = PER_DATA.exec(text) ?? [];
     const terabytes = (bytesPerStorageUnit(data) ?? Number.NaN) / TERABYTE;
     // In `$5/m` and `$500/mo` the unit is a time, although megabytes can be written that way elsewhere.
     if (!(terabytes > 0) || (time === undefined && /^mo?$/.test(data))) return [];
     if (time === undefined) {
-      return interpretAmount(sum).map(({ value, canonical }) => ({
+      return interpretAmount(sum).map(({ value, canonical, size, isUnusual }) => ({
+        size: size! / terabytes,
+        isUnusual,
         value: { ...value, amount: value.amount / terabytes, per: "terabyte" },
         canonical: `${canonical}/${data}`,
       }));
     }
-    return interpretRate(`${sum}/${time}`).map(({ value, canonical }) => ({
+    return interpretRate(`${sum}/${time}`).map(({ value, canonical, size, isUnusual }) => ({
+      size: (size! * MONTH) / terabytes,
+      isUnusual,
       value: { ...value, perSecond: value.perSecond / terabytes, per: "terabyte" },
       canonical: canonical.replace("/", () => `/${data}/`),
     }));

@@ -2,8 +2,8 @@ import { createInputError } from "../diagnostics/inputError.js";
 import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { parseDuration } from "./duration.js";
 import { parseFraction } from "./fraction.js";
-import { type Money, parseMoney, parseMoneyRate } from "./money.js";
-import type { QuantityParseResult } from "./quantityParser.js";
+import { type Money, type MoneyRate, parseMoney, parseMoneyRate } from "./money.js";
+import type { QuantityParser } from "./quantityParser.js";
 import { YEAR } from "./timeConstants.js";
 
 /**
@@ -17,7 +17,7 @@ export function reject(flag: string, text: string, wanted: string, example: stri
 }
 
 export const quantity =
-  <T>(parse: (text: string) => QuantityParseResult<T>): Parser<T> =>
+  <T>(parse: QuantityParser<T>): Parser<T> =>
   (text, flag) => {
     const parsed = parse(text);
     if ("value" in parsed) return parsed.value;
@@ -43,7 +43,10 @@ export const money = quantity(parseMoney);
 export const duration = quantity(parseDuration);
 export const fraction = quantity(parseFraction);
 
-export const perYear: Parser<Money> = (text, flag) => {
-  const { perSecond, currency } = quantity(parseMoneyRate)(text, flag);
-  return { amount: Number((perSecond * YEAR).toPrecision(12)), currency };
-};
+export const toYearly =
+  (parse: QuantityParser<MoneyRate>): Parser<Money> =>
+  (text, flag) => {
+    const { perSecond, currency } = quantity(parse)(text, flag);
+    return { amount: Number((perSecond * YEAR).toPrecision(12)), currency };
+  };
+export const perYear = toYearly(parseMoneyRate);

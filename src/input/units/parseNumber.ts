@@ -2,6 +2,8 @@
 export interface NumberInterpretation {
   readonly number: number;
   readonly digits: string;
+  /** True for a reading of a mark that few people mean: `1,500` as a decimal, or `1.234` as thousands. */
+  readonly isUnusual?: boolean;
 }
 
 /** Every interpretation of the number at the start of a text, and the rest of the text after any spaces. */
@@ -52,29 +54,40 @@ const GROUPED = /^[1-9]\d{0,2}(?:([ '_.,])\d{3})(?:\1\d{3})*$|^[1-9]\d?(?:,\d\d)
 /**
  * Parses an unsigned number: `5`, `0.25`, `1e-3`, `1,5`, `1.234,56`, `1 500`. Returns undefined if there is no finite
  * number.
- * A mark before exactly three digits is ambiguous. Where `thousands` are common, a comma is a thousands separator and a
- * point may be either. Otherwise a point is the decimal point, and a comma may be either, unless the digits end in zero
- * (thousands).
+ * A single mark before exactly three digits has two interpretations, of which the English one is first.
  */
-export function parseLeadingNumber(text: string, thousands = false): ParsedLeadingNumber | undefined {
+export function parseLeadingNumber(text: string): ParsedLeadingNumber | undefined {
   const run = text.length > MAX_QUANTITY_TEXT_LENGTH ? undefined : DIGIT_RUN.exec(text)?.[0];
   if (run === undefined) return undefined;
   const exponent = EXPONENT.exec(text.slice(run.length))?.[0] ?? "";
-  const variants = PLAIN_NUMBER.test(run)
-    ? [run]
-    : interpretSeparators(run.replace(/\.$/, ""), thousands && exponent === "");
-  const numbers = variants.map((digits) => ({ number: Number(digits + exponent), digits: digits + exponent }));
-  if (numbers.length === 0 || !numbers.every(({ number }) => Number.isFinite(number))) return undefined;
-  return { variants: numbers, rest: text.slice(run.length + exponent.length).trimStart() };
+  const spellings = PLAIN_NUMBER.test(run)
+    ? [{ digits: run }]
+    : interpretSeparators(run.replace(/\.$/, ""), exponent !== "");
+  const variants = spellings.map((spelling) => ({
+    ...spelling,
+    digits: spelling.digits + exponent,
+    number: Number(spelling.digits + exponent),
+  }));
+  if (variants.length === 0 || !variants.every(({ number }) => Number.isFinite(number))) return undefined;
+  return { variants, rest: text.slice(run.length + exponent.length).trimStart() };
 }
 
-function interpretSeparators(run: string, thousands: boolean): string[] {
+/** People round large numbers and drop the last zeros of decimals, so a final zero speaks for thousands. */
+function interpretSeparators(run: string, hasExponent: boolean): Omit<NumberInterpretation, "number">[] {
   const decimal = readAsDecimal(run);
-  const whole = GROUPED.test(run) ? run.replace(/\D/g, "") : undefined;
-  if (decimal === undefined || whole === undefined) return [decimal ?? whole ?? []].flat();
-  if (run.includes(",")) return thousands || run.endsWith("0") ? [whole] : [decimal, whole];
-  return thousands ? [decimal, whole] : [decimal];
+  const whole = GROUPED.test(run) && !(hasExponent && decimal) ? run.replace(/\D/g, "") : undefined;
+  if (decimal === undefined || whole === undefined)
+    return [decimal ?? whole ?? []].flat().map((digits) => ({ digits }));
+  const isRound = run.endsWith("0");
+  const fraction = disambiguateDecimalPoint(decimal);
+  return run.includes(",")
+    ? [{ digits: whole }, { digits: fraction, isUnusual: isRound }]
+    : [{ digits: fraction }, { digits: whole, isUnusual: !isRound }];
 }
+
+/** Lists the interpretations of a quantity that people state to the unit, such as `1.024 GB`: a point may always separate thousands. */
+export const allowExactThousands = ({ variants }: ParsedLeadingNumber): readonly NumberInterpretation[] =>
+  variants.map((variant) => (variant.number >= 1000 ? { ...variant, isUnusual: false } : variant));
 
 /** Interprets the last mark as the decimal point, if it is a point or comma that differs from the earlier marks. */
 function readAsDecimal(run: string): string | undefined {
@@ -91,8 +104,11 @@ function readAsDecimal(run: string): string | undefined {
 export function disambiguateDecimalPoint(digits: string): string {
   const [, whole, after = ""] = /^(\d+)\.(\d*?)0*$/.exec(digits) ?? [];
   if (whole === undefined) return digits;
-  return after === "" ? whole : `${whole}.${after}${after.length === 3 && whole !== "0" ? "0" : ""}`;
+  return after === "" ? whole : `${whole}.${after}${after.length === 3 && /^[1-9]\d{0,2}$/.test(whole) ? "0" : ""}`;
 }
+
+/** Writes a number for a scenario or a flag, with all its digits and only one interpretation. */
+export const formatForInput = (value: number): string => disambiguateDecimalPoint(String(value));
 
 /**
  * Converts the digits of a percentage to a fraction with a single rounding, so that "99.95" equals the literal 0.9995.

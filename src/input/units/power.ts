@@ -1,4 +1,4 @@
-import { parseLeadingNumber } from "./parseNumber.js";
+import { allowExactThousands, disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser } from "./quantityParser.js";
 import { createMeasurementUnitTable } from "./unitTable.js";
 
@@ -16,13 +16,15 @@ export const parsePower = createQuantityParser<number>({
   name: "power",
   accepted: "a number with W, kW or MW",
   unitNames: WATTS.names,
+  plausible: { min: 10, max: 500e3 },
   interpret(text) {
     const amount = parseLeadingNumber(text);
     const unit = findWattsPerUnit(amount?.rest || "W");
     if (!amount || unit === undefined) return [];
-    return amount.variants.map(({ number, digits }) => ({
+    return allowExactThousands(amount).map(({ number, digits, isUnusual }) => ({
       value: number * unit,
-      canonical: `${digits}${amount.rest}`,
+      canonical: `${disambiguateDecimalPoint(digits)}${amount.rest || "W"}`,
+      isUnusual,
     }));
   },
 });

@@ -3,25 +3,38 @@ import { editDistance } from "../diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { withIndefiniteArticle } from "../format/wordingHelpers.js";
 import { MAX_QUANTITY_TEXT_LENGTH, normalizeQuantityText } from "./parseNumber.js";
+import {
+  describeAmbiguousText,
+  listPlausibleReadings,
+  type PlausibleRange,
+  type Reading,
+  type Readings,
+} from "./plausibleReadings.js";
 
 /** The result of parsing a quantity: a value, or an error message with an optional suggestion. */
-export type QuantityParseResult<T> =
-  | { readonly value: T; readonly warning?: string }
+export type QuantityParseResult<T> = (
+  | { readonly value: T }
   | {
       readonly message: string;
       readonly suggestion?: string | undefined;
       /** Set if the text has several meanings, which the message lists. */
       readonly isAmbiguous?: true;
-      /** The meaning that release 0.1.0 gave this ambiguous text. See `parseAllowingLegacyAmbiguity`. */
-      readonly fallback?: { readonly canonical: string; readonly warning: string };
-    };
+    }
+) & {
+  /** Present if the text has several readings, plausible or not. A field with a range of its own chooses again. */
+  readonly readings?: Readings;
+};
+
+/** Parses the text of one kind of quantity. */
+export type QuantityParser<T = unknown> = (text: string) => QuantityParseResult<T>;
 
 /** One possible meaning of a text: its value, and an unambiguous way to write it. */
 export interface QuantityInterpretation<T> {
   readonly value: T;
   readonly canonical: string;
-  /** What the user should check if the text is read this way. It follows the quoted text in a message. */
-  readonly warning?: string | undefined;
+  /** As in `Reading`. Default: the value. */
+  readonly size?: number;
+  readonly isUnusual?: boolean | undefined;
 }
 
 /** The syntax of one kind of quantity, from which `createQuantityParser` builds a parser. */
@@ -32,12 +45,12 @@ export interface QuantitySyntax<T> {
   readonly accepted: string;
   /** The unit names, for typo suggestions. */
   readonly unitNames: readonly string[];
-  /** Lists every valid interpretation of a text that has passed through `normalizeQuantityText`. */
+  /** Lists every valid interpretation of a text that has passed through `normalizeQuantityText`, the default first. */
   interpret(text: string): readonly QuantityInterpretation<T>[];
   /** The comparison that may precede a value: "upper" accepts `<= 4h`, "lower" accepts `>= 99.95%`. */
   readonly bound?: Bound;
-  /** The ambiguous texts that release 0.1.0 accepted, and the index of the meaning it gave them (-1 is the last). */
-  readonly legacy?: { readonly pattern: RegExp; readonly index: 0 | -1 };
+  /** The sizes that make sense in some field. Default: all. */
+  readonly plausible?: Pick<PlausibleRange, "min" | "max">;
   /**
    * Explains why a text has no interpretation, with an optional suggestion. Returns undefined to use the generic
    * message.
@@ -49,10 +62,10 @@ export interface QuantitySyntax<T> {
 const MAX_CACHE_SIZE = 10_000;
 
 /**
- * Creates the parser for a kind of quantity. It accepts a text with exactly one interpretation and lists the meanings
- * of an ambiguous one. Its suggestions are verified to parse and keep the text's meaning.
+ * Creates the parser for a kind of quantity. It accepts a text with one plausible reading, and lists the readings
+ * of any other. Its suggestions are verified to parse and keep the text's meaning.
  */
-export function createQuantityParser<T>(kind: QuantitySyntax<T>): (text: string) => QuantityParseResult<T> {
+export function createQuantityParser<T>(kind: QuantitySyntax<T>): QuantityParser<T> {
   const parsed = memoize((text: string) => parseUncached(kind, text), new BoundedCache(MAX_CACHE_SIZE));
   return (text) => (text.length > MAX_QUANTITY_TEXT_LENGTH ? reject(kind, text) : parsed(text));
 }
@@ -62,18 +75,17 @@ function parseUncached<T>(kind: QuantitySyntax<T>, text: string): QuantityParseR
     ? stripLeadingComparator(normalizeQuantityText(text), kind.bound)
     : normalizeQuantityText(text);
   const variants = dedupeByValue(kind.interpret(normalized));
-  if (variants.length === 1) {
-    const [{ value, warning }] = variants as [QuantityInterpretation<T>];
-    return warning === undefined ? { value } : { value, warning: `${quoteValueForMessage(text)} ${warning}` };
-  }
+  if (variants.length === 1) return { value: variants[0]!.value };
   if (variants.length > 1) {
-    const meanings = variants.map(({ canonical }) => canonical);
-    const canonical = kind.legacy?.pattern.test(text.trim()) ? meanings.at(kind.legacy.index) : undefined;
-    return {
-      message: `${quoteValueForMessage(text)} can mean ${meanings.join(" or ")}; write the one you mean`,
-      isAmbiguous: true,
-      ...(canonical && { fallback: { canonical, warning: formatAmbiguousValueWarning(text, meanings, canonical) } }),
+    const readings: Readings = {
+      all: variants.map(({ value, canonical, size = Number(value), isUnusual = false }) => ({
+        canonical,
+        size,
+        isUnusual,
+      })),
+      range: { kind: kind.name, ...(kind.plausible ?? ALL_SIZES) },
     };
+    return { ...(rejectIfAmbiguous(text, listPlausibleReadings(readings)) ?? { value: variants[0]!.value }), readings };
   }
   if (/^[^\w]?-\s*[^\w\s]?[\d.]/.test(normalized))
     return { message: `${quoteValueForMessage(text)} is negative; ${nameWithArticle(kind)} must be zero or more` };
@@ -84,22 +96,30 @@ function parseUncached<T>(kind: QuantitySyntax<T>, text: string): QuantityParseR
   return reject(kind, text, suggestWithoutBound(kind, normalized) ?? suggestTypoFix(kind, normalized));
 }
 
-/** Returns the warning for an ambiguous value that is read as `chosen`. */
-export const formatAmbiguousValueWarning = (text: string, meanings: readonly string[], chosen: string): string =>
-  `${quoteValueForMessage(text)} can mean ${meanings.join(" or ")}, and is read as ${chosen}. Write the one you mean`;
+const ALL_SIZES = { min: Number.NEGATIVE_INFINITY, max: Number.POSITIVE_INFINITY };
 
-/**
- * Parses a value from a scenario or a flag. An ambiguous text that release 0.1.0 accepted keeps the meaning it had
- * there, with a warning that the caller must show. Other ambiguous texts are rejected.
- */
-export function parseAllowingLegacyAmbiguity<T>(
-  parse: (text: string) => QuantityParseResult<T>,
-  text: string,
-): QuantityParseResult<T> {
+function rejectIfAmbiguous(text: string, plausible: readonly Reading[]): QuantityParseResult<never> | undefined {
+  const spellings = plausible.map(({ canonical }) => canonical);
+  return spellings.length > 1 ? { message: describeAmbiguousText(text, spellings), isAmbiguous: true } : undefined;
+}
+
+/** Creates the parser of a field in which fewer values make sense than in others of its kind. */
+export const withPlausibleRange =
+  <T>(parse: QuantityParser<T>, range: PlausibleRange | undefined): QuantityParser<T> =>
+  (text) => {
+    const parsed = parse(text);
+    if (!parsed.readings) return parsed;
+    const plausible = listPlausibleReadings(parsed.readings, range);
+    return rejectIfAmbiguous(text, plausible) ?? parse(plausible[0]!.canonical);
+  };
+
+/** Whether a text is of a parser's kind, although it may be ambiguous. */
+export const isOfKind = (parsed: QuantityParseResult<unknown>): boolean => "value" in parsed || "isAmbiguous" in parsed;
+
+/** Parses a value that a program wrote. Programs use English notation, so its default reading is right. */
+export function parseProgramOutput<T>(parse: QuantityParser<T>, text: string): QuantityParseResult<T> {
   const parsed = parse(text);
-  if ("value" in parsed || !parsed.fallback) return parsed;
-  const resolved = parse(parsed.fallback.canonical);
-  return "value" in resolved ? { value: resolved.value, warning: parsed.fallback.warning } : parsed;
+  return parsed.readings ? parse(parsed.readings.all[0]!.canonical) : parsed;
 }
 
 type Bound = "upper" | "lower";
@@ -122,7 +142,7 @@ export const startsWithComparator = (text: string): boolean =>
  */
 function suggestWithoutBound<T>(kind: QuantitySyntax<T>, text: string): string | undefined {
   const value = /^(?:[<>]=?|[=≤≥]|about\b|approx\b\.?|ca\b\.?)\s*(.+)$/i.exec(text)?.[1];
-  return value !== undefined && dedupeByValue(kind.interpret(value)).length === 1 ? value : undefined;
+  return value !== undefined && "value" in parseUncached(kind, value) ? value : undefined;
 }
 
 /**
@@ -131,7 +151,7 @@ function suggestWithoutBound<T>(kind: QuantitySyntax<T>, text: string): string |
  */
 export function parseWithFirstSuccessfulParser<T>(
   text: string,
-  parsers: readonly ((text: string) => QuantityParseResult<T>)[],
+  parsers: readonly QuantityParser<T>[],
 ): QuantityParseResult<T> {
   const results = parsers.map((parse) => parse(text));
   return (
@@ -164,7 +184,13 @@ function suggestTypoFix<T>(kind: QuantitySyntax<T>, text: string): string | unde
   });
   // Prefer longer corrections: "hors" is "hours" rather than "hrs".
   fixes.sort((a, b) => b.length - a.length);
-  const variants = fixes.flatMap((canonical) => kind.interpret(canonical).map(({ value }) => ({ value, canonical })));
+  const variants = fixes.flatMap((canonical) =>
+    kind
+      .interpret(canonical)
+      .slice(0, 1)
+      .map(({ value }) => ({ value, canonical })),
+  );
   const distinct = dedupeByValue(variants);
-  return distinct.length === 1 ? distinct[0]!.canonical : undefined;
+  const fix = distinct.length === 1 ? distinct[0]!.canonical : undefined;
+  return fix !== undefined && "value" in parseUncached(kind, fix) ? fix : undefined;
 }

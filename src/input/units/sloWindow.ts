@@ -1,6 +1,7 @@
 import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { formatDuration, parseDuration } from "./duration.js";
-import type { QuantityParseResult } from "./quantityParser.js";
+import { WAITS } from "./plausibleRanges.js";
+import { type QuantityParseResult, withPlausibleRange } from "./quantityParser.js";
 import { DAY, HOUR, YEAR } from "./timeConstants.js";
 
 /** Calendar periods in seconds. Months and quarters have their average length. */
@@ -25,8 +26,9 @@ export function parseSloWindow(text: string): QuantityParseResult<number> {
   const months = /^(\d+)M$/.exec(bare)?.[1];
   const name = bare.toLowerCase().replace("daily", "day").replace(/ly$/, "");
   const named = quarters ? (Number(quarters) * YEAR) / 4 : months ? (Number(months) * YEAR) / 12 : PERIODS.get(name);
-  const parsed = named === undefined ? parseDuration(bare) : { value: named };
+  const parsed = named === undefined ? withPlausibleRange(parseDuration, WAITS)(bare) : { value: named };
   if (!("value" in parsed)) {
+    if (parsed.isAmbiguous) return parsed;
     if (/^\d+$/.test(bare)) return { message: `${quoteValueForMessage(text)} has no unit`, suggestion: `${bare}d` };
     return { message: `${quoteValueForMessage(text)} is not an SLO window (such as 30d, 4w, month or quarter)` };
   }

@@ -1,7 +1,7 @@
 import { quoteValueForMessage } from "../diagnostics/inputProblem.js";
 import { bytesPerStorageUnit } from "./dataSize.js";
 import { magnitudeWordToFactor, resemblesMagnitudeWord } from "./magnitudeWords.js";
-import { disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
+import { allowExactThousands, disambiguateDecimalPoint, parseLeadingNumber } from "./parseNumber.js";
 import { createQuantityParser, type QuantityInterpretation } from "./quantityParser.js";
 import { listTimeUnitInterpretations, splitRateText, TIME_UNITS } from "./timeUnits.js";
 
@@ -22,39 +22,40 @@ export const parseThroughput = createQuantityParser<number>({
   accepted: "a number per s, min, h or d",
   unitNames: TIME_UNITS.names,
   bound: "upper",
-  legacy: { pattern: /^[\d.]+(?:[eE][+-]?\d+)? *(?:[kMG] +)?[A-Za-z]* *\/ *[a-z]+$/, index: 0 },
+  plausible: { min: 0.1, max: 10e9 },
   interpret(text) {
     const split = splitRateText(expandAbbreviations(text));
-    const amount = parseLeadingNumber(split?.of ?? "", true);
+    const amount = parseLeadingNumber(split?.of ?? "");
     if (!split || !amount) return [];
-    return amount.variants.flatMap(({ number, digits }) =>
+    return allowExactThousands(amount).flatMap(({ number, digits, isUnusual }) =>
       listTimeUnitInterpretations(split.per).flatMap((period) =>
         listSizes(amount.rest, {
           text,
           mayBeBytes: Number.isInteger(number) && period.value === 1 && text.includes("/"),
-        }).map(({ value, canonical, warning }) => ({
-          warning,
-          value: (number * value) / period.value,
-          canonical: `${disambiguateDecimalPoint(digits)}${canonical}/${period.canonical}`,
+        }).map((size) => ({
+          value: (number * size.value) / period.value,
+          canonical: `${disambiguateDecimalPoint(digits)}${size.canonical}/${period.canonical}`,
+          isUnusual: isUnusual || size.isUnusual,
         })),
       ),
     );
   },
   diagnose(text) {
-    const size = parseLeadingNumber(splitRateText(expandAbbreviations(text))?.of ?? "", true)
+    const size = parseLeadingNumber(splitRateText(expandAbbreviations(text))?.of ?? "")
       ?.rest.split(" ")
-      .find(isUnsupportedSize);
+      .find(mayBeUnsupportedSize);
     if (size !== undefined)
       return {
-        message: `has the unsupported multiplier ${quoteValueForMessage(size)}; use k, M, B or T, or write all the digits`,
+        message: `has the word ${quoteValueForMessage(size)}, which may be a multiplier; use k, M, B or T, or leave out the word`,
       };
-    const amount = parseLeadingNumber(text, true);
-    if (amount?.variants.length !== 1 || magnitudeWordToFactor(amount.rest) === undefined) return undefined;
+    const amount = parseLeadingNumber(text);
+    if (!amount || magnitudeWordToFactor(amount.rest) === undefined) return undefined;
     return { message: `has no time unit; write ${text}/s, ${text}/min or ${text}/d` };
   },
 });
 
-const expandAbbreviations = (text: string): string => text.replace(/iops$/i, "/s").replace(RATE_ABBREVIATION, "/$1");
+const expandAbbreviations = (text: string): string =>
+  text.replace(/iops$/i, "/s").replace(RATE_ABBREVIATION, (_, unit: string) => (/m/i.test(unit) ? "/min" : `/${unit}`));
 
 /** Billions and trillions, which alone can also stand for bytes and for transactions or tokens. */
 const LARGE: Readonly<Record<string, QuantityInterpretation<number>>> = {
@@ -67,8 +68,11 @@ const ONE: QuantityInterpretation<number> = { value: 1, canonical: "" };
 const lookUpSize = (word: string): number | undefined =>
   word.length === 1 ? (LARGE[word.toLowerCase()]?.value ?? magnitudeWordToFactor(word)) : magnitudeWordToFactor(word);
 
-const isUnsupportedSize = (word: string): boolean =>
-  magnitudeWordToFactor(word) === undefined && !WORK_NOUN.test(word) && resemblesMagnitudeWord(word);
+/** Besides those that end in "illion", the multipliers of most languages are short words, such as "wan" and "ribu". */
+const mayBeUnsupportedSize = (word: string): boolean =>
+  lookUpSize(word) === undefined &&
+  !WORK_NOUN.test(word) &&
+  (resemblesMagnitudeWord(word) || (/^[a-z]{2,4}$/i.test(word) && !isCountedNoun(word) && !bytesPerStorageUnit(word)));
 
 /**
  * Whether a word clearly names what is counted. Multipliers are not used in the plural after a number, and the known
@@ -79,7 +83,7 @@ const isCountedNoun = (word: string): boolean =>
 
 /**
  * Lists every factor that the words between the number and its period can mean: `k requests`, `MB`, `hundred thousand`.
- * A word that could be a multiplier is never silently ignored: it is applied, rejected or named in a warning.
+ * A word that could be a multiplier is never silently ignored: it is applied or rejected.
  * @param mayBeBytes whether the rate is an integer per second, where a lone B or T is probably a unit and not a
  * multiplier.
  */
@@ -90,27 +94,21 @@ function listSizes(
   if (unit === "" || WORK_NOUN.test(unit)) return [ONE];
   const large = unit.length === 1 ? LARGE[unit.toLowerCase()] : undefined;
   if (large && mayBeBytes) return [ONE, large];
-  if (unit === "B") return [large!, ONE];
-  if (large) return [{ ...large, warning: `is read as ${large === LARGE.b ? "billions" : "trillions"}` }];
+  if (large) return [large];
   const bytes = /b$|byte|bit/i.test(unit) ? bytesPerStorageUnit(unit) : undefined;
   if (bytes !== undefined) return [{ value: bytes, canonical: unit }];
   const words = separateSize(unit.replace(/^([a-z]+)\. ?/i, "$1 ").trim()).split(/ +/);
-  if (words.some(isUnsupportedSize)) return [];
+  if (words.some(mayBeUnsupportedSize)) return [];
   const count = words.findIndex((word, i) => lookUpSize(word) === undefined || (i > 0 && word.length === 1));
   const [sizes, names] = count < 0 ? [words, []] : [words.slice(0, count), words.slice(count)];
   if (sizes.length === 0 && !/^[a-z]+(?: [a-z]+)*$/i.test(unit)) return [];
   if (names.some((word) => word.length > 1 && magnitudeWordToFactor(word) !== undefined)) return [];
   const value = sizes.reduce((product, word) => product * lookUpSize(word)!, 1);
   // "4kunits" means thousands and "4 kittens" does not, so "4kittens" is ambiguous.
-  const letter = sizes.length === 0 ? /\d([kMG])[a-z]+\b/.exec(text)?.[1] : undefined;
-  if (letter !== undefined) return [ONE, { value: magnitudeWordToFactor(letter)!, canonical: letter }];
-  // In "2Bwidgets" the first letter may also be a multiplier.
-  const unknown =
-    sizes.length === 0 && /\d[KBT][a-z]/.test(text) ? names[0] : names.find((word) => !isCountedNoun(word));
-  const warning =
-    unknown &&
-    `is read with ${quoteValueForMessage(unknown)} as the unit of work. If you meant a multiplier, use k, M, B or T, or write all the digits`;
-  return [{ value, canonical: sizes.join(" "), warning }];
+  const letter = sizes.length === 0 ? /\d([kKMGBT])[a-z]+\b/.exec(text)?.[1] : undefined;
+  if (letter !== undefined)
+    return [ONE, LARGE[letter.toLowerCase()] ?? { value: lookUpSize(letter)!, canonical: letter }];
+  return [{ value, canonical: sizes.map((word) => LARGE[word.toLowerCase()]?.canonical ?? word).join(" ") }];
 }
 
 /** Puts a space between a size and the known name that follows it: "kreq" → "k req". */

@@ -1,6 +1,7 @@
 import { listDurationInterpretations, parseDuration } from "./duration.js";
 import { parseFraction, parseUpperLimitFraction } from "./fraction.js";
-import { createQuantityParser, type QuantityParseResult } from "./quantityParser.js";
+import { LARGE_SHARES } from "./plausibleRanges.js";
+import { createQuantityParser, type QuantityParseResult, withPlausibleRange } from "./quantityParser.js";
 import { listTimeUnitInterpretations, splitRateText } from "./timeUnits.js";
 
 /** Parses a fraction of time in [0, 1]: `1h/month`, `8h a year` or `0.1%`. A month is a twelfth of a year. */
@@ -16,7 +17,7 @@ export function parseTimeFraction(text: string): QuantityParseResult<number> {
  * fraction in [0, 1].
  */
 export function parseAvailability(text: string): QuantityParseResult<number> {
-  const fraction = parseFraction(text);
+  const fraction = withPlausibleRange(parseFraction, LARGE_SHARES)(text);
   if ("value" in fraction || !splitRateText(text.trim())) return fraction;
   const downtime = parseTimePerPeriod(text);
   if ("value" in downtime) return { value: 1 - downtime.value };
@@ -28,15 +29,15 @@ const parseTimePerPeriod = createQuantityParser<number>({
   accepted: "a duration per period such as 1h/month, or a percentage such as 0.1%",
   unitNames: [],
   bound: "upper",
-  legacy: { pattern: /^[\d.Ea-zµμ +-]+\/ *[a-z]+$/, index: 0 },
   interpret(text) {
     const split = splitRateText(text);
     if (!split) return [];
     return listDurationInterpretations(split.of)
       .flatMap((time) =>
-        listTimeUnitInterpretations(split.per, true).map(({ value, canonical }) => ({
+        listTimeUnitInterpretations(split.per).map(({ value, canonical }) => ({
           value: time.value / value,
           canonical: `${time.canonical}/${canonical}`,
+          isUnusual: time.isUnusual,
         })),
       )
       .filter(({ value }) => value <= 1);

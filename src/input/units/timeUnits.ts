@@ -81,12 +81,9 @@ export function splitRateText(text: string): RateTextParts | undefined {
   return amount === undefined || period === undefined ? undefined : { of: amount, per: period };
 }
 
-/**
- * Lists the lengths in seconds that a period can mean. "M" is a minute or a month; so is "m" where `months` are common,
- * as for money.
- */
-export function listTimeUnitInterpretations(word: string, months = false): readonly QuantityInterpretation<number>[] {
-  if (word === "M" || (word === "m" && months)) return [variant(60, "min"), variant(MONTH, "month")];
+/** Lists the lengths in seconds that a period can mean. An "m" is a minute or a month. */
+export function listTimeUnitInterpretations(word: string): readonly QuantityInterpretation<number>[] {
+  if (word === "M" || word === "m") return [variant(60, "min"), variant(MONTH, "month")];
   if (word === "a") return [variant(YEAR, "y")];
   const seconds = secondsPerMonthOrQuarter(word) ?? TIME_UNITS.lookUp(word);
   if (seconds === MONTH) return [variant(MONTH, "month")];

@@ -13,7 +13,6 @@ export const parseYearlyGrowth = createQuantityParser<number>({
   name: "annual growth rate",
   accepted: "such as 25%, from -99% to 1000%",
   unitNames: [],
-  legacy: { pattern: /^\+?[\d.]+\s*(?:\/y|\/year)?$/, index: -1 },
   interpret(text) {
     const { of, per } = splitRateText(text) ?? { of: text, per: "y" };
     const [, sign = "", amount = ""] = /^([+-]?)\s*(.*)$/.exec(of) ?? [];
@@ -40,5 +39,5 @@ function interpretGrowth(
   if (PERCENT_UNIT_PATTERN.test(unit)) return [percent];
   if (unit !== "") return [];
   const ratio = toVariant(number, String(Number((number * 100).toPrecision(15))));
-  return number < 1 ? [ratio] : [percent, ratio];
+  return number < 1 ? [ratio] : [ratio, percent];
 }

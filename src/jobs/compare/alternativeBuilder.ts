@@ -4,6 +4,7 @@ import { findArchitecture } from "../../architectures/registry.js";
 import { sharesStorageAcrossSites } from "../../cluster/quorum/section/placementWarnings.js";
 import { catchInputProblems, createInputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
@@ -67,8 +68,8 @@ function describeWork({ contenders, work }: SizedDesigns): ScenarioOverrides {
   const { demand, capacityPerNode, minimum } = spec.load;
   return {
     state,
-    "service.demand": `${work.unit.demand ?? demand}/s`,
-    "service.capacityPerNode": `${capacityPerNode}/s`,
+    "service.demand": `${formatForInput(work.unit.demand ?? demand)}/s`,
+    "service.capacityPerNode": `${formatForInput(capacityPerNode)}/s`,
     ...(minimum < 1 && { "service.minimum": `${100 * minimum}%` }),
     ...(spec.utilizationLimit?.isStated && { "service.maxUtilization": `${100 * spec.utilizationLimit.max}%` }),
   };

@@ -1,10 +1,7 @@
 import { createInputError } from "../../input/diagnostics/inputError.js";
-import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { stripNounFromCount } from "../../input/document/coerceScalar.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
-import type { QuantityParseResult } from "../../input/units/quantityParser.js";
-import { parseAllowingLegacyAmbiguity } from "../../input/units/quantityParser.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 
 /** The inputs of a job, by the names of their flags. The keys of a question have the same notation. */
@@ -48,19 +45,3 @@ export const camelCase = (word: string): string =>
 
 /** Matches `name=value`. The name may begin with that of a service, which can be any text. */
 export const NAME_AND_VALUE = /^([\w.-]+|[^=]+\.[^=]+)=(.+)$/;
-
-/**
- * Parses the quantity given to a flag, and warns if it is ambiguous.
- * @throws InputError
- */
-export function parseQuantityOfFlag<T>(
-  flag: string,
-  parse: (text: string) => QuantityParseResult<T>,
-  text: unknown,
-  warn?: (warnings: readonly Problem[]) => void,
-): T {
-  const parsed = parseAllowingLegacyAmbiguity(parse, String(text));
-  if (!("value" in parsed)) throw createInputError(flag, parsed.message, parsed.suggestion);
-  if (parsed.warning) warn?.([{ file: flag, path: "", message: parsed.warning }]);
-  return parsed.value;
-}

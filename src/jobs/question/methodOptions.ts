@@ -1,14 +1,13 @@
 import { TIMED_ACTIVITY_NAMES } from "../../cluster/trace/parameterLabels.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
-import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { parseDuration } from "../../input/units/duration.js";
 import { parseFraction } from "../../input/units/fraction.js";
+import { duration } from "../../input/units/optionParsers.js";
 import type { SolverRunOptions, WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { DEFAULT_RUN_OPTIONS, MAX_MONTE_CARLO_REPLICATIONS } from "../../study/method/solverRunOptions.js";
 import type { Flags } from "./flagValues.js";
-import { findChoice, listRepeatedFlagValues, parseIntegerFlag, parseQuantityOfFlag } from "./flagValues.js";
+import { findChoice, listRepeatedFlagValues, parseIntegerFlag } from "./flagValues.js";
 
 /** The values of `--method`, each with its name in the library and in results. */
 const METHODS: Readonly<Record<string, SolverRunOptions["method"]>> = {
@@ -24,17 +23,16 @@ export const METHOD_CHOICES = Object.keys(METHODS);
 interface MethodContext {
   /** Returns the milliseconds that count toward `--max-time`. */
   readonly readClockMs: () => number;
-  readonly warn?: (warnings: readonly Problem[]) => void;
 }
 
 /**
  * Converts the method flags to `SolverRunOptions`.
  * @throws InputError listing every invalid flag.
  */
-export function parseMethodOptions(flags: Flags, { readClockMs, warn }: MethodContext): SolverRunOptions {
+export function parseMethodOptions(flags: Flags, { readClockMs }: MethodContext): SolverRunOptions {
   const [replications, length, precision, maxEvents, phases, maxStates, limit] = runStepsCollectingProblems(
     () => parseReplications(flags.runs ?? "auto", flags["max-time"] !== undefined),
-    () => (flags.length === undefined ? {} : { length: parsePositiveDuration("--length", flags.length, warn) }),
+    () => (flags.length === undefined ? {} : { length: parsePositiveDuration("--length", flags.length) }),
     () => parsePrecision(String(flags.precision ?? "5%")),
     () => parseIntegerFlag("--max-events", flags["max-events"] ?? DEFAULT_RUN_OPTIONS.maxEvents, 1000),
     () => parsePhases(listRepeatedFlagValues(flags.phases)),
@@ -43,7 +41,7 @@ export function parseMethodOptions(flags: Flags, { readClockMs, warn }: MethodCo
     () =>
       flags["max-time"] === undefined
         ? {}
-        : createTimeLimit(parsePositiveDuration("--max-time", flags["max-time"], warn), readClockMs),
+        : createTimeLimit(parsePositiveDuration("--max-time", flags["max-time"]), readClockMs),
   );
   return {
     ...DEFAULT_RUN_OPTIONS,
@@ -79,8 +77,8 @@ function createTimeLimit(seconds: number, readClockMs: () => number): WallClockL
   return { left, goOn: () => left() > 0 };
 }
 
-function parsePositiveDuration(flag: string, text: unknown, warn: MethodContext["warn"]): number {
-  const time = parseQuantityOfFlag(flag, parseDuration, text, warn);
+function parsePositiveDuration(flag: string, text: unknown): number {
+  const time = duration(String(text), flag);
   if (!(time > 0)) throw createInputError(flag, `"${text}" is not a duration above zero (such as 10s)`);
   return time;
 }

@@ -17,7 +17,7 @@ export interface StatedScenario {
    * @param name what messages call it if it has no file.
    */
   read(name: string, overrides: ScenarioOverrides): ScenarioSource;
-  /** Is told of ambiguous input each time that the scenario is parsed. */
+  /** Is told the warnings about the input each time that the scenario is parsed. */
   warn?(warnings: readonly Problem[] | undefined): void;
 }
 

@@ -2,6 +2,7 @@ import type { LoadHistory } from "../../importers/inventory/inventoryTypes.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import type { Money } from "../../input/units/money.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import type { PlanRequest } from "../../planner/request/planRequest.js";
 import type { PurchaseRequest } from "../../planner/sizing/purchase/purchaseRequest.js";
 import { type PurchaseOptions, parsePurchaseOptions } from "./purchaseOptions.js";
@@ -43,7 +44,7 @@ export function addLoadHistory(scenario: PlanRequest, { peak, growthPerYear }: L
   const { overrides, catalog } = scenario;
   const growth = overrides?.[GROWTH] ?? (growthPerYear && `${(100 * growthPerYear).toFixed(1)}%`);
   const measured = {
-    "service.demand": `${peak}/s`,
+    "service.demand": `${formatForInput(peak)}/s`,
     ...(growth && { [GROWTH]: growth, horizon: String(getPreset(catalog, "hosts.horizon").value) }),
   };
   return { ...scenario, overrides: { ...measured, ...overrides } };

@@ -2,11 +2,13 @@ import { type HostQuote, MANAGED_KUBERNETES } from "../../importers/inventory/in
 import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { say } from "../../input/format/messages/message.js";
+import { parseDuration } from "../../input/units/duration.js";
+import { parseFraction } from "../../input/units/fraction.js";
 import { parseLicense } from "../../input/units/license.js";
 import type { Money } from "../../input/units/money.js";
+import { parseMoney } from "../../input/units/money.js";
 import {
   checked,
-  duration,
   fraction,
   integer,
   money,
@@ -16,6 +18,8 @@ import {
   reject,
   toNumber,
 } from "../../input/units/optionParsers.js";
+import { LARGE_SHARES, LONG_TIMES, POWER_PRICES, WAITS } from "../../input/units/plausibleRanges.js";
+import { withPlausibleRange } from "../../input/units/quantityParser.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { splitRateText } from "../../input/units/timeUnits.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
@@ -93,7 +97,7 @@ const overheadShare = checked(fraction, (share) => share < 1, "below 100%", "10%
 const PARSERS = {
   owned: parseOwned,
   license: parseHostLicense,
-  powerPrice: (text, flag) => money(text.replace(/\/kWh$/i, ""), flag),
+  powerPrice: (text, flag) => quantity(withPlausibleRange(parseMoney, POWER_PRICES))(text.replace(/\/kWh$/i, ""), flag),
   budget: (text, flag) =>
     splitRateText(text) ? { ...perYear(text, flag), isYearly: true } : { ...money(text, flag), isYearly: false },
   overcommit: ratio(100, "4"),
@@ -101,7 +105,12 @@ const PARSERS = {
   hostOverhead: (text, flag) =>
     MANAGED_KUBERNETES.find((name) => name === text.toLowerCase()) ??
     (text.includes("=") ? parseHostFields(text, flag, ["cores", "memory"]) : overheadShare(text, flag)),
-  maxUtilization: checked(fraction, (share) => share > 0, "above 0%", "90%"),
+  maxUtilization: checked(
+    quantity(withPlausibleRange(parseFraction, LARGE_SHARES)),
+    (share) => share > 0,
+    "above 0%",
+    "90%",
+  ),
   storage: parseStorage,
   arrayPrice: (text, flag) => money(text === "0" ? "$0" : text, flag),
   witness: (text, flag) =>
@@ -111,8 +120,13 @@ const PARSERS = {
   spares: integer(0, 30, "1"),
   zones: integer(2, 50, "3"),
   growth: quantity(parseYearlyGrowth),
-  horizon: checked(duration, (seconds) => seconds > 0, "a period longer than zero", "5y"),
-  delivery: duration,
+  horizon: checked(
+    quantity(withPlausibleRange(parseDuration, LONG_TIMES)),
+    (seconds) => seconds > 0,
+    "a period longer than zero",
+    "5y",
+  ),
+  delivery: quantity(withPlausibleRange(parseDuration, WAITS)),
   orderEvery: (text, flag) => ORDER_PERIODS.get(text) ?? reject(flag, text, "year or quarter", "quarter"),
 } satisfies { [Key in keyof PurchaseRequest]?: Parser<PurchaseRequest[Key]> };
 

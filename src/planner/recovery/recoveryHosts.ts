@@ -5,7 +5,7 @@ import { joinMessagesWithAnd } from "../../input/format/messages/combineMessages
 import { say } from "../../input/format/messages/message.js";
 import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { findRoughExchangeRate } from "../../scenario/prices/pricesSchema.js";
+import { findRoughExchangeRate } from "../../input/units/roughExchangeRates.js";
 import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
 import { buyFromPriceList } from "../../study/cost/placeOfRecovery.js";
 import { assumeHost } from "../sizing/purchase/assumeHost.js";

@@ -7,7 +7,7 @@ import type { RecoveryObligation } from "../../results/obligationSchema.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { nameInput } from "../../scenario/statedInputs.js";
-import { REPLACED_INPUT_WARNING_CODE } from "../../study/warnings/ambiguousInputWarnings.js";
+import { REPLACED_INPUT_WARNING_CODE } from "../../study/warnings/inputWarnings.js";
 
 /** The longest round trip between the two sites of a stretched cluster, in seconds. */
 const MAX_STRETCHED_ROUND_TRIP = 0.005;

@@ -11,7 +11,7 @@ import type { RecoveryTier } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { listAwaitedTiers } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { UnusedInput } from "../../study/unusedInputs/findUnusedInputs.js";
 import { findUnusedInputs, warnOfUnusedInputs } from "../../study/unusedInputs/findUnusedInputs.js";
-import { listAmbiguousInputWarnings } from "../../study/warnings/ambiguousInputWarnings.js";
+import { listInputNotices } from "../../study/warnings/inputWarnings.js";
 import { warnOfDoubts } from "../sizing/purchase/unusedPurchaseInputs.js";
 import { crossesLinkAfterAttack, type RecoveryQuestion } from "./decideRecovery.js";
 import { findRansomwareTarget } from "./recoveryTerms.js";
@@ -23,7 +23,7 @@ export const listRecoveryWarnings = (question: RecoveryQuestion): ScenarioWarnin
   ...question.site.warnings,
   ...listDoubts(question),
   ...(question.terms.survive.includes("site") ? warnOfTighterTargets(question.site.tiers) : []),
-  ...listAmbiguousInputWarnings(question.terms.scenario),
+  ...listInputNotices(question.terms.scenario),
 ];
 
 /** The fields that matter only if the targets cover each event. */

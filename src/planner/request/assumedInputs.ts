@@ -4,7 +4,7 @@ import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker, getPreset } from "../../input/presets/defaultsTracker.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import { ASSUMED_INPUT_WARNING_CODE } from "../../study/warnings/ambiguousInputWarnings.js";
+import { ASSUMED_INPUT_WARNING_CODE } from "../../study/warnings/inputWarnings.js";
 
 /** An input that an answer needs and the request omits, with the warning that says what is used instead. */
 export interface AssumedInput {

@@ -4,6 +4,7 @@ import { parseYesOrNo } from "../../input/document/coerceScalar.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { applyScenarioOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
@@ -275,8 +276,8 @@ export const demandToScenarioFields = ({
   capacityPerNode,
   minimum,
 }: DemandAndCapacitySpec): SectionFields<"service"> => ({
-  demand: `${demand}/s`,
-  capacityPerNode: `${capacityPerNode}/s`,
+  demand: `${formatForInput(demand)}/s`,
+  capacityPerNode: `${formatForInput(capacityPerNode)}/s`,
   ...(minimum < 1 && { minimum }),
 });
 
@@ -316,7 +317,7 @@ function withRequestQueueing(
   const { spec } = scenario;
   if (!spec.load) return scenario;
   // The section depends only on the capacity. The request has no size yet, so it gets a demand that one node carries.
-  const capacity = `${spec.load.capacityPerNode}/s`;
+  const capacity = `${formatForInput(spec.load.capacityPerNode)}/s`;
   const loaded = parseWith({ "service.demand": capacity, "service.capacityPerNode": capacity });
   return "problems" in loaded ? loaded : { ...scenario, spec: { ...spec, requests: loaded.scenario.spec.requests } };
 }

@@ -13,7 +13,7 @@ import {
 } from "../../study/stack/managedServiceNotes.js";
 import { listDefaultsUsedByStack, warnOfSeveralServices } from "../../study/stack/notesAndWarnings.js";
 import { type UnusedInput, warnOfUnusedInputs } from "../../study/unusedInputs/findUnusedInputs.js";
-import { listAmbiguousInputWarnings } from "../../study/warnings/ambiguousInputWarnings.js";
+import { listInputNotices } from "../../study/warnings/inputWarnings.js";
 import type { SingleChange } from "./changeDecisions.js";
 import type { ParsedStackPlanRequest } from "./stackPlanRequest.js";
 
@@ -49,7 +49,7 @@ export function listStackPlanCaveats(
     warnings: flattenAndDropFalsy(
       warnOfUnusedInputs(unused),
       denials,
-      listAmbiguousInputWarnings(scenario),
+      listInputNotices(scenario),
       listManagedServiceWarnings(planned.stack),
       planned.stack.unmodeled && {
         code: "not-modeled",

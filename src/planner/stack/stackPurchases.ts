@@ -1,3 +1,4 @@
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import type { StackPurchase } from "../../results/stackPlanResultSchema.js";
@@ -66,12 +67,12 @@ export function withStatedPrices(
     const changed = variations.build(priced.slice(0, i + 1));
     const after = changed ? sumLocalCost(request, changed) : before;
     const amount = Math.round(price! - (after - before)) + (today.stack.otherCosts?.[label] ?? 0);
-    if (amount !== 0) otherCosts[label] = `${amount} ${today.scenario.prices.currency}/y`;
+    if (amount !== 0) otherCosts[label] = `${formatForInput(amount)} ${today.scenario.prices.currency}/y`;
     before = after;
   }
   const sumBackups = (query: ServiceStackWithDesigns): number =>
     sumInfrastructure(query) - sumLocalCost(request, query);
   const backups = Math.round(sumBackups(today) - sumBackups(variations.build(changes)!));
-  if (backups !== 0) otherCosts["backup storage"] = `${backups} ${today.scenario.prices.currency}/y`;
+  if (backups !== 0) otherCosts["backup storage"] = `${formatForInput(backups)} ${today.scenario.prices.currency}/y`;
   return Object.keys(otherCosts).length > 0 ? { ...document, stack: { ...stack, otherCosts } } : document;
 }

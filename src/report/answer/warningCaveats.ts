@@ -5,7 +5,7 @@ import { groupBy } from "../../kernel/collections.js";
 import { isSplitBrainCode } from "../../results/safeguardWarningCodes.js";
 import { DOUBTFUL_INPUT_CODE } from "../../results/unusedInputWarnings.js";
 import { PARTITION_CLIENTS_CODE } from "../../study/design/partitionClients.js";
-import { REPLACED_INPUT_WARNING_CODE } from "../../study/warnings/ambiguousInputWarnings.js";
+import { REPLACED_INPUT_WARNING_CODE } from "../../study/warnings/inputWarnings.js";
 import { capitalize } from "../format/labels.js";
 import type { Caveat } from "./answer.js";
 

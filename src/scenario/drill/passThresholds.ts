@@ -2,7 +2,8 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { formatDuration, parseDuration, secondsPerTimeUnit } from "../../input/units/duration.js";
 import { formatPercent, parseFraction } from "../../input/units/fraction.js";
-import { parseAllowingLegacyAmbiguity, type QuantityParseResult } from "../../input/units/quantityParser.js";
+import { LARGE_SHARES } from "../../input/units/plausibleRanges.js";
+import { type QuantityParseResult, withPlausibleRange } from "../../input/units/quantityParser.js";
 import { HOUR, MINUTE, YEAR } from "../../input/units/timeConstants.js";
 
 /** A condition that a drill must meet: "ttr p95 < 30s", "errorRate == 0", "p99 latency < 500ms". */
@@ -58,10 +59,9 @@ export function parseDrillThreshold(text: string): QuantityParseResult<DrillThre
   const [, timed, percent] = /^(ttr|dataLoss) +p(\d{1,2}(?:\.\d+)?)$/.exec(subject) ?? [];
   if (known === undefined && Number(percent) > 0 && (operator.startsWith("<") || operator === "≤")) {
     const parsed = parseDuration(limit);
-    if (!("value" in parsed)) return parsed;
+    if (!("value" in parsed)) return { message: parsed.message, suggestion: parsed.suggestion };
     const comparison = OPERATORS[operator] ?? (operator as Operator);
     return {
-      ...parsed,
       value: createShareThreshold(timed as "ttr" | "dataLoss", parsed.value, Number(percent) / 100, comparison),
     };
   }
@@ -73,10 +73,11 @@ export function parseDrillThreshold(text: string): QuantityParseResult<DrillThre
       message: `${quoteValueForMessage(text)} needs a statistic; write p99, p95, p50, mean or max before "latency"`,
     };
   }
-  const parsed = parseAllowingLegacyAmbiguity(METRICS[metric] === "share" ? parseFraction : parseDuration, limit);
+  const parse = METRICS[metric] === "share" ? parseFraction : parseDuration;
+  const parsed = withPlausibleRange(parse, metric === "availability" ? LARGE_SHARES : undefined)(limit);
   const comparison = OPERATORS[operator] ?? (operator as Operator);
   if (!("value" in parsed)) return parsed;
-  return { ...parsed, value: createThreshold(metric, statistic, comparison, parsed.value) };
+  return { value: createThreshold(metric, statistic, comparison, parsed.value) };
 }
 
 /** Maps every spelling to its metric and statistic: "ttr", "p95 ttr", "TTR p95". */

@@ -1,10 +1,10 @@
 import { z } from "zod";
-import { quoteValueForMessage, type ValidationFinding } from "../../input/diagnostics/inputProblem.js";
+import type { ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import { createQuantitySchema, fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
 import { parseEventRate } from "../../input/units/eventRate.js";
-import type { QuantityParseResult } from "../../input/units/quantityParser.js";
+import { isOfKind, type QuantityParseResult } from "../../input/units/quantityParser.js";
 import { outageCalibrationSchema } from "./outageCalibration.js";
 import { SCOPES } from "./scope.js";
 
@@ -23,14 +23,9 @@ const environment = attachEnumValueSynonyms(z.enum(HOSTING_ENVIRONMENT_NAMES), {
 
 /** Parses a deployment frequency into a rate per second: `20/month`, `5 deploys a day`, `weekly`. */
 function parseDeploys(text: string): QuantityParseResult<number> {
-  if (/\/\s*m\s*$/i.test(text))
-    return {
-      message: `${quoteValueForMessage(text)} could mean per minute or per month`,
-      suggestion: `${text.trim()}onth`,
-    };
   const plain = text.trim().replace(/(?<=\d)\s*(?:deploy(?:ment)?|release)s?\b/i, "");
   const parsed = parseEventRate(/^\p{L}+ly$/u.test(plain) ? `once ${plain}` : plain);
-  return "value" in parsed ? parsed : parseEventRate(text);
+  return isOfKind(parsed) ? parsed : parseEventRate(text);
 }
 
 const changes = strictObjectSchema({

@@ -1,11 +1,13 @@
 // Converts the notations of flags to those of the schema.
 import { createInputError } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { timeToFailureSchema } from "../../input/distributions/notationSchema.js";
 import { toText } from "../../input/format/messages/message.js";
 import { parseDuration } from "../../input/units/duration.js";
+import { parseEventRate } from "../../input/units/eventRate.js";
 import { type Money, parseMoney, parseMoneyRate } from "../../input/units/money.js";
-import { parseAllowingLegacyAmbiguity } from "../../input/units/quantityParser.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
+import { EXCHANGE_AMOUNTS } from "../../input/units/plausibleRanges.js";
+import { isOfKind, withPlausibleRange } from "../../input/units/quantityParser.js";
 import { formatExchangeRateFlag } from "../prices/exchangeRate.js";
 
 /** Converts `node=30s,region=2h` to the YAML block `{node: 30s, region: 2h}`. */
@@ -33,7 +35,7 @@ export function candidateIdToYaml(text: string): string {
 
 /** Returns the field that `--server-price` sets. A price per unit of time is a rent. */
 export const chooseServerPriceField = (text: string): string =>
-  "value" in parseAllowingLegacyAmbiguity(parseMoneyRate, text) ? "prices.instance" : "prices.server";
+  isOfKind(parseMoneyRate(text)) ? "prices.instance" : "prices.server";
 
 /**
  * Converts `--heartbeat` to YAML: `1s,5` is a heartbeat every second, with a node declared dead after five misses.
@@ -41,7 +43,7 @@ export const chooseServerPriceField = (text: string): string =>
  */
 export function heartbeatToYaml(text: string): string {
   const [every = "", misses = "3", ...more] = text.split(",").map((part) => part.trim());
-  if ("value" in parseDuration(every) && /[1-9]/.test(every) && /^[1-9]\d*$/.test(misses) && more.length === 0)
+  if (isOfKind(parseDuration(every)) && /[1-9]/.test(every) && /^[1-9]\d*$/.test(misses) && more.length === 0)
     return `{heartbeat: {every: ${every}, misses: ${misses}}}`;
   throw createInputError(
     "--heartbeat",
@@ -72,8 +74,9 @@ export function partitionsToYaml(text: string): string {
   if (/^(none|0(\/[a-z]+)?)$/i.test(text.trim())) return "[]";
   const [frequency = "", lasts, ...more] = text.trim().split(/\s*[,:+]\s*|\s+for\s+|(?<=\/[a-z]+)\s+/i);
   // A lone duration could be their length as well as the time between them.
-  const isFrequency = !("value" in parseDuration(frequency)) && timeToFailureSchema.safeParse(frequency).success;
-  if (!isFrequency || more.length > 0 || (lasts !== undefined && !("value" in parseDuration(lasts))))
+  const isFrequency =
+    !isOfKind(parseDuration(frequency)) && (isOfKind(parseEventRate(frequency)) || /^never$/i.test(frequency));
+  if (!isFrequency || more.length > 0 || (lasts !== undefined && !isOfKind(parseDuration(lasts))))
     throw createInputError(
       "--partitions",
       `${quoteValueForMessage(text)} is not a frequency with an optional duration (such as 4/y or 4/y,10m)`,
@@ -82,7 +85,8 @@ export function partitionsToYaml(text: string): string {
 }
 
 function readPositiveAmount(text: string): Money | undefined {
-  const parsed = parseAllowingLegacyAmbiguity(parseMoney, text.trim());
+  const parsed = withPlausibleRange(parseMoney, EXCHANGE_AMOUNTS)(text.trim());
+  if ("isAmbiguous" in parsed) throw createInputError("--exchange-rate", parsed.message);
   return "value" in parsed && parsed.value.amount > 0 ? parsed.value : undefined;
 }
 
@@ -94,9 +98,8 @@ export function exchangeRateToYaml(text: string): string {
   const sides = (text.includes("=") ? text.split("=") : ["$1", text]).map(readPositiveAmount);
   const dollars = sides.find((side) => side?.currency === "USD");
   const other = sides.find((side) => side && side.currency !== "USD");
-  // Three decimals could be read as thousands.
   if (dollars && other && sides.length === 2)
-    return `${Number((other.amount / dollars.amount).toPrecision(12))} ${other.currency}`.replace(/(\.\d{3}) /, "$10 ");
+    return `${formatForInput(Number((other.amount / dollars.amount).toPrecision(12)))} ${other.currency}`;
   throw createInputError(
     "--exchange-rate",
     `${quoteValueForMessage(text)} is not the value of one dollar in another currency (such as 0.9EUR, or 1EUR=1.1USD)`,

@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { DowntimeCostProfile, DowntimeCostWindow } from "../../cluster/workload/downtimeCostProfile.js";
 import {
   fractionSchema,
+  lossRateSchema,
   moneyRateSchema,
   moneySchema,
   strictObjectSchema,
@@ -18,9 +19,9 @@ const MONTHS_PER_YEAR = 12;
 
 /** A downtime cost itemized by what an outage halts. The items are added. */
 const itemizedCost = strictObjectSchema({
-  flat: moneyRateSchema.optional().describe("A cost that applies at all times, such as $100/min. Optional."),
+  flat: lossRateSchema.optional().describe("A cost that applies at all times, such as $100/min. Optional."),
   busy: strictObjectSchema({
-    costs: moneyRateSchema.describe("The extra cost during busy periods, such as $5000/min."),
+    costs: lossRateSchema.describe("The extra cost during busy periods, such as $5000/min."),
     hours: z.number().positive().max(HOURS_PER_DAY).optional().describe("Busy hours per day. Default: 24."),
     days: z.number().positive().max(DAYS_PER_WEEK).optional().describe("Busy days per week. Default: 7."),
     months: z.number().positive().max(MONTHS_PER_YEAR).optional().describe("Busy months per year. Default: 12."),
@@ -56,7 +57,7 @@ const itemizedCost = strictObjectSchema({
     .optional()
     .describe("Lost orders, such as {rate: 120/h, value: $35, lost: 40%}. Optional."),
   after: z
-    .record(z.string(), moneyRateSchema)
+    .record(z.string(), lossRateSchema)
     .optional()
     .describe(
       "Higher costs for long outages, such as {1h: $500/min, 1d: $2000/min}. Once an outage has lasted that long, the rate replaces all the other items. Optional.",
@@ -71,7 +72,7 @@ type ItemizedCost = z.output<typeof itemizedCost>;
  */
 export const downtimeCostSchema = z
   .union([
-    moneyRateSchema,
+    lossRateSchema,
     itemizedCost.transform((items, context): EscalatingDowntimeCost => {
       const rates = listCostItems(items);
       const steps = Object.entries(items.after ?? {});

@@ -2,7 +2,7 @@ import { createInputError, extractInputProblems } from "../../input/diagnostics/
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { createQuantitySchema } from "../../input/document/quantityFieldSchemas.js";
 import { parseDataSize, parseMemorySize } from "../../input/units/dataSize.js";
-import type { Money } from "../../input/units/money.js";
+import { type Money, parseMoneyRate } from "../../input/units/money.js";
 import {
   checked,
   integer,
@@ -12,13 +12,16 @@ import {
   quantity,
   reject,
   toNumber,
+  toYearly,
 } from "../../input/units/optionParsers.js";
+import { HOST_STORAGE, SERVER_RENTS } from "../../input/units/plausibleRanges.js";
 import { parsePower } from "../../input/units/power.js";
-import type { QuantityParseResult } from "../../input/units/quantityParser.js";
+import { type QuantityParseResult, withPlausibleRange } from "../../input/units/quantityParser.js";
 import { unique } from "../../kernel/collections.js";
 
 export const MAX_HOSTS = 2_000;
 export const parseHostCount = integer(0, MAX_HOSTS, "4");
+const parseRent = toYearly(withPlausibleRange(parseMoneyRate, SERVER_RENTS));
 const parseDiskCount = integer(1, 200, "6x3.84TB");
 
 /** The keys of a host in a flag, with the property that each sets. */
@@ -38,7 +41,7 @@ const HOST_KEYS = {
   ],
   pods: ["maxPods", integer(1, 10_000, "110")],
   gpus: ["gpus", integer(0, 1000, "8")],
-  storage: ["storageBytes", quantity(parseDataSize)],
+  storage: ["storageBytes", quantity(withPlausibleRange(parseDataSize, HOST_STORAGE))],
   sockets: ["sockets", integer(1, 64, "2")],
   price: ["price", money],
   power: ["watts", quantity(parsePower)],
@@ -55,7 +58,7 @@ export function parseHostFields(text: string, flag: string, keys: readonly (keyo
     // An unquoted $34k reaches the program as 4k.
     if (key === "price" && /^[\d.,]*[km]?(?:\/\w+)?$/i.test(value))
       return reject(flag, part, "a price with a currency; put the value in single quotes to keep a $", "price=$34k");
-    const rent = key === "price" && /\/| per | an? /.test(value) && perYear(value, `${flag} ${key}`);
+    const rent = key === "price" && /\/| per | an? /.test(value) && parseRent(value, `${flag} ${key}`);
     if (rent)
       return [
         ["price", { ...rent, amount: 0 }],

@@ -10,19 +10,15 @@ import {
   parseMoneyRate,
   parsePricePerTerabyte,
 } from "../../input/units/money.js";
-import { parseWithFirstSuccessfulParser, type QuantityParseResult } from "../../input/units/quantityParser.js";
+import {
+  isOfKind,
+  parseWithFirstSuccessfulParser,
+  type QuantityParseResult,
+} from "../../input/units/quantityParser.js";
+import { findRoughExchangeRate } from "../../input/units/roughExchangeRates.js";
 
 export type RawPriceListValue = string | number | Money | MoneyRate | MoneyPerTerabyte;
 
-/** Rough exchange rates, which give suggestions the right magnitude. Only a rate that a scenario states is applied. */
-const ROUGH_RATE_PER_DOLLAR: Readonly<Record<string, number>> = {
-  ...{ EUR: 0.9, GBP: 0.75, JPY: 150, INR: 85, CHF: 0.85, CAD: 1.4, AUD: 1.5, NZD: 1.7 },
-  ...{ CNY: 7, KRW: 1400, BRL: 5.5, SEK: 10, NOK: 10, DKK: 6.5, PLN: 4 },
-};
-export const findRoughExchangeRate = (currency: string): Money => ({
-  amount: ROUGH_RATE_PER_DOLLAR[currency] ?? 1,
-  currency,
-});
 export const formatExampleExchangeRate = (currency: string): string =>
   `${findRoughExchangeRate(currency).amount} ${currency}`;
 
@@ -35,7 +31,7 @@ function parsePrice(text: string): QuantityParseResult<RawPriceListValue> {
     parseMoneyRate,
     parseDuration,
   ]);
-  if ("value" in parsed || "isAmbiguous" in parsed) return parsed;
+  if (isOfKind(parsed)) return parsed;
   if (/^[A-Z]{3}$/.test(text)) {
     const example = `exchange: ${formatExampleExchangeRate(text)}`;
     return {

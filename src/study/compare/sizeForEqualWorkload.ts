@@ -3,6 +3,7 @@ import { type ArchitectureTraits, servesFromAllSites } from "../../cluster/archi
 import type { DemandAndCapacitySpec } from "../../cluster/clusterSpec.js";
 import { countNodesForLoad } from "../../cluster/workload/loadPeriods.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
@@ -203,7 +204,8 @@ function sizeSharing(
       ...(!isPooled && traits.sharesLoad && { state }),
       // Data has one writer, so the other nodes of a site stand by.
       ...(traits.secondSite && !isPooled && needed === 1 && { "service.spares": `${Number(nodes) - 1}` }),
-      ...(spec.load && servicesPerCopy > 1 && { "service.demand": `${spec.load.demand * servicesPerCopy}/s` }),
+      ...(spec.load &&
+        servicesPerCopy > 1 && { "service.demand": `${formatForInput(spec.load.demand * servicesPerCopy)}/s` }),
     });
     if (query) return { query, servicesPerCopy, copies: work.services / servicesPerCopy };
   }

@@ -145,7 +145,9 @@ const formatBestFit = ({ laws: [distribution] }: OutageHistoryFitResult["life"],
   formatDistribution({ ...(distribution ?? { kind: "exponential", shape: 1 }), mean });
 
 function formatDistribution({ kind, mean, shape }: Pick<FittedDistribution, "kind" | "mean" | "shape">): string {
-  const time = formatDuration(mean).replace(" ", "");
+  const time = formatDuration(mean)
+    .replace(" ", "")
+    .replace(/^(\d+)m$/, "$1min");
   if (kind === "exponential") return `{exponential: ${time}}`;
   return `{${kind}: {mean: ${time}, ${kind === "weibull" ? "shape" : "sigma"}: ${Number(shape.toFixed(2))}}}`;
 }

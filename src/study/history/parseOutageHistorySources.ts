@@ -26,6 +26,8 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wor
 import { dailyTimeRangeSeconds, formatDailyTimeRange } from "../../input/units/dailyTimeRange.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
+import { LONG_TIMES } from "../../input/units/plausibleRanges.js";
+import { withPlausibleRange } from "../../input/units/quantityParser.js";
 import { DAY, YEAR } from "../../input/units/timeConstants.js";
 import type { ServiceHours } from "../../objectives/availability.js";
 import type { OutageHistoryFitResult } from "../../results/outageHistoryFitResult.js";
@@ -361,10 +363,9 @@ function parseForecastHorizon(given: unknown, problems: Problem[]): number | und
   const refuse = (message: string, suggestion = "180d"): undefined =>
     void problems.push({ file: "--forecast", path: "", message, suggestion });
   const text = String(given).trim();
-  const [, count, unit] = /^([1-9]\d{0,2}) ?(m?)$/i.exec(text) ?? [];
-  if (unit) return refuse(`${quoteValueForMessage(text)} can mean minutes or months`, `${count}months`);
-  if (count) return refuse(`${quoteValueForMessage(text)} has no unit`, `${count}d`);
-  const parsed = parseDuration(/^(day|week|month|quarter|year)$/i.test(text) ? `1 ${text}` : text);
+  if (/^[1-9]\d{0,2}$/.test(text)) return refuse(`${quoteValueForMessage(text)} has no unit`, `${text}d`);
+  const period = /^(day|week|month|quarter|year)$/i.test(text) ? `1 ${text}` : text;
+  const parsed = withPlausibleRange(parseDuration, LONG_TIMES)(period);
   if (!("value" in parsed)) return refuse(parsed.message, parsed.suggestion);
   if (parsed.value <= 0 || parsed.value > MAX_YEARS * YEAR)
     return refuse(`${quoteValueForMessage(text)} must be longer than 0 and at most ${MAX_YEARS} years`);

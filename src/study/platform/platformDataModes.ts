@@ -11,7 +11,7 @@ import type { PlatformName } from "../../platforms/registry.js";
 import { getPlatform } from "../../platforms/registry.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { statesSynchronousMode } from "../../scenario/synchronousReplication.js";
-import { REPLACED_INPUT_WARNING_CODE } from "../warnings/ambiguousInputWarnings.js";
+import { REPLACED_INPUT_WARNING_CODE } from "../warnings/inputWarnings.js";
 import { explainDesignLimit } from "./designLimits.js";
 
 const MODE_NAMES: Readonly<Record<DataMode["kind"], string>> = {

@@ -17,7 +17,6 @@ import { warnOfEpisodeFallback, withoutEpisodeMethod } from "../method/episodeMe
 import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
 import { settleDegradedTime } from "../platform/evictionStall.js";
 import { withUnusedInputs } from "../unusedInputs/findUnusedInputs.js";
-import { warnIfRtoRpoMetOnlyPerYear } from "../warnings/ambiguousInputWarnings.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import { analyzeStackByDecomposition, computeEndToEndMetrics, hasSitesInDiagram } from "./endToEndMetrics.js";
 import { buildEstimatedDiagram } from "./estimateStack.js";
@@ -137,7 +136,6 @@ export function evaluateStack(query: ServiceStackWithDesigns, given: SolverRunOp
       ...metrics.warnings,
       ...single.warnings,
       ...warnOfSmallSample(rto),
-      ...warnIfRtoRpoMetOnlyPerYear(scenario, rto),
     ],
     notModelled: listUnmodeledStackEffects(query, isolated),
     ...sumApproximations(metrics.approximation ? [metrics] : isolated.map((alone) => alone?.result)),

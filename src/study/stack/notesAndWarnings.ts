@@ -13,7 +13,7 @@ import type { Scenario, StackServiceSpec } from "../../scenario/resolvedScenario
 import { listDefaultPrices } from "../cost/defaultPrices.js";
 import { listDefaultsUsedByDesign } from "../design/usedDefaults.js";
 import { isEnvironmentService, listTargetsWithoutEnvironment } from "../forecast/stackForecast.js";
-import { listAmbiguousInputWarnings } from "../warnings/ambiguousInputWarnings.js";
+import { listInputNotices } from "../warnings/inputWarnings.js";
 import { listScenarioSectionWarnings, OVERRIDDEN_SETTING_WARNING_CODE } from "../warnings/resultWarnings.js";
 import { warnOfSplitBrain } from "../warnings/safeguardWarnings.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
@@ -213,7 +213,7 @@ export function listStackWarnings(
     ? listTargetsWithoutEnvironment(stack).map((s) => stack.members[s]!.name)
     : [];
   return flattenAndDropFalsy(
-    listAmbiguousInputWarnings(scenario),
+    listInputNotices(scenario),
     isOutOfReach && {
       code: "out-of-reach",
       text: `more redundancy cannot get you to ${formatPercent(availability)}, because ${cause} limit availability to ${formatPercent(1 - externalDown)}${delays}${describeZonalException(stack)}`,

@@ -36,9 +36,9 @@ import { findStatedRerouting } from "../platform/statedRerouting.js";
 import { warnOfSlowLink } from "../siteLoss/slowLinkWarning.js";
 import { warnOfUnsafeLoad } from "../workload/loadHeadroom.js";
 import { listWorkloadWarnings } from "../workload/workloadTrackers.js";
-import { listAmbiguousInputWarnings } from "./ambiguousInputWarnings.js";
 import { warnOfFailoverWithoutOutage } from "./failoverWithoutOutage.js";
 import { describeFixedRepairTime } from "./fixedRepairTime.js";
+import { listInputNotices } from "./inputWarnings.js";
 import { describeUsualSafeguards, warnOfSplitBrain } from "./safeguardWarnings.js";
 import { warnOfShortHeartbeat } from "./shortHeartbeat.js";
 import { suggestShorterTimeout } from "./suggestShorterTimeout.js";
@@ -47,7 +47,7 @@ const sections = Object.values(MECHANISM_SCENARIO_SECTIONS);
 
 /** Lists the warnings about common mistakes that the scenario shows without any evaluation. */
 export const listPreEvaluationWarnings = (scenario: Scenario, design: ClusterDesign): ScenarioWarning[] => [
-  ...listAmbiguousInputWarnings(scenario),
+  ...listInputNotices(scenario),
   ...warnOfDesignLimit(scenario),
   ...warnOfMissingDataMode(scenario),
   ...warnOfContradictoryModes(scenario),

@@ -2,7 +2,7 @@
 import { USUAL_ARCHITECTURES, USUAL_SERVICE_COUNT } from "../../architectures/commonChoices.js";
 import { parseDataRate, parseDataSize } from "../../input/units/dataSize.js";
 import { parseDuration } from "../../input/units/duration.js";
-import { parseMoneyRate } from "../../input/units/money.js";
+import { parseLossRate } from "../../input/units/money.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
 import type { Field, Form } from "./field.js";
@@ -28,7 +28,7 @@ export const DOWNTIME_COST: Field = {
   ...{ name: "downtime-cost", label: "Downtime cost", path: "downtimeCost", hint: "none" },
   ...slider(
     "$100/h $200/h $500/h $1000/h $2000/h $5000/h $10k/h $20k/h $50k/h $100k/h",
-    (text) => getValue(parseMoneyRate(text))?.perSecond,
+    (text) => getValue(parseLossRate(text))?.perSecond,
   ),
 };
 const PLAIN_DOWNTIME_COST: Field = { ...DOWNTIME_COST, stops: [], hint: "such as $2000/h" };

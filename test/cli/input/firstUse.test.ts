@@ -42,7 +42,7 @@ describe("what people type", () => {
   test.each([
     ["--arch postgres", /patroni.*\[assumed-input\]/],
     ["single --prices azure", /azure.*AWS.*\[assumed-input\]/],
-    ["single --downtime-cost 2000/h", /\$2000\/h.*\[ambiguous-input\]/],
+    ["single --downtime-cost 2000/h", /\$2000\/h.*\[assumed-input\]/],
   ])("%s says what it assumes", async (typed, warning) =>
     expect((await run(`export --to json ${typed}`)).stderr).toMatch(warning),
   );

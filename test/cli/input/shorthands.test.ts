@@ -19,7 +19,7 @@ test("0,97 is ambiguous for a fractional field, but 0,2 is two values for an int
   const parseValues = (text: string) => parseSweepAxisFlags(text)[0]!.values;
   expect(() => parseValues("coverage=0,97")).toThrow(
     expect.objectContaining({
-      problems: [expect.objectContaining({ message: expect.stringContaining("can mean 0.97, or 0 and 97") })],
+      problems: [expect.objectContaining({ message: expect.stringContaining("can mean 0.97 or 0;97") })],
     }),
   );
   expect(parseValues("coverage=0;97")).toEqual(["0", "97"]);
@@ -29,7 +29,7 @@ test("0,97 is ambiguous for a fractional field, but 0,2 is two values for an int
 
 test("decimal and thousands commas within list values are reported", () => {
   const suggesting = (text: string) =>
-    expect.objectContaining({ message: expect.stringContaining(`write ${text}, or`) });
+    expect.objectContaining({ message: expect.stringContaining(`can mean ${text} or`) });
   const lists = { "$5,000/min,$6,000/min": "$5000/min,$6000/min", "97,5%,99,9%": "97.5%,99.9%" };
   for (const [list, suggestion] of Object.entries(lists))
     expect(() => parseSweepAxisFlags(`x=${list}`)).toThrow(
@@ -40,10 +40,9 @@ test("decimal and thousands commas within list values are reported", () => {
 test("1 among fractions is a fraction, and 1.0 is one everywhere", () => {
   expect(parseSweepAxisFlags("coverage=0.9,1")[0]!.values).toEqual(["0.9", "1.0"]);
   expect(parseSweepAxisFlags("nodes=1,2")[0]!.values).toEqual(["1", "2"]);
-  expect(parseValidScenario("architecture: active-passive", { coverage: "1.0" }).inputWarnings).toBeUndefined();
-  expect(parseValidScenario("architecture: active-passive", { coverage: "1" }).inputWarnings).toMatchObject([
-    { file: "--failover-success", message: expect.stringContaining("1% or 100%") },
-  ]);
+  const pair = "architecture: active-passive";
+  expect(parseValidScenario(pair, { "objectives.degraded": "1.0" }).objectives.degraded).toBe(1);
+  expect(listScenarioProblems(pair, { "objectives.degraded": "1" })).toEqual([expect.stringContaining("100% or 1%")]);
 });
 
 test("a dotted key at the top of a file stands for nested blocks, and may not repeat a field", () => {

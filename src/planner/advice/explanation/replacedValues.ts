@@ -6,7 +6,7 @@ import { getValueAtPath } from "../../../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../../../scenario/parseNormalizedDocument.js";
 import { nameInput } from "../../../scenario/statedInputs.js";
 import { listStatedValues } from "../../../scenario/statedValues.js";
-import { REPLACED_INPUT_WARNING_CODE } from "../../../study/warnings/ambiguousInputWarnings.js";
+import { REPLACED_INPUT_WARNING_CODE } from "../../../study/warnings/inputWarnings.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 

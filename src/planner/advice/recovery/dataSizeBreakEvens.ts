@@ -1,6 +1,7 @@
 import { findArchitecture } from "../../../architectures/registry.js";
 import { keepsReplica } from "../../../cluster/siteRecovery/recoveryStrategy.js";
 import { formatDataSize } from "../../../input/format/numbers.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { unique } from "../../../kernel/collections.js";
 import { bisectFirstTrueInteger } from "../../../kernel/math/bisection.js";
 import { memoize } from "../../../kernel/memoize.js";
@@ -40,7 +41,7 @@ export interface SizedPlan {
 function withDataSize(context: ParsedPlanRequest, size: number): ParsedPlanRequest {
   const { document, needs } = context;
   const raw = readBlock(document.needs);
-  const data = { ...readBlock(raw.data), size: `${size / TERABYTE}TB` };
+  const data = { ...readBlock(raw.data), size: `${formatForInput(size / TERABYTE)}TB` };
   return {
     ...context,
     document: { ...document, needs: { ...raw, data } },

@@ -10,6 +10,7 @@ import {
   type RawDataReplication,
 } from "../../../cluster/replication/replicationSchema.js";
 import { getLagPreset, selectReplicaKind } from "../../../cluster/siteRecovery/replicaKind.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { getPlatform } from "../../../platforms/registry.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
@@ -50,7 +51,11 @@ export function listDataReplicationChoices(
   const lag = findLagOfNamedPlatform(context, design);
   if (!raw && !placement.spansFacilities)
     return [lag ? { features: [], changes: { replication: { mode: "async", ...lag } } } : NO_CHANGE_DESIGN_CHOICE];
-  const { distance = meters && `${meters / 1000}km`, line, writeWithin = readWriteWithin(document) } = raw ?? {};
+  const {
+    distance = meters && `${formatForInput(meters / 1000)}km`,
+    line,
+    writeWithin = readWriteWithin(document),
+  } = raw ?? {};
   // Within one failure domain the replica is close, however far away the other domains are.
   const link = placement.domainCount === 1 ? {} : { distance, line };
   const lacksSync = listNamedPlatforms(context).some((name) => getPlatform(name).acrossSites.replication === "async");

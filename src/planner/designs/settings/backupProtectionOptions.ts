@@ -3,6 +3,7 @@ import type { ImmutableCopySpec } from "../../../cluster/repair/backupRetention.
 import type { BackupSpec } from "../../../cluster/repair/backupSection.js";
 import { computeDataThreatOutcome, type DataThreatOutcome } from "../../../cluster/repair/cleanCopy.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { DAY, YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
@@ -102,7 +103,7 @@ export function computeExpectedLoss(outcome: DataThreatOutcome, { downtimeCost, 
 }
 
 /** Formats a retention as a scenario value: `90d`. */
-const formatRetention = (seconds: number): string => `${seconds / DAY}d`;
+const formatRetention = (seconds: number): string => `${formatForInput(seconds / DAY)}d`;
 
 /**
  * Returns the features of a change from the current backups, and the keys of `backup:` that make it; undefined if

@@ -13,6 +13,7 @@ import { findDomainOfAllCopies } from "../../../cluster/repair/survivingBackups.
 import { findExtraTransfer, restoreOnSite } from "../../../cluster/restoreFromCopy.js";
 import type { LostPlace } from "../../../cluster/siteRecovery/recoveryStrategy.js";
 import { parseDuration } from "../../../input/units/duration.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { HOUR, MINUTE } from "../../../input/units/timeConstants.js";
 import { memoize } from "../../../kernel/memoize.js";
 import { listRestoreSources } from "../../../objectives/dataLoss/lossModes.js";
@@ -88,7 +89,7 @@ export function withBackup(
 
 /** Formats a whole number of minutes as a scenario value: `6h`, `90min`. */
 const formatInterval = (seconds: number): string =>
-  seconds % HOUR === 0 ? `${seconds / HOUR}h` : `${seconds / MINUTE}min`;
+  seconds % HOUR === 0 ? `${seconds / HOUR}h` : `${formatForInput(seconds / MINUTE)}min`;
 
 /** Returns a candidate's schedule, with the interval that earlier tuning has chosen. Any setting brings a waived backup back. */
 function readTunedSchedule(target: CandidateBeingTuned): BackupSpec {

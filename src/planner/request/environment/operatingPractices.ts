@@ -1,5 +1,6 @@
 import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { readBlock, type ScenarioFields, type SectionFields } from "../../../scenario/scenarioFields.js";
 
 /** The operating practices that a plan may recommend, in the order in which they are listed. */
@@ -54,7 +55,7 @@ export function buildPracticeScenarioFields(
     ...readBlock(document.changes),
     ...(names.includes("canary") && { rollout: "canary" }),
     ...(names.includes("fast-rollback") && {
-      rollback: `${presets.seconds("changes.rollback", "settings.practices.fast-rollback.takes") / 60}min`,
+      rollback: `${formatForInput(presets.seconds("changes.rollback", "settings.practices.fast-rollback.takes") / 60)}min`,
     }),
   };
   const listed = names.filter((name) => name !== "canary" && name !== "fast-rollback");

@@ -21,7 +21,7 @@ import { describeHostSize, listPoolNotes, listPoolWarnings } from "../../../stud
 import { summarizeHostFailures } from "../../../study/stack/pools/poolResult.js";
 import { listStackCosts } from "../../../study/stack/stackCost.js";
 import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
-import { listAmbiguousInputWarnings } from "../../../study/warnings/ambiguousInputWarnings.js";
+import { listInputNotices } from "../../../study/warnings/inputWarnings.js";
 import type { PlanRequest } from "../../request/planRequest.js";
 import { withPoolHosts } from "../../stack/evaluatePoolSize.js";
 import { type ParsedStackPlanRequest, parseStackPlanRequest } from "../../stack/stackPlanRequest.js";
@@ -102,7 +102,7 @@ export function planPoolCapacity(
       ),
       ...warnOfUnusedInputs(listUnusedPoolInputs(request, purchase, today)),
       ...(purchase.models.some(({ price }) => price) ? [] : warnOfScaledPrice(request, recommended.pools)),
-      ...listAmbiguousInputWarnings(scenario),
+      ...listInputNotices(scenario),
       ...listPoolWarnings(recommended),
     ],
     notes: flattenAndDropFalsy(

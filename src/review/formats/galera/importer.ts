@@ -8,6 +8,7 @@ import {
 } from "../../../input/configFiles/configFileText.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { formatDuration, parseDuration } from "../../../input/units/duration.js";
+import { parseProgramOutput } from "../../../input/units/quantityParser.js";
 import type { ImportDiagnostics } from "../../model/configValueReader.js";
 import {
   assumeNodeCount,
@@ -138,7 +139,8 @@ function parsePeriod(
   fallback: number,
   notes: ImportDiagnostics,
 ): ImportedValueWithOrigin<number> {
-  const parsed = entry && parseDuration(/^[\d.]+$/.test(entry.text!) ? `${entry.text}s` : entry.text!);
+  const parsed =
+    entry && parseProgramOutput(parseDuration, /^[\d.]+$/.test(entry.text!) ? `${entry.text}s` : entry.text!);
   if (parsed && !("value" in parsed)) notes.reject(entry, "a period such as PT5S");
   return {
     value: parsed && "value" in parsed ? parsed.value : fallback,

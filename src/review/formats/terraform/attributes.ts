@@ -1,4 +1,5 @@
 import { YamlConfigNode } from "../../../input/configFiles/yamlConfigTree.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
 import { createAssumedValue, type Fix, type ImportedValueWithOrigin } from "../../model/importedService.js";
 import { createSettingsFix } from "../../rules/findings.js";
@@ -88,7 +89,11 @@ export function readInstanceType(list: YamlConfigNode | undefined): ImportedSize
 export function createSize(node: YamlConfigNode, cores: number, gigabytes: number): ImportedSize {
   if (![cores, gigabytes].every((amount) => amount >= 0.01 && amount <= 5000))
     return assumeDefaultSize(explainUnknownAttribute(node) ?? "the cores and memory are not known");
-  return { value: { cores, memory: `${Number(gigabytes.toFixed(3))}GB` }, origin: getOriginalKey(node), at: node.at };
+  return {
+    value: { cores, memory: `${formatForInput(Number(gigabytes.toFixed(3)))}GB` },
+    origin: getOriginalKey(node),
+    at: node.at,
+  };
 }
 
 /** Lists what was assumed for any of these values. */

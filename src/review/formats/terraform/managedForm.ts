@@ -1,3 +1,4 @@
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { MANAGED_PRODUCTS } from "../../../scenario/managed/managedServices.js";
 import { parseInstanceName } from "../../../scenario/prices/instanceSizes.js";
 import { createAssumedValue, type ImportedService, type ImportedValueWithOrigin } from "../../model/importedService.js";
@@ -51,7 +52,7 @@ function multiplySize({ value, origin, at }: ImportedSize, factor: number): Impo
   const { cores, gigabytes } =
     typeof value === "string" ? parseInstanceName(value)! : { ...value!, gigabytes: Number.parseFloat(value!.memory) };
   return {
-    value: { cores: cores * factor, memory: `${gigabytes * factor}GB` },
+    value: { cores: cores * factor, memory: `${formatForInput(gigabytes * factor)}GB` },
     origin: `${origin}, for all instances together`,
     at,
   };

@@ -9,6 +9,7 @@ import {
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { getPreset } from "../../../input/presets/defaultsTracker.js";
 import type { Money } from "../../../input/units/money.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
 import { sizeJob } from "../../../jobs/size.js";
 import { formatBillOfMaterialsCsv } from "../../../report/capacity/billOfMaterialsCsv.js";
@@ -48,19 +49,20 @@ function formatTypedHost(fields: readonly Field[], form: Form): string | undefin
   return runStepsCollectingProblems(...steps).join() || undefined;
 }
 
-const formatMoney = ({ amount, currency }: Money): string => `${amount} ${currency}`;
+const formatMoney = ({ amount, currency }: Money): string => `${formatForInput(amount)} ${currency}`;
 
 /** Writes a quote as `--host` takes it, which has no rent and no license. */
 function formatQuotedHost(quote: HostQuote): string {
   const { name, cores, memoryBytes, sockets, gigahertz, gpus, storageBytes, price, watts, supportPerYear } = quote;
   return flattenAndDropFalsy(
-    `name=${name.replaceAll(",", "")},cores=${cores},memory=${memoryBytes / 2 ** 30}GiB,price=${formatMoney(price)}`,
+    `name=${name.replaceAll(",", "")},cores=${cores},memory=${formatForInput(memoryBytes / 2 ** 30)}GiB,price=${formatMoney(price)}`,
     sockets !== undefined && `sockets=${sockets}`,
     gigahertz !== undefined && `ghz=${gigahertz}`,
     gpus > 0 && `gpus=${gpus}`,
-    storageBytes > 0 && `storage=${quote.disks ? `${quote.disks}x` : ""}${storageBytes / (quote.disks ?? 1) / 1e9}GB`,
+    storageBytes > 0 &&
+      `storage=${quote.disks ? `${quote.disks}x` : ""}${formatForInput(storageBytes / (quote.disks ?? 1) / 1e9)}GB`,
     quote.arrayPrice && `array=${formatMoney(quote.arrayPrice)}`,
-    watts !== undefined && `power=${watts}W`,
+    watts !== undefined && `power=${formatForInput(watts)}W`,
     supportPerYear && `support=${formatMoney(supportPerYear)}/y`,
   ).join();
 }

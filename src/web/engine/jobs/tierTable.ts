@@ -10,7 +10,8 @@ import { createInputError, InputError } from "../../../input/diagnostics/inputEr
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { CURRENCY_SYMBOLS } from "../../../input/format/numbers.js";
 import { parseDuration } from "../../../input/units/duration.js";
-import { type MoneyRate, parseMoneyRate } from "../../../input/units/money.js";
+import { type MoneyRate, parseLossRate } from "../../../input/units/money.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { DAY, HOUR, MINUTE } from "../../../input/units/timeConstants.js";
 import { formatCsv } from "../../../report/csv.js";
 import { toFlag } from "../../forms/field.js";
@@ -37,7 +38,7 @@ function formatExactRate(rate: MoneyRate | undefined): string {
   if (!rate) return "";
   const amount = Number((rate.perSecond * HOUR).toPrecision(12));
   const symbol = CURRENCY_SYMBOLS[rate.currency];
-  return symbol ? `${symbol}${amount}/h` : `${amount} ${rate.currency}/h`;
+  return symbol ? `${symbol}${formatForInput(amount)}/h` : `${formatForInput(amount)} ${rate.currency}/h`;
 }
 
 /** What is in doubt about a file of tiers. Its rows in the editor no longer show that. */
@@ -90,7 +91,7 @@ const CELL_PARSERS = [
   ["rpo", parseDuration],
   ["ransomwareRto", parseDuration],
   ["ransomwareRpo", parseDuration],
-  ["downtimeCost", parseMoneyRate],
+  ["downtimeCost", parseLossRate],
 ] as const;
 
 const listCellProblems = (rows: readonly TierRow[]): Problem[] =>
