@@ -233,8 +233,8 @@ describe.each(releases)("files that %s stored", (release) => {
 it("files that this build saves state the version of the package, and --diff then blames no release", async () => {
   const { version } = JSON.parse(readFileSync(join(import.meta.dirname, "../../package.json"), "utf8"));
   const files = readFiles(join(import.meta.dirname, releases.at(-1)!));
-  const cwd = createTempFolder();
   for (const command of ["plan upgrades.yaml", "check patroni.yml"]) {
+    const cwd = createTempFolder();
     const run = (flags: string) => runHasim(`${command} ${flags}`.split(" "), files, cwd);
     await run("--save new.json");
     expect(JSON.parse(readFileSync(join(cwd, "new.json"), "utf8")).release).toBe(version);

@@ -36,6 +36,8 @@ describe("hasim explore", () => {
     const folder = createTempFolder();
     await runHasim(["explore"], {}, folder);
     expect((await runHasim(["explore"], {}, folder)).code).toBe(0);
-    expect((await runHasim(["explore"], { "hasim.html": "mine" })).stderr).toContain("so it is not overwritten");
+    expect((await runHasim(["explore"], { "hasim.html": "<html>mine</html>" })).stderr).toContain(
+      "so it is not overwritten",
+    );
   });
 });

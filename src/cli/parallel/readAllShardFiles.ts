@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { matchesWildcards } from "../../importers/recovery/tierRules.js";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
 import { createInputError, extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
@@ -135,7 +136,7 @@ const expandGlob = (path: string): string[] =>
 
 /** Lists the entries of `folder` that match `pattern`. As in a shell, hidden files never match. */
 function matchInFolder(folder: string, pattern: string): string[] {
-  const source = pattern.replace(/\*+|\W/g, (char) => (char[0] === "*" ? ".*" : char === "?" ? "." : `\\${char}`));
-  const matcher = new RegExp(`^(?!\\.)${source}$`);
-  return (listFolder(folder) ?? []).filter((name) => matcher.test(name)).map((name) => join(folder, name));
+  return (listFolder(folder) ?? [])
+    .filter((name) => !name.startsWith(".") && matchesWildcards(pattern, name))
+    .map((name) => join(folder, name));
 }
