@@ -125,6 +125,24 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
   const openTab = async (state: ShareLinkState, address = DEFAULT_PAGE_URL) =>
     openPage(chromium, address + (await encodeShareLink(state)));
 
+  it("opens a link that holds an ambiguous value with its field marked", async () => {
+    const page = await openTab({
+      tab: "decide",
+      decide: { service: { "downtime-cost": "$5.000/h" } },
+      setting: { scenario: "title: Old pair\narchitecture: active-passive\nmtbf: 6m\n" },
+    });
+    const marked = page.locator("[aria-invalid=true]");
+    expect(await marked.inputValue()).toBe("$5.000/h");
+    expect(await readInnerText(page, ".field .complaint")).toContain("$5/h or $5000/h");
+
+    await page.getByRole("tab", { name: "Simulate" }).click();
+    await page.getByText("6min or 6months").waitFor();
+    await marked.fill((await marked.inputValue()).replace("6m", "6months"));
+    await findButton(page, "Open the scenario").click();
+    await page.getByRole("heading", { name: "Old pair" }).waitFor();
+    expect(await marked.count()).toBe(0);
+  });
+
   it("simulates, and compares the designs that are added there", { tags: "release" }, async () => {
     const page = await openPage(chromium, DEFAULT_PAGE_URL, { refinesMetrics: true });
     await expectReadable(page);

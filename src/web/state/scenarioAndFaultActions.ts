@@ -2,7 +2,7 @@ import { batch, signal } from "@preact/signals";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { FirstScreen } from "../engine/firstScreen.js";
 import type { ComparedCluster } from "../engine/jobs/compare.js";
-import { type EngineError, EngineWorker } from "../engineWorker.js";
+import { EngineError, EngineWorker } from "../engineWorker.js";
 import { EXAMPLES } from "../examples.js";
 import type { PlaybackScenarioAndFaults, ScheduledFault, ShareLinkState } from "../shareLink.js";
 import { activeTab, userNoticeMessage } from "./activeTab.js";
@@ -192,6 +192,25 @@ export const captureSimulation = (): ShareLinkState => ({
   moment: playbackTime.value,
 });
 
+/** The setup of a link whose scenario has an error, such as a value that is ambiguous. */
+export const refusedSetup = signal<{ readonly setting: PlaybackScenarioAndFaults; readonly message: string }>();
+
+/** Plays a link's setup from the start, or keeps it for the user to correct. */
+async function loadOrKeepSetup(setting: PlaybackScenarioAndFaults, other?: ExperimentPlayback): Promise<void> {
+  try {
+    await loadSetup(setting, other, 0);
+    refusedSetup.value = undefined;
+  } catch (error) {
+    if (!(error instanceof EngineError && error.problems.length > 0)) throw error;
+    refusedSetup.value = { setting, message: error.message };
+  }
+}
+
+export function correctRefusedSetup(): Promise<void> {
+  const { setting } = refusedSetup.value!;
+  return enqueue(() => loadOrKeepSetup(setting));
+}
+
 /** Restores the playback that a link has, if any. If nothing is displayed after that, it plays `fallback`. */
 export const restoreSimulation = (
   load: () => Promise<ShareLinkState>,
@@ -201,9 +220,10 @@ export const restoreSimulation = (
     try {
       const { setting, before, moment } = await load();
       if (!setting) return;
-      const other = before && (await quickCallEngineWorker.call("simulateExperimentPlayback", before));
-      await loadSetup(setting, other ?? undefined, 0);
-      if (moment !== undefined) seekPlayback(moment);
+      // An error in the earlier setup only costs the comparison with it.
+      const other = before && (await quickCallEngineWorker.call("simulateExperimentPlayback", before).catch(showError));
+      await loadOrKeepSetup(setting, other ?? undefined);
+      if (moment !== undefined && !refusedSetup.value) seekPlayback(moment);
     } finally {
       if (!currentPlayback.value) await loadSetup(fallback, undefined, 0);
     }

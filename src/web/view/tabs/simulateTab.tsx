@@ -10,6 +10,7 @@ import { LatestEventsCaption, PlaybackEventLogPanel } from "../eventLog.js";
 import { ExampleGallery } from "../exampleGallery.js";
 import { ExampleFaultButtons, FaultPicker } from "../faultControls.js";
 import { LongRunAnswer, LongRunEvidence, ScopeChooser } from "../longRunMetricsPanel.js";
+import { RefusedScenario } from "../refusedScenario.js";
 import { ScenarioEditAndExportPanel } from "../scenarioEditAndExportPanel.js";
 import { PlaybackTimeline } from "../timeline.js";
 
@@ -17,6 +18,7 @@ export function SimulateTab() {
   const play = currentPlayback.value;
   return (
     <>
+      <RefusedScenario />
       <ExampleGallery />
       {!play && <h1>Loading…</h1>}
       {play && (
