@@ -23,7 +23,7 @@ import { withPlausibleRange } from "../../input/units/quantityParser.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { splitRateText } from "../../input/units/timeUnits.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
-import { omitUndefined } from "../../kernel/collections.js";
+import { groupBy, omitUndefined } from "../../kernel/collections.js";
 import { listCurrencies } from "../../planner/sizing/purchase/purchaseDefaults.js";
 import { type HostModel, type PurchaseRequest, WITNESS_KINDS } from "../../planner/sizing/purchase/purchaseRequest.js";
 import { adviseOneCurrency } from "../../scenario/prices/exchangeRate.js";
@@ -170,7 +170,7 @@ export function parsePurchaseOptions(options: PurchaseOptions, exchangeRate?: Mo
     },
     exchangeRate,
   );
-  const twice = models.find(({ name }, i) => models.findIndex((other) => other.name === name) < i);
+  const twice = [...groupBy(models, ({ name }) => name).values()].find((namesakes) => namesakes[1])?.[0];
   if (twice) throw createInputError(source, `two models are named ${quoteValueForMessage(twice.name)}; rename one`);
   const currencies = listCurrencies(request);
   if (currencies.length < 2) return request;

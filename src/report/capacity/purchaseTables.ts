@@ -7,6 +7,7 @@ import { formatDurationWithin, formatInterval, formatRoughDuration } from "../..
 import { formatPercent } from "../../input/units/fraction.js";
 import { WEEK } from "../../input/units/timeConstants.js";
 import { sumBy, unique } from "../../kernel/collections.js";
+import { SHOWN_QUOTES } from "../../planner/sizing/purchase/quoteBounds.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
 import { listTargetRows } from "../answer/targetRows.js";
@@ -27,9 +28,6 @@ import {
 const formatPeriod = (seconds: number): string =>
   seconds >= WEEK && seconds % WEEK === 0 ? formatCountWithNoun(seconds / WEEK, "week") : formatInterval(seconds);
 
-/** The most quotes in an answer. They are ranked, so these are the best. */
-const MAX_QUOTES = 5;
-
 /**
  * Builds the ranking of the quotes; empty unless there are several.
  * @param isBrief true for an answer, which has only the best quotes and the main columns.
@@ -37,7 +35,7 @@ const MAX_QUOTES = 5;
 export function buildQuotesTable({ quotes, currency, horizon }: PurchasePlan, isBrief = false): Section {
   if (quotes.length < 2) return [];
   type Quote = PurchasePlan["quotes"][number];
-  const shown = isBrief ? quotes.slice(0, MAX_QUOTES) : quotes;
+  const shown = isBrief ? quotes.slice(0, SHOWN_QUOTES) : quotes;
   const money = (amount: number): string => formatMoneyAmount(amount, currency);
   const formatDowntime = (quote: Quote): string => formatRoughDuration(quote.downtimePerYear);
   const hostsHeader = quotes.some(({ isRented }) => isRented) ? "Hosts now" : "Buy now";

@@ -33,8 +33,9 @@ import { buildHostFields, listZoneSites } from "../purchase/poolScenario.js";
 import { addBudgetVerdict, chooseWithinBudget } from "../purchase/purchaseBudget.js";
 import { resolvePurchaseTerms } from "../purchase/purchaseDefaults.js";
 import { addObligations } from "../purchase/purchaseObligations.js";
-import type { PurchaseRequest } from "../purchase/purchaseRequest.js";
+import type { HostModel, PurchaseRequest } from "../purchase/purchaseRequest.js";
 import { isRented } from "../purchase/scheduleOrders.js";
+import { screenQuotes } from "../purchase/screenQuotes.js";
 import { warnOfDoubts, warnOfTables } from "../purchase/unusedPurchaseInputs.js";
 import { type SizedPool, sizePoolOffer } from "./sizePoolOffer.js";
 import { listUnusedPoolInputs } from "./unusedSizingInputs.js";
@@ -186,7 +187,7 @@ function sizePoolOffers(
   catalog: PresetCatalog,
 ): PoolOffers | InvalidInputResult {
   const present = today.stack.pools![index]!;
-  const tried = (request.models.length > 0 ? request.models : [undefined]).map((model) => {
+  const size = (model: HostModel | undefined) => {
     const offer = offerPoolHosts(present, model, request, defaults, catalog);
     if (isMessage(offer)) return { model, why: offer };
     const stack = { ...today.stack, pools: today.stack.pools!.with(index, offer.spec) };
@@ -196,8 +197,11 @@ function sizePoolOffers(
       ...sizePoolOffer({ ...today, stack }, index, offer, request, terms, getHostPatching(defaults)),
     };
     const last = sized.model.countHosts(findPeakDemand({ now: 1, growth: terms.growth }, terms.horizon));
-    return Number.isFinite(last) ? { sized } : { model, why: `${TOO_MANY_HOSTS} before the horizon` };
-  });
+    return Number.isFinite(last)
+      ? { sized, isSizedByPrice: sized.model.basis === "cost" }
+      : { model, why: `${TOO_MANY_HOSTS} before the horizon` };
+  };
+  const tried = screenQuotes(request, { size });
   const viable = tried.flatMap(({ sized }) => sized ?? []);
   const rejected = rejectModels(tried, `pool ${present.name}`);
   if (viable.length === 0) return rejected;

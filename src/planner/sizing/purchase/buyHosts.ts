@@ -38,6 +38,9 @@ import { buildFleetDocument, type PoolSetting } from "./poolScenario.js";
 import { addBudgetVerdict } from "./purchaseBudget.js";
 import { listOmittedCosts, noteOmittedCosts } from "./purchaseDefaults.js";
 import { addObligations, listDesignObligations } from "./purchaseObligations.js";
+import type { HostModel } from "./purchaseRequest.js";
+import { createScoreBound, Leaderboard } from "./quoteBounds.js";
+import { noteSkippedQuotes, screenQuotes } from "./screenQuotes.js";
 import { hasStatedServerPrice, type SizingContext, sizeDesign } from "./sizeDesigns.js";
 import { warnOfUnbuildable } from "./storageProducts.js";
 import { listStorageWarnings } from "./storageRules.js";
@@ -77,13 +80,22 @@ export function buyHosts(
   const withArray = { ...setting, array: shared.failureTerms.spec.storage!.head };
   const modelWithArray = lazily(() => modelDowntime(withArray) as VmDowntime);
   const countArray = () => (setting.array || zones ? undefined : modelWithArray());
-  const tried = (models.length > 0 ? models : [undefined]).map((model) => {
+  const leaders = new Leaderboard(shared);
+  const sizeModel = (model: HostModel | undefined) => {
     const all = listDesignVariants(shared, model, countArray).flatMap(({ kind, context }) =>
       (kind === "pair" ? listLargerHosts(model) : [model]).map((one) =>
         sizeDesign(context, one, kind, (design) => findRuleForRecovery(context, design)),
       ),
     );
-    return { model, designs: all.flatMap((one) => (isMessage(one) ? [] : one)), why: all.find(isMessage) };
+    const designs = all.flatMap((one) => (isMessage(one) ? [] : one));
+    leaders.add(designs);
+    const isSizedByPrice = all.some((one) => !isMessage(one) && one[0]!.sized.basis === "cost");
+    return { model, designs, why: all.find(isMessage), isSizedByPrice };
+  };
+  const tried = screenQuotes(request, {
+    size: sizeModel,
+    bound: createScoreBound(shared),
+    isOutranked: leaders.isOutranked,
   });
   const sized = tried.flatMap(({ designs }) => designs);
   // A stated layout that does not exist gets its answer, and no array takes its place.
@@ -202,6 +214,7 @@ export function buyHosts(
       ...storeMessages({
         rules: describeRules(measuredUse ? stated : rules, request, fleet.spec.storage, pricing.license),
         notes: flattenAndDropFalsy(
+          noteSkippedQuotes(models, tried.length),
           notConsidered,
           clusters.length > 1 &&
             say`The ${clusters.length} clusters are sized ${purchase.split ? "together" : "as one"}.${advice` To size one of them, use ${flag("--cluster")}.`}`,

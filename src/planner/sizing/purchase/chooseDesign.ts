@@ -1,4 +1,5 @@
 import { groupBy } from "../../../kernel/collections.js";
+import { memoize } from "../../../kernel/memoize.js";
 import { RECOVERY_OBJECTIVES } from "../../../objectives/failures/failureRow.js";
 import type { BudgetVerdict } from "../../../results/budgetSchema.js";
 import type { HostDesign } from "../../../results/hostDesignSchema.js";
@@ -18,7 +19,8 @@ export interface JudgedHosts extends SizedHosts, DesignVerdicts, Pick<HostDesign
   readonly score: number;
 }
 
-function judge(design: SizedHosts): JudgedHosts {
+/** Judges a design and adds up its costs, once. */
+export const judgeDesign = memoize((design: SizedHosts): JudgedHosts => {
   const { context, sized, kind } = design;
   const verdicts = judgeHostDesign(context, design);
   const meetsBoth =
@@ -28,7 +30,7 @@ function judge(design: SizedHosts): JudgedHosts {
   const isEligible = kind !== "pair" || ((context.request.witness ?? meetsBoth) && meetsTarget !== false);
   const orders = planOrders(sized, sized.terms);
   return { ...design, ...verdicts, isEligible, totalCost: orders.totalCost, score: scoreModel(sized, orders) };
-}
+}, new WeakMap());
 
 /** Lower is better: eligible designs first, and of those the ones that miss the fewest targets. */
 function rank({ isEligible, targets, sized }: JudgedHosts): number {
@@ -36,6 +38,9 @@ function rank({ isEligible, targets, sized }: JudgedHosts): number {
   const verdicts = [...targets.map(({ verdict }) => verdict), availability] as const;
   return rankVerdicts(verdicts) + (isEligible ? 0 : 2 * verdicts.length + 1);
 }
+
+/** Whether no design can rank higher, except by its cost. */
+export const meetsEveryTarget = (design: JudgedHosts): boolean => rank(design) === 0;
 
 const lacksPrice = ({ kind, arrayPrice }: SizedHosts): boolean => kind === "array" && arrayPrice === null;
 
@@ -51,7 +56,7 @@ export interface DesignChoice {
 
 /** Chooses the cheapest design that meets the RTO, the RPO and the availability, within any budget. Returns undefined if none is eligible. */
 export function chooseDesign(context: SizingContext, sized: readonly SizedHosts[]): DesignChoice | undefined {
-  const ranked = sized.map(judge).sort((a, b) => rank(a) - rank(b) || a.score - b.score);
+  const ranked = sized.map((design) => judgeDesign(design)).sort((a, b) => rank(a) - rank(b) || a.score - b.score);
   if (!ranked[0]?.isEligible) return undefined;
   const best = ranked.filter((design) => rank(design) === rank(ranked[0]!));
   const affordable = chooseWithinBudget([best.map((design) => design.sized)], context.request);

@@ -3,7 +3,7 @@
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { HostDesign } from "../../../results/hostDesignSchema.js";
 import type { HostModel } from "./purchaseRequest.js";
-import { listDesignKinds, type SizingContext } from "./sizeDesigns.js";
+import { hasArrayRival, listDesignKinds, type SizingContext } from "./sizeDesigns.js";
 import type { VmDowntime } from "./vmDowntime.js";
 
 interface DesignVariant {
@@ -23,9 +23,7 @@ export function listDesignVariants(
   const { request, platform, failureTerms } = context;
   const kinds = listDesignKinds(context, model);
   // An array that is bought, or that competes with storage on the hosts, is known to exist.
-  const isArrayKnown =
-    (model?.arrayPrice ?? request.arrayPrice) !== undefined ||
-    request.models.some((other) => other.arrayPrice || listDesignKinds(context, other).includes("hosts"));
+  const isArrayKnown = (model?.arrayPrice ?? request.arrayPrice) !== undefined || hasArrayRival(request);
   // ZFS loses the writes since its last run, so only a stated RPO can accept it.
   const mayReplicate =
     platform === "proxmox" && kinds.includes("hosts") && !request.storage && failureTerms.objectives.rpo !== undefined;

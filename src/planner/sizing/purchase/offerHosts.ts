@@ -11,6 +11,7 @@ import { type InvalidInputResult, quoteValueForMessage } from "../../../input/di
 import { advice, flag, forTerminal, type Message, say } from "../../../input/format/messages/message.js";
 import { toProblemText } from "../../../input/format/messages/problemText.js";
 import { formatDataSize, formatNumber } from "../../../input/format/numbers.js";
+import { listSome } from "../../../input/format/wordingHelpers.js";
 import type { Money } from "../../../input/units/money.js";
 import { groupBy, maxBy, omitUndefined, range, sumBy } from "../../../kernel/collections.js";
 import { MAX_POOL_HOSTS } from "../../../scenario/stack/poolSchema.js";
@@ -45,7 +46,8 @@ export interface SizingRules
 
 const NO_RESOURCES: Resources = { cores: 0, memoryBytes: 0, gpus: 0, storageBytes: 0 };
 
-function toUsableHost(
+/** Returns what a host offers to workloads. */
+export function toUsableHost(
   host: InventoryHost,
   cluster: InventoryCluster,
   rules: SizingRules,
@@ -192,20 +194,25 @@ export const NO_DISKS = say`has no storage for the workloads' data${advice`; sta
 
 export const TOO_MANY_HOSTS = `would take more than ${MAX_POOL_HOSTS} hosts in one cluster`;
 
-/** Turns the reasons why models were not offered into problems. */
-export const rejectModels = (
+/** The most models whose reasons are given one by one. */
+const MAX_REASONS = 5;
+
+/** Turns the reasons why models were not offered into problems. Of many, it gives the first, and names some others. */
+export function rejectModels(
   tried: readonly { readonly model?: HostModel | undefined; readonly why?: Message | undefined }[],
   file: string,
-): InvalidInputResult => ({
-  problems: tried.flatMap(({ model, why }) => {
-    const subject = !model
-      ? "the largest present host"
-      : model.name === "host"
-        ? "the host"
-        : quoteValueForMessage(model.name);
-    return why ? { file, path: "", ...toProblemText(say`${subject} ${why}`) } : [];
-  }),
-});
+): InvalidInputResult {
+  const nameModel = (model: HostModel | undefined): string =>
+    !model ? "the largest present host" : model.name === "host" ? "the host" : quoteValueForMessage(model.name);
+  const rejected = tried.flatMap(({ model, why }) => (why ? { name: nameModel(model), why } : []));
+  const reasons = rejected.map(({ name, why }) => say`${name} ${why}`);
+  const others = listSome(
+    rejected.slice(1).map(({ name }) => name),
+    MAX_REASONS,
+  );
+  const messages = reasons.length > MAX_REASONS ? [reasons[0]!, `${others} do not fit either`] : reasons;
+  return { problems: messages.map((message) => ({ file, path: "", ...toProblemText(message) })) };
+}
 
 /** Lists what a new host of an offer costs, and the yearly costs of the owned ones. */
 export function priceOffer(

@@ -68,6 +68,8 @@ export interface PurchaseRequest
   readonly dateAfter?: PurchaseTerms["dateAfter"];
   /** Without any, hosts like the present ones are added to them. */
   readonly models: readonly HostModel[];
+  /** The most models that are all sized. A longer list is screened first. Default: 100. */
+  readonly maxUnscreened?: number;
   /** The hosts that stay: all present ones, or a number of some size, by default that of the model. */
   readonly owned?: "all" | (Partial<Resources> & { readonly count: number; readonly sockets?: number | undefined });
   readonly license?: Omit<License, "minCores"> & { readonly minCores?: number | undefined };

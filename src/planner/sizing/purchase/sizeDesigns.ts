@@ -3,6 +3,7 @@
 import { advice, flag, isMessage, type Message, say } from "../../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import type { PresetCatalog } from "../../../input/presets/catalog.js";
+import { memoize } from "../../../kernel/memoize.js";
 import type { HostDesign } from "../../../results/hostDesignSchema.js";
 import { findPeakDemand } from "../../../scenario/prices/demandGrowth.js";
 import { scaleHostPrice } from "../../../scenario/prices/hostPrice.js";
@@ -28,7 +29,7 @@ import { estimateHostCost } from "./poolOffers.js";
 import { ARRAY } from "./poolScenario.js";
 import { priceSizes } from "./purchaseBudget.js";
 import { resolvePurchaseTerms } from "./purchaseDefaults.js";
-import type { HostModel } from "./purchaseRequest.js";
+import type { HostModel, PurchaseRequest } from "./purchaseRequest.js";
 import { namesArray } from "./purchaseRequest.js";
 import { type CostItem, findFirstFactor, isRented } from "./scheduleOrders.js";
 import { countClusters } from "./splitFleet.js";
@@ -62,10 +63,19 @@ export interface SizedHosts extends Pick<HostDesign, "kind" | "hasWitness" | "ar
 /** A design before its hosts are counted. */
 export type UnsizedHosts = Omit<SizedHosts, "sized">;
 
+const keepsData = ({ storage }: PurchaseRequest, model: HostModel | undefined): boolean =>
+  storage ? typeof storage === "object" : Boolean(model?.storageBytes || model?.isAssumed);
+
+/** Whether an array without a price competes with one that has a price, or with storage on the hosts. */
+export const hasArrayRival = memoize(
+  (request: PurchaseRequest): boolean => request.models.some((model) => model.arrayPrice || keepsData(request, model)),
+  new WeakMap(),
+);
+
 /** Lists the designs of a model. Hosts with disks get an array only if it has a price, or if the user asks for one. */
 export function listDesignKinds(context: StorageContext, model: HostModel | undefined): HostDesign["kind"][] {
-  const { storage, arrayPrice } = context.request;
-  const storesData = storage ? typeof storage === "object" : Boolean(model?.storageBytes || model?.isAssumed);
+  const { arrayPrice } = context.request;
+  const storesData = keepsData(context.request, model);
   return flattenAndDropFalsy<HostDesign["kind"]>(
     storesData && "hosts",
     storesData && findProductForPair(context) && "pair",
@@ -170,10 +180,7 @@ export function sizeDesign(
   const { request, cluster, configured, downtime, defaults } = context;
   const { zones, witness } = request;
   const arrayPrice = (kind === "array" ? (given?.arrayPrice ?? request.arrayPrice)?.amount : undefined) ?? null;
-  const hasRival = request.models.some(
-    (other) => other.arrayPrice || listDesignKinds(context, other).includes("hosts"),
-  );
-  const lacksArrayPrice = kind === "array" && arrayPrice === null && (hasRival || namesArray(request));
+  const lacksArrayPrice = kind === "array" && arrayPrice === null && (hasArrayRival(request) || namesArray(request));
   const breaksTie =
     zones === 2
       ? kind === "hosts" || arrayPrice !== null || lacksArrayPrice || context.rules.quorum
