@@ -4,13 +4,16 @@ import { findLoadUnit } from "../importers/inventory/loadUnits.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../importers/inventory/machineColumns.js";
 import { QUOTE_COLUMNS } from "../importers/inventory/quoteColumns.js";
 import { readQuotes } from "../importers/inventory/quotes.js";
+import { rejectOtherFormat } from "../importers/otherFormats.js";
 import { RESTORE_COLUMNS } from "../importers/recovery/restoreTable.js";
 import { TIER_COLUMNS } from "../importers/recovery/tierEntries.js";
 import { ColumnChoices } from "../importers/tables/columnChoices.js";
 import type { ColumnUse } from "../importers/tables/columns.js";
-import { readSheets } from "../importers/tables/readSheets.js";
+import { MissingTableError } from "../importers/tables/missingTables.js";
+import { decode, readSheets } from "../importers/tables/readSheets.js";
 import { SheetChoices } from "../importers/tables/sheetChoices.js";
 import type { InputFile, Sheet } from "../importers/tables/sheets.js";
+import { isWorkbook } from "../importers/tables/sheets.js";
 import { TableReading } from "../importers/tables/tableReading.js";
 import { catchUnparsable, UnparsableFileError } from "../input/configFiles/configFileText.js";
 import { createInputError, InputError } from "../input/diagnostics/inputError.js";
@@ -85,6 +88,10 @@ export class CapacityFileReader {
   ): Promise<Result> {
     return readSheets(file, this.sheets.names)
       .then((sheets) => read(file.name, sheets, reading))
+      .catch((error) => {
+        if (error instanceof MissingTableError && !isWorkbook(file.bytes)) rejectOtherFormat(decode(file));
+        throw error;
+      })
       .catch(rethrowAsInputError);
   }
 

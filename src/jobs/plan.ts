@@ -1,5 +1,6 @@
 // Decides what to build: `hasim plan`, the library's `plan`, `planStack` and `planSiteRecovery`, and the page's Decide tab.
 
+import { useRecoveryColumns } from "../importers/recovery/recoveryColumnUses.js";
 import { createInputError, type InputError, unwrapOrThrowInputError } from "../input/diagnostics/inputError.js";
 import { explainMapOmission, mapDecisions } from "../planner/advice/map/decisionMap.js";
 import { chooseRecommendation, explainPlan, explainPlanBriefly, type WarningFilter } from "../planner/clusterPlan.js";
@@ -88,7 +89,12 @@ export function planJob<Kind extends PlanKind>(
   options?: PlanJobOptions,
 ): Extract<PlanOutcome, { kind: Kind }>;
 export function planJob(given: PlanJobRequest, options: PlanJobOptions = {}): PlanOutcome {
-  const request = { ...given, scenario: unwrapOrThrowInputError(resolveRequestKeys(given.scenario)) };
+  const { kind, inventory, recovery } = given;
+  const request = {
+    ...given,
+    scenario: unwrapOrThrowInputError(resolveRequestKeys(given.scenario)),
+    ...(inventory && kind !== "inventoryCapacity" && { inventory: useRecoveryColumns(inventory, recovery?.tiers) }),
+  };
   switch (request.kind) {
     case "plan":
       return planCluster(request, options);

@@ -5,6 +5,7 @@ import { flattenAndDropFalsy, formatCountWithNoun } from "../input/format/wordin
 import { formatDuration, formatRoughDuration } from "../input/units/duration.js";
 import { formatAvailability } from "../input/units/fraction.js";
 import { DAY } from "../input/units/timeConstants.js";
+import { sumBy } from "../kernel/collections.js";
 import type { OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
 import {
   code,
@@ -25,20 +26,22 @@ import {
   formatRange,
 } from "./outageHistoryText.js";
 
-/** How many months, services and distributions are shown without `--details`. */
-const SUMMARY_LIMITS = { months: 12, services: 6, distributions: 1 };
+/** How many months, services, causes and distributions are shown without `--details`. */
+const SUMMARY_LIMITS = { months: 12, services: 6, causes: 6, distributions: 1 };
 
 /** Formats the output of `fit`: what the history says, its breakdowns, and the lines to put in a scenario. */
 export function formatOutageHistoryFit(fit: OutageHistoryFitResult, style: TerminalStyle, isDetailed: boolean): string {
-  const { files, months, services, scenario, notes, forecast } = fit;
-  const max = isDetailed ? { months: months.length, services: services.length, distributions: 3 } : SUMMARY_LIMITS;
+  const { files, months, services, causes, scenario, notes, forecast } = fit;
+  const max = isDetailed
+    ? { months: months.length, services: services.length, causes: causes.length, distributions: 3 }
+    : SUMMARY_LIMITS;
   const recentMonths = months.slice(-max.months).map((one) => ({ ...one, name: one.month }));
   return renderDocument(
     [
       [headline(describeOutageHistory(fit)), ...describeOvernightRows(fit)],
       buildMetricsSection(fit),
       buildForecastSection(fit),
-      buildCausesSection(fit),
+      buildCausesSection(fit, max.causes),
       buildBreakdown("Month", recentMonths, months.length, isDetailed),
       services.length > 1
         ? buildBreakdown("Service", services.slice(0, max.services), services.length, isDetailed)
@@ -123,16 +126,21 @@ function buildForecastSection({ forecast, serviceHours, averagedOver }: OutageHi
   );
 }
 
-const buildCausesSection = ({ causes }: OutageHistoryFitResult): Section => [
-  table(
-    causes.map(({ cause, outages, downtime }) => [
-      formatIncidentCause(cause),
-      formatInteger(outages),
-      formatDuration(downtime),
-    ]),
-    { header: ["Cause (from keywords)", "Outages", "Downtime"] },
-  ),
-];
+/** Builds the table of causes. Those beyond `max` share a row, so that it still adds up. */
+function buildCausesSection({ causes }: OutageHistoryFitResult, max: number): Section {
+  const rest = causes.length > max + 1 ? causes.slice(max) : [];
+  const others = {
+    cause: `${formatInteger(rest.length)} more (--details)`,
+    outages: sumBy(rest, ({ outages }) => outages),
+    downtime: sumBy(rest, ({ downtime }) => downtime),
+  };
+  const rows = (rest.length > 0 ? [...causes.slice(0, max), others] : causes).map(({ cause, outages, downtime }) => [
+    formatIncidentCause(cause),
+    formatInteger(outages),
+    formatDuration(downtime),
+  ]);
+  return [table(rows, { header: ["Cause", "Outages", "Downtime"] })];
+}
 
 function buildBreakdown(
   heading: string,

@@ -131,7 +131,15 @@ export const outageHistoryFitResultSchema = z
     services: z
       .array(z.object({ name: stringSchema, ...tally, availability }))
       .describe("Metrics per service, worst first."),
-    causes: z.array(cause),
+    causes: z
+      .array(
+        cause.extend({
+          cause: stringSchema.describe(
+            'The cause as the file states it, or else as keywords show it, or else "other or not stated".',
+          ),
+        }),
+      )
+      .describe("They add up to all outages. Empty if no outage has a cause."),
     life: distributions.describe("Time between failures (MTBF), from the end of one outage to the start of the next."),
     repair: distributions.describe("Outage duration (MTTR)."),
     scenario: stringSchema

@@ -162,9 +162,9 @@ it("takes the provisioned space of a VM without any use in every command", { tag
   ]);
 });
 
-it("says that it recovers the VMs that a column exempts", { tags: "deep" }, async () => {
+it("names a column that would exempt some VMs as not used", { tags: "deep" }, async () => {
   const { warnings } = await ask(["plan", ...SITE], `${VM},Needs DR\nerp,8,64,100,yes\ndev,2,8,60,no`);
-  expect(warnings.map(({ text }) => text)).toContainEqual(expect.stringMatching(/"Needs DR" .* says no in 1 row/));
+  expect(warnings.map(({ text }) => text)).toContainEqual(expect.stringMatching(/"Needs DR" .* was not used/));
 });
 
 it("reports each kind of problem in all tables once, with a count", async () => {

@@ -308,7 +308,7 @@ export const withInputSelectionFlags = <T>(yargs: Argv<T>): Argv<T> =>
       "columns",
       stringFlag(
         "Input:",
-        "Give the columns of a table their roles, such as count='Number of VMs'. Roles include name, count, cores, memory, storage, extraStorage, fillDown, price, load and ignore.",
+        "Give the columns of a table their roles, such as count='Number of VMs'. Roles include name, count, cores, memory, storage, extraStorage, state, antiAffinity, tier, rto, price, load and ignore.",
       ),
     )
     .options(FOLDER_FLAGS) as Argv<T>;

@@ -5,7 +5,7 @@ import { advice, forTerminal, say, toText } from "../../input/format/messages/me
 import type { Candidate } from "../tables/assignRoles.js";
 import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
-import { hasWord, holdsRates, holdsSizes, matchesAny, NO_VALUE, nameColumns } from "../tables/columns.js";
+import { hasByteUnit, hasWord, holdsRates, holdsSizes, matchesAny, NO_VALUE, nameColumns } from "../tables/columns.js";
 import type { Doubt } from "../tables/doubts.js";
 import { doubtEmptyCells } from "../tables/groupColumns.js";
 import { findCurrency } from "../tables/moneyHeaders.js";
@@ -14,15 +14,26 @@ import type { SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { listTargetColumns } from "../tables/targetColumns.js";
 import { findTimeUnit } from "../tables/timeCells.js";
-import { holdsAmounts } from "../tables/unusedColumns.js";
 import { findDisksInText, isPart } from "./diskColumns.js";
-import { DISK_COUNT_PATTERNS, UNUSED_MACHINE_COLUMNS, VM_STORAGE, type VmTable } from "./machineColumns.js";
+import {
+  CORES_PER_SOCKET_PATTERNS,
+  DISK_COUNT_PATTERNS,
+  SOCKET_PATTERNS,
+  VM_STORAGE,
+  type VmTable,
+} from "./machineColumns.js";
 
 // These lists name what is surely something else. A header that they miss is a doubt, which errs on the safe side.
 const OTHER_SIZE =
   /^(?:free|avail.*|unused|backups?|snapshots?|planned|proposed|recommended|future|new|target|rightsized|old|previous|growth|change|daily|monthly|traffic|transfer|bandwidth|limit|reserv.*|v?mem(?:ory)?(?:[mg]i?b)?|v?ram|gpu|video|heap|balloon.*|swapped|active|overhead|provisioned|unshared)$/;
 const OTHER_NUMBER =
   /^(?:v?cpus?|v?cores?|threads?|sockets?|.*ids?|users?|sessions?|connections?|requests?|[km]?w|watts?|mbit|latency|ms|score|rank|order|wave|phase|batch|migration|impact|risk|level|weight|rating|criticality|ratio|floor|slot|u|gen|generation|hw|licen[sc].*|pods?)$/;
+const OTHER_AMOUNT_PATTERNS = `.*(price|cost|iops|throughput|readops|writeops|adapters).* ${DISK_COUNT_PATTERNS} ${SOCKET_PATTERNS} ${CORES_PER_SOCKET_PATTERNS}`;
+/** A number in a column with one of these words is a label or a date, and no amount. */
+const LABEL_WORDS = new Set(
+  `id uuid uid index line pos position code serial sn sku year date time created updated uptime age version build os port
+   ports vlan ip nic nics phone priority tier rack room`.split(/\s+/),
+);
 
 /** Few rows stand for more machines than this. */
 const MAX_USUAL_COUNT = 200;
@@ -32,6 +43,17 @@ const MAX_PLAUSIBLE_COUNT = 5000;
 const MAX_USUAL_DISKS = 32;
 
 const listValues = ({ sample }: Column): string[] => sample.map(String).filter((text) => !NO_VALUE.test(text));
+
+/** Whether a column holds amounts, and not labels, flags or the numbers of its rows. */
+function holdsAmounts(table: VmTable, column: Column): boolean {
+  if (hasByteUnit(column)) return column.sample.some((cell) => Number(cell) !== 0);
+  if (!column.isNumeric || LABEL_WORDS.has(column.words.at(-1)!)) return false;
+  const values = table.rows.map((row) => table.readText(row, column)).filter(Boolean);
+  const isNumbering =
+    (values.length > (column.index === 0 ? 2 : 4) || /^(|#|no|nr)$/.test(column.key)) &&
+    values.every((text, i) => +text === i + 1);
+  return !isNumbering && !values.every((text) => text === "0" || text === "1");
+}
 
 const readSizes = (table: VmTable, column: Column): (number | undefined)[] =>
   table.tryColumn(column, () => table.createSizeReader(column, VM_STORAGE));
@@ -99,7 +121,7 @@ function findDemandingRole(table: VmTable, column: Column): keyof typeof MEANING
   const isOther =
     column.unit !== "" ||
     hasWord(column, OTHER_NUMBER) ||
-    matchesAny(column, UNUSED_MACHINE_COLUMNS.harmless) ||
+    matchesAny(column, OTHER_AMOUNT_PATTERNS) ||
     findTimeUnit(column) !== undefined ||
     findCurrency(`${column.header} ${values[0]}`) !== undefined;
   if (isOther || !holdsAmounts(table, column)) return undefined;
@@ -134,7 +156,7 @@ export function doubtUnusedColumns(table: VmTable, reading: TableReading): void 
     const asDisks = mayBeDisks ? say`; if it holds disks, use ${columnChoice("extraStorage", name)}` : "";
     const remedy = advice`. To count ${nameColumns([column])}, use ${accept}${asDisks}; to leave it out, use ${columnChoice(IGNORED_ROLE, name)}`;
     const warning = say`${table.describeColumn(column)} was not used${remedy}.`;
-    table.explained.add(column.index);
+    table.accountedFor.add(column.index);
     table.warnings.push(warning);
     reading.doubts.push({
       condition: `${table.mentionColumn(column)} ${MEANINGS[role]}`,

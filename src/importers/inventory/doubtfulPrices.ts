@@ -29,9 +29,10 @@ export function doubtCheapQuotes(table: QuoteTable, quotes: readonly QuoteRow[])
   const warning = `${table.describeRow(cheap[0].row)} buys a host for only ${formatPrice(cheap[0].quote)}. If that is a rent, write it as 420/month or 2.10/h; if thousands, as 30k.${more}`;
   table.warnings.push(warning);
   const name = table.identify(table.header[column.index]!);
+  const doubted = new Set(cheap);
   return quotes.map((one) => {
     const priceDoubt = { place: `row ${one.row.line} of ${table.describePlace()}`, column: name, warning };
-    return cheap.includes(one) ? { ...one.quote, priceDoubt } : one.quote;
+    return doubted.has(one) ? { ...one.quote, priceDoubt } : one.quote;
   });
 }
 

@@ -1,10 +1,10 @@
-import type { Message } from "../../input/format/messages/message.js";
 import type { WithMessages } from "../../input/format/messages/storedMessages.js";
 import type { Money } from "../../input/units/money.js";
 import type { Candidate } from "../tables/assignRoles.js";
 import type { OtherReading } from "../tables/doubts.js";
 import type { RansomwareTargets, RecoveryTargets } from "../tables/targetColumns.js";
 import type { UnreadTargets } from "../tables/unreadTargets.js";
+import type { UnusedColumns } from "../unusedColumns.js";
 
 /** Amounts of what hosts provide and workloads use. An amount that the file does not state is 0. */
 export interface Resources {
@@ -117,8 +117,6 @@ export interface VmSource {
   /** The columns that state each VM's own targets. */
   readonly targetHeaders?: readonly string[];
   readonly unreadTargets?: readonly UnreadTargets[];
-  /** Whole sentences that matter only to a recovery. */
-  readonly warnings?: readonly Message[];
 }
 
 /** The machines that a file lists. */
@@ -139,6 +137,8 @@ export interface Inventory extends WithMessages {
   readonly sheets?: readonly string[];
   /** For a table: the rows that are no machines. */
   readonly skippedRows?: { readonly totals: number; readonly remarks: number };
+  /** For a table: the columns without a role, which `warnings` names. A recovery may yet use some of them. */
+  readonly unusedColumns?: readonly UnusedColumns[];
   /** For a table that may ask for more than was read: the most demanding plausible reading. */
   readonly otherReading?: OtherReading<Inventory>;
 }

@@ -18,7 +18,6 @@ import { Table } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { hasDate, readTimes } from "../tables/timeColumns.js";
 import { saysTotal } from "../tables/totalRows.js";
-import type { UnusedColumnRules } from "../tables/unusedColumns.js";
 import type { LoadHistory } from "./inventoryTypes.js";
 import { looksLikeCounter, summarizeSeries, toRates } from "./loadSeries.js";
 import type { LoadUnit } from "./loadUnits.js";
@@ -37,16 +36,13 @@ const isStatistic = ({ header }: Column): boolean =>
   splitWords(header.replace(/(?:\/|per) ?_?min/i, "")).some((word) => STATISTIC.test(word));
 const SERIES_WORD = /^(?:id|server|host|node|instance|pod|shard|port|code)$/;
 const OUTAGE_WORD = /^(?:duration|down|downtime|outages?|incidents?|minutes)$/;
-const UNUSED_COLUMNS: UnusedColumnRules = {
-  harmless: ".*(latency|duration|error|fail|cpu|mem|bytes).* .*% hour|day|week(day)?|month",
-};
 
 /** A load, with any prefix and unit that Grafana writes. */
 const SUFFIX = /^(?:(k)|(m|mil)(?= |$))? ?([a-z]*\/[a-z]+|[rqte]ps|[rqt]pm|i?ops|reqps)?$/i;
 const CLOCK = /^\d\d?:\d\d(:\d\d)?( ?[ap]m)?$/i;
 
 const isAmount = (cell: string | number | undefined): boolean =>
-  isNumericCell(cell) && SUFFIX.test(String(cell).replace(/^-?[\d.,'\s]+(?:e[+-]?\d+)? ?/i, ""));
+  isNumericCell(cell) && SUFFIX.test(String(cell).replace(/^-?[\d.,'’\s]+(?:e[+-]?\d+)? ?/i, ""));
 
 /**
  * Reads the sheet that has a column of times and one or more of load. Returns undefined if there is none.
@@ -256,7 +252,7 @@ function readLoad(
     );
   const unitName = inCells ? "" : typeof read === "number" ? `per ${formatInterval(read)}` : (read ?? "");
   for (const { index } of loads) table.units.set(index, unitName);
-  reading.account([table], UNUSED_COLUMNS);
+  reading.account([table]);
   const all = read === "counter" ? merged.map(({ name, samples }) => ({ name, samples: toRates(samples) })) : merged;
   const history = summarizeSeries(
     table.sheet.file,

@@ -4,8 +4,7 @@ import { AMOUNT_RANKS, type RoleRule, type RoleRules, toRule } from "../tables/a
 import { type Column, hasByteUnit, hasWord, holdsSizes, isNumericCell } from "../tables/columns.js";
 import type { SizeRules, Table } from "../tables/table.js";
 import { TARGET_COLUMNS } from "../tables/targetColumns.js";
-import type { UnusedColumnRules } from "../tables/unusedColumns.js";
-import { looksLikeState, STATE_COLUMN } from "./machineStates.js";
+import { STATE_COLUMN } from "./machineStates.js";
 
 const MEMORY = "(memory|ram|mem)(size|perhost|pernode|pervm|perserver|each)?";
 const TOTAL_MEMORY = "(total|sum(of)?)(memory|ram|mem)(size)? (memory|ram|mem)(total|sum)";
@@ -186,12 +185,6 @@ export const toExportRules = <Role extends string>(rules: RoleRules<Role>): Role
   ) as RoleRules<Role>;
 
 export const DISK_COUNT_PATTERNS = "(#|num|numberof|noof)?disks diskcount";
-
-export const UNUSED_MACHINE_COLUMNS: UnusedColumnRules = {
-  harmless: `.*(price|cost|iops|throughput|readops|writeops|adapters).* ${DISK_COUNT_PATTERNS} ${SOCKET_PATTERNS} ${CORES_PER_SOCKET_PATTERNS}`,
-  matters: (column, table) => /^[kmgt]i?b$/i.test(String(column.sample[0])) || looksLikeState(column, table),
-  additive: ["storage"],
-};
 
 export const VM_MEMORY: SizeRules = { usual: [0.3, 256] };
 export const VM_STORAGE: SizeRules = { usual: [5, 4096] };

@@ -4,7 +4,6 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
 import type { RoleRule } from "../tables/assignRoles.js";
-import type { Column } from "../tables/columns.js";
 import { settleRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { Table } from "../tables/table.js";
@@ -29,16 +28,6 @@ export const STATE_COLUMN: RoleRule = {
   fits: ({ sample }) => sample.some((cell) => isKnownState(String(cell))),
   resembles: ({ key }) => STATE_HEADER.test(key),
 };
-
-/** Whether a column seems to say that some machines do not count. */
-export function looksLikeState(column: Column, { rows }: Table<string>): boolean {
-  if (/decom|retire|scope|exclude|delete|^(?:powered)?off/.test(column.key)) return column.sample.length > 0;
-  const isAboutState = STATE_HEADER.test(column.key) || /state|status/.test(column.key);
-  // By itself, a "no" may be about anything.
-  const isOff = (cell: unknown) =>
-    OFF.test(cell as string) && (isAboutState || !/^(?:no|false|0)$/i.test(cell as string));
-  return rows.some(({ cells }) => isOff(cells[column.index]));
-}
 
 /**
  * Chooses the column of states, and warns of those that mean neither running nor off.

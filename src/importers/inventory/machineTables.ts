@@ -5,6 +5,7 @@ import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../inp
 import { groupBy, unique } from "../../kernel/collections.js";
 import type { ColumnChoices } from "../tables/columnChoices.js";
 import { findTable } from "../tables/findTable.js";
+import { rejectTransposedTable } from "../tables/missingTables.js";
 import type { Sheet } from "../tables/sheets.js";
 import { checkRowCount } from "../tables/sheets.js";
 import type { Table } from "../tables/table.js";
@@ -14,10 +15,12 @@ import { InventoryBuilder } from "./buildInventory.js";
 import { createClusterFinder } from "./clusterNames.js";
 import { doubtGroupColumns, doubtUnusedColumns } from "./doubtfulColumns.js";
 import { settleDoubtfulRows } from "./doubtfulRows.js";
+import { isExportColumn } from "./exportColumns.js";
 import type { HostRow } from "./hostRows.js";
 import { readHostRows } from "./hostRows.js";
+import { rejectInstanceTypes } from "./instanceTypes.js";
 import type { Inventory } from "./inventoryTypes.js";
-import { HOST_COLUMNS, toExportRules, UNUSED_MACHINE_COLUMNS, VM_COLUMNS, type VmTable } from "./machineColumns.js";
+import { HOST_COLUMNS, toExportRules, VM_COLUMNS, type VmTable } from "./machineColumns.js";
 import type { Placement } from "./machineRows.js";
 import { chooseMachineSheets, getSheetName, type MachineList } from "./machineSheets.js";
 import { reconcileWithHosts } from "./reconcileWithHosts.js";
@@ -70,9 +73,10 @@ export function readMachineTables(
       doubtGroupColumns(vmTable, rows, reading);
     }
     const views = flattenAndDropFalsy<Table<string>>(vmTable, hostTable);
-    if (views[0]) reading.account(views, isVmware ? undefined : UNUSED_MACHINE_COLUMNS);
+    if (views[0]) reading.account(views, { additive: ["storage"], ...(isVmware && { isStandard: isExportColumn }) });
   }
-  for (const table of details) reading.account([keepUsageColumns(table)]);
+  // A sheet of details repeats the columns that were added to the list.
+  for (const table of details) reading.account([keepUsageColumns(table)], { isStandard: () => true });
   const found = new InventoryBuilder();
   const vmSheets = lists.flatMap(({ sheet, vmRows }) => (vmRows ? sheet : []));
   if (vmSheets[1] && !vmSheets.every(reading.sheets.has))
@@ -85,20 +89,26 @@ export function readMachineTables(
   const listedVms = vms
     .filter(({ whyLeftOut, workload }) => (!whyLeftOut || whyLeftOut === "noSize") && workload.count > 0)
     .map((vm) => ({ cluster: findCluster(vm), ...vm.workload, ...vm.listed }));
-  const { rowWarnings, skipped } = reading;
+  const { rowWarnings, skipped, unusedColumns } = reading;
   const names = isVmware ? [] : lists.flatMap(({ sheet }) => sheet.name ?? []);
   return {
     ...found.build(file, format, isVmware ? { platform: "vsphere" } : {}),
     rowWarnings,
     listedVms,
     skippedRows: skipped,
+    ...(unusedColumns[0] && { unusedColumns }),
     ...(names[0] && { sheets: names }),
     ...reading.readOtherwise((other) => readMachineTables(file, sheets, other)),
   };
 }
 
-/** @throws UnparsableFileError if a sheet lists VMs with their disks, but without the sizes that hosts depend on. */
-export function rejectListOfDisks(sheets: readonly Sheet[], choices: ColumnChoices): void {
+/**
+ * Says what keeps some sheets from being a list of VMs, if they are meant as one.
+ * @throws UnparsableFileError
+ */
+export function rejectUnsizedList(sheets: readonly Sheet[], choices: ColumnChoices): void {
+  rejectTransposedTable(sheets, VM_COLUMNS, ({ columns }) => columns.cores && columns.memory);
+  rejectInstanceTypes(sheets);
   for (const sheet of sheets) {
     const table = findTable(sheet, { name: VM_COLUMNS.name, storage: `${VM_COLUMNS.storage.headers} ~size` }, choices);
     if (table?.columns.storage?.isNumeric)

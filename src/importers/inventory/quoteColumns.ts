@@ -1,12 +1,12 @@
 import { type Column, isNumericCell } from "../tables/columns.js";
 import type { Table } from "../tables/table.js";
-import type { UnusedColumnRules } from "../tables/unusedColumns.js";
 import * as shared from "./machineColumns.js";
 
 const PER_HOST = "(costs?|price|fees?|contract)?((per)?(host|node|server|unit))?";
 const PER_PART = "(per)?(core|socket|cpu)(and)?";
 const PERIOD = "((per|for)?(\\d*(y|yrs?|years?|mo|months?|quarters?)|yearly|monthly|quarterly|annual|pa))";
-const CURRENCY = "((in)?(k|thousands?|000s?)?(t?eur|usd|eur|gbp|chf|cad|aud|jpy|inr|sek|nok|dkk|pln|kr)?)";
+const CURRENCY =
+  "((in)?(k|thousands?|000s?)?(t?eur|usd|eur|gbp|chf|s?fr|cad|aud|jpy|inr|rs|sek|nok|dkk|pln|kr)?((in)?(lakhs?|lacs|crores?))?)";
 const EVERY = "(annual|yearly|monthly|quarterly|\\d+(y|yr|year))";
 /** A price for each core or socket must state its period, since such licenses are also sold once. */
 const recurring = (name: string): string =>
@@ -62,7 +62,3 @@ export const QUOTE_COLUMNS = {
 };
 
 export type QuoteTable = Table<keyof typeof QUOTE_COLUMNS>;
-
-export const UNUSED_QUOTE_COLUMNS: UnusedColumnRules = {
-  harmless: ".*(warranty|delivery|leadtime|weight|height|units|threads|valid).* u",
-};

@@ -1,9 +1,12 @@
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, say } from "../../input/format/messages/message.js";
 import type { Money } from "../../input/units/money.js";
 import { parseMoney } from "../../input/units/money.js";
 import { DAY, HOUR, YEAR } from "../../input/units/timeConstants.js";
+import { respellAmounts } from "../tables/cellGrammar.js";
+import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
-import { NO_VALUE, nameColumns } from "../tables/columns.js";
+import { isNumericCell, NO_VALUE, nameColumns } from "../tables/columns.js";
 import { describeUnclearCurrency, findCurrency, findMoneyScale, SHARED_SIGN } from "../tables/moneyHeaders.js";
 import { listRivals, settleRivals, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
 import type { SheetRow } from "../tables/sheets.js";
@@ -15,6 +18,19 @@ export const MIN_PRICE_PER_CORE = 20;
 
 export const findPriceColumn = ({ columns }: QuoteTable): Column | undefined =>
   columns.price ?? (columns.count && columns.totalPrice) ?? columns.listPrice;
+
+/** @throws UnparsableFileError if no header says "Price", but some columns hold money, such as one for each region. */
+export function rejectUnnamedPrices(table: QuoteTable): void {
+  const holdsMoney = ({ header, sample }: Column): boolean =>
+    sample.some((cell) => /\d/.test(String(cell)) && isNumericCell(cell) && findCurrency(`${cell} ${header}`));
+  const priced = findPriceColumn(table) ? [] : table.header.filter((one) => !table.findUse(one) && holdsMoney(one));
+  if (!priced[0]) return;
+  const found = priced[1]
+    ? `${priced.length} columns hold money (${nameColumns(priced)}), and none is called "Price"; rename the one that applies to you`
+    : `${nameColumns(priced)} holds money, but is not called "Price"; if it is the price of one host, rename it`;
+  const choice = columnChoice("price", table.identify(priced[0]));
+  throw table.createError(table.headerRow, undefined, say`${found}${advice`, or choose it as in ${choice}`}`);
+}
 
 /** A host costs more than this many years of its rent. A lower price beside a rent is a fee, or that rent in another currency. */
 const MIN_YEARS_OF_RENT = 0.25;
@@ -47,12 +63,12 @@ const BILLED_PART = /(?:\bper[ _-]?|\/ ?|_per_)(core|socket|cpu)(?![a-z])/i;
 /** Finds what a recurring cost is counted by, if that is not the host. */
 export const findBilledPart = (text: string): string | undefined => BILLED_PART.exec(text)?.[1]?.toLowerCase();
 
-/** Whether a cell has words in place of a price, such as "on request". */
-const isUnpriced = (text: string): boolean => /^\p{L}\D*$/u.test(text) && !NO_VALUE.test(text);
+/** Whether a cell is empty, or has words in place of a price, such as "on request". */
+const isUnpriced = (text: string): boolean => /^\p{L}\D*$/u.test(text) || NO_VALUE.test(text);
 
 /**
  * Reads what one host costs: its own price, else its part of the total, else the list price less the discount.
- * Returns undefined, with a warning, if its only price is words.
+ * Returns undefined, with a warning, if it has no price.
  */
 export function readPrice(
   table: QuoteTable,
@@ -66,7 +82,7 @@ export function readPrice(
   const column = [price, ...others, count && totalPrice, listPrice].find((one) => hasPrice(row, one)) ?? first;
   const written = table.readText(row, first);
   const lacksPrice = `${table.describeRow(row)} has ${written ? quoteValueForMessage(written) : "nothing"} under ${nameColumns([first])}`;
-  if (column === first && isUnpriced(written) && table.rows.some((other) => hasPrice(other, first))) {
+  if (column === first && isUnpriced(written)) {
     table.warnOfRow("unpriced", row, () => `${lacksPrice}, and was left out.`);
     return undefined;
   }
@@ -75,7 +91,7 @@ export function readPrice(
   const reduction = (column === (listPrice ?? first) && table.createShareReader(discount)(row)) || 0;
   const each = (amount * (1 - reduction)) / ((column === totalPrice && table.readCount(row, count, MAX_CORES)) || 1);
   if (!(each > 0)) throw table.createError(row, column, "needs a value above 0; add it, or remove the row");
-  if (column !== first && (isUnpriced(written) || others.includes(column)))
+  if (column !== first && (!NO_VALUE.test(written) || others.includes(column)))
     table.warnOfRow(`price ${column.index}`, row, () => `${lacksPrice}, so ${nameColumns([column])} was used.`);
   else if (column === listPrice && column !== first && !reduction)
     table.warnOfRow("list price", row, () => `${table.describeRow(row)} has only a list price, which was used.`);
@@ -116,7 +132,11 @@ const PERIOD = /(\d+)?\s*(y|mo|quarter|week|dai?l?y|hour)/i;
 /** Finds how often in a year a price is paid, if a text says that it is a rent. */
 function findPeriodsPerYear(text: string): number | undefined {
   const [, noun, adverb] =
-    RENTAL_PERIOD.exec(text.replace(/_(?=(?:h|hr|hour|mo|month|yr|year)(?![a-z]))/i, "/").replaceAll("_", " ")) ?? [];
+    RENTAL_PERIOD.exec(
+      respellAmounts(text)
+        .replace(/_(?=(?:h|hr|hour|mo|month|yr|year)(?![a-z]))/i, "/")
+        .replaceAll("_", " "),
+    ) ?? [];
   return PERIODS_PER_YEAR[(noun ?? adverb ?? "").charAt(0).toLowerCase()];
 }
 

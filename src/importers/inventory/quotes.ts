@@ -1,7 +1,7 @@
-import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
 import { advice, say } from "../../input/format/messages/message.js";
 import { storeMessages } from "../../input/format/messages/storedMessages.js";
+import { formatInteger } from "../../input/format/numbers.js";
 import type { Money } from "../../input/units/money.js";
 import { findWattsPerUnit } from "../../input/units/power.js";
 import { groupBy, omitUndefined } from "../../kernel/collections.js";
@@ -9,19 +9,28 @@ import { parseProcessorName } from "../tables/cellGrammar.js";
 import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { nameColumns } from "../tables/columns.js";
+import { MissingTableError } from "../tables/missingTables.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { isOnlyTotal, saysTotal } from "../tables/totalRows.js";
 import { doubtCheapQuotes, type QuoteRow } from "./doubtfulPrices.js";
 import { countDisks, readClock, readProcessors, settleHostSizes } from "./hostRows.js";
 import { warnOfImplausibleSizes } from "./implausibleSizes.js";
+import { rejectInstanceTypes } from "./instanceTypes.js";
 import type { HostQuote } from "./inventoryTypes.js";
 import * as shared from "./machineColumns.js";
 import type { QuoteTable } from "./quoteColumns.js";
-import { QUOTE_COLUMNS, UNUSED_QUOTE_COLUMNS } from "./quoteColumns.js";
-import { createMoneyReader, findBilledPart, findPriceColumn, readPrice, settlePrices } from "./quotePrices.js";
+import { QUOTE_COLUMNS } from "./quoteColumns.js";
+import {
+  createMoneyReader,
+  findBilledPart,
+  findPriceColumn,
+  readPrice,
+  rejectUnnamedPrices,
+  settlePrices,
+} from "./quotePrices.js";
 
-const MAX_QUOTES = 100;
+const MAX_QUOTES = 10_000;
 const UNREAD_PRICE = { amount: 0, currency: "" };
 /** With simultaneous multithreading, as on most x86 servers. */
 const THREADS_PER_CORE = 2;
@@ -38,7 +47,7 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
     (one) => one.columns.memory && findPriceColumn(one),
   );
   if (!table?.rows[0])
-    throw new UnparsableFileError(
+    throw new MissingTableError(
       { file },
       "has no table of quotes, with a row for each host model below the header",
       "name,cores,memory,price",
@@ -54,6 +63,8 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   const countsSockets = columns.cores ?? columns.coresPerSocket ?? columns.threads;
   const processors = table.header.find((column) => !table.findUse(column) && namesProcessors(column));
   if (!countsSockets && !columns.cpus && processors) columns.cpus = processors;
+  if (!columns.memory && !countsSockets && !columns.cpus) rejectInstanceTypes([table.sheet]);
+  if (columns.memory) rejectUnnamedPrices(table);
   table.require({
     ...(!countsSockets && !columns.cpus && { cores: "Cores" }),
     memory: "Memory (GB)",
@@ -64,10 +75,12 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   if (columns.count && !columns.totalPrice) {
     const count = columns.count;
     const price = findPriceColumn(table)!;
-    if (count.sample.some((cell) => Number(cell) !== 1))
+    if (count.sample.some((cell) => Number(cell) !== 1)) {
+      table.accountedFor.add(count.index);
       table.warnings.push(
         say`${table.describeColumn(price)} was read as the price of one host.${advice` If it is for all under ${nameColumns([count])}, use ${columnChoice("totalPrice", table.identify(price))}.`}`,
       );
+    }
     table.explained.add(count.index);
     delete columns.count;
   }
@@ -96,7 +109,11 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   });
   if (!rows[0]) throw table.createError(table.rows[0], undefined, "is no quote; add a row for each host model");
   if (rows.length > MAX_QUOTES)
-    throw table.createError(rows[MAX_QUOTES]!, undefined, `is beyond the limit of ${MAX_QUOTES} quotes; remove some`);
+    throw table.createError(
+      rows[MAX_QUOTES]!,
+      undefined,
+      `is beyond the limit of ${formatInteger(MAX_QUOTES)} quotes; remove some`,
+    );
   reading.skipped.totals += filled.length - rows.length;
   reading.skipped.remarks += table.rows.length - filled.length;
   const readStorage = table.createSizeReader(columns.storage, shared.HOST_STORAGE);
@@ -170,7 +187,7 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
   );
   const offers = doubtCheapQuotes(table, mergeEqualQuotes(quotes.map((quote, i) => ({ quote, row: priced[i]!.row }))));
   table.units.set(findPriceColumn(table)!.index, quotes[0]!.price.currency);
-  reading.account([table], UNUSED_QUOTE_COLUMNS);
+  reading.account([table]);
   const warnings = uniqueMessages(reading.warnings);
   return warnings[0] ? offers.with(0, { ...offers[0]!, ...storeMessages({ warnings }) }) : offers;
 }
@@ -178,8 +195,9 @@ export function readQuotes(file: string, sheets: readonly Sheet[], reading: Tabl
 /** Keeps one of the quotes that are equal in all that was read, and tells the others of one name apart by their rows. */
 function mergeEqualQuotes(quotes: readonly QuoteRow[]): QuoteRow[] {
   const distinct = [...groupBy(quotes, ({ quote }) => JSON.stringify(quote)).values()].map(([first]) => first);
-  return distinct.map(({ quote, row }, i) => {
-    const isRepeated = distinct.findIndex((other) => other.quote.name === quote.name) < i;
+  const byName = groupBy(distinct, ({ quote }) => quote.name);
+  return distinct.map(({ quote, row }) => {
+    const isRepeated = byName.get(quote.name)![0].row !== row;
     return { row, quote: isRepeated ? { ...quote, name: `${quote.name} (row ${row.line})` } : quote };
   });
 }

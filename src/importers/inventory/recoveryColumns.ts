@@ -1,11 +1,8 @@
 // Reads the columns of a list of VMs that only a recovery uses. A purchase does not need them, so none of their cells is an error.
 
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
-import { advice, type Message, say } from "../../input/format/messages/message.js";
-import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { getOrCompute } from "../../kernel/memoize.js";
-import { columnChoice, IGNORED_ROLE } from "../tables/columnChoices.js";
-import { type Column, hasWord } from "../tables/columns.js";
+import type { Column } from "../tables/columns.js";
 import { describeFurtherRows } from "../tables/rowFindings.js";
 import { getFileName } from "../tables/sheetChoices.js";
 import type { SheetRow } from "../tables/sheets.js";
@@ -19,7 +16,6 @@ import {
   type TargetKind,
 } from "../tables/targetColumns.js";
 import { accountForOtherTargets } from "../tables/unreadTargets.js";
-import { readYesNo } from "../tables/yesNoCells.js";
 import type { VmSource } from "./inventoryTypes.js";
 import type { VmTable } from "./machineColumns.js";
 
@@ -56,20 +52,6 @@ export function readRecoveryColumns(
     provisionedHeader: provisioned?.header,
     targetHeaders: stated.map(({ header }) => header),
     unreadTargets: [...unread, ...accountForOtherTargets(table, false)],
-    warnings: warnOfExemptions(table, rows),
   };
   return { source, targets };
-}
-
-const ABOUT_RECOVERY = /^(?:dr|bcp?|disaster|recover.*|protect.*|replicat.*|restore.*|failover)$/;
-
-/** Warns of the unused columns, such as "DR required", which say that some VMs need no recovery. */
-function warnOfExemptions(table: VmTable, rows: readonly SheetRow[]): Message[] {
-  return table.header.flatMap((column) => {
-    if (table.findUse(column) || !hasWord(column, ABOUT_RECOVERY)) return [];
-    const exempt = rows.filter((row) => catchUnparsable(() => readYesNo(table, row, column)) === false);
-    if (!exempt[0]) return [];
-    const dismiss = columnChoice(IGNORED_ROLE, table.identify(column));
-    return say`${table.describeColumn(column)} says no in ${formatCountWithNoun(exempt.length, "row")}, but was not used, so the plan recovers those VMs too. To leave them out, remove their rows${advice`; to keep them, use ${dismiss}`}.`;
-  });
 }

@@ -62,6 +62,7 @@ export function readVmRows(
   const createMemoryReader = (column: Column | undefined) => table.createSizeReader(column, VM_MEMORY, unit);
   const name =
     columns.name ?? columns.host ?? table.header.find(({ key }) => /^(?:system|app|application)(?:name)?$/.test(key));
+  if (name) table.accountedFor.add(name.index);
   const labels = table.findNames(name);
   const isNamed = columns.name
     ? !/^(?:service|workload)/.test(columns.name.key)
@@ -98,6 +99,7 @@ export function readVmRows(
     const stated = provisioned && catchUnparsable(() => readProvisioned(row));
     const provisionedBytes = typeof stated === "number" ? stated : undefined;
     const [disk, extra] = [readStorage, readExtraStorage].map((read) => table.collect(() => read(row)));
+    if (provisioned && provisionedBytes && !disk) table.accountedFor.add(provisioned.index);
     const disks = table.collect(() => table.readCount(row, columns.diskCount, MAX_CORES)) || 1;
     const vm = {
       name: (name && label) || `row ${row.line}`,

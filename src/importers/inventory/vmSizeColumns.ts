@@ -29,6 +29,7 @@ function settleCountOfGuests(table: VmTable): void {
   if (countsPods && (isNumbered || isLarge || /vm|server|machine|node|host/.test(name?.key ?? ""))) {
     delete table.columns.count;
     table.explained.add(count.index);
+    table.accountedFor.add(count.index);
     table.warnings.push(
       `${table.describeColumn(count)} was not used, since each row looks like one machine. If the sizes are those of one pod, call the column Count.`,
     );
@@ -60,7 +61,9 @@ export function findCoreFactor(table: VmTable): Column | undefined {
     );
     return factor;
   }
-  if (!factor.key.endsWith("persocket") && factors.some((by) => by! > 1))
+  if (!factor.key.endsWith("persocket") && factors.some((by) => by! > 1)) {
+    table.accountedFor.add(factor.index);
     table.warnings.push(`${start} was not multiplied by ${name}. If it should be, put the product in a column vCPUs.`);
+  }
   return undefined;
 }

@@ -1,5 +1,6 @@
 import { TIME_UNITS } from "../../input/units/timeUnits.js";
 import { NO_VALUE } from "../tables/columns.js";
+import type { UnusedColumn } from "../unusedColumns.js";
 
 /** Where the rows of a request log have each value, and what it means. Units are in seconds, if the log states them. */
 export interface LoadTestLogColumns {
@@ -11,6 +12,8 @@ export interface LoadTestLogColumns {
   /** -1 if the log has no latencies. */
   readonly latency: number;
   readonly latencyUnit?: number | undefined;
+  /** The columns that nothing reads. Absent for the log of a known tool. */
+  readonly unusedColumns?: readonly UnusedColumn[];
   /** Whether a row's request succeeded. Undefined if the row does not say. */
   readSuccess(cells: readonly string[]): boolean | undefined;
 }
@@ -94,8 +97,11 @@ function findNamedColumns(header: readonly string[], chosen: ChosenLogColumns = 
   const [error = -1] = errors;
   if (time < 0 || (outcome < 0 && error < 0)) return undefined;
   const hasNoError = (text = "") => NO_VALUE.test(text) || NO_ERROR.test(text);
+  const used = [time, latency, outcome, ...errors, ...taken];
+  const unusedColumns = header.flatMap((name, index) => (name && !used.includes(index) ? { header: name, index } : []));
   return {
     format: "table",
+    ...(elapsed < 0 && { unusedColumns }),
     time,
     timeUnit: names[time]!.unit,
     isTimeOfEnd: TIME_NAMES[2]!.test(names[time]!.words),
@@ -128,7 +134,7 @@ export function detectLoadTestLogColumns(
   const vegeta = { format: "vegeta", latencyUnit: 1e-9 } as const;
   if (row.includes("seq") && row.includes("bytes_in")) {
     const named = findNamedColumns(row);
-    return named && { ...named, ...vegeta };
+    return named && { ...named, ...vegeta, unusedColumns: [] };
   }
   if (row.length >= 9 && /^\d{19}( \d+){4}$/.test(row.slice(0, 5).join(" ")))
     return { ...vegeta, time: 0, timeUnit: 1e-9, latency: 2, readSuccess: (cells) => parseStatus(cells[1]) };

@@ -53,6 +53,9 @@ export const OUTAGE_COLUMN_HEADER_PATTERNS = {
   ],
 } as const;
 
+/** The headers of a column whose cells name a cause, the likeliest first. */
+export const CAUSE_HEADER_PATTERNS = [/\b(cause|reason|ursache|grund|causa|motivo)\b/, /\bcategory\b/];
+
 /** Matches a status cell that means up. */
 export const UP_STATUS_PATTERN =
   /^(up|on[ -]?line|ok|operational|available|healthy|(re)?connected|restored|recovered|started|paused|resumed)\.?$/i;

@@ -20,6 +20,8 @@ export interface OutageIncident extends TimeSpan {
   readonly hasTimeOfDay: boolean;
   /** The title and reason, which are searched for causes. Never included in output. */
   readonly causeText?: string;
+  /** The cell of a column of causes, if it is a few plain words. */
+  readonly statedCause?: string;
 }
 
 /** The outage records of one file. */

@@ -40,6 +40,15 @@ export function formatTruncatedLabelList(labels: Iterable<string>, max = MAX_LIS
   return distinct.slice(0, max).join(", ") + (distinct.length > max ? ` and ${distinct.length - max} more` : "");
 }
 
+/** A word, a short number, or both, as in "L2". A key, a token or an address is none of these. */
+const WORD = /^(?:\p{L}{1,24}(?:[/'’-]\p{L}{1,24})?\d?|\d{1,3}|[&/-])[,.]?$/u;
+
+/** Whether a text is a few plain words, such as "Access point fault". A longer one may contain anything, and is never printed. */
+export function isShortPhrase(text: string): boolean {
+  const words = text.split(/[ _]+/);
+  return text.length <= 40 && words.length <= 5 && /\p{L}{2}/u.test(text) && words.every((word) => WORD.test(word));
+}
+
 /** Distinguishes a label from free text, which may contain anything and is never printed. */
 export const isLabelSafeToPrint = (text: string): boolean =>
   text.length <= 20 && /^[\p{L}\p{N}]+(?:[ _-]+[\p{L}\p{N}]+){0,2}$/u.test(text);

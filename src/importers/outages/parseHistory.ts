@@ -1,6 +1,7 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments } from "../../input/configFiles/yamlConfigTree.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { rejectOtherFormat } from "../otherFormats.js";
 import { normalizeColumnHeader, OUTAGE_COLUMN_HEADER_PATTERNS } from "./columnPatterns.js";
 import { detectColumnRoles } from "./detectColumns.js";
 import type { OutageHistory } from "./historyTypes.js";
@@ -43,8 +44,10 @@ export function parseOutageHistory(
     return { file, description: "an empty list", incidents: [], isFleet: false, observed: [], notes: [] };
   const [table, ...others] = sortByScore(tables);
   const columns = table && detectColumnRoles(table, choices.columns);
-  if (!table || !(choices.columns.has("start") || columns?.start.some(({ cellType }) => cellType === "day")))
+  if (!table || !(choices.columns.has("start") || columns?.start.some(({ cellType }) => cellType === "day"))) {
+    rejectOtherFormat(source);
     throw new UnparsableFileError(source, NO_START_TIMES);
+  }
   const unread = others
     .filter((pattern) => !documents && scoreTable(pattern) > 1)
     .map(({ rows }) => `Skipped the table at line ${rows[0]!.line}, because it has different columns.`);

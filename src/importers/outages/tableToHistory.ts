@@ -1,9 +1,13 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
+import { toText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { DAY } from "../../input/units/timeConstants.js";
+import { keepDistinct, range } from "../../kernel/collections.js";
+import { describeUnusedColumns } from "../unusedColumns.js";
 import {
   AFFIRMATIVE_CELL_PATTERN,
+  CAUSE_HEADER_PATTERNS,
   CLOSED_INCIDENT_STATUS_PATTERN,
   DOWN_STATUS_PATTERN,
   HOST_COLUMN_HEADER_PATTERN,
@@ -21,7 +25,12 @@ import {
   type OutageIncident,
   stripSecretsFromServiceUrl,
 } from "./historyTypes.js";
-import { formatTruncatedLabelList, isLabelSafeToPrint, toLabelComparisonKey } from "./normalizeLabels.js";
+import {
+  formatTruncatedLabelList,
+  isLabelSafeToPrint,
+  isShortPhrase,
+  toLabelComparisonKey,
+} from "./normalizeLabels.js";
 import type { ParsedOutageHistoryOptions } from "./options.js";
 import type { OutageColumnsByRole, OutageTable, OutageTableColumn, OutageTableRow } from "./parseTable.js";
 import { getTableCell, OutageRowTimeParser } from "./rowTimeParser.js";
@@ -114,6 +123,7 @@ export function tableToOutageHistory(
     hasZones: times.hasZones,
     notes: flattenAndDropFalsy(
       table.notes,
+      noteUnusedColumns(table, columns, times.usedColumns),
       [...times.notes],
       [{ reason: "without a date", rows: undated }, ...skipped]
         .filter((group) => group.rows.length > 0)
@@ -129,6 +139,30 @@ export function tableToOutageHistory(
         "Each node in the file is assumed to be in service for the whole period. Nodes that the file does not mention are not counted.",
     ),
   };
+}
+
+/**
+ * Names the columns that were not read, unless the table is a known export. Of a record in JSON, it names the outermost field
+ * in which nothing was read.
+ * @param usedTimes the names of the columns that gave a time.
+ */
+function noteUnusedColumns(table: OutageTable, columns: OutageColumnsByRole, usedTimes: ReadonlySet<string>): string[] {
+  const { file, header, rows, kind } = table;
+  if (table.isKnownExport) return [];
+  const { start, end, length, service, state, impact, planned, cause } = columns;
+  const times = [...start, ...end, ...length].filter(({ name }) => usedTimes.has(name));
+  const used = [...times, ...service, ...state, ...impact, ...planned, ...cause];
+  const shorten = (name: string): string => {
+    const paths = name.split(".").map((_, i, parts) => parts.slice(0, i + 1).join("."));
+    return paths.find((path) => !used.some((column) => column.name.startsWith(`${path}.`))) ?? name;
+  };
+  const width = header.length || rows.reduce((max, { cells }) => Math.max(max, cells.length), 0);
+  const unused = range(width)
+    .filter((index) => !used.some((column) => column.index === index))
+    .filter((index) => header[index] || rows.some(({ cells }) => cells[index]))
+    .map((index) => ({ index, header: kind === "a list" ? shorten(header[index]!) : (header[index] ?? "") }));
+  const distinct = keepDistinct(unused, (column) => column.header || `${column.index}`);
+  return describeUnusedColumns({ place: file.replace(/^.*[\\/]/, ""), columns: distinct }).map(toText);
 }
 
 /** Rows that yield no outage, and the reason. */
@@ -192,17 +226,25 @@ const NO_END_TIMES =
   "has start times but no end times or durations, so availability cannot be computed. " +
   "If a column has them, add --columns end=NAME or --columns minutes=NAME";
 
+/** Finds the column that states the cause of each row. A title or a note is only searched for keywords. */
+const findCauseColumn = ({ cause }: OutageColumnsByRole, isChosen: boolean): OutageTableColumn | undefined =>
+  isChosen
+    ? cause[0]
+    : CAUSE_HEADER_PATTERNS.flatMap((pattern) => cause.filter(({ normalizedName }) => pattern.test(normalizedName)))[0];
+
 function parseEntry(
   row: OutageTableRow,
   columns: OutageColumnsByRole,
   times: OutageRowTimeParser,
-  { severities }: ParsedOutageHistoryOptions,
+  { severities, columns: chosen }: ParsedOutageHistoryOptions,
 ): Entry | undefined {
   const span = times.parseRow(row, anyCellMatches(row, columns.state, CLOSED_INCIDENT_STATUS_PATTERN));
   if (!span) return undefined;
   const cells = (group: readonly OutageTableColumn[]) => group.map((column) => getTableCell(row, column));
   const ratings = columns.impact.map((column) => ({ text: getTableCell(row, column), column: column.normalizedName }));
   const hasEnd = span.to !== undefined;
+  const cause = findCauseColumn(columns, chosen.has("cause"));
+  const stated = cause ? getTableCell(row, cause) : "";
   return {
     ...span,
     to: span.to ?? span.from,
@@ -219,6 +261,7 @@ function parseEntry(
       stripSecretsFromServiceUrl,
     ),
     causeText: cells(columns.cause).join("\n"),
+    ...(isShortPhrase(stated) && { statedCause: stated }),
   };
 }
 

@@ -27,6 +27,9 @@ const listImpliedRules = ({ tiers, rules }: TierTable): Rule[] =>
       conditions: [{ column: undefined, pattern: name.toLowerCase(), isNegated: false }],
     }));
 
+/** Lists the rules that a table states or implies. */
+export const listAllRules = (table: TierTable): Rule[] => [...table.rules, ...listImpliedRules(table)];
+
 const MAX_NAMED = 3;
 
 /**

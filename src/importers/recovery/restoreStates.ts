@@ -14,6 +14,7 @@ const STATE_HEADER =
   /status|result|state|outcome|ergebnis|^(?:is)?(?:success|succeeded|successful|completed?|finished|ok|done)$/;
 /** Under such a header, anything but a no means a failure. */
 const FAILURE_HEADER = /^(?:is)?(?:fail|abort|cancel|error|incomplete)/;
+const JOB_HEADER = /^(?:job|task|session)?(?:type|operation)$/;
 const PROGRESS_HEADER = /progress|complete|done/;
 /** Words that mean a failure in any column, such as one of notes. */
 const SAYS_FAILED =
@@ -36,6 +37,8 @@ export function createUnfinishedFinder(table: Table<"state">): (row: SheetRow) =
     : free.filter((column) => isProgress(column) || (STATE_HEADER.test(column.key) && !holdsTimes(column)));
   const notes = free.filter((column) => !states.includes(column) && !table.isChosen("state"));
   table.chosen.push(...states.map((column) => ({ role: "state", column })));
+  for (const { key, index } of notes)
+    if (FAILURE_HEADER.test(key) || JOB_HEADER.test(key)) table.accountedFor.add(index);
   const readers = states.map((column) => {
     const readShare = isProgress(column) && table.createShareReader(column);
     return (row: SheetRow): boolean | undefined => {
@@ -56,6 +59,6 @@ export function createUnfinishedFinder(table: Table<"state">): (row: SheetRow) =
 /** Whether a cell outside the states says that its row failed, or is another kind of job. */
 function deniesRestore({ key }: Column, text: string, readsNotes: boolean): boolean {
   if (FAILURE_HEADER.test(key)) return !NO_VALUE.test(text) && !/^(?:no?|false|0|ok)$/i.test(text);
-  if (/^(?:job|task|session)?(?:type|operation)$/.test(key)) return /^(?:backup|replication)(?: job)?$/i.test(text);
+  if (JOB_HEADER.test(key)) return /^(?:backup|replication)(?: job)?$/i.test(text);
   return readsNotes && SAYS_FAILED.test(text) && !/\b(?:ok|succe\w+)\b/i.test(text);
 }

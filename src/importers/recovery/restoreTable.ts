@@ -1,10 +1,10 @@
-import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { storeMessages, type WithMessages } from "../../input/format/messages/storedMessages.js";
 import { formatDataSize } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { maxBy, minBy, sumBy } from "../../kernel/collections.js";
 import { type Column, holdsSizes, nameColumns } from "../tables/columns.js";
+import { MissingTableError } from "../tables/missingTables.js";
 import { listRivals, settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import { addReaders, type NumberReader, type SizeRules, type Table } from "../tables/table.js";
@@ -79,7 +79,7 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
     ({ columns }) => columns.size && columns.duration,
   );
   if (!table?.rows[0])
-    throw new UnparsableFileError(
+    throw new MissingTableError(
       { file },
       "has no table of restores, with the size and the duration of each below the header",
       "Size (GB),Duration (min)",
@@ -113,7 +113,7 @@ export function readRestoreTable(file: string, sheets: readonly Sheet[], reading
     const seconds = need(readTime, columns.duration);
     return { row, bytes, seconds, rate: bytes / seconds };
   });
-  reading.account([table], { harmless: ".*(speed|rate|throughput|cpu|mem|ram|rto|rpo).* vms files s" });
+  reading.account([table]);
   const slowest = minBy(restores, ({ rate }) => rate);
   const fastest = maxBy(restores, ({ rate }) => rate);
   const bytes = sumBy(restores, (one) => one.bytes);

@@ -3,7 +3,7 @@
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
-import { listSome } from "../../input/format/wordingHelpers.js";
+import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { secondsPerTimeUnit } from "../../input/units/duration.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
@@ -84,6 +84,12 @@ export class RuleTester {
     );
   }
 
+  /** Lists the columns that a condition reads. One that names none tests the whole name of a system, besides that of the VM. */
+  listTestedColumns(source: VmSource, { column, pattern }: TierCondition): Column[] {
+    if (column !== undefined) return flattenAndDropFalsy(this.findColumn(source, column));
+    return /[*?]/.test(pattern) ? [] : this.tables.get(source)!.header.filter(({ key }) => SYSTEM_COLUMN.test(key));
+  }
+
   createTest(rule: Rule): VmTest {
     const all = rule.conditions.map((condition) => this.createConditionTest(condition, rule));
     return (vm) => all.every((test) => test(vm));
@@ -97,9 +103,7 @@ export class RuleTester {
     const { column: name, pattern, isNegated, comparison } = condition;
     const matches = (text: string): boolean => matchesWildcards(pattern, text.toLowerCase());
     if (name === undefined) {
-      const listSystems = memoize((source: VmSource) =>
-        /[*?]/.test(pattern) ? [] : this.tables.get(source)!.header.filter(({ key }) => SYSTEM_COLUMN.test(key)),
-      );
+      const listSystems = memoize((source: VmSource) => this.listTestedColumns(source, condition));
       const isOfSystem = (row: ListedRow) => listSystems(row.table).some(({ index }) => matches(readCell(row, index)));
       return (vm) => (matches(vm.name) || listRows(vm).some(isOfSystem)) !== isNegated;
     }

@@ -1,4 +1,3 @@
-import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { findClosestMatch } from "../../input/diagnostics/didYouMean.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { uniqueMessages } from "../../input/format/messages/combineMessages.js";
@@ -12,6 +11,7 @@ import { columnChoice, FILL_DOWN_ROLE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import type { OtherReading } from "../tables/doubts.js";
 import { doubtEmptyCells } from "../tables/groupColumns.js";
+import { MissingTableError } from "../tables/missingTables.js";
 import { settleRivals } from "../tables/rivalColumns.js";
 import type { Sheet, SheetRow } from "../tables/sheets.js";
 import type { TableReading } from "../tables/tableReading.js";
@@ -63,11 +63,6 @@ export interface TierTable extends WithMessages {
   readonly otherReading?: OtherReading<TierTable> | undefined;
 }
 
-const looksLikeRules = ({ key, sample }: Column): boolean =>
-  sample.some(
-    (cell) => /^(?:except|exclu|inclu|without|unless|servers|hosts)/.test(key) || /\w\*|\*\w|\w=\S/.test(String(cell)),
-  );
-
 /**
  * Reads a table of tiers. A tier may have several rows, each with further rules.
  * @throws UnparsableFileError
@@ -84,7 +79,7 @@ export function readTierTableWithRows(
   const listsNoVms = ({ header }: TiersTable) => !header.some(({ key }) => /cpu|memory|^ram$/.test(key));
   const table = reading.chooseTable("tiers", sheets, TIER_COLUMNS, statesTiers, listsNoVms);
   if (!table?.rows[0])
-    throw new UnparsableFileError(
+    throw new MissingTableError(
       { file },
       "has no table of tiers, with a row for each tier below the header",
       "Tier,Match,RTO,RPO,Downtime cost,After,Runs twice",
@@ -139,19 +134,10 @@ export function readTierTableWithRows(
   for (const column of flattenAndDropFalsy(columns.tier, listTargetColumns(table)))
     reading.doubts.push(...flattenAndDropFalsy(doubtEmptyCells(table, column, ungrouped)));
   const unreadTargets = accountForOtherTargets(table, true);
-  reading.account([table], { harmless: "vms systems count", matters: looksLikeRules });
-  const unread = table.header.filter(
-    (column) =>
-      !column.isNumeric &&
-      !table.findUse(column) &&
-      !table.explained.has(column.index) &&
-      named.some(({ row, name }) => (names.get(foldTierName(table.readText(row, column))) ?? name) !== name),
-  );
-  const doubts = unread.map(
-    (column) =>
-      say`${table.describeColumn(column)} names tiers, but was not used.${advice` If they must be back first, use ${columnChoice("after", column.header)}.`}`,
-  );
-  const warnings = uniqueMessages([...reading.warnings, ...doubts]);
+  for (const { header, index } of table.header)
+    if (unreadTargets.some((unread) => unread.header === header)) table.accountedFor.add(index);
+  reading.account([table]);
+  const warnings = uniqueMessages(reading.warnings);
   return {
     table: {
       kind: "tiers",

@@ -25,7 +25,7 @@ export interface Column {
 
 const HEADER =
   /^(?:([kmgt]i?b)(?=ram|mem|disk)|(%))?(.*?)(?:(?:in)?\|?([kmgt]i?b(?:ytes?)?|bytes|milli(?:cores)?|[gm]hz|%|percent(?:age)?|pct))?$/;
-const NUMBER = /^[^\d\s]{0,3}?(?<![a-z]-?) ?(?:\d+ ?[x×] ?)?[-+]?[\d.,' \u00a0\u202f]*\d(?:e[+-]?\d+)?[^\d:]{0,12}$/i;
+const NUMBER = /^[^\d\s]{0,3}?(?<![a-z]-?) ?(?:\d+ ?[x×] ?)?[-+]?[\d.,'’ \u00a0\u202f]*\d(?:e[+-]?\d+)?[^\d:]{0,12}$/i;
 /** An address or a date with dots could pass for a number with separators. */
 const DOTTED = /^\d+(?:\.\d+){3}$|^\d\d?\.\d\d?\.\d\d/;
 export const NO_VALUE = /^(?:|-+|\?|#?n\/?a(?: \(\D*\))?|null|none|nan|unknown|undefined|tbd)$/i;

@@ -2,6 +2,7 @@
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { parseMoney } from "../../input/units/money.js";
+import { respellAmounts } from "./cellGrammar.js";
 import { ISO_CODES } from "./formatCurrencies.js";
 
 /** Matches the "k" of "kEUR", "k€" or "$k", and its like. */
@@ -11,12 +12,17 @@ const IN_MILLIONS = /\b(?:m(?= ?[$€£]|usd|eur|gbp|chf)|(?<=(?:[$€£]|usd|eu
 /** Returns what a header says to multiply its amounts by, as in "Cost ($k)". */
 export function findMoneyScale(header: string): number {
   const text = header.replaceAll("_", " ");
+  if (/\b(?:lakhs?|lacs)\b/i.test(text)) return 1e5;
+  if (/\bcrores?\b/i.test(text)) return 1e7;
   return IN_THOUSANDS.test(text) ? 1000 : IN_MILLIONS.test(text) ? 1e6 : 1;
 }
 
 /** Returns the ISO code of the first currency that a text names. */
 export function findCurrency(written: string): string | undefined {
-  const text = written.replaceAll("_", " ").replace(IN_THOUSANDS, " ").replace(IN_MILLIONS, " ").replace(/zł/i, " PLN");
+  const text = respellAmounts(written.replaceAll("_", " "))
+    .replace(IN_THOUSANDS, " ")
+    .replace(IN_MILLIONS, " ")
+    .replace(/zł/i, " PLN");
   return [
     ...(text.match(/(?<![a-z])(?:[a-z]{3}|euros?)(?![a-z])/gi) ?? []),
     ...(text.match(/(?:US|NZ|[ACR])?[$€£¥₹]/g) ?? []),
@@ -29,13 +35,13 @@ export function findCurrency(written: string): string | undefined {
 export const SHARED_SIGN = /(?<!\p{L})[kf]r(?!\p{L})\.?/iu;
 const UNKNOWN_CODES = ISO_CODES.filter((code) => !findCurrency(code));
 const UNKNOWN_CURRENCY = new RegExp(
-  `(?<!\\p{L})(?:${UNKNOWN_CODES.join("|")}|Kč|Ft|lei|RM|Rp|Rs)(?!\\p{L})|(?![$€£¥₹])\\p{Sc}`,
+  `(?<!\\p{L})(?:${UNKNOWN_CODES.join("|")}|Kč|Ft|lei|RM|Rp)(?!\\p{L})|(?![$€£¥₹])\\p{Sc}`,
   "u",
 );
 
 /** Says what to do about a currency that is ambiguous or unknown, for the end of an error. Undefined if a text has none. */
 export function describeUnclearCurrency(text: string): string | undefined {
-  const [shared, unknown] = [SHARED_SIGN, UNKNOWN_CURRENCY].map((pattern) => pattern.exec(text)?.[0]);
+  const [shared, unknown] = [SHARED_SIGN, UNKNOWN_CURRENCY].map((pattern) => pattern.exec(respellAmounts(text))?.[0]);
   if (shared)
     return `is in ${quoteValueForMessage(shared)}, which can mean several currencies; put ${/^k/i.test(shared) ? "(SEK), (NOK) or (DKK)" : "(CHF)"} in the header`;
   return unknown && `is in ${quoteValueForMessage(unknown)}, which hasim does not know; convert it to USD or EUR`;

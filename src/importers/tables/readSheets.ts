@@ -11,7 +11,7 @@ import { isWorkbook, readCsv, readWorkbook } from "./sheets.js";
 
 export const TABLE_FILE = /\.(?:csv|tsv|xls[xm]?)$/i;
 
-const MARKDOWN_FILE = /\.(?:md|markdown)$/i;
+export const MARKDOWN_FILE = /\.(?:md|markdown)$/i;
 
 /** A pipe has no extension. */
 const MAYBE_TABLE_FILE = /(?:^|[\\/])[^.]*$|\.(?:txt|tab|dat)$/i;

@@ -36,6 +36,7 @@ export function warnOfRivals(
 ): void {
   const fitting = others.find(({ fits }) => fits)?.column;
   const hint = fitting ? advice` To change that, use ${columnChoice(role, table.identify(fitting))}.` : "";
+  for (const { column } of others) table.accountedFor.add(column.index);
   if (others[0])
     table.warnings.push(
       say`${table.describeColumn(used)} was used, and not ${nameColumns(

@@ -19,7 +19,7 @@ import { fillDown } from "./fillDown.js";
 import { describeFurtherRows, RowFindings } from "./rowFindings.js";
 import { getFileName } from "./sheetChoices.js";
 import type { Sheet, SheetRow } from "./sheets.js";
-import { joinUnitColumns } from "./unitColumns.js";
+import { findUnitColumns, joinUnitColumns } from "./unitColumns.js";
 
 /** How to read a column of sizes. */
 export interface SizeRules {
@@ -55,10 +55,11 @@ function listEntries(sheet: Sheet, header: SheetRow): Entries {
       !cells.every((cell, i) => cell === (header.cells[i] ?? "")),
   );
   const rows = filled.filter((row) => !isRemark(row));
-  return { rows: joinUnitColumns(header, rows), remarks: filled.length - rows.length };
+  const unitColumns = findUnitColumns(header, rows);
+  return { rows: joinUnitColumns(unitColumns, rows), remarks: filled.length - rows.length, unitColumns };
 }
 
-type Entries = Pick<Table<string>, "rows" | "remarks">;
+type Entries = Pick<Table<string>, "rows" | "remarks"> & { readonly unitColumns?: readonly number[] };
 
 /** The rows below a header. Its methods throw an `UnparsableFileError` that names sheet, row and column. */
 export class Table<Role extends string> {
@@ -66,8 +67,12 @@ export class Table<Role extends string> {
   readonly columns: Partial<Record<Role, Column>>;
   /** For each role, the columns that could have it, the best first. */
   readonly candidates: Readonly<Record<Role, readonly Candidate[]>>;
-  /** By index, the columns that need no warning if they are not used, because a reader has dealt with them. */
+  /** By index, the columns without a role that raise no doubt and get no hint, because a reader knows what they hold. */
   readonly explained = new Set<number>();
+  /** By index, those that the line on unused columns leaves out: they are read without a role, a warning names them, or the user has chosen their rival. */
+  readonly accountedFor = new Set<number>();
+  /** The indexes of the columns whose units were moved to the numbers before them. */
+  readonly unitColumns: readonly number[];
   /** The rows that are not empty, remarks or repeated headers. They may include totals. */
   readonly rows: readonly SheetRow[];
   /** The number of rows that are remarks. */
@@ -89,9 +94,10 @@ export class Table<Role extends string> {
     readonly headerRow: SheetRow,
     readonly rules: RoleRules<Role>,
     readonly choices: ColumnChoices,
-    { rows, remarks }: Entries = listEntries(sheet, headerRow),
+    { rows, remarks, unitColumns = [] }: Entries = listEntries(sheet, headerRow),
   ) {
     this.remarks = remarks;
+    this.unitColumns = unitColumns;
     this.header = readHeader(sheet, headerRow, rows);
     const grouped = this.header.filter((column) => this.isMarked(column, FILL_DOWN_ROLE));
     this.rows = grouped[0]
@@ -107,12 +113,16 @@ export class Table<Role extends string> {
     this.candidates = candidates;
     // The user has decided against the other columns of a role.
     for (const { column, match } of this.chosen.flatMap(({ role }) => candidates[role as Role] ?? []))
-      if (match !== "similar") this.explained.add(column.index);
+      if (match !== "similar") {
+        this.explained.add(column.index);
+        this.accountedFor.add(column.index);
+      }
   }
 
   /** Returns some of the rows as a table with other roles. */
   select<Other extends string>(rows: readonly SheetRow[], rules: RoleRules<Other>): Table<Other> {
-    return new Table(this.sheet, this.headerRow, rules, this.choices, { rows, remarks: this.remarks });
+    const { sheet, headerRow, choices, remarks, unitColumns } = this;
+    return new Table(sheet, headerRow, rules, choices, { rows, remarks, unitColumns });
   }
 
   /** Returns the table as its headers alone would have it read. */

@@ -1,16 +1,17 @@
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { advice, type Message, say } from "../../input/format/messages/message.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
+import { describeUnusedColumns, type UnusedColumns } from "../unusedColumns.js";
 import type { RoleRules } from "./assignRoles.js";
 import { ColumnChoices, columnChoice, IGNORED_ROLE } from "./columnChoices.js";
 import { formatColumnIndex } from "./columns.js";
 import type { Doubt, OtherReading } from "./doubts.js";
 import { findTable } from "./findTable.js";
+import { findUnusedColumns, type UnusedColumnRules } from "./findUnusedColumns.js";
+import { rejectTransposedTable } from "./missingTables.js";
 import { isSummary, SheetChoices } from "./sheetChoices.js";
 import type { Sheet } from "./sheets.js";
 import type { Table } from "./table.js";
-import type { UnusedColumnRules } from "./unusedColumns.js";
-import { warnOfUnusedColumns } from "./unusedColumns.js";
 
 /** Accounts for the sheets, columns and rows of some files: what was used for what, and what is in doubt. */
 export class TableReading {
@@ -19,6 +20,8 @@ export class TableReading {
   /** Likewise, but these quote the name of a row. */
   readonly rowWarnings: string[] = [];
   readonly doubts: Doubt[] = [];
+  /** For each table that has any. `warnings` has a line on each. */
+  readonly unusedColumns: UnusedColumns[] = [];
   /** The rows that are no entries. */
   readonly skipped = { totals: 0, remarks: 0 };
 
@@ -53,6 +56,7 @@ export class TableReading {
   ): Table<Role> | undefined {
     const tables = sheets.flatMap((sheet) => findTable(sheet, rules, this.choices) ?? []);
     const complete = tables.filter((table) => table.rows[0] && isComplete(table));
+    if (!complete[0]) rejectTransposedTable(sheets, rules, isComplete);
     const selected = this.sheets.select(complete[0] ? complete : tables);
     const table = selected.find((one) => !isSummary(one.sheet) && isPreferred(one)) ?? selected[0];
     const fitting = complete.map(({ sheet }) => sheet);
@@ -64,9 +68,8 @@ export class TableReading {
    * Records how a table was read.
    * @throws UnparsableFileError with the problems that its readers have collected.
    * @param views the table with each set of roles that it was read with.
-   * @param rules absent for a known export, whose other columns mean nothing here.
    */
-  account(views: readonly Table<string>[], rules?: UnusedColumnRules): void {
+  account(views: readonly Table<string>[], rules: UnusedColumnRules = {}): void {
     const table = views[0]!;
     const { sheet, header, remarks } = table;
     this.skipped.remarks += remarks;
@@ -77,7 +80,7 @@ export class TableReading {
     }
     const uses = header.map((column) => views.flatMap((view) => view.findUse(column) ?? [])[0]);
     for (const [i, column] of header.entries())
-      if (uses[i] || (rules && (column.header || column.sample.length > 0)))
+      if (uses[i] || ((column.header || column.sample.length > 0) && !rules.isStandard?.(column)))
         this.choices.uses.push({
           file: sheet.file,
           sheet: sheet.name ?? null,
@@ -86,8 +89,9 @@ export class TableReading {
           role: uses[i]?.role ?? null,
           unit: uses[i]?.unit || null,
         });
-    const unused = header.filter((_, i) => !uses[i]);
-    if (rules) this.warnings.push(...warnOfUnusedColumns(views, unused, rules));
+    const unused = findUnusedColumns(views, rules);
+    if (unused.columns[0]) this.unusedColumns.push(unused);
+    this.warnings.push(...describeUnusedColumns(unused));
     const hidden = views.flatMap(({ rows }) => rows.filter(({ isHidden }) => isHidden));
     if (hidden[0])
       this.warnings.push(

@@ -9,15 +9,18 @@ const MONEY_HEADER = /price|preis|cost|rent|rate|[$€£]/i;
 
 const isUnit = (text: string): boolean => SIZE_SYNTAX.unit.test(text) || secondsPerTimeUnit(text) !== undefined;
 
-/** Moves each unit of size or time that has a column of its own to the number before it. */
-export function joinUnitColumns(header: SheetRow, rows: readonly SheetRow[]): readonly SheetRow[] {
-  const indexes = [...header.cells.keys()].filter((i) => {
+/** Finds the columns that hold the unit of size or time for the number before them. */
+export const findUnitColumns = (header: SheetRow, rows: readonly SheetRow[]): number[] =>
+  [...header.cells.keys()].filter((i) => {
     if (i === 0 || !UNIT_HEADER.test(String(header.cells[i])) || MONEY_HEADER.test(String(header.cells[i - 1])))
       return false;
     const units = rows.map(({ cells }) => String(cells[i] ?? "")).filter((text) => !NO_VALUE.test(text));
     // A misspelled unit is joined too, so that the reader of the number reports it.
     return units.length > 0 && 2 * units.filter(isUnit).length >= units.length;
   });
+
+/** Moves the unit in each of these columns to the number before it. */
+export function joinUnitColumns(indexes: readonly number[], rows: readonly SheetRow[]): readonly SheetRow[] {
   if (indexes.length === 0) return rows;
   return rows.map((row) => {
     const cells = [...row.cells];

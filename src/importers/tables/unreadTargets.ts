@@ -15,6 +15,8 @@ import { holdsDurations } from "./timeCells.js";
 export interface UnreadTargets extends TypedText {
   /** Which they may be. */
   readonly kinds: readonly TargetKind[];
+  /** That of their column, if it has no role. */
+  readonly header?: string;
   /** A sentence without its final period. */
   readonly text: string;
 }
@@ -29,7 +31,7 @@ const RESEMBLES = {
 const SUGGESTS = { rto: /down|outage|recover|restor|resum|ausfall/, rpo: /los[set]|verlust|data age|fresh|stale/ };
 
 /**
- * Finds the unused columns that look like targets which the table lacks, and warns of those that look like one that it has.
+ * Finds the unused columns that look like targets which the table lacks.
  * @param isAnyTime whether any column of times may be a target, whatever its header.
  */
 export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): UnreadTargets[] {
@@ -45,11 +47,12 @@ export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): 
     );
     const isLikely =
       named[0] || (hasTimes && (isAnyTime || isAboutRansomware(column) || /sla|target|objective/.test(words)));
-    if (!isLikely && !(hasTimes && /\d ?[mhd]/.test(String(column.sample[0])))) return [];
+    if (!isLikely) return [];
     table.explained.add(column.index);
     const kinds = (named[0] ? named : TARGET_KINDS)
       .map((kind) => (isAboutRansomware(column) ? AFTER_RANSOMWARE[kind] : kind))
       .filter((kind) => !isStated(kind));
+    if (!kinds[0]) return [];
     const name = table.identify(column);
     const remedy = !hasTimes
       ? "write times such as 4h"
@@ -58,9 +61,7 @@ export function accountForOtherTargets(table: TargetTable, isAnyTime: boolean): 
         : `call it ${kinds.map((kind) => TARGET_LABELS[kind]).join(" or ")}`;
     const text = `${table.describeColumn(column)} looks like a target, but was not used`;
     const dismiss = columnChoice(IGNORED_ROLE, name);
-    if (kinds[0] && isLikely)
-      return { kinds, ...toTypedText(say`${text}${advice`. If it is one, ${remedy}; if not, use ${dismiss}`}`) };
-    table.warnings.push(say`${text}.${advice` If that is right, use ${dismiss}.`}`);
-    return [];
+    const message = say`${text}${advice`. If it is one, ${remedy}; if not, use ${dismiss}`}`;
+    return { kinds, header: column.header, ...toTypedText(message) };
   });
 }

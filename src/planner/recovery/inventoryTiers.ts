@@ -112,7 +112,6 @@ export function buildInventoryTiers(
   const isSizeUsed = count > 0 && spec.backup.data.size > storageBytes;
   const tierColumn = vms.find(({ tier }) => tier)?.row?.table.tierHeader;
   const doubts = flattenAndDropFalsy(
-    sources.flatMap(({ warnings = [] }) => warnings),
     count > 0 &&
       say`${formatCountWithNoun(count, "VM")} ${count === 1 ? "has" : "have"} no size: ${nameSystems(unsized.map(({ name }) => name))}. Each counts as ${formatDataSize(assumed.bytes)}, ${reason}.`,
     deviating[0] &&

@@ -17,8 +17,8 @@ import { forecastDowntimeFromHistory } from "./downtimeForecast.js";
 import {
   type OutageTimeline,
   sumTimeSpanDurations,
+  tallyAllCauses,
   tallyOutageCountAndDowntime,
-  tallyOutagesByCause,
   timeSpanDuration,
 } from "./outageTimelines.js";
 import type { FilteredOutageHistory } from "./parseOutageHistorySources.js";
@@ -73,7 +73,7 @@ export function fitOutageHistory({
         ...summarizeOutages(timeline.outages, timeSpanDuration(timeline), meanLength),
       }))
       .sort((a, b) => a.availability.mean! - b.availability.mean!),
-    causes: tallyOutagesByCause(outages).map((tally) => ({ ...tally, cause: tally.cause.name })),
+    causes: tallyAllCauses(outages),
     life,
     repair,
     scenario:

@@ -1,4 +1,6 @@
 import type { OutageIncident, TimeSpan } from "../../importers/outages/historyTypes.js";
+import { toLabelComparisonKey } from "../../importers/outages/normalizeLabels.js";
+import { groupBy } from "../../kernel/collections.js";
 import {
   INCIDENT_CAUSE_PATTERNS,
   type IncidentCausePattern,
@@ -11,6 +13,8 @@ export interface ObservedOutage extends TimeSpan {
   readonly isOpen: boolean;
   /** The cause of its longest incident. */
   readonly cause: IncidentCausePattern | undefined;
+  /** That cause in the words of its file. */
+  readonly statedCause?: string | undefined;
 }
 
 /** The outages of one service, or of the whole system, over the time that it was observed. */
@@ -45,15 +49,18 @@ export function mergeIncidentsIntoTimeline(period: TimeSpan, incidents: readonly
       if (timeSpanDuration(incident) > timeSpanDuration(last.longest)) last.longest = incident;
     } else merged.push({ from, to, isOpen, longest: incident });
   }
-  const outages = merged.map(({ from, to, isOpen, longest: { isPlanned, causeText: description = "" } }) => ({
-    from,
-    to,
-    isOpen: isOpen || to > period.to,
-    isCensored: isOpen || to > period.to || from < period.from,
-    cause: isPlanned
-      ? MAINTENANCE_CAUSE_PATTERN
-      : INCIDENT_CAUSE_PATTERNS.find((cause) => cause.pattern.test(description)),
-  }));
+  const outages = merged.map(
+    ({ from, to, isOpen, longest: { isPlanned, statedCause, causeText: description = "" } }) => ({
+      from,
+      to,
+      statedCause,
+      isOpen: isOpen || to > period.to,
+      isCensored: isOpen || to > period.to || from < period.from,
+      cause: isPlanned
+        ? MAINTENANCE_CAUSE_PATTERN
+        : INCIDENT_CAUSE_PATTERNS.find((cause) => cause.pattern.test(description)),
+    }),
+  );
   return { ...period, outages: clipSpansToPeriod(period, outages) };
 }
 
@@ -61,6 +68,20 @@ export const tallyOutageCountAndDowntime = (outages: readonly TimeSpan[]) => ({
   outages: outages.length,
   downtime: sumTimeSpanDurations(outages),
 });
+
+const OTHER_CAUSE = "other or not stated";
+
+/**
+ * Tallies all outages by the cause that their file states, or else by the one that its keywords show. The most downtime comes
+ * first, and the outages without a cause last. The list is empty if none has a cause.
+ */
+export function tallyAllCauses(outages: readonly ObservedOutage[]) {
+  const nameCause = ({ statedCause, cause }: ObservedOutage): string => statedCause ?? cause?.name ?? OTHER_CAUSE;
+  const tallies = [...groupBy(outages, (outage) => toLabelComparisonKey(nameCause(outage))).values()]
+    .map((same) => ({ cause: nameCause(same[0]), ...tallyOutageCountAndDowntime(same) }))
+    .sort((a, b) => Number(a.cause === OTHER_CAUSE) - Number(b.cause === OTHER_CAUSE) || b.downtime - a.downtime);
+  return tallies[0]?.cause === OTHER_CAUSE ? [] : tallies;
+}
 
 /** Tallies outages by their named cause, most downtime first. */
 export const tallyOutagesByCause = (outages: readonly ObservedOutage[]) =>

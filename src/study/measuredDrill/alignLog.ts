@@ -1,7 +1,9 @@
 import type { LoadTestLog } from "../../importers/loadTests/logReader.js";
+import { describeUnusedColumns } from "../../importers/unusedColumns.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseDateTimeAnyOrder, toUnixSeconds } from "../../input/dates/parseDateTime.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { toText } from "../../input/format/messages/message.js";
 import { formatDuration, parseDuration } from "../../input/units/duration.js";
 import { DAY } from "../../input/units/timeConstants.js";
 import { TIME_UNITS } from "../../input/units/timeUnits.js";
@@ -68,7 +70,7 @@ export function alignLoadTestLog(
   options: LoadTestLogOptions,
   clientTimeout = Number.POSITIVE_INFINITY,
 ): AlignedLog {
-  const notes: string[] = [];
+  const notes = describeUnusedColumns({ place: "the log", columns: log.unusedColumns ?? [] }).map(toText);
   const noteUnit = (what: "time" | "latency", unit: number | undefined, example: string): number => {
     const flag = `--${what}-unit`;
     if (!unit)

@@ -89,11 +89,12 @@ describe("an inventory", () => {
     expect(listWarnings(inventory)).toEqual(warning && expect.stringContaining(warning));
   });
 
-  it("names only the unused columns that could matter, and none of an export", async () => {
+  it("names a rival apart from the other unused columns, and none that an export always has", async () => {
     const text =
       "No.,Name,vCPUs,RAM GB,VLAN ID,IP,Cost,Planned RAM\n1,a,2,8,40,10.100.100.101,90,16\n2,b,3,8,41,10.0.0.2,95,32";
-    expect((await read(text)).warnings).toEqual([expect.stringContaining("--columns memory='Planned RAM'")]);
-    expect((await readWith(text, "ignore=Planned RAM")).warnings).toEqual([]);
+    const unused = expect.stringMatching(/^Columns "No.", "VLAN ID", "IP" and "Cost" of/);
+    expect((await read(text)).warnings).toEqual([expect.stringContaining("--columns memory='Planned RAM'"), unused]);
+    expect((await readWith(text, "ignore=Planned RAM")).warnings).toEqual([unused]);
     expect(sumUp(await readWith(text, "memory=planned ram (MB)")).memoryBytes).toBe(48 * MIB);
     expect(await explain(readWith(text, "memory=Planed RAM"))).toMatch(/--columns.*Planned RAM/s);
     expect((await read(createWorkbook(RVTOOLS_SHEETS))).warnings).toEqual([]);

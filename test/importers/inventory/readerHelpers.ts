@@ -19,7 +19,7 @@ export const read = (content: string | Uint8Array, name?: string, loadUnit?: str
 export const explain = (reading: Promise<unknown>) =>
   reading.then(
     () => "accepted",
-    (error) => formatInputError(extractInputProblems(error)[0]),
+    (error) => formatInputError((error.problems ?? extractInputProblems(error))[0]),
   );
 export const toCsv = (rows: Rows, delimiter = ",") => rows.map((row) => row.join(delimiter)).join("\n");
 export const sumUp = ({ clusters }, key = "workloads") => sumResources(clusters.flatMap((cluster) => cluster[key]));

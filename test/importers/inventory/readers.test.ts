@@ -279,7 +279,7 @@ describe("a table of quotes", () => {
 
   it.each([
     ["name,cores,memory,price\na,8,64GB,$5\nb,8,64GB,€5", /row 3, column D .*is not in USD/],
-    ["name,cores,memory,price\na,8,64GB,", /row 2, column D .*needs a value/],
+    ["name,cores,memory,price\na,8,64GB,", /row 2, column D .*is no price/],
     ["name,cores,memory,price,license per core\na,8,64GB,5,350", /column E .*is not understood/],
   ])("rejects %j", async (text, message) => {
     expect(await explain(parseQuotesFile(toFile(text)))).toMatch(message);

@@ -158,7 +158,8 @@ it("gives the true totals and targets under any mix of habits, and names what wa
       form.container === "more sheets" && "List",
     ];
     for (const name of doubts.filter(Boolean)) expect(answer).toContain(`"${name}"`);
-    expect(answer).not.toMatch(/"(?:Provisioned|OS disk)/);
+    expect(answer).not.toMatch(/"Provisioned/);
+    expect(answer.includes('"OS disk')).toBe(form.disks === "parts and total");
   });
   await fc.assert(property, { seed: 1, numRuns: selectCount(40, 1500) });
 });

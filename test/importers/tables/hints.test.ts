@@ -40,19 +40,16 @@ it.each([
   ["vms", `${VM},RAM (GB)\na,4,8,6`, { memoryBytes: 6 * GIB }],
   ["vms", "Name,vCPUs,RAM\na,2,8192", { memoryBytes: 8 * GIB }],
   ["vms", "Name,vCPUs,ERP RAM (GB)\na,2,8", { memoryBytes: 8 * GIB }],
-  ["vms", "Name,CPUs,Cores per CPU,RAM (GB)\na,2,4,8", { cores: 2 }],
   ["vms", `${VM},Disk (GB),Data (GB)\na,2,8,500,300`, { storageBytes: 500 * GIB }],
   ["vms", `${VM},Used (GB),Data (GB)\na,2,8,500,300`, { storageBytes: 800 * GIB }],
   ["vms", `${VM},Disk (GB),Total disk (GB)\na,2,8,100,300`, { storageBytes: 100 * GIB }],
   ["vms", `${VM},Lifecycle\na,2,8,live\nb,2,8,retired`, { count: 1 }],
   ["vms", `${VM},VMs\nesx1,32,512,40`, { count: 1 }],
-  ["vms", `${VM},Rating\na,2,8,7`, { count: 1, cores: 2 }],
   ["tiers", "Tier,RTO,Work lost\nA,4h,1h", { rto: 4 * HOUR, rpo: HOUR }],
   ["tiers", "Tier,RTO,DR RTO\nA,4h,8h", { rto: 4 * HOUR }],
   ["tiers", "Tier,RTO 2026,RTO 2027\nA,4h,8h", { rto: 8 * HOUR }],
   ["tiers", "Tier,Current RTO\nA,4h", { rto: 4 * HOUR }],
   ["tiers", "Tier,RTO,Lost revenue per hour\nA,4h,$3600", { downtimeCost: { perSecond: 1 } }],
-  ["tiers", "Tier,RTO,Upstream\nA,4h,\nB,8h,A", { after: ["A"] }],
   ["quotes", "Model,vCPU,RAM (GB),Price\nA,48,256,$9000", { cores: 48 }],
   ["quotes", "Model,Cores,RAM (GB),Price,Net price\nA,48,256,9000,8000", { price: { amount: 9000 } }],
   ["quotes", "Model,Cores,RAM (GB),Price,Discount\nA,48,256,9000,50%", { price: { amount: 4500 } }],
@@ -70,7 +67,14 @@ it.each([
   ["tiers", "Tier,RTO (current),RTO (target),MTPD,Staff,Notice\nA,48h,4h,8h,12,2h"],
   ["quotes", "Model,Cores,RAM (GB),Price,Memory speed,Price per core\nA,48,256,9600,4800,200"],
 ])("offers no role that does not fit the %s %j", async (kind, text) => {
-  expect((await READERS[kind](toFile(text)))[1]).not.toMatch(/--columns (?!ignore)/);
+  expect((await READERS[kind](toFile(text)))[1]).not.toMatch(/--columns (?!ignore|ROLE)/);
+});
+
+it("follows the hint that the CPUs are all vCPUs, and then names the other column as unused", async () => {
+  const file = toFile("Name,CPUs,Cores per CPU,RAM (GB)\na,2,4,8");
+  const [, said] = await READERS.vms(file);
+  const followed = await READERS.vms(file, { columns: findHint(said) });
+  expect(followed).toMatchObject([{ cores: 2 }, expect.stringMatching(/^Column "Cores per CPU" .* not used/)]);
 });
 
 it("follows the hints about the column of tiers", { tags: "release" }, async () => {

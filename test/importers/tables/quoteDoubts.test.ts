@@ -23,6 +23,7 @@ describe("a price that is too low to buy a host", () => {
     expect(code).toBe(1);
     expect(warnings).toMatchObject([
       { code: "requirement-not-checked", text: expect.stringMatching(/^row 2 .*price='Price \(per hour\)'/) },
+      { code: "check-input", text: expect.stringMatching(/^Column "Region" /) },
     ]);
     expect(purchase.quotes).toHaveLength(1);
   });

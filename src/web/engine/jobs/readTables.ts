@@ -6,6 +6,7 @@ import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inven
 import { LOAD_COLUMNS } from "../../../importers/inventory/loadTable.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../../../importers/inventory/machineColumns.js";
 import { QUOTE_COLUMNS } from "../../../importers/inventory/quoteColumns.js";
+import { keepUnusedColumns } from "../../../importers/recovery/recoveryColumnUses.js";
 import { type MeasuredRestores, RESTORE_COLUMNS, readRestoreTable } from "../../../importers/recovery/restoreTable.js";
 import { TIER_COLUMNS } from "../../../importers/recovery/tierEntries.js";
 import { LAYOUT_ROLES } from "../../../importers/tables/columnChoices.js";
@@ -108,8 +109,9 @@ async function readContents(
     ];
   const subject = await reader.read(files, { loadUnit });
   if (!subject) throw createInputError(file.name, "is not an inventory, a history of load or a table of quotes");
+  // The answer names the unused columns, since a rule for a tier may yet test one.
   const sentences =
-    subject.kind === "load" ? describeLoadHistory(subject) : describeInventory(subject, subject.clusters);
+    subject.kind === "load" ? describeLoadHistory(subject) : describeInventory(keepUnusedColumns(subject, () => false));
   return [{ subject }, joinMessages(restoreMessages(subject, sentences))];
 }
 
