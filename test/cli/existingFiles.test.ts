@@ -221,3 +221,13 @@ describe("the format of a file", () => {
     }
   });
 });
+
+it.each([
+  ["init pair.yaml", true],
+  ["init pair.yaml --force", false],
+  ["init empty.yaml", false],
+])("%s objects to the existing file: %s", async (line, objects) => {
+  const { stderr } = await createWorkplace({ "empty.yaml": "" }).hasim(line);
+  expect(stderr).toContain("needs an interactive terminal");
+  expect(stderr.includes("already exists")).toBe(objects);
+});

@@ -103,6 +103,21 @@ describe("the question of the page, in Chromium", { tags: "chromium", timeout: 6
     await expectAnswer(page, "capacity q.yaml", saved);
   });
 
+  it("opens a dropped question in Windows-1252", async () => {
+    const page = await openPage(chromium, DEFAULT_PAGE_URL);
+    const bytes = Buffer.from("# B\xfcro \x96 5 \x80\nneeds: {objectives: {rto: 4h}}\n", "latin1");
+    await page.evaluate(
+      (dropped) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([new Uint8Array(dropped)], "q.yaml"));
+        dispatchEvent(new DragEvent("drop", { dataTransfer }));
+      },
+      [...bytes],
+    );
+    await expect.poll(() => saveQuestion(page), { timeout: 60_000 }).toContain("# Büro – 5 €");
+    await page.close();
+  });
+
   it("opens tables that are given without a scenario", async () => {
     const page = await explore(["vms.csv", "--quotes", "quotes.csv"]);
     await expectAnswer(page, "capacity vms.csv quotes.csv", "");

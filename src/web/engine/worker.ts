@@ -3,6 +3,7 @@ import { tabulateClusters } from "./jobs/survivalTable.js";
 import "../../input/disableZodJit.js";
 import { applyFixes } from "../../api/fixableScenario.js";
 import { recognizeTables } from "../../api/recognizeTables.js";
+import { decodeText } from "../../input/configFiles/decodeText.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import { TooLargeWithAdviceError } from "../../input/diagnostics/tooLargeWithAdviceError.js";
@@ -55,6 +56,7 @@ const CALLS = {
   answerService,
   findServiceCaveats,
   planServiceWithMap,
+  decodeText,
   recognizeTables,
   readTables,
   readQuestion,

@@ -1,7 +1,6 @@
 // The state of all tabs, as links and saved pages carry it, and the files that are dropped on any of them.
 
 import { batch } from "@preact/signals";
-import { decodeText } from "../../input/configFiles/decodeText.js";
 import type { PlaybackScenarioAndFaults, ShareLinkState, Tab } from "../shareLink.js";
 import { whenParsed } from "../whenParsed.js";
 import { activeTab, userNoticeMessage } from "./activeTab.js";
@@ -73,7 +72,8 @@ const openQuestion = (text: string, tables: readonly File[]): Promise<void> =>
 export async function openDroppedFiles(files: readonly File[]): Promise<void> {
   const others = files.filter(({ name }) => !TABLE_FILE.test(name));
   const isYaml = others.length === 1 && /\.ya?ml$/i.test(others[0].name);
-  const text = isYaml ? decodeText(new Uint8Array(await others[0].arrayBuffer().catch(() => []))) : "";
+  const [scenario] = isYaml ? (await loadFiles(others)).loaded : [];
+  const text = scenario ? await quickCallEngineWorker.call("decodeText", scenario.bytes) : "";
   if (isQuestion(text))
     return openQuestion(
       text,
