@@ -102,12 +102,9 @@ const besideTheJobs = [
   "^src/solvers/markov/stateSpace/generateChain\\.ts$",
   // Requests, options and the warnings about them.
   "^src/planner/request/",
-  ...[
-    "method/solverRunOptions",
-    "warnings/ambiguousInputWarnings",
-    "warnings/resultWarnings",
-    "stack/notesAndWarnings",
-  ].map((name) => `^src/study/${name}\\.ts$`),
+  ...["method/solverRunOptions", "warnings/inputWarnings", "warnings/resultWarnings", "stack/notesAndWarnings"].map(
+    (name) => `^src/study/${name}\\.ts$`,
+  ),
   // The page's names of designs, the order in which it fills its map, and its drills of a stack.
   ...["designs/candidateNames", "designs/settingLabels", "designs/choices/designFeature", "advice/map/fillGrid"].map(
     (name) => `^src/planner/${name}\\.ts$`,

@@ -18,9 +18,20 @@ it.each([
     "words",
     "Tier\tRTO\tRPO\tDowntime cost\tAfter\nCore\t1h 30m\t< 15 minutes\t0\t\nR&D\t4 hours\t1 day\t$1,500 per hour\tCore\nRest\t3 days\t\t$480/d\tCore and R&D",
   ],
+  [
+    "a point for thousands, and commas between the cells",
+    "Tier,RTO,RPO,Cost per hour ($),After\nCore,90m,15m,,\nR&D,4h,24h,1.500,Core\nRest,72h,,20,Core;R&D",
+  ],
+  ["a cost per m", CLEAN.replace("$1500/h", "$25/m")],
   ["a row for each dependency", `${CLEAN.replace(";R&D", "")}\nrest,,,,R&D`],
 ])("reads tiers with %s", async (_, text) => {
   expect(await readTiers(toFile("t.csv", text))).toEqual(await readTiers(toFile("t.csv", CLEAN)));
+});
+
+it("refuses 1.440 minutes, unless other cells show the decimal mark", async () => {
+  await expect(readTiers(toFile("t.csv", "Tier,RTO (min)\nA,1.440\nB,30"))).rejects.toThrow("1.44min or 1440min");
+  const [{ rto }] = await readTiers(toFile("t.csv", "Tier;RTO (min)\nA;1.440\nB;0,5"));
+  expect(rto).toBe(24 * HOUR);
 });
 
 it.each([

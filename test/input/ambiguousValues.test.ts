@@ -244,6 +244,7 @@ describe("a multiplier word in a work rate", () => {
     "2 Bio/y",
     "2 requests million/s",
     "2 wan requests/s",
+    "2 L/day",
     "2Bwidgets/s",
   ])("rejects %s", (text) => expect(parseThroughput(text)).not.toHaveProperty("value"));
 
@@ -284,6 +285,9 @@ describe("informal ways of writing values", () => {
     ["crews: #", "2 crews", "2"],
     ["stack: {services: {a: {architecture: single#}}}", ", dependsOn: []", ""],
     ["prices: {like: own-hardware, support: #}", "$500/mo", "$500/month"],
+    ["prices: {exchange: 0.85 CHF}\ndowntimeCost: #", "Fr. 5'000.-/h", "5000 CHF/h"],
+    ["prices: {exchange: 85 INR}\ndowntimeCost: #", "Rs. 1.5 lakh/h", "150000 INR/h"],
+    ["prices: {exchange: 85 INR}\ndowntimeCost: #", "₹5L per hour", "500000 INR/h"],
   ])("%s with %s", (template, typed, plain) => {
     expect(expectSameMeaning(template, typed, plain)).toEqual([]);
   });

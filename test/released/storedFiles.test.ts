@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { readSavedPlan } from "../../src/cli/commands/planning/planInputs.js";
 import { detectTerminalStyle } from "../../src/cli/terminal/terminalStyle.js";
+import { report } from "../../src/index.js";
 import { migrateResult } from "../../src/jobs/migration/migrateResult.js";
 import { parseSavedPlan } from "../../src/jobs/plan/savedPlan.js";
 import { getOrCompute } from "../../src/kernel/memoize.js";
@@ -228,6 +229,17 @@ describe.each(releases)("files that %s stored", (release) => {
     const list = (parent: string) => readdirSync(join(parent, "keep"), { recursive: true });
     expect(list(cwd)).toEqual(expect.arrayContaining(list(folder)));
   });
+});
+
+it("a saved plan that holds an ambiguous value opens, as a difference and as a report", async () => {
+  const files = readFiles(join(import.meta.dirname, "0.8.0"));
+  const plan = JSON.parse(files["plan.json"]!);
+  plan.asked.needs.downtimeCost = "$5.000/h";
+  const stored = { ...files, "plan.json": JSON.stringify(plan) };
+  const { code, stdout, stderr } = await runHasim(["plan", "plan.yaml", "--diff", "plan.json"], stored);
+  expect(code, stderr).toBe(0);
+  expect(stdout).toContain("needs.downtimeCost: $5.000/h →");
+  expect(String(await report(plan))).toContain("$5.000/h");
 });
 
 it("files that this build saves state the version of the package, and --diff then blames no release", async () => {

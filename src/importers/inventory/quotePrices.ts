@@ -1,9 +1,9 @@
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { advice, say } from "../../input/format/messages/message.js";
+import { respellAmounts } from "../../input/units/localAmounts.js";
 import type { Money } from "../../input/units/money.js";
 import { parseMoney } from "../../input/units/money.js";
 import { DAY, HOUR, YEAR } from "../../input/units/timeConstants.js";
-import { respellAmounts } from "../tables/cellGrammar.js";
 import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { isNumericCell, NO_VALUE, nameColumns } from "../tables/columns.js";

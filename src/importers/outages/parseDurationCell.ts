@@ -1,4 +1,5 @@
 import { parseDuration } from "../../input/units/duration.js";
+import { parseProgramOutput } from "../../input/units/quantityParser.js";
 import { DAY, HOUR } from "../../input/units/timeConstants.js";
 
 const UNITS: readonly (readonly [RegExp, number])[] = [
@@ -17,7 +18,7 @@ export const isBareNumber = (text: string): boolean => /^\d[\d.,]*(e[+-]?\d+)?$/
 
 /**
  * Parses `15 hrs, 38 mins`, `~2h`, `1 day, 2:03:04`, `1:30` or a bare number of `unit` into seconds. Returns undefined
- * for any other text.
+ * for any other text. Numbers must be in English notation.
  */
 export function parseDurationCell(raw: string, unit?: number): number | undefined {
   const text = raw
@@ -39,7 +40,7 @@ export function parseDurationCell(raw: string, unit?: number): number | undefine
     );
     return Number.isFinite(number) ? number * unit : undefined;
   }
-  const parsed = parseDuration(text);
+  const parsed = parseProgramOutput(parseDuration, text);
   return "value" in parsed ? parsed.value : undefined;
 }
 

@@ -9,6 +9,7 @@ import {
 } from "../../input/dates/parseDateTime.js";
 import { type TimeZone, toUtc } from "../../input/dates/timeZone.js";
 import { type Problem, quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { parseDuration, secondsPerTimeUnit } from "../../input/units/duration.js";
 import { DAY, YEAR } from "../../input/units/timeConstants.js";
 import { LAST_STATUS_CHANGE_HEADER_PATTERN, looksLikeTimeCell } from "./columnPatterns.js";
 import type { ParsedOutageHistoryOptions } from "./options.js";
@@ -96,19 +97,23 @@ export class OutageRowTimeParser {
     return Math.max(to < from ? 1 : 0, Math.round((from + Math.min(length, MAX_OUTAGE) - to) / DAY));
   }
 
-  /**
-   * Parses a duration cell with its column's decimal mark, and adds a note if the column leaves the number ambiguous.
-   */
+  /** Parses a duration cell with its column's decimal mark. If the column shows none, a comma separates thousands. */
   private parseDurationColumn(row: OutageTableRow, column: OutageTableColumn): number | undefined {
     const cell = getTableCell(row, column);
     const mark = this.decimalMarks.get(column);
-    if (!mark && column.unit && hasAmbiguousSeparator(cell))
-      this.notes.add(
-        cell.includes(",")
-          ? `In column ${quoteValueForMessage(column.name)}, 1,200 is read as 1200. If the comma is a decimal mark, write 1.2.`
-          : `In column ${quoteValueForMessage(column.name)}, 1.200 is read as 1.2. If the point separates thousands, write 1200.`,
+    const { digits, unit } = splitNumber(cell);
+    if (!mark && hasAmbiguousSeparator(digits)) {
+      const parsed = parseDuration(
+        digits + (unit || UNIT_NAMES.find((name) => secondsPerTimeUnit(name) === column.unit)),
       );
-    return parseDurationCell(column.unit ? normalizeDecimalText(cell, mark ?? ".") : cell, column.unit);
+      if (digits.includes(","))
+        this.notes.add(
+          `In column ${quoteValueForMessage(column.name)}, 1,200 is read as 1200. If the comma is a decimal mark, write 1.2.`,
+        );
+      else if ("isAmbiguous" in parsed)
+        this.problems.push({ file: this.table.file, line: row.line, path: column.name, message: parsed.message });
+    }
+    return parseDurationCell(digits ? normalizeDecimalText(digits, mark ?? ".") + unit : cell, column.unit);
   }
 
   /**
@@ -172,6 +177,15 @@ export class OutageRowTimeParser {
   }
 }
 
+/** The units that a header can name. */
+const UNIT_NAMES = ["ms", "s", "min", "h", "d"];
+
+/** Splits a cell that holds one number, with or without a unit. Both parts are empty for any other cell. */
+function splitNumber(cell: string): { readonly digits: string; readonly unit: string } {
+  const [, digits = "", unit = ""] = /^(\d(?:[\d.,' ]*\d)?)( ?\p{L}\D*)?$/u.exec(cell) ?? [];
+  return { digits, unit };
+}
+
 /** Whether a number depends on the locale: `1,200` is twelve hundred or a little over one. */
 const hasAmbiguousSeparator = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(text);
 
@@ -180,8 +194,12 @@ const hasAmbiguousSeparator = (text: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}
  */
 function findDecimalMark(cells: readonly string[]): "." | "," | undefined {
   const marks = new Set<string>();
-  for (const cell of cells) {
-    const separators = /^\d[\d.,' ]*$/.test(cell) && !hasAmbiguousSeparator(cell) ? (cell.match(/[.,]/g) ?? []) : [];
+  const numbers = cells.map((cell) => splitNumber(cell).digits).filter(Boolean);
+  // A program that prints three decimals does so in every row, and a count of thousands is mostly round.
+  if (numbers.every((digits) => /^\d+\.\d{3}$/.test(digits)) && numbers.some((digits) => !digits.endsWith("0")))
+    return ".";
+  for (const digits of numbers) {
+    const separators = hasAmbiguousSeparator(digits) ? [] : (digits.match(/[.,]/g) ?? []);
     const last = separators.at(-1);
     // A mark that occurs twice separates thousands.
     if (last) marks.add(separators[0] === last && separators.length > 1 ? (last === "." ? "," : ".") : last);

@@ -1,8 +1,8 @@
 // What a header or a cell says about amounts of money, besides their digits.
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { respellAmounts } from "../../input/units/localAmounts.js";
 import { parseMoney } from "../../input/units/money.js";
-import { respellAmounts } from "./cellGrammar.js";
 import { ISO_CODES } from "./formatCurrencies.js";
 
 /** Matches the "k" of "kEUR", "k€" or "$k", and its like. */

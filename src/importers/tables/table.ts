@@ -347,10 +347,19 @@ export class Table<Role extends string> {
     findDecimalMark(this.rows.map(({ cells }) => cells[index])),
   );
 
+  /** Lists the decimal marks that the columns with a role show. */
+  private listDecimalMarks(): string[] {
+    const used = this.header.filter((column) => this.findUse(column));
+    return unique(used.map(({ index }) => this.findDecimalMark(index)).filter(Boolean));
+  }
+
+  /** Whether the cells of a column, or else of the others, show which mark is the decimal one. */
+  showsDecimalMark = ({ index }: Column): boolean =>
+    this.findDecimalMark(index) !== "" || this.listDecimalMarks().length === 1;
+
   /** Takes the decimal mark from the rest of the table. Columns may come from different sources, so it warns if that shrinks a number. */
   private guessDecimalMark(column: Column, mark: string): string | undefined {
-    const used = this.header.filter((other) => this.findUse(other));
-    const [shown, other] = unique(used.map(({ index }) => this.findDecimalMark(index)).filter(Boolean));
+    const [shown, other] = this.listDecimalMarks();
     // Spreadsheets separate cells by commas only where the decimal mark is a point.
     const usual = this.sheet.delimiter === "," ? "." : undefined;
     const decimal = shown && !other ? shown : usual;

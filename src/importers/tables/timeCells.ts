@@ -2,7 +2,7 @@
 
 import { parseDuration, secondsPerTimeUnit } from "../../input/units/duration.js";
 import type { MoneyRate } from "../../input/units/money.js";
-import { parseMoneyRate } from "../../input/units/money.js";
+import { parseLossRate } from "../../input/units/money.js";
 import { MAX_QUANTITY_TEXT_LENGTH } from "../../input/units/parseNumber.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { DAY, HOUR, MINUTE } from "../../input/units/timeConstants.js";
@@ -85,6 +85,9 @@ export function readDuration(table: Table<string>, row: SheetRow, column: Column
   const readTerm = (term: string): number => {
     if (unit && BARE_NUMBER.test(term)) {
       table.units.set(column.index, unit);
+      // A comma between the cells is too weak a sign that 1.440 minutes are under two.
+      if (typeof row.cells[column.index] === "string" && term.includes(".") && !table.showsDecimalMark(column))
+        unwrap(table, row, column, parseDuration(`${term} ${unit}`));
       const cells = term === text ? row.cells : row.cells.with(column.index, term);
       return table.readQuantity({ ...row, cells }, column)!.number * secondsPerTimeUnit(unit)!;
     }
@@ -125,7 +128,7 @@ export function selectTimeParts(table: Table<string>, columns: readonly Column[]
   return areParts ? parts : columns.slice(0, 1);
 }
 
-/** Reads an amount of money per second. The currency and the unit of time may be in the cell or in the header. */
+/** Reads what downtime costs per second. The currency and the unit of time may be in the cell or in the header. */
 export function readMoneyRate(table: Table<string>, row: SheetRow, column: Column | undefined): MoneyRate | undefined {
   const cell = table.readText(row, column);
   const [term, other] = column ? table.splitCell(row, column, cell) : [];
@@ -137,9 +140,10 @@ export function readMoneyRate(table: Table<string>, row: SheetRow, column: Colum
   const currency = ofCell ?? findCurrency(column.header);
   const unclear = !currency && describeUnclearCurrency(`${written} ${column.header}`);
   if (unclear) throw table.reject(row, column, unclear);
-  const digits = BARE_NUMBER.test(text) ? table.readQuantity(row, column)!.number.toFixed(6) : written;
+  const scale = findMoneyScale(column.header);
+  const digits = BARE_NUMBER.test(text) ? table.readQuantity(row, column, scale === 1)!.number.toFixed(6) : written;
   const amount = ofCell || !currency ? written : `${digits.replace(SHARED_SIGN, "").trim()} ${currency}`;
-  const rate = unwrap(table, row, column, parseMoneyRate(`${amount}${period ?? (unit ? `/${unit}` : "")}`));
+  const rate = unwrap(table, row, column, parseLossRate(`${amount}${period ?? (unit ? `/${unit}` : "")}`));
   const hasOwnScale = /\d ?(?:k|mn?|mio|thousand|million)\b/i.test(written);
-  return { ...rate, perSecond: rate.perSecond * (hasOwnScale ? 1 : findMoneyScale(column.header)) };
+  return { ...rate, perSecond: rate.perSecond * (hasOwnScale ? 1 : scale) };
 }

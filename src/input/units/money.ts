@@ -1,4 +1,5 @@
 import { bytesPerStorageUnit } from "./dataSize.js";
+import { respellAmounts } from "./localAmounts.js";
 import { magnitudeWordToFactor } from "./magnitudeWords.js";
 import {
   allowExactThousands,
@@ -66,7 +67,8 @@ const NAMES = CURRENCY_NAMES.map((name) => name.replace("$", "\\$")).join("|");
 const PREFIX = new RegExp(`^(?:${NAMES}|)`, "i");
 const SUFFIX = new RegExp(`^([a-z]*?)\\.?\\s*(${NAMES}|)$`, "i");
 
-function interpretAmount(text: string): readonly QuantityInterpretation<Money>[] {
+function interpretAmount(written: string): readonly QuantityInterpretation<Money>[] {
+  const text = respellAmounts(written);
   const before = PREFIX.exec(text)?.[0] ?? "";
   const amount = parseLeadingNumber(text.slice(before.length).trimStart());
   const [, scale = "", after = ""] = SUFFIX.exec(amount?.rest ?? "") ?? [];

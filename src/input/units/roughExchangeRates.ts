@@ -1,5 +1,3 @@
-import type { Money } from "./money.js";
-
 const PER_DOLLAR: Readonly<Record<string, number>> = {
   EUR: 0.9,
   GBP: 0.75,
@@ -19,4 +17,7 @@ const PER_DOLLAR: Readonly<Record<string, number>> = {
 };
 
 /** Returns roughly what a dollar is worth, to tell the magnitude of an amount. Only a rate that a scenario states is applied to prices. */
-export const findRoughExchangeRate = (currency: string): Money => ({ amount: PER_DOLLAR[currency] ?? 1, currency });
+export const findRoughExchangeRate = (currency: string): { readonly amount: number; readonly currency: string } => ({
+  amount: PER_DOLLAR[currency] ?? 1,
+  currency,
+});

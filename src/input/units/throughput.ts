@@ -68,11 +68,11 @@ const ONE: QuantityInterpretation<number> = { value: 1, canonical: "" };
 const lookUpSize = (word: string): number | undefined =>
   word.length === 1 ? (LARGE[word.toLowerCase()]?.value ?? magnitudeWordToFactor(word)) : magnitudeWordToFactor(word);
 
-/** Besides those that end in "illion", the multipliers of most languages are short words, such as "wan" and "ribu". */
+/** Besides those that end in "illion", the multipliers of most languages are short words, such as "wan", "ribu" and the "L" of a lakh. */
 const mayBeUnsupportedSize = (word: string): boolean =>
   lookUpSize(word) === undefined &&
   !WORK_NOUN.test(word) &&
-  (resemblesMagnitudeWord(word) || (/^[a-z]{2,4}$/i.test(word) && !isCountedNoun(word) && !bytesPerStorageUnit(word)));
+  (resemblesMagnitudeWord(word) || (/^[a-z]{1,4}$/i.test(word) && !isCountedNoun(word) && !bytesPerStorageUnit(word)));
 
 /**
  * Whether a word clearly names what is counted. Multipliers are not used in the plural after a number, and the known

@@ -26,7 +26,7 @@ export const TIME_UNITS: MeasurementUnitTable = createMeasurementUnitTable(
     [60, "minuten", "minuto", "minuti"],
     [HOUR, "std", "stunde", "stunden", "heure", "hora", "ora", "ore", "uur", "uren"],
     [DAY, "tag", "tage", "tagen", "jour", "día", "dia", "giorno", "giorni", "dag", "dagen"],
-    [7 * DAY, "woche", "wochen", "semaine", "semana", "settimana", "settimane"],
+    [7 * DAY, "wo", "woche", "wochen", "sem", "semaine", "semana", "settimana", "settimane"],
     [YEAR, "annum", "jahr", "jahre", "jahren", "an", "année", "año", "ano", "anno", "anni", "jaar"],
   ],
 );

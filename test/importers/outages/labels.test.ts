@@ -126,8 +126,14 @@ describe("decimal marks", () => {
     [["1.200", "0,5"], 1200.5],
     [["1.200,5", "1 000,5"], 2201],
     [["1,200", "0.5"], 1200.5],
+    [["1.200", "2.375"], 3.575],
+    [["1.200 min", "0,5 min"], 1200.5],
     [["３０", "3E+01"], 60],
   ])("parses %j by the column's convention", (cells, total) => expect(minutes(durations(...cells))).toBe(total));
+
+  it.each(["1.200", "1.200 min"])("refuses %s among whole numbers", (cell) => {
+    expect(() => minutes(durations(cell, "30"))).toThrow(/can mean 1\.2 ?min or 1200 ?min/);
+  });
 
   it("adds a note when the column leaves a number ambiguous", () => {
     expect(notes(durations("1,200", "30"))).toContain("1,200 is read as 1200");
