@@ -13,8 +13,6 @@ export interface OutageTableRow {
 export interface OutageTable {
   readonly file: string;
   readonly kind: string;
-  /** Set if its columns are those of a product, so that the unused ones need no mention. */
-  readonly isKnownExport?: boolean;
   /** The column names; empty if there is no header. */
   readonly header: readonly string[];
   readonly rows: readonly OutageTableRow[];

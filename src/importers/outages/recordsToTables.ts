@@ -57,10 +57,8 @@ function buildTable(
   });
   const header = [...new Set(fields.flatMap((item) => [...item.keys()]))].slice(0, MAX_COLUMNS);
   const isStatuspage = header.includes("incident_updates");
-  const hasStatuspageFields = isStatuspage || ["impact", "resolved_at"].every((item) => header.includes(item));
   return {
     file,
-    isKnownExport: isStatuspage,
     kind: isStatuspage ? "Statuspage" : "a list",
     header,
     rows: fields.map((item, i) => ({
@@ -68,7 +66,11 @@ function buildTable(
       line: records[i]!.item.at.line,
     })),
     notes: [],
-    page: findPage(documents, records.length, hasStatuspageFields),
+    page: findPage(
+      documents,
+      records.length,
+      isStatuspage || ["impact", "resolved_at"].every((item) => header.includes(item)),
+    ),
     origin: documents[0]?.get("page", "id").text ?? fields[0]?.get("page_id"),
   };
 }

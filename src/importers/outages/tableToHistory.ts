@@ -45,6 +45,9 @@ interface Entry extends OutageIncident {
 const anyCellMatches = (row: OutageTableRow, columns: readonly OutageTableColumn[], pattern: RegExp): boolean =>
   columns.some((column) => pattern.test(getTableCell(row, column)));
 
+const isFailureTraceArchive = (header: readonly string[]): boolean =>
+  ["event type", "event start time"].every((name) => header.map(normalizeColumnHeader).includes(name));
+
 /**
  * Converts a table to an outage history. Its rows are either one outage each, or changes between up and down.
  * @throws UnparsableFileError
@@ -148,7 +151,7 @@ export function tableToOutageHistory(
  */
 function noteUnusedColumns(table: OutageTable, columns: OutageColumnsByRole, usedTimes: ReadonlySet<string>): string[] {
   const { file, header, rows, kind } = table;
-  if (table.isKnownExport) return [];
+  if (kind === "Statuspage" || isFailureTraceArchive(header)) return [];
   const { start, end, length, service, state, impact, planned, cause } = columns;
   const times = [...start, ...end, ...length].filter(({ name }) => usedTimes.has(name));
   const used = [...times, ...service, ...state, ...impact, ...planned, ...cause];
@@ -274,8 +277,7 @@ function createUpPredicate(
   { header }: OutageTable,
   { state }: OutageColumnsByRole,
 ): (entry: Entry) => boolean {
-  if (["event type", "event start time"].every((name) => header.map(normalizeColumnHeader).includes(name)))
-    return ({ row }) => anyCellMatches(row, state, /^1$/);
+  if (isFailureTraceArchive(header)) return ({ row }) => anyCellMatches(row, state, /^1$/);
   const down = all.filter(({ row }) => anyCellMatches(row, state, DOWN_STATUS_PATTERN));
   // A status of "restored" beside a type of "outage" is not a state change: up and down must be in the same column.
   const toggles = state.filter((column) => down.some(({ row }) => anyCellMatches(row, [column], DOWN_STATUS_PATTERN)));
