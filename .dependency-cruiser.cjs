@@ -115,7 +115,7 @@ const besideTheJobs = [
 ];
 /** Packages that are bundled into the command or the web page, and are therefore not installed for users. */
 const bundled =
-  "node_modules/(@modelcontextprotocol/server|@preact/signals|preact|csv-stringify|vega-interpreter|yargs)/";
+  "node_modules/(@modelcontextprotocol/server|@preact/signals|preact|csv-stringify|devalue|vega-interpreter|yargs)/";
 
 const index = "^src/index\\.ts$";
 /** One pattern per folder rather than one alternation, so that test/repository/configPaths.test.ts can check each. */

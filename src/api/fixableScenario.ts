@@ -59,7 +59,13 @@ export function serializeFixableScenario(system: ImportedSystem, fixes: readonly
     standalone: standalone.map(reduceService),
     fixes,
   };
-  return stringify(fixable, YAML_OPTIONS);
+  // A path in it can then be shortened as text.
+  return stringify(fixable, {
+    ...YAML_OPTIONS,
+    lineWidth: 0,
+    defaultStringType: "QUOTE_SINGLE",
+    defaultKeyType: "PLAIN",
+  });
 }
 
 /** The scenarios that show some fixes. */

@@ -13,6 +13,8 @@ import { readInputText } from "./inputFiles.js";
 import { attemptAllFileWrites, writeOutputFile } from "./outputs/outputFiles.js";
 import { validateOutputPathFlag } from "./outputs/outputPathValidation.js";
 import { getReproductionArgs } from "./parallel/reproductionArgs.js";
+import { hideFolders, listAbsolutePaths } from "./sharedPaths.js";
+import { readSharedScenario } from "./sharedScenario.js";
 import { readPackageVersion } from "./version.js";
 
 /** The chart file and HTML report to write for a result. */
@@ -22,6 +24,8 @@ export interface ChartAndReportRequest {
   /** The PDF that was asked for, if `report` is the page to print it from. */
   readonly pdf?: string | undefined;
   readonly heading?: ReportHeading;
+  /** The absolute paths on the command line, whose folders neither file shows. */
+  readonly paths?: readonly string[];
 }
 
 /**
@@ -38,7 +42,7 @@ export const parseChartAndReportFlags = async (
     () => validateOutputPathFlag(named, "report", [".html"]),
     () => parseHeadingFlags(flags),
   );
-  return { chart, report, pdf, heading };
+  return { chart, report, pdf, heading, paths: listAbsolutePaths(flags) };
 };
 
 function parseHeadingFlags(flags: Readonly<Record<string, unknown>>): ReportHeading {
@@ -67,7 +71,7 @@ type Reports = typeof CHART_AND_REPORT_BUILDERS;
 
 /** Writes the chart and the HTML report of a result, if they were requested. */
 export async function writeChartAndReportFiles<Kind extends keyof Reports>(
-  { chart, report, pdf, heading }: ChartAndReportRequest,
+  { chart, report, pdf, heading, paths = chart?.paths ?? [] }: ChartAndReportRequest,
   kind: Kind,
   result: Parameters<Reports[Kind]["report"]>[0],
   origin: ResultOrigin,
@@ -78,7 +82,7 @@ export async function writeChartAndReportFiles<Kind extends keyof Reports>(
     import("../report/html/reportHtml.js"),
   ]);
   const presenter = getChartAndReportBuilders<typeof result>(kind);
-  const escaped = escapeControlCharsDeep(result);
+  const escaped = escapeControlCharsDeep(hideFolders(result, paths));
   await attemptAllFileWrites([
     chart && (() => writeChartFile(chart, presenter.charts(escaped))),
     report &&
@@ -88,7 +92,7 @@ export async function writeChartAndReportFiles<Kind extends keyof Reports>(
           await renderReportHtml(
             presenter.report(escaped, heading),
             presenter.reportCharts(escaped),
-            createProvenance(origin),
+            createProvenance(origin, paths),
           ),
           pdf && `Wrote ${report}. To get ${pdf}, open it in a browser and choose Print, then Save as PDF.`,
         )),
@@ -96,17 +100,15 @@ export async function writeChartAndReportFiles<Kind extends keyof Reports>(
 }
 
 /** Collects the scenario files of a result and the command that reproduces it. */
-function createProvenance({ scenarios, replay = [] }: ResultOrigin): ReportProvenance {
-  const files = scenarios.flatMap((name) => {
-    if (name === undefined) return [];
-    const text = readInputText(name);
-    return [{ name, text, sha256: sha256Hex(text) }];
-  });
-  const argv = getReproductionArgs();
+function createProvenance({ scenarios, replay = [] }: ResultOrigin, paths: readonly string[]): ReportProvenance {
+  const files = scenarios.flatMap((name) =>
+    name === undefined ? [] : { name, text: readSharedScenario(name), sha256: sha256Hex(readInputText(name)) },
+  );
+  const argv = hideFolders(getReproductionArgs(), paths);
   const missing = replay.filter((flag) => !isFlagGiven(flag.split(" ")[0]!, argv));
   return {
     version: readPackageVersion(),
     command: ["hasim", ...argv.map(quoteShellWord), ...missing].join(" "),
-    files,
+    files: hideFolders(files, paths),
   };
 }

@@ -4,6 +4,7 @@ import type { ChartsByName } from "../report/charts/chartsByCommand.js";
 import type { ChartTheme } from "../report/charts/style/theme.js";
 import { writeOutputFile } from "./outputs/outputFiles.js";
 import { validateOutputPathFlag } from "./outputs/outputPathValidation.js";
+import { listAbsolutePaths } from "./sharedPaths.js";
 
 /** The file extensions that a chart can be written with. */
 export const CHART_FILE_EXTENSIONS = [".svg", ".png", ".html", ".vl.json"] as const;
@@ -17,6 +18,8 @@ export interface ChartFileRequest {
   /** The value of `--draw`. Undefined means the first chart or, in an HTML page, all of them. */
   readonly name: string | undefined;
   readonly theme: ChartTheme;
+  /** The absolute paths on the command line, whose folders the chart does not show. */
+  readonly paths: readonly string[];
 }
 
 /**
@@ -32,7 +35,12 @@ export async function parseChartFlags(flags: Readonly<Record<string, unknown>>):
     throw createInputError(`--${unused}`, "applies only with --chart", "--chart picture.svg");
   }
   if (file.endsWith(".png") && !(await loadPngRenderer())) throwMissingRenderer();
-  return { file, name: flags.draw as string | undefined, theme: flags.dark ? "dark" : "light" };
+  return {
+    file,
+    name: flags.draw as string | undefined,
+    theme: flags.dark ? "dark" : "light",
+    paths: listAbsolutePaths(flags),
+  };
 }
 
 /** Renders the requested chart and writes it to its file. An HTML page gets all charts unless one is named. */

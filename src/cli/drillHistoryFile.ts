@@ -10,6 +10,7 @@ import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { readInputText } from "./inputFiles.js";
 import { appendLineToFile } from "./outputs/atomicWrite.js";
 import { resolveOutputPath } from "./outputs/outputPathResolution.js";
+import { readSharedScenario } from "./sharedScenario.js";
 import { readPackageVersion } from "./version.js";
 
 /**
@@ -22,7 +23,7 @@ export function createDrillProvenance(file: string | undefined, overrides: Scena
     version: readPackageVersion(),
     scenarioHash: sha256Hex(scenarioText),
     overrides,
-    scenarioText,
+    scenarioText: file === undefined ? scenarioText : readSharedScenario(file),
     playedAt: new Date().toISOString(),
   };
 }

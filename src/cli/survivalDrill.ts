@@ -9,6 +9,7 @@ import { survivalResultSchema } from "../results/survivalResult.js";
 import type { ChartFileRequest } from "./chartFile.js";
 import { parseChartFlags, writeChartFile } from "./chartFile.js";
 import { formatCommandOutput, writeFilesAndPrint } from "./outputs/writeFilesAndPrint.js";
+import { hideFolders } from "./sharedPaths.js";
 import { toExitCode } from "./terminal/exitCodes.js";
 import { createProgressLine } from "./terminal/progressLine.js";
 
@@ -27,5 +28,8 @@ export async function printSurvival(question: DrillQuestion): Promise<number> {
 
 async function writeTableChart(request: ChartFileRequest, result: SurvivalResult): Promise<void> {
   const { createFaultTableChart } = await import("../report/charts/survivalChart.js");
-  await writeChartFile(request, new Map([["failures", createFaultTableChart(escapeControlCharsDeep(result))]]));
+  await writeChartFile(
+    request,
+    new Map([["failures", createFaultTableChart(escapeControlCharsDeep(hideFolders(result, request.paths)))]]),
+  );
 }

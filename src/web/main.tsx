@@ -1,6 +1,8 @@
 import { effect } from "@preact/signals";
+import { parse } from "devalue";
 import { render } from "preact";
 import type { DisplayedReview } from "../api/reviewForPage.js";
+import type { HeldTable, PageQuestion } from "../api/tableContents.js";
 import type { FirstScreen } from "./engine/firstScreen.js";
 import type { TableFile } from "./engine/jobs/readTables.js";
 import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
@@ -19,11 +21,7 @@ declare const FIRST_SCREEN: FirstScreen;
 /** What `hasim explore` or "Save page" wrote into the page. Only the first includes a review and a question. */
 interface GivenState extends ShareLinkState {
   readonly review?: DisplayedReview;
-  /** The scenario that fills the tabs, and its tables in Base64. */
-  readonly question?: {
-    readonly text: string;
-    readonly files: readonly (Omit<TableFile, "bytes"> & { base64: string })[];
-  };
+  readonly question?: PageQuestion;
 }
 
 const givenState: GivenState | null = JSON.parse(document.getElementById("given")!.textContent);
@@ -35,10 +33,10 @@ let isFilled = false;
 async function loadState(): Promise<ShareLinkState> {
   const question = isFilled ? undefined : givenState?.question;
   isFilled = true;
-  const files = (question?.files ?? []).map(({ base64, ...file }) => ({
-    ...file,
-    bytes: Uint8Array.from(atob(base64), (char) => char.charCodeAt(0)),
-  }));
+  const held: readonly HeldTable[] = question?.tables === undefined ? [] : parse(question.tables);
+  const files = (question?.files ?? []).map(({ name, table }): TableFile => {
+    return { name, kind: held[table].contents.kind, bytes: new Uint8Array(), held: held[table] };
+  });
   const filled =
     question && (await whenParsed.then(() => fillTabs(question.text, files, givenState!.setting?.scenario)));
   return location.hash ? decodeShareLink(location.hash) : (filled ?? initialState);

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { decodeShareLink } from "../../src/web/shareLink.js";
 import { TABLES } from "../cli/question/questions.js";
 import { runHasim } from "../cli/runCli.js";
 import { launchBrowser } from "../report/charts/browserHelpers.js";
@@ -87,7 +88,7 @@ describe("the question of the page, in Chromium", { tags: "chromium", timeout: 6
     await show(page, "Buy");
     await expectAnswer(page, "capacity q.yaml", COMPANY);
     await expectNoExample();
-    expect(await saveQuestion(page)).toBe(COMPANY);
+    expect(await saveQuestion(page)).toBe(COMPANY.replace("# Reviewed in March\n", ""));
 
     await field(page, "Growth a year").fill("5%");
     await page.getByText("More settings").click();
@@ -122,6 +123,28 @@ describe("the question of the page, in Chromium", { tags: "chromium", timeout: 6
     const page = await explore(["vms.csv", "--quotes", "quotes.csv"]);
     await expectAnswer(page, "capacity vms.csv quotes.csv", "");
     expect(parse(await saveQuestion(page))).toEqual({ tables: { inventory: "vms.csv", quotes: "quotes.csv" } });
+    expect(await readInnerText(page, ".read-files")).toContain("columns that were used: Name, Count, vCPUs");
+  });
+
+  it("puts no comment of a dropped scenario into a link or a saved page", async () => {
+    const page = await openPage(chromium, DEFAULT_PAGE_URL);
+    await skipDecisionMap(page);
+    const text =
+      "# hunter2\narchitecture: n+1 # hunter2\nnodes: 5\nneeds: {objectives: {rto: 1h}} # hunter2\nx-login: hunter2\n";
+    await page.evaluate((content) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([content], "q.yaml"));
+      document.querySelector("main").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+    }, text);
+    await expect.poll(() => saveQuestion(page), { timeout: 60_000 }).toContain("nodes: 5");
+    await waitForPlayback(page);
+    await findButton(page, "Copy link").click();
+    await page.waitForURL(/#v/);
+    const link = JSON.stringify(await decodeShareLink(new URL(page.url()).hash));
+    for (const shared of [link, readFileSync(await downloadFromButton(page, "Save page"), "utf8")]) {
+      expect(shared.includes("nodes: 5")).toBe(true);
+      expect(shared.includes("hunter2")).toBe(false);
+    }
   });
 
   it("marks its examples, and shares the targets, prices and tables that the user enters", async () => {

@@ -39,6 +39,7 @@ import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { openScenario } from "../scenarioLoading.js";
+import { hideFolders, listAbsolutePaths } from "../sharedPaths.js";
 import { printSurvival } from "../survivalDrill.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { printDiagnostic } from "../terminal/printDiagnostic.js";
@@ -169,7 +170,11 @@ export async function handler(flags: Flags): Promise<number> {
     [
       junit && (() => writeOutputFile(junit, formatJunitXml(result))),
       evidence &&
-        (() => writeOutputFile(evidence, `${JSON.stringify(createDrillAuditRecord(result, provenance), null, 2)}\n`)),
+        (() =>
+          writeOutputFile(
+            evidence,
+            `${JSON.stringify(hideFolders(createDrillAuditRecord(result, provenance), listAbsolutePaths(flags)), null, 2)}\n`,
+          )),
       history !== undefined &&
         (() => {
           drills = appendToDrillHistory(history, createDrillHistoryEntry(result, provenance));

@@ -6,6 +6,7 @@ import type { Argv } from "yargs";
 import { loadPresetCatalog, packageRootDir } from "../../api/presetCatalog.js";
 import { readMachineFiles } from "../../api/readQuestionTables.js";
 import { reviewForPage } from "../../api/reviewForPage.js";
+import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
 import { catchInputProblems, createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
@@ -14,6 +15,7 @@ import { NO_TABLES } from "../../jobs/question/questionTables.js";
 import { resolveDesignOrThrow, resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { withDefaultScope } from "../../review/study/systemScope.js";
+import { omitUnreadText } from "../../scenario/omitUnreadText.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { findMalformedOverrides, parseAndCompleteScenario } from "../../scenario/parseScenario.js";
 import { applyQuestion, isOptionOfRun } from "../../scenario/question/applyQuestion.js";
@@ -21,7 +23,7 @@ import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
 import { stringFlag } from "../flags/flagHelpers.js";
 import { withPlanRequirementFlags } from "../flags/planRequirementFlags.js";
-import { withPurchaseFlags } from "../flags/purchaseFlags.js";
+import { LOAD_UNIT_FLAG, withPurchaseFlags } from "../flags/purchaseFlags.js";
 import { RECOVERY_TABLE_FLAGS } from "../flags/recoveryFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { readScopeFlags } from "../flags/scopeFlag.js";
@@ -31,6 +33,7 @@ import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { composePageQuestion, findGivenTable } from "../question/pageQuestion.js";
 import { loadScenarioAndClusterDesign, readScenarioWithFlags } from "../scenarioLoading.js";
+import { hideFolders, listAbsolutePaths } from "../sharedPaths.js";
 import { TABLE_FILES } from "../tableFiles.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { listScenarios } from "../thirdPartyConfigDetection.js";
@@ -46,6 +49,7 @@ const INITIAL_STATE_TAG = '<script type="application/json" id="given">';
 export const builder = (yargs: Argv): Argv =>
   withPurchaseFlags(withPlanRequirementFlags(withScenarioFlags(yargs)), PURCHASE_FLAGS)
     .options(RECOVERY_TABLE_FLAGS)
+    .options(LOAD_UNIT_FLAG)
     .option("out", stringFlag("Output:", `Write the page to this .html file. Default: ${DEFAULT_FILE}.`));
 
 const PURCHASE_FLAGS = ["quotes", "host", "owned", "overcommit", "host-overhead", "array-price", "delivery"];
@@ -74,9 +78,10 @@ export async function handler(flags: Flags, { replacesScenario }: QuestionTables
       "--out another.html",
     );
   const scenario = replacesScenario ? undefined : readDesignText(flags);
-  const question = await composePageQuestion(flags);
+  const { question, holdings = [] } = (await composePageQuestion(flags)) ?? {};
   const played = scenario ?? (replacesScenario ? await convertInventory(flags) : undefined);
-  const given = { ...(played !== undefined && buildInitialState(played, flags)), question };
+  const initial = played === undefined ? undefined : buildInitialState(played, flags, replacesScenario);
+  const given = hideFolders({ ...initial, question }, listAbsolutePaths(flags));
   const state = JSON.stringify(question || played ? given : null).replaceAll("<", "\\u003c");
   const template = readFileSync(join(packageRootDir, "dist/page/hasim.html"), "utf8");
   writeOutputFile(
@@ -86,15 +91,28 @@ export async function handler(flags: Flags, { replacesScenario }: QuestionTables
   // Nothing may follow a page that is written to a pipe.
   if (out.endsWith(".html"))
     process.stdout.write(
-      `Wrote the page${question?.files[0] ? ", with your tables in it" : ""}. Open it in a browser:\n\n  ${pathToFileURL(out)}\n`,
+      `Wrote the page.${describeHoldings(Boolean(question ?? played), initial?.review !== undefined, holdings)}Open it in a browser:\n\n  ${pathToFileURL(out)}\n`,
     );
   return ExitCode.DONE;
 }
 
-/** Returns the scenario to play and, if it comes from a folder or config files, their review. */
-function buildInitialState(scenario: string, flags: Flags) {
+/** Says what a page holds of the user's input, before it is passed on. */
+function describeHoldings(hasScenario: boolean, isReviewed: boolean, tables: readonly string[]): string {
+  const ofTables = tables.map((line) => `  ${escapeControlChars(line.replace(/\s+/g, " "))}\n`).join("");
+  const ofScenario = isReviewed
+    ? "the settings that were read from your config files, and the findings"
+    : "your scenario and flags, without comments";
+  if (ofTables) return ` It holds ${ofScenario}.\nOf your tables, it holds only what was used:\n\n${ofTables}\n`;
+  return hasScenario ? ` It holds ${ofScenario}.\n` : " ";
+}
+
+/**
+ * Returns the scenario to play and, if it comes from a folder or config files, their review.
+ * @param isOfInventory true if hasim wrote the scenario for an inventory.
+ */
+function buildInitialState(scenario: string, flags: Flags, isOfInventory: boolean | undefined) {
   const read = flags.scenario === undefined ? undefined : getImportedSystem(String(flags.scenario));
-  if (!read) return { setting: { scenario } };
+  if (!read) return { setting: { scenario: isOfInventory ? scenario : omitUnreadText(scenario) } };
   const { scope, environment, ...design } = normalizeScenario(scenario);
   const given = readScopeFlags({ scope: flags.scope && scope, environment: flags.environment && environment });
   // This command accepts values of `--nodes`, `--set` and `--rto` that `check` does not. They change only the scenario.

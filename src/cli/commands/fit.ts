@@ -17,6 +17,7 @@ import { readDataFile } from "../inputFiles.js";
 import { adviseOnLoadTestLog } from "../loadTestLogFile.js";
 import { loadOutageHistoryOrThrow, warnIfHistoryEndsInFuture } from "../outageHistoryLoading.js";
 import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { hideFolders } from "../sharedPaths.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 
 export const command = "fit <files..>";
@@ -56,7 +57,10 @@ export async function handler(flags: Flags): Promise<number> {
   warnIfHistoryEndsInFuture(observed);
   const fit = fitOutageHistory(observed);
   await writeFilesAndPrint(
-    [chart && (() => writeChartFile(chart, createOutageHistoryCharts(escapeControlCharsDeep(fit))))],
+    [
+      chart &&
+        (() => writeChartFile(chart, createOutageHistoryCharts(escapeControlCharsDeep(hideFolders(fit, chart.paths))))),
+    ],
     () =>
       formatCommandOutput(flags, fit, createJsonFormatter(outageHistoryFitResultSchema), (result, style) =>
         formatOutageHistoryFit(result, style, flags.details === true),

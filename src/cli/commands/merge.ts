@@ -15,6 +15,7 @@ import { getReproductionArgs, removeFlagsFromArgs, setReproductionArgs } from ".
 import { MERGE_COMMAND_ONLY_FLAG_NAMES, pickResultDefiningFlags } from "../parallel/runShard.js";
 import { runWithWorkerPool } from "../parallel/runWithWorkerPool.js";
 import type { ShardResultFile } from "../parallel/shardResultFile.js";
+import { markAsImported } from "../sharedScenario.js";
 import * as drill from "./drill.js";
 import * as sweep from "./planning/sweep.js";
 import * as run from "./run.js";
@@ -49,6 +50,7 @@ export async function handler(flags: Flags): Promise<number> {
   const message = `does not apply to ${question.command}, the command that wrote these shards; remove the flag`;
   if (unknown.length > 0) throw new InputError(unknown.map((flag) => ({ file: `--${flag}`, path: "", message })));
   if (scenario) substituteScenarioForFile(scenario.name, scenario.text);
+  if (scenario?.isImported) markAsImported(scenario.name);
   // A report names the single command that gives the same result.
   const setsFormat = flags.json !== undefined || flags.format !== undefined;
   const shardArgs = setsFormat

@@ -52,6 +52,10 @@ const PURCHASE_FLAGS = {
   "order-every": stringFlag(PURCHASE, "Group later orders by year (the default) or quarter."),
 };
 
+export const LOAD_UNIT_FLAG = {
+  "load-unit": stringFlag("Input:", "What the values of a load history are: count, counter, /s, /min, /h or /d."),
+};
+
 /** Adds the flags that describe hosts and their purchase: all of them, or only those in `names`. */
 export const withPurchaseFlags = <T>(yargs: Argv<T>, names = Object.keys(PURCHASE_FLAGS)): Argv<T> =>
   yargs.options(Object.fromEntries(Object.entries(PURCHASE_FLAGS).filter(([name]) => names.includes(name)))) as Argv<T>;

@@ -14,6 +14,7 @@ import { parseShardFlag } from "../flags/shardFlags.js";
 import { readInputText } from "../inputFiles.js";
 import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
+import { isImported } from "../sharedScenario.js";
 import { ExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../terminal/progressLine.js";
 import { getReproductionArgs, removeFlagsFromArgs, WORKER_POOL_FLAG_NAMES } from "./reproductionArgs.js";
@@ -80,7 +81,8 @@ export async function runShardCommand(
   const question = {
     command,
     flags: pickResultDefiningFlags(flags),
-    scenario: name === undefined ? null : { name, text: readInputText(name) },
+    scenario:
+      name === undefined ? null : { name, text: readInputText(name), ...(isImported(name) && { isImported: true }) },
   };
   // Each round is offset by one. Otherwise one shard would get all the large values of a grid whose width equals the
   // number of shards.

@@ -22,7 +22,7 @@ const shardFileSchema = z.object({
   question: z.object({
     command: z.enum(["sweep", "run", "drill"]),
     flags: z.record(z.string(), z.unknown()),
-    scenario: z.object({ name: z.string(), text: z.string() }).nullable(),
+    scenario: z.object({ name: z.string(), text: z.string(), isImported: z.boolean().optional() }).nullable(),
   }),
   /** The command line as typed, followed by its output mode and the notes on imported config files. */
   words: z.array(z.string()),

@@ -1,27 +1,36 @@
-// The question that `hasim explore` writes into its page, with the tables that it names.
+// The question that `hasim explore` writes into its page, with what it uses of the tables that it names.
 
-import { basename } from "node:path";
+import { basename, dirname } from "node:path";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { findSubjectKind, openFiles } from "../../api/readQuestionTables.js";
+import type { TableKind } from "../../api/recognizeTables.js";
+import type { PageQuestion } from "../../api/tableContents.js";
 import { decodeText } from "../../input/configFiles/decodeText.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
+import { omitUnreadText } from "../../scenario/omitUnreadText.js";
 import { findMalformedOverrides } from "../../scenario/parseScenario.js";
+import { namesTables } from "../../scenario/question/keysAsFlags.js";
 import { splitQuestion } from "../../scenario/question/splitQuestion.js";
+import type { StatedKey } from "../../scenario/question/statedKeys.js";
+import { writeQuestion } from "../../scenario/question/writeQuestion.js";
 import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../flags/planRequirementFlags.js";
 import { isFolder, readInputBytes, TABLE_FILE } from "../inputFiles.js";
+import { replacePaths, shortenPath } from "../sharedPaths.js";
 import { TABLE_FILES } from "../tableFiles.js";
 import { listScenarios } from "../thirdPartyConfigDetection.js";
 import { composeQuestion } from "./saveQuestion.js";
 import { describeNonTable, findNamedTables, isTable, resolveTablePath } from "./tablePaths.js";
 
-export interface PageQuestion {
-  readonly text: string;
-  readonly files: readonly { readonly name: string; readonly kind: string; readonly base64: string }[];
+/** A question for the page, and a line on what the page holds of each table. */
+export interface ComposedQuestion {
+  readonly question: PageQuestion;
+  readonly holdings: readonly string[];
 }
 
 /** The keys of the tables that the page opens, with what each holds. */
-const KINDS: Readonly<Record<string, string>> = {
+const KINDS: Readonly<Record<string, TableKind>> = {
   "tables.inventory": "subject",
   "tables.load": "subject",
   "tables.quotes": "quotes",
@@ -36,7 +45,8 @@ export async function findGivenTable(
   const beside = listRepeatedFlagValues(flags.subject);
   const paths = beside.length > 0 ? beside : [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
   const onlyMachines = beside.length === 0 && !paths.every((path) => TABLE_FILE.test(path));
-  const kind = paths.length > 0 ? await findSubjectKind(TABLE_FILES, paths, { onlyMachines }) : undefined;
+  const fallback = flags["load-unit"] === undefined ? "inventory" : "load";
+  const kind = paths.length > 0 ? await findSubjectKind(TABLE_FILES, paths, { onlyMachines, fallback }) : undefined;
   return kind && { kind, paths };
 }
 
@@ -44,7 +54,7 @@ export async function findGivenTable(
  * Composes the question, as `--save` would. Returns undefined if the command line states nothing.
  * @throws InputError
  */
-export async function composePageQuestion(flags: Flags): Promise<PageQuestion | undefined> {
+export async function composePageQuestion(flags: Flags): Promise<ComposedQuestion | undefined> {
   const { out: _, ...typed } = flags.typed as Flags;
   const [file] = await listScenarios(flags);
   const table = await findGivenTable(flags);
@@ -74,19 +84,51 @@ export async function composePageQuestion(flags: Flags): Promise<PageQuestion | 
   const text = composeQuestion(job, given, { ...(scenario && { scenario }), typed }, table?.kind, target);
   const { keys } = splitQuestion(text, target, { job: "check", flags: {} });
   if (keys.length === 0) return undefined;
-  const files = keys
+  const paths = keys.filter(namesTables).flatMap(({ path, values }): [string, unknown][] => {
+    const short = values.map((value) => shortenPath(value, dirname(target)));
+    return short.every((one, i) => one === values[i]) ? [] : [[path, short.length === 1 ? short[0] : short]];
+  });
+  const shared = omitUnreadText(
+    paths.length > 0
+      ? writeQuestion({ text, overrides: {}, keys: Object.fromEntries(paths) }, loadPresetCatalog())
+      : text,
+  );
+  if (!keys.some(({ path }) => path in KINDS)) return { question: { text: shared, files: [] }, holdings: [] };
+  const { holdings, ...tables } = await readPageTables(keys, target);
+  return { question: { text: shared, ...tables }, holdings };
+}
+
+/**
+ * Reads the tables that the keys of a question name.
+ * @param target the file that their paths are relative to.
+ * @throws InputError
+ */
+async function readPageTables(
+  keys: readonly StatedKey[],
+  target: string,
+): Promise<Omit<PageQuestion, "text"> & Pick<ComposedQuestion, "holdings">> {
+  const [{ holdTables }, { stringify }] = await Promise.all([import("../../api/holdTables.js"), import("devalue")]);
+  const getValues = (path: string): readonly string[] => keys.find((key) => key.path === path)?.values ?? [];
+  const given = keys
     .filter(({ path }) => path in KINDS)
-    .flatMap(({ path, values }) =>
-      values
+    .map(({ path, values }) => ({
+      kind: KINDS[path]!,
+      files: values
         .map((value) => resolveTablePath(target, value))
-        .flatMap((name) =>
-          isFolder(name) ? (openFiles(TABLE_FILES, [name]) ?? []) : { name, bytes: readInputBytes(name) },
-        )
-        .map(({ name, bytes }) => ({
-          name: basename(name),
-          kind: KINDS[path]!,
-          base64: Buffer.from(bytes).toString("base64"),
-        })),
-    );
-  return { text, files };
+        .flatMap((name) => (isFolder(name) ? (openFiles(TABLE_FILES, [name]) ?? []) : TABLE_FILES.readFile(name))),
+    }));
+  const options = {
+    columns: getValues("tables.columns").join(),
+    sheet: getValues("tables.sheet"),
+    loadUnit: getValues("tables.loadUnit")[0],
+  };
+  const hasOtherTables = keys.some((key) => namesTables(key) && !(key.path in KINDS));
+  const held = await holdTables(given, options, hasOtherTables);
+  const paths = given.map(({ files }) => files.map(({ name }) => name));
+  const names = paths.map((some) => some.map((path) => basename(path)));
+  return {
+    files: names.flatMap((some, table) => some.map((name) => ({ name, table }))),
+    tables: stringify(replacePaths(held, paths.flat(), basename)),
+    holdings: held.map(({ headers }, i) => `${joinWithAnd(names[i]!)}: ${headers.join(", ") || "names and sizes"}`),
+  };
 }

@@ -1,3 +1,5 @@
+import { isPlainContainer, mapStrings } from "../../kernel/mapStrings.js";
+
 /**
  * Matches terminal control characters, bidirectional overrides, and the lone surrogates and noncharacters that XML
  * cannot hold. Tabs and line endings are allowed.
@@ -29,7 +31,7 @@ export function escapeJsonControlChars(json: string): string {
  * escaping. Shared references stay shared.
  */
 export function escapeControlCharsDeep<T>(result: T): T {
-  return hasUnsafeChars(result, new Set()) ? (copyEscaped(result, new Map()) as T) : result;
+  return hasUnsafeChars(result, new Set()) ? mapStrings(result, escapeControlChars) : result;
 }
 
 function hasUnsafeChars(node: unknown, seen: Set<unknown>): boolean {
@@ -37,21 +39,4 @@ function hasUnsafeChars(node: unknown, seen: Set<unknown>): boolean {
   if (!isPlainContainer(node) || seen.has(node)) return false;
   seen.add(node);
   return Object.entries(node).some(([key, value]) => hasUnsafeChars(key, seen) || hasUnsafeChars(value, seen));
-}
-
-function copyEscaped(node: unknown, copies: Map<unknown, unknown>): unknown {
-  if (typeof node === "string") return escapeControlChars(node);
-  if (!isPlainContainer(node)) return node;
-  if (copies.has(node)) return copies.get(node);
-  const copy: Record<string, unknown> | unknown[] = Array.isArray(node) ? [] : {};
-  copies.set(node, copy);
-  for (const [key, value] of Object.entries(node))
-    Object.assign(copy, { [escapeControlChars(key)]: copyEscaped(value, copies) });
-  return copy;
-}
-
-/** Whether a value is an array or a plain object. Typed arrays and class instances are left alone. */
-function isPlainContainer(node: unknown): node is object {
-  if (typeof node !== "object" || node === null) return false;
-  return Array.isArray(node) || [Object.prototype, null].includes(Object.getPrototypeOf(node));
 }

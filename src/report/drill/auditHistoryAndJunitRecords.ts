@@ -22,7 +22,7 @@ export interface DrillProvenance {
   readonly scenarioHash: string;
   /** The scenario fields that flags overrode. */
   readonly overrides: Readonly<Record<string, string>>;
-  /** The scenario text, or `{}` if flags specified everything. It makes the record self-contained. */
+  /** The scenario text without the user's comments, or `{}` if flags specified everything. It makes the record self-contained. */
   readonly scenarioText: string;
   /** When the drill was run (ISO 8601). It does not affect the result. */
   readonly playedAt: string;

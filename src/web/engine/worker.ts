@@ -7,6 +7,7 @@ import { decodeText } from "../../input/configFiles/decodeText.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import { TooLargeWithAdviceError } from "../../input/diagnostics/tooLargeWithAdviceError.js";
+import { omitUnreadText } from "../../scenario/omitUnreadText.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { wordForPage } from "../forms/wordForPage.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
@@ -63,6 +64,7 @@ const CALLS = {
   writePageQuestion,
   writeSharedValues,
   findSharedChanges,
+  omitUnreadText,
   answerSiteRecovery,
   answerInventoryPurchase,
   answerLoadPurchase,

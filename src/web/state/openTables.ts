@@ -138,9 +138,11 @@ export class OpenTables {
     }
   }
 
+  /** Closes a file. Those that the page holds as one table close together. */
   close(file: TableFile): void {
+    const stays = (other: TableFile) => other !== file && !(file.held && other.held === file.held);
     for (const tables of [this, this.partner])
-      if (tables?.files.value.includes(file)) tables.replace(tables.files.value.filter((other) => other !== file));
+      if (tables?.files.value.includes(file)) tables.replace(tables.files.value.filter(stays));
   }
 
   /** Corrects what a file holds, its sheet, or the roles of its columns. A refused one then replaces those that it had spared. */

@@ -1,12 +1,13 @@
 // The state of all tabs, as links and saved pages carry it, and the files that are dropped on any of them.
 
 import { batch } from "@preact/signals";
-import type { PlaybackScenarioAndFaults, ShareLinkState, Tab } from "../shareLink.js";
+import { EXAMPLES } from "../examples.js";
+import { type PlaybackScenarioAndFaults, type ShareLinkState, TABS, type Tab } from "../shareLink.js";
 import { whenParsed } from "../whenParsed.js";
 import { activeTab, userNoticeMessage } from "./activeTab.js";
 import { captureBuy, openPurchaseFiles, restoreBuy } from "./buyState.js";
 import { captureCompare, restoreCompare } from "./compareState.js";
-import { openConfigFiles } from "./configFilesState.js";
+import { configReview, openConfigFiles } from "./configFilesState.js";
 import { captureDecide, openSiteFiles, restoreDecide } from "./decideState.js";
 import { loadFiles } from "./loadFiles.js";
 import { fillTabs } from "./questionState.js";
@@ -24,12 +25,37 @@ const CAPTURE: Readonly<Record<Tab, () => ShareLinkState>> = {
   buy: () => ({ buy: captureBuy() }),
 };
 
+/** Removes what hasim does not read from a scenario, unless hasim wrote it. */
+const reduceScenario = async (text: string): Promise<string> =>
+  EXAMPLES.some(({ setting }) => setting.scenario === text) || Object(configReview.value).scenario === text
+    ? text
+    : quickCallEngineWorker.call("omitUnreadText", text);
+
+const reduceSetting = async (setting: PlaybackScenarioAndFaults): Promise<PlaybackScenarioAndFaults> => ({
+  ...setting,
+  scenario: await reduceScenario(setting.scenario),
+});
+
+/** Returns the state of some tabs, without the comments of its scenarios. */
+async function captureTabs(tabs: readonly Tab[]): Promise<ShareLinkState> {
+  const state: ShareLinkState = Object.assign({ tab: activeTab.value }, ...tabs.map((tab) => CAPTURE[tab]()));
+  const { setting, before, compare, decide } = state;
+  return {
+    ...state,
+    ...(setting && { setting: await reduceSetting(setting) }),
+    ...(before && { before: await reduceSetting(before) }),
+    ...(compare?.scenarios && {
+      compare: { ...compare, scenarios: await Promise.all(compare.scenarios.map(reduceScenario)) },
+    }),
+    ...(decide?.needs && { decide: { ...decide, needs: await reduceScenario(decide.needs) } }),
+  };
+}
+
 /** Returns the state of the tab on display, for a link. */
-export const captureTab = (): ShareLinkState => ({ tab: activeTab.value, ...CAPTURE[activeTab.value]() });
+export const captureTab = (): Promise<ShareLinkState> => captureTabs([activeTab.value]);
 
 /** Returns the state of all tabs, for a saved page. */
-export const capturePage = (): ShareLinkState =>
-  Object.assign({ tab: activeTab.value }, ...Object.values(CAPTURE).map((capture) => capture()));
+export const capturePage = (): Promise<ShareLinkState> => captureTabs(TABS);
 
 /** Restores a state. If it has no playback, or that fails, Simulate plays `fallback`. */
 export const restorePage = (load: () => Promise<ShareLinkState>, fallback: PlaybackScenarioAndFaults): Promise<void> =>

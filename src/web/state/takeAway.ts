@@ -44,7 +44,7 @@ export async function downloadAnswer(takeaway: Takeaway, kind: DownloadKind): Pr
 const IS_HOSTED = /^https?:$/.test(location.protocol);
 
 export async function copyLink(): Promise<void> {
-  history.replaceState(null, "", await encodeShareLink(captureTab()));
+  history.replaceState(null, "", await encodeShareLink(await captureTab()));
   const reach = IS_HOSTED
     ? "It opens this tab as you see it, and carries none of your files."
     : "It opens this file on this computer. To send your work to someone, use Save page.";
@@ -55,10 +55,11 @@ export async function copyLink(): Promise<void> {
 }
 
 /** Downloads the page as a file that opens in its current state. */
-export function savePage(): void {
+export async function savePage(): Promise<void> {
+  const state = await capturePage();
   const copy = document.documentElement.cloneNode(true) as HTMLElement;
   copy.querySelector("#page")!.replaceChildren();
-  copy.querySelector("#given")!.textContent = JSON.stringify(capturePage()).replaceAll("<", "\\u003c");
+  copy.querySelector("#given")!.textContent = JSON.stringify(state).replaceAll("<", "\\u003c");
   download("hasim.html", `<!doctype html>\n${copy.outerHTML}`);
   userNoticeMessage.value = "Send the downloaded file to anyone. It opens offline, and carries none of your files.";
 }

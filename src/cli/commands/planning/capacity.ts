@@ -28,7 +28,7 @@ import {
   readPlanRequirementFlags,
   withPlanRequirementFlags,
 } from "../../flags/planRequirementFlags.js";
-import { withPurchaseFlags } from "../../flags/purchaseFlags.js";
+import { LOAD_UNIT_FLAG, withPurchaseFlags } from "../../flags/purchaseFlags.js";
 import { readScenarioOverrides, withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { parseStartDateFlag, withStartDateFlag } from "../../flags/startDateFlag.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
@@ -77,10 +77,7 @@ export const builder = (yargs: Argv): Argv =>
       ),
     )
     .option("regions", stringFlag("Requirements:", "Must be 1, because this command sizes the cluster of one region."))
-    .option(
-      "load-unit",
-      stringFlag("Input:", "What the values of a load history are: count, counter, /s, /min, /h or /d."),
-    )
+    .options(LOAD_UNIT_FLAG)
     .option("out", stringFlag("Output:", "Write the recommended size to this .yaml file, as a scenario for hasim run."))
     .option("csv", stringFlag("Output:", "Write the bill of materials to this .csv file."))
     .option(

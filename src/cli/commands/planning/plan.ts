@@ -54,6 +54,7 @@ import {
   writeFilesAndPrint,
 } from "../../outputs/writeFilesAndPrint.js";
 import { printScenarioInputWarnings } from "../../scenarioLoading.js";
+import { hideFolders } from "../../sharedPaths.js";
 import { TABLE_FILES } from "../../tableFiles.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { printWarning } from "../../terminal/inputWarnings.js";
@@ -226,7 +227,7 @@ async function printPlanAnswer(
 
 async function writeMap(file: ChartFileRequest, map: DecisionMap, { scenario, currency }: PlanSummary): Promise<void> {
   const { createDecisionMapChart } = await import("../../../report/charts/map/decisionMapChart.js");
-  const escaped = escapeControlCharsDeep({ map, scenario, currency });
+  const escaped = escapeControlCharsDeep(hideFolders({ map, scenario, currency }, file.paths));
   await writeChartFile(file, new Map([["map", createDecisionMapChart(escaped.map, escaped)]]));
 }
 

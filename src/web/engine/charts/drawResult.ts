@@ -7,6 +7,7 @@ import type { Chart } from "../../../report/charts/vegaLitePrimitives.js";
 import { code, paragraph, preformatted } from "../../../report/format/document.js";
 import { appendix, folded } from "../../../report/html/reportDocument.js";
 import { renderReportHtml } from "../../../report/html/reportHtml.js";
+import { omitUnreadText } from "../../../scenario/omitUnreadText.js";
 import { formatCommand } from "../../formatCommand.js";
 import type { KindedResult, Reproduction } from "../jobs/jobAnswer.js";
 import { fitChart } from "./fitChart.js";
@@ -53,7 +54,7 @@ export function writeReport({ kind, result }: KindedResult, { command, files }: 
   const input = appendix(
     "How to reproduce this report",
     paragraph(["Run ", code(formatCommand(command)), "."]),
-    files.map(({ name, text }) => folded(name, lines(text))),
+    files.map(({ name, text }) => folded(name, lines(name.endsWith(".yaml") ? omitUnreadText(text) : text))),
   );
   return renderReportHtml({ ...report, appendices: [...report.appendices, input] }, builders.reportCharts(escaped));
 }

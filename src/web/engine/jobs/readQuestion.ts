@@ -2,6 +2,7 @@
 
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import { readSheetsOrNone } from "../../../api/recognizeTables.js";
+import { parseColumnLetters } from "../../../importers/tables/workbookXml.js";
 import { catchInputProblems } from "../../../input/diagnostics/inputError.js";
 import { parseYaml } from "../../../input/yaml/parseYaml.js";
 import { isObject, listEntries, unique } from "../../../kernel/collections.js";
@@ -154,8 +155,8 @@ export async function readQuestion(text: string, files: readonly TableFile[]): P
       load: fillAll("load", split("capacity", has("tables.load") ? {} : { demand: "" })),
     }),
   };
-  // The page knows a column only by its header.
-  if (getValues("tables.columns").some((text) => /=\s*\d+\s*(,|$)/.test(text)))
+  // In a file that it reads itself, the page knows a column only by its header.
+  if (!files[0]?.held && getValues("tables.columns").some((text) => /=\s*\d+\s*(,|$)/.test(text)))
     unused.push("tables.columns (by number)");
   const tables = keys.filter(({ path }) => /^tables\.(inventory|load|quotes|tiers|restores)$/.test(path));
   const shared = keys.filter(({ isOfQuestion }) => !isOfQuestion).map((key) => fillField(key, "service"));
@@ -210,13 +211,22 @@ function findDesign(text: string): string | undefined {
   return applied.text === text && Object.keys(applied.overrides).length === 0 ? text : serializeScenario(data, text);
 }
 
+/** Lists the sheets of a table, each with the texts by which a column can be chosen. */
+async function listSheetTexts(file: TableFile): Promise<{ name: string | null | undefined; texts: string[] }[]> {
+  if (file.held)
+    return file.held.uses.map(({ sheet, header, column }) => ({
+      name: sheet,
+      texts: [header, String(parseColumnLetters(column) + 1)],
+    }));
+  const sheets = await readSheetsOrNone(file);
+  return sheets.map(({ name, rows }) => ({ name, texts: rows.flatMap(({ cells }) => cells.map(String)) }));
+}
+
 /** Gives a table the roles and the sheet that are meant for it, among those for all tables. */
 async function choose(file: TableFile, columns: readonly string[], sheets: readonly string[]): Promise<TableFile> {
   if (columns.length + sheets.length === 0) return file;
-  const all = await readSheetsOrNone(file);
-  const cells = new Set(
-    all.flatMap(({ rows }) => rows.flatMap((row) => row.cells.map((cell) => String(cell).trim().toLowerCase()))),
-  );
+  const all = await listSheetTexts(file);
+  const cells = new Set(all.flatMap(({ texts }) => texts.map((text) => text.trim().toLowerCase())));
   const roles = columns
     .flatMap((text) => text.split(/,(?=\s*\w+\s*=)/))
     .flatMap((choice) => {

@@ -2,17 +2,18 @@
 
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
 import { readSheetsOrNone, type TableKind } from "../../../api/recognizeTables.js";
+import { type HeldTable, readTableContents, type TableContents } from "../../../api/tableContents.js";
 import type { HostQuote, Inventory, LoadHistory } from "../../../importers/inventory/inventoryTypes.js";
 import { LOAD_COLUMNS } from "../../../importers/inventory/loadTable.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../../../importers/inventory/machineColumns.js";
 import { QUOTE_COLUMNS } from "../../../importers/inventory/quoteColumns.js";
 import { keepUnusedColumns } from "../../../importers/recovery/recoveryColumnUses.js";
-import { type MeasuredRestores, RESTORE_COLUMNS, readRestoreTable } from "../../../importers/recovery/restoreTable.js";
+import { type MeasuredRestores, RESTORE_COLUMNS } from "../../../importers/recovery/restoreTable.js";
 import { TIER_COLUMNS } from "../../../importers/recovery/tierEntries.js";
 import { LAYOUT_ROLES } from "../../../importers/tables/columnChoices.js";
 import type { ColumnUse } from "../../../importers/tables/columns.js";
 import type { InputFile } from "../../../importers/tables/sheets.js";
-import { createInputError, extractInputProblems } from "../../../input/diagnostics/inputError.js";
+import { extractInputProblems } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { joinMessages } from "../../../input/format/messages/combineMessages.js";
 import type { Message } from "../../../input/format/messages/message.js";
@@ -21,7 +22,7 @@ import type { TableAccount } from "../../../jobs/requests/tableAccount.js";
 import { unique } from "../../../kernel/collections.js";
 import { describeInventory, describeLoadHistory, describeQuotes } from "../../../report/capacity/inventoryText.js";
 import type { TierRow } from "../../forms/tierRows.js";
-import { readTierRows, type TierDoubts } from "./tierTable.js";
+import { type TierDoubts, toTierRows } from "./tierTable.js";
 
 export interface TableFile extends InputFile {
   readonly kind: TableKind;
@@ -29,6 +30,8 @@ export interface TableFile extends InputFile {
   readonly roles?: Readonly<Record<string, string>>;
   /** The sheet that the user has chosen. */
   readonly sheet?: string | undefined;
+  /** What `hasim explore` read from it, which the files of one export share. Such a file has no bytes. */
+  readonly held?: HeldTable;
 }
 
 /** How one file was read. */
@@ -91,36 +94,29 @@ type Reading =
     }
   | { readonly problems: readonly Problem[] };
 
-async function readContents(
-  files: readonly TableFile[],
-  reader: CapacityFileReader,
-  loadUnit: string | undefined,
-): Promise<[Contents, Message]> {
-  const [file] = files;
-  if (file.kind === "quotes") {
-    const { quotes, reading } = await reader.readQuotes(file);
-    return [{ quotes, skippedQuoteRows: reading.skipped }, describeQuotes(quotes.length, reading.skipped)];
+function describeContents(read: TableContents): { contents: Contents; summary: Message } {
+  if (read.kind === "quotes") {
+    const { quotes, skipped } = read;
+    return { contents: { quotes, skippedQuoteRows: skipped }, summary: describeQuotes(quotes.length, skipped) };
   }
-  if (file.kind === "tiers") return [await reader.readTable(file, readTierRows), "Read into the tiers."];
-  if (file.kind === "restores")
-    return [
-      { restores: await reader.readTable(file, readRestoreTable) },
-      "These timed restores give the restore rate.",
-    ];
-  const subject = await reader.read(files, { loadUnit });
-  if (!subject) throw createInputError(file.name, "is not an inventory, a history of load or a table of quotes");
+  if (read.kind === "tiers") return { contents: toTierRows(read), summary: "Read into the tiers." };
+  if (read.kind === "restores")
+    return { contents: { restores: read.restores }, summary: "These timed restores give the restore rate." };
+  const { subject } = read;
   // The answer names the unused columns, since a rule for a tier may yet test one.
   const sentences =
     subject.kind === "load" ? describeLoadHistory(subject) : describeInventory(keepUnusedColumns(subject, () => false));
-  return [{ subject }, joinMessages(restoreMessages(subject, sentences))];
+  return { contents: { subject }, summary: joinMessages(restoreMessages(subject, sentences)) };
 }
 
 /** Reads one file, or several of one export. */
 async function readTogether(files: readonly TableFile[], loadUnit: string | undefined): Promise<Reading> {
+  const [{ kind, held }] = files;
+  if (held) return { ...describeContents(held.contents), uses: held.uses, sheets: [] };
   try {
     const reader = new CapacityFileReader({ columns: formatRoles(files), sheet: listChosenSheets(files) });
-    const [contents, summary] = await readContents(files, reader, loadUnit);
-    return { contents, summary, uses: reader.finish(), sheets: reader.listSheets() };
+    const contents = await readTableContents(kind, files, reader, loadUnit);
+    return { ...describeContents(contents), uses: reader.finish(), sheets: reader.listSheets() };
   } catch (error) {
     return { problems: extractInputProblems(error) };
   }
@@ -165,7 +161,10 @@ export async function readTables(
     const earlier = used.get(file.kind) ?? [];
     if (!takes.includes(holds(file)))
       refuse(file, `holds ${holds(file) === "load" ? "a history of load" : holds(file)}, which this tab does not use`);
-    else if (earlier[0] && [earlier[0], file].some((one) => holds(one) !== "inventory"))
+    else if (
+      earlier[0] &&
+      (earlier[0].held !== file.held || [earlier[0], file].some((one) => holds(one) !== "inventory"))
+    )
       refuse(file, `is of the same kind as ${earlier[0].name}, and only one can be used`);
     else used.set(file.kind, [...earlier, file]);
   }

@@ -1,10 +1,10 @@
 // Converts between a table of tiers and the rows of its editor.
 
 import { CapacityFileReader } from "../../../api/capacityInputs.js";
-import { readTierTable, readTierTableWithRows, type TierTable } from "../../../importers/recovery/tierTable.js";
+import type { TableContents } from "../../../api/tableContents.js";
+import { readTierTable, type TierTable } from "../../../importers/recovery/tierTable.js";
 import type { ColumnUse } from "../../../importers/tables/columns.js";
 import type { Sheet } from "../../../importers/tables/sheets.js";
-import type { TableReading } from "../../../importers/tables/tableReading.js";
 import { catchUnparsable, UnparsableFileError } from "../../../input/configFiles/configFileText.js";
 import { createInputError, InputError } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
@@ -45,16 +45,11 @@ function formatExactRate(rate: MoneyRate | undefined): string {
 export type TierDoubts = Required<Pick<TierTable, "warnings" | "messages" | "unreadTargets">> &
   Pick<TierTable, "otherReading">;
 
-/**
- * Reads a table of tiers into rows to edit. Units that only its header stated are written into the cells.
- * @throws UnparsableFileError
- */
-export function readTierRows(
-  file: string,
-  sheets: readonly Sheet[],
-  reading: TableReading,
-): { tiers: TierRow[]; tierDoubts: TierDoubts } {
-  const { table, rows } = readTierTableWithRows(file, sheets, reading);
+/** Converts a table of tiers to rows to edit. Units that only its header stated are written into the cells. */
+export function toTierRows({ table, rows }: Extract<TableContents, { kind: "tiers" }>): {
+  tiers: TierRow[];
+  tierDoubts: TierDoubts;
+} {
   const seen = new Set<string>();
   const tiers = rows.map(({ name, match: rules }) => {
     const { rto, rpo, ransomwareRto, ransomwareRpo, downtimeCost, after, runsTwice } = table.tiers.find(

@@ -102,57 +102,70 @@ export function ReadFiles(props: {
               wordForPage(account.summary, FILE_FIELDS)
             )}
           </p>
-          <details>
-            <summary>Columns of {file.name}</summary>
-            <div class="column-roles">
-              <label>
-                The file holds
-                <select
-                  value={file.kind}
-                  onChange={({ currentTarget }) =>
-                    tables.correct(file, { kind: currentTarget.value as TableKind, roles: {} })
-                  }
-                >
-                  {Object.entries({ [file.kind]: file.kind, ...kinds }).map(([kind, label]) => (
-                    <option key={kind} value={kind}>
-                      {label}
-                    </option>
-                  ))}
-                </select>
-              </label>
-              {account.sheets[1] && (
+          {file.held ? (
+            <HeldColumns headers={file.held.headers} />
+          ) : (
+            <details>
+              <summary>Columns of {file.name}</summary>
+              <div class="column-roles">
                 <label>
-                  Sheet
+                  The file holds
                   <select
-                    value={file.sheet ?? ""}
+                    value={file.kind}
                     onChange={({ currentTarget }) =>
-                      tables.correct(file, { sheet: currentTarget.value || undefined, roles: {} })
+                      tables.correct(file, { kind: currentTarget.value as TableKind, roles: {} })
                     }
                   >
-                    <option value="">automatic</option>
-                    {account.sheets.map((name) => (
-                      <option key={name} value={name}>
-                        {name}
+                    {Object.entries({ [file.kind]: file.kind, ...kinds }).map(([kind, label]) => (
+                      <option key={kind} value={kind}>
+                        {label}
                       </option>
                     ))}
                   </select>
                 </label>
+                {account.sheets[1] && (
+                  <label>
+                    Sheet
+                    <select
+                      value={file.sheet ?? ""}
+                      onChange={({ currentTarget }) =>
+                        tables.correct(file, { sheet: currentTarget.value || undefined, roles: {} })
+                      }
+                    >
+                      <option value="">automatic</option>
+                      {account.sheets.map((name) => (
+                        <option key={name} value={name}>
+                          {name}
+                        </option>
+                      ))}
+                    </select>
+                  </label>
+                )}
+                {account.columns.map((column, j) => (
+                  <ColumnRole key={`${j} ${column.header}`} {...{ tables, file, column }} roles={account.roles} />
+                ))}
+              </div>
+              {tables.isExample(file) && (
+                <button type="button" class="small" onClick={() => download(file.name, file.bytes as BlobPart)}>
+                  Save {file.name}
+                </button>
               )}
-              {account.columns.map((column, j) => (
-                <ColumnRole key={`${j} ${column.header}`} {...{ tables, file, column }} roles={account.roles} />
-              ))}
-            </div>
-            {tables.isExample(file) && (
-              <button type="button" class="small" onClick={() => download(file.name, file.bytes as BlobPart)}>
-                Save {file.name}
-              </button>
-            )}
-          </details>
+            </details>
+          )}
         </div>
       ))}
     </section>
   );
 }
+
+/** Says what the page has of a file that was passed to `hasim explore`. */
+const HeldColumns = ({ headers }: { headers: readonly string[] }) => (
+  <p class="aside">
+    {headers.length > 0
+      ? `The page holds only the columns that were used: ${headers.join(", ")}. To use others, open the file.`
+      : "The page holds only the names and figures that were used."}
+  </p>
+);
 
 const toWords = (role: string): string => role.replace(/(?<=[a-z])[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 

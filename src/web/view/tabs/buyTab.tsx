@@ -48,6 +48,7 @@ export function BuyTab() {
       )
     : INVENTORY_FIELDS;
   const fields = [...own, ...listHostFields(isLoad)];
+  const isHeld = buyTables.files.value.some(({ held }) => held?.contents.kind === "subject");
   const job = purchases[subject];
   return (
     <JobLayout
@@ -84,7 +85,9 @@ export function BuyTab() {
               value={chosenCluster}
             />
           )}
-          {buyTables.hasOwnFiles.value && (isLoad || !read) && <Choice field={LOAD_UNIT} value={buyTables.loadUnit} />}
+          {buyTables.hasOwnFiles.value && !isHeld && (isLoad || !read) && (
+            <Choice field={LOAD_UNIT} value={buyTables.loadUnit} />
+          )}
           <FormFields fields={fields} form={buyForms[subject]} problems={job.problems.value} />
         </>
       }

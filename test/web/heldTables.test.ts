@@ -1,0 +1,176 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "devalue";
+import { describe, expect, it } from "vitest";
+import type { TableKind } from "../../src/api/recognizeTables.js";
+import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
+import { readQuestion } from "../../src/web/engine/jobs/readQuestion.js";
+import { readTables, type TableFile } from "../../src/web/engine/jobs/readTables.js";
+import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
+import { nameTables } from "../../src/web/forms/exampleTables.js";
+import { toTierRow } from "../../src/web/forms/tierRows.js";
+import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { createWorkbook, RVTOOLS_SHEETS } from "../importers/inventory/workbook.js";
+
+const SECRET = "hunter2";
+
+type Files = Readonly<Record<string, string | Uint8Array>>;
+
+const QUOTES = `Offer for ${SECRET}\nModel,Cores,Memory (GB),Price,Contact\nsmall,24,384,$13500,${SECRET}\n`;
+const VMS = `Exported by ${SECRET}
+Name,vCPUs,Memory (GB),Disk (GB),State,Folder,Application,Notes,Category
+web,4,16,100,on,/shop,Shop,${SECRET},${SECRET}
+# ${SECRET}
+db,8,64,500,on,/data,ERP,${SECRET},${SECRET}
+${SECRET},2,4,10,off,/old,Old,,
+`;
+const TIERS = `Tier,Match,RTO,RPO,Owner\nGold,Folder=/shop,12h,26h,${SECRET}\nSilver,ERP,2d,,${SECRET}\nRest,*,4d,26h,\n`;
+
+const withColumn = (rows: readonly (readonly (string | number)[])[], header: string) =>
+  rows.map((row, i) => [...row, i === 0 ? header : SECRET]);
+
+const kubernetesObject = (kind: string, rest: object) => ({
+  apiVersion: "v1",
+  kind,
+  metadata: { name: kind.toLowerCase(), namespace: "shop", annotations: { note: SECRET } },
+  ...rest,
+});
+
+const INVENTORIES: Files = {
+  "vms.csv": VMS,
+  "wiki.md": `Log in with ${SECRET}.\n\n|Name|vCPUs|Memory (GB)|Notes|\n|-|-|-|-|\n|[web](https://${SECRET})|4|16|${SECRET}|\n\n|User|Password|\n|-|-|\n|root|${SECRET}|\n`,
+  // Only the unused columns tell two VMs from the two disks of one.
+  "namesakes.csv": `Name,vCPUs,Memory (GB),Disk (GB),Owner,Path\na,4,16,50,${SECRET}a,c\na,4,16,50,${SECRET}b,c\nb,2,8,70,,${SECRET}c\nb,2,8,70,,${SECRET}d\n`,
+  "doubt.csv": `Name,vCPUs,Memory (GB),Seats,Notes\ndesk,4,16,40,${SECRET}\napp,4,16,30,${SECRET}\n`,
+  "sheets.xlsx": createWorkbook({
+    VMs: {
+      rows: withColumn(
+        [
+          ["Name", "vCPUs", "Memory (GB)"],
+          ["web", 4, 16],
+        ],
+        "Login",
+      ),
+      hiddenColumns: [3],
+    },
+    Logins: { rows: [["User"], [SECRET]], state: "hidden" },
+  }),
+  "rvtools.xlsx": createWorkbook({
+    vInfo: withColumn(RVTOOLS_SHEETS.vInfo, "Annotation"),
+    vHost: withColumn(RVTOOLS_SHEETS.vHost, "Service tag"),
+    vLicense: [["Key"], [SECRET]],
+  }),
+  "proxmox.json": JSON.stringify([
+    { id: "node/a", type: "node", node: "a", maxcpu: 32, maxmem: 2 ** 38, fingerprint: SECRET },
+    { id: "qemu/1", type: "qemu", name: "web", node: "a", maxcpu: 2, maxmem: 2 ** 32, tags: SECRET },
+  ]),
+  "kubernetes.json": JSON.stringify({
+    apiVersion: "v1",
+    kind: "List",
+    items: [
+      kubernetesObject("Node", { status: { allocatable: { cpu: "8", memory: "32Gi" } } }),
+      kubernetesObject("Pod", {
+        spec: {
+          nodeName: "node",
+          containers: [{ env: [{ name: "A", value: SECRET }], resources: { requests: { cpu: "1", memory: "1Gi" } } }],
+        },
+      }),
+      kubernetesObject("Secret", { stringData: { password: SECRET } }),
+    ],
+  }),
+};
+
+/** Writes the page for a question, and returns its tables as the page has them, and as it would read them from their files. */
+async function explore(tables: Readonly<Record<string, string>>, files: Files) {
+  const folder = createTempFolder();
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+  const { code, stdout, stderr } = await runHasim(
+    ["explore", "q.yaml"],
+    { "q.yaml": JSON.stringify({ tables }) },
+    folder,
+  );
+  expect(code, stderr).toBe(0);
+  const state = /id="given">(.*?)<\/script>/.exec(readFileSync(join(folder, "hasim.html"), "utf8"))![1]!;
+  // Nothing in it is compressed or encoded, or the search would prove nothing.
+  expect(state).not.toMatch(/[\w+/]{60}/);
+  expect(state).not.toContain(SECRET);
+  const { question } = JSON.parse(state);
+  const all = parse(question.tables);
+  const held: TableFile[] = question.files.map(({ name, table }) => {
+    return { name, kind: all[table].contents.kind as TableKind, bytes: new Uint8Array(), held: all[table] };
+  });
+  const whole = held.map(({ name, kind }) => ({ name, kind, bytes: Buffer.from(files[name]!) }));
+  const read = async (given: readonly TableFile[]) => {
+    const { files: chosen } = await readQuestion(question.text, given);
+    const contents = await readTables(chosen, ["inventory", "load", "quotes", "tiers", "restores"]);
+    expect(contents.accounts.flatMap(({ problems }) => problems)).toEqual([]);
+    return { tables: contents, names: nameTables(chosen) };
+  };
+  return { stdout, state, held: await read(held), whole: await read(whole) };
+}
+
+type Opened = Awaited<ReturnType<typeof explore>>["held"];
+
+const buy = (opened: Opened) => answerInventoryPurchase({ ...opened, form: {}, cluster: "", model: "cheapest" });
+
+describe("the page of hasim explore", () => {
+  it.each(Object.keys(INVENTORIES))(
+    "holds no secret of %s, and sizes it as its file",
+    { tags: "deep" },
+    async (name) => {
+      const files = { [name]: INVENTORIES[name]!, "quotes.csv": QUOTES };
+      const { held, whole } = await explore({ inventory: name, quotes: "quotes.csv" }, files);
+      expect(buy(held)).toEqual(buy(whole));
+    },
+  );
+
+  it("holds no secret of a history of load, and sizes it as its file", { tags: "deep" }, async () => {
+    const rows = Array.from({ length: 20 }, (_, i) => `2026-01-${10 + i}T12:00:00Z,${1000 + i},${i ? "" : SECRET}`);
+    const files = { "load.csv": `time,requests per second,comment\n${rows.join("\n")}\n` };
+    const { held, whole } = await explore({ load: "load.csv" }, files);
+    const size = (opened: Opened) =>
+      answerLoadPurchase({ ...opened, form: { "capacity-per-node": "500/s" }, cluster: "", model: "typed" });
+    expect(size(held)).toEqual(size(whole));
+  });
+
+  it("holds the columns that rules test, and plans the recovery of the files", { tags: "deep" }, async () => {
+    const restores = `Job,Size (GB),Duration (min)\n${SECRET},500,40\n`;
+    const { held, whole, stdout } = await explore(
+      { inventory: "vms.csv", tiers: "tiers.csv", restores: "restores.csv" },
+      { "vms.csv": VMS, "tiers.csv": TIERS, "restores.csv": restores },
+    );
+    expect(stdout).toContain("vms.csv: Name, vCPUs, Memory (GB), Disk (GB), State, Folder, Application\n");
+    const plan = ({ tables, names }: Opened) => answerSiteRecovery({}, tables.tiers!, tables, names);
+    expect(await plan(held)).toEqual(await plan(whole));
+  });
+
+  it("names the columns that it holds, and refuses a rule on another", async () => {
+    const { held, stdout, state } = await explore(
+      { inventory: "vms.csv", columns: "ignore=Disk (GB)" },
+      { "vms.csv": VMS },
+    );
+    expect(stdout).toContain("vms.csv: Name, vCPUs, Memory (GB), State\n");
+    expect(state).not.toMatch(/\/shop|ERP/);
+    const rows = [toTierRow("Gold", "Folder!=/shop", "4h")];
+    await expect(answerSiteRecovery({}, rows, held.tables, held.names)).rejects.toMatchObject({
+      problems: [{ message: expect.stringContaining('tests the column "Folder"') }],
+    });
+  });
+
+  it("is not written for a table that cannot be read", async () => {
+    const outcome = await runHasim(["explore", "a.csv"], { "a.csv": `Machine,Big,Notes\nweb,4,${SECRET}\n` });
+    expect(outcome).toMatchObject({ code: 2, files: ["a.csv"] });
+  });
+
+  it("takes the unit of a history of load", async () => {
+    const rows = Array.from({ length: 20 }, (_, i) => `2026-01-${10 + i}T12:00:00Z,6000`);
+    const folder = createTempFolder();
+    await runHasim(
+      ["explore", "a.csv", "--load-unit", "/min"],
+      { "a.csv": `time,value\n${rows.join("\n")}\n` },
+      folder,
+    );
+    const state = /id="given">(.*?)<\/script>/.exec(readFileSync(join(folder, "hasim.html"), "utf8"))![1]!;
+    expect(parse(JSON.parse(state).question.tables)[0].contents.subject.peak).toBe(100);
+  });
+});
