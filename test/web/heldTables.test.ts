@@ -41,6 +41,8 @@ const INVENTORIES: Files = {
   "wiki.md": `Log in with ${SECRET}.\n\n|Name|vCPUs|Memory (GB)|Notes|\n|-|-|-|-|\n|[web](https://${SECRET})|4|16|${SECRET}|\n\n|User|Password|\n|-|-|\n|root|${SECRET}|\n`,
   // Only the unused columns tell two VMs from the two disks of one.
   "namesakes.csv": `Name,vCPUs,Memory (GB),Disk (GB),Owner,Path\na,4,16,50,${SECRET}a,c\na,4,16,50,${SECRET}b,c\nb,2,8,70,,${SECRET}c\nb,2,8,70,,${SECRET}d\n`,
+  // Without a column of names, the notes label the rows.
+  "nameless.csv": `Type,vCPUs,Memory (GB),Notes\nweb,4,16,${SECRET}\nweb,4,16,${SECRET}\ndb,2,8,${SECRET} (x3)\nmail,16,64,sum ${SECRET}\n`,
   "doubt.csv": `Name,vCPUs,Memory (GB),Seats,Notes\ndesk,4,16,40,${SECRET}\napp,4,16,30,${SECRET}\n`,
   "sheets.xlsx": createWorkbook({
     VMs: {

@@ -7,6 +7,7 @@ import { keepDistinct, sumBy, unique } from "../../kernel/collections.js";
 import { columnChoice } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { contradicts, sumAmounts, warnOfRivals } from "../tables/rivalColumns.js";
+import { quoteLabel } from "../tables/rowLabels.js";
 import type { SheetRow } from "../tables/sheets.js";
 import type { NumberReader, Table } from "../tables/table.js";
 import { addReaders } from "../tables/table.js";
@@ -148,7 +149,7 @@ export function countMachinesInName(name: string): number {
 
 /** Says that some rows, of which the first has this name, may not be single machines. */
 export const describeOddNames = (table: Table<string>, rows: readonly SheetRow[], name: string): string =>
-  `${table.describeRows(rows)} counted as one machine${rows[1] ? " each" : ""}, but ${quoteValueForMessage(name)} does not sound like one. Remove statistics, and give groups a column Count.`;
+  `${table.describeRows(rows)} counted as one machine${rows[1] ? " each" : ""}, but ${quoteLabel(table, rows[0]!, name) ?? "its description"} does not sound like one. Remove statistics, and give groups a column Count.`;
 
 /**
  * Leaves out the totals among the rows of machines.

@@ -5,6 +5,7 @@ import { groupBy, maxBy, omitUndefined, sumBy, unique } from "../../kernel/colle
 import { memoize } from "../../kernel/memoize.js";
 import type { Column } from "../tables/columns.js";
 import { holdsSizes, nameColumns } from "../tables/columns.js";
+import { quoteLabel } from "../tables/rowLabels.js";
 import type { Table } from "../tables/table.js";
 import type { TableReading } from "../tables/tableReading.js";
 import { collectTargets, findStrictest } from "../tables/targetColumns.js";
@@ -69,7 +70,7 @@ function describeRepeats(groups: readonly Group<MachineRow>[], noun: string): st
     ? `${first.table.describeRow(first.row)} and ${elsewhere.table.describeRow(elsewhere.row).replace("R", "r")}`
     : first.table.describeRows(groups[0]!.map(({ row }) => row));
   const more = groups[1] ? `, and ${groups.length - 1} more ${noun}${groups[2] ? "s have" : " has"} several rows` : "";
-  return `${rows} list ${quoteValueForMessage(first.label)}${more}`;
+  return `${rows} list ${quoteLabel(first.table, first.row, first.label) ?? "the same text"}${more}`;
 }
 
 /** Groups the rows that nothing but their disks tells apart. It warns of those that look alike, but stay separate. */

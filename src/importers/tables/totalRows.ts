@@ -1,8 +1,8 @@
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
-import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { maxBy } from "../../kernel/collections.js";
 import type { Column } from "./columns.js";
 import { splitWords } from "./columns.js";
+import { quoteLabel } from "./rowLabels.js";
 import type { SheetRow } from "./sheets.js";
 import type { Table } from "./table.js";
 import type { TableReading } from "./tableReading.js";
@@ -112,8 +112,10 @@ export function dropTotals<Role extends string>(
     for (const order of [entries, entries.toReversed(), entries]) markSums(order);
   const kept = entries.filter((entry) => !isTotal(entry));
   reading.skipped.totals += entries.length - kept.length;
-  const describe = ({ row, label }: Entry) =>
-    `${table.describeRow(row)}${label && ` (${quoteValueForMessage(label)})`}`;
+  const describe = ({ row, label }: Entry) => {
+    const quoted = quoteLabel(table, row, label);
+    return `${table.describeRow(row)}${quoted ? ` (${quoted})` : ""}`;
+  };
   const stale = entries.find((entry) => isTotal(entry) && !entry.isSum && entry.amounts.some(Boolean));
   if (stale && kept.length > 1)
     reading.rowWarnings.push(
