@@ -65,7 +65,7 @@ const clusterTop = [
   "^src/cluster/stack/",
 ];
 /** The folders of src/importers/, lowest first. A file may import from its own and from earlier ones. See src/importers/README.md. */
-const importerLayers = ["outages", "tables", "loadTests", "inventory", "recovery"];
+const importerLayers = ["unread", "outages", "tables", "loadTests", "inventory", "recovery"];
 /** The folders of src/review/, lowest first. A file may import from its own and from earlier ones. See src/review/README.md. */
 const reviewLayers = [
   "model",

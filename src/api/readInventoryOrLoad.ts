@@ -6,12 +6,12 @@ import type { LoadUnit } from "../importers/inventory/loadUnits.js";
 import { readMachineTables, rejectUnsizedList } from "../importers/inventory/machineTables.js";
 import { isPrometheusText, readPrometheusLoad } from "../importers/inventory/prometheusLoad.js";
 import { isProxmoxResources, readProxmoxResources } from "../importers/inventory/proxmox.js";
-import { rejectOtherFormat } from "../importers/otherFormats.js";
 import { readMarkdownTables } from "../importers/tables/markdownTables.js";
 import { decode, MARKDOWN_FILE, readSheets, TABLE_FILE } from "../importers/tables/readSheets.js";
 import type { InputFile } from "../importers/tables/sheets.js";
 import { isWorkbook } from "../importers/tables/sheets.js";
 import type { TableReading } from "../importers/tables/tableReading.js";
+import { rejectOtherFormat } from "../importers/unread/otherFormats.js";
 import {
   createImportedTextFile,
   type ImportedTextFile,

@@ -35,7 +35,7 @@ export type SitePlanOutcome = (
   | JobOutcome<"inventoryCapacity", InventoryCapacityResult>
   | JobOutcome<"recoveryPlan", RecoveryPlanResult>
 ) & {
-  /** The hosts as a scenario for `run`, if they are one cluster. */
+  /** The hosts as a scenario for `run`. */
   readonly hostScenario?: ScenarioFields | undefined;
 };
 

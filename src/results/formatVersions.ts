@@ -16,7 +16,7 @@ export const releaseSchema = z
  * - If a stored result lacks a key that the current version requires, `jobs/migration/` adds it.
  */
 const FORMAT_VERSIONS = {
-  scenario: "1.7",
+  scenario: "1.8",
   result: "1.7",
   stack: "1.7",
   compare: "1.7",
@@ -28,7 +28,7 @@ const FORMAT_VERSIONS = {
   "stack-sweep": "1.5",
   sweep: "1.7",
   capacity: "1.6",
-  "pool-capacity": "1.5",
+  "pool-capacity": "1.6",
   "inventory-capacity": "1.4",
   verify: "1.0",
   check: "1.5",

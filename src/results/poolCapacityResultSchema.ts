@@ -61,6 +61,7 @@ const pool = z.object({
       .describe(
         "targets: the lowest total cost among the sizes that meet the most targets. cost: the lowest total cost, as there are no targets. downtime: the fewest hosts with nearly the least downtime, as there are neither targets nor a price of downtime.",
       ),
+    isMinimum: z.boolean().exactOptional().describe("True if the pool's minHosts allows no smaller size."),
     cheaperHosts: numberSchema
       .exactOptional()
       .describe(

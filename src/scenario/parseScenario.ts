@@ -109,10 +109,12 @@ export function parseAndCompleteScenario(
   return normalize({ ...implied, ...overrides });
 }
 
-/** Lists the overrides whose values are malformed, whatever scenario they apply to. */
+/** Lists the overrides whose keys are unknown or whose values are malformed, whatever scenario they apply to. */
 export function findMalformedOverrides(overrides: ScenarioOverrides, catalog: PresetCatalog): Problem[] {
+  const platform = filterOverrides(overrides, (path) => path === "platform.name");
   return Object.entries(overrides).flatMap(([path, text]) => {
-    const { data, problems, toProblem } = parseAndNormalizeScenario("{}", "", catalog, { [path]: text });
+    const one = { ...(path.startsWith("platform.settings.") && platform), [path]: text };
+    const { data, problems, toProblem } = parseAndNormalizeScenario("{}", "", catalog, one);
     const { issues = [] } = scenarioSchema.safeParse(data, { reportInput: true }).error ?? {};
     return [...problems, ...zodIssuesToFindings(issues, [], createScenarioVocabulary(data)).map(toProblem)]
       .filter(({ file }) => file !== "")

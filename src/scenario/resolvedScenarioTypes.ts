@@ -135,6 +135,8 @@ export interface StackServiceSpec {
 export interface StoredData {
   /** True if every write is in several zones before it is acknowledged. */
   readonly isReplicated: boolean;
+  /** The seconds of writes that the storage of its pool loses in each kind of failure, if the pool states them. */
+  readonly losses?: { readonly [Key in "node" | "storage" | "zone"]?: number | undefined } | undefined;
   /** Undefined if the scenario does not describe its backups. */
   readonly backup: BackupSchedule | undefined;
 }
@@ -204,6 +206,8 @@ export interface ExternalService {
    * keeps serving without interruption while any of its domains is up.
    */
   readonly siteFailover?: Distribution | undefined;
+  /** True if its outages are failures of shared storage. */
+  readonly isStorage?: true;
   /** Present if it is a managed service. */
   readonly managed?: ManagedServiceFacts | undefined;
   /** What it is charged for. Absent if its price is unknown. */

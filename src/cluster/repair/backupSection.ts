@@ -38,6 +38,8 @@ export interface BackupSpec extends Omit<BackupSchedule, "copy" | "immutable" | 
    * on a backup have one regardless.
    */
   readonly isKept?: boolean;
+  /** True if it is kept only because the recovery strategy restores from it. */
+  readonly isOnlyForRecovery?: true;
   /** True if `needs.safeguards` waives the backup and nothing else needs one, so that lost storage loses all data. */
   readonly isWaived?: boolean;
   /** The time for an operator to notice the loss and decide to rebuild. */
@@ -146,12 +148,14 @@ export const backupSection = defineScenarioSection({
     const isRestoredElsewhere = (recovery?.strategy ?? (recovery?.place && "restore")) === "restore";
     const hasDataThreat = (ransomware ?? silentCorruption) !== undefined;
     const raw = given ?? {};
-    const isKept = given !== undefined || corruption !== undefined || hasDataThreat || isRestoredElsewhere;
+    const isNeededHere = given !== undefined || corruption !== undefined || hasDataThreat;
+    const isKept = isNeededHere || isRestoredElsewhere;
     const restorable = resolveRestorableBackup(document, defaults);
     const { copy: _, immutable: __, ...schedule } = restorable;
     const plainRestore = resolvePlainRestore("backup.restore", document, defaults);
     return {
       isKept,
+      ...(isKept && !isNeededHere && { isOnlyForRecovery: true }),
       ...(!isKept && design.strategy !== "dr" && needs?.safeguards?.waive?.includes("backup") && { isWaived: true }),
       ...schedule,
       declare: buildDistribution(raw.declare ?? defaults.law("backup.declare")),

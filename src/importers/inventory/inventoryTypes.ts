@@ -4,7 +4,7 @@ import type { Candidate } from "../tables/assignRoles.js";
 import type { OtherReading } from "../tables/doubts.js";
 import type { RansomwareTargets, RecoveryTargets } from "../tables/targetColumns.js";
 import type { UnreadTargets } from "../tables/unreadTargets.js";
-import type { UnusedColumns } from "../unusedColumns.js";
+import type { UnusedColumns } from "../unread/unusedColumns.js";
 
 /** Amounts of what hosts provide and workloads use. An amount that the file does not state is 0. */
 export interface Resources {

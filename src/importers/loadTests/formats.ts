@@ -1,6 +1,6 @@
 import { TIME_UNITS } from "../../input/units/timeUnits.js";
 import { NO_VALUE } from "../tables/columns.js";
-import type { UnusedColumn } from "../unusedColumns.js";
+import type { UnusedColumn } from "../unread/unusedColumns.js";
 
 /** Where the rows of a request log have each value, and what it means. Units are in seconds, if the log states them. */
 export interface LoadTestLogColumns {

@@ -1,7 +1,7 @@
 import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseYamlConfigDocuments } from "../../input/configFiles/yamlConfigTree.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
-import { rejectOtherFormat } from "../otherFormats.js";
+import { rejectOtherFormat } from "../unread/otherFormats.js";
 import { normalizeColumnHeader, OUTAGE_COLUMN_HEADER_PATTERNS } from "./columnPatterns.js";
 import { detectColumnRoles } from "./detectColumns.js";
 import type { OutageHistory } from "./historyTypes.js";

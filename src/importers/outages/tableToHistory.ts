@@ -4,7 +4,7 @@ import { toText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { DAY } from "../../input/units/timeConstants.js";
 import { keepDistinct, range } from "../../kernel/collections.js";
-import { describeUnusedColumns } from "../unusedColumns.js";
+import { describeUnusedColumns } from "../unread/unusedColumns.js";
 import {
   AFFIRMATIVE_CELL_PATTERN,
   CAUSE_HEADER_PATTERNS,

@@ -5,7 +5,7 @@ import { restoreMessages, storeMessages } from "../../input/format/messages/stor
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy } from "../../kernel/collections.js";
 import type { Inventory, ListedVm } from "../inventory/inventoryTypes.js";
-import { describeUnusedColumns } from "../unusedColumns.js";
+import { describeUnusedColumns } from "../unread/unusedColumns.js";
 import { listAllRules } from "./assignTiers.js";
 import { listRows, RuleTester, readCell } from "./ruleTests.js";
 import { createTierFinder } from "./tierNames.js";

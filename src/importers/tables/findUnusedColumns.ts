@@ -1,6 +1,6 @@
 import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { forTerminal, type Message } from "../../input/format/messages/message.js";
-import type { UnusedColumns } from "../unusedColumns.js";
+import type { UnusedColumns } from "../unread/unusedColumns.js";
 import { columnChoice } from "./columnChoices.js";
 import type { Column } from "./columns.js";
 import type { Table } from "./table.js";

@@ -1,7 +1,7 @@
 import { catchUnparsable, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { advice, type Message, say } from "../../input/format/messages/message.js";
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
-import { describeUnusedColumns, type UnusedColumns } from "../unusedColumns.js";
+import { describeUnusedColumns, type UnusedColumns } from "../unread/unusedColumns.js";
 import type { RoleRules } from "./assignRoles.js";
 import { ColumnChoices, columnChoice, IGNORED_ROLE } from "./columnChoices.js";
 import { formatColumnIndex } from "./columns.js";

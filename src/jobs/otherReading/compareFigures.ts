@@ -1,9 +1,9 @@
 import { sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
 import { sumBy } from "../../kernel/collections.js";
-import { listHostPurchases } from "../../planner/recovery/totalPlan.js";
 import type { ReadingFigures, VmTotals } from "../../report/capacity/otherReadingText.js";
 import type { HostDesign } from "../../results/hostDesignSchema.js";
+import { listHostPurchases } from "../../results/hostPurchases.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { findSameDesign } from "./purchaseHolds.js";

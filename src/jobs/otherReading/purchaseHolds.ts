@@ -1,5 +1,5 @@
-import { listHostPurchases } from "../../planner/recovery/totalPlan.js";
 import type { HostDesign } from "../../results/hostDesignSchema.js";
+import { listHostPurchases } from "../../results/hostPurchases.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
 

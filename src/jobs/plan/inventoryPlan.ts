@@ -11,8 +11,9 @@ import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker
 import { keepDistinct, maxBy, sumBy } from "../../kernel/collections.js";
 import { findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
 import { findLeastStretchedSpeed, type StretchedCluster } from "../../planner/recovery/stretchProtection.js";
-import { listHostPurchases, type PlannedHosts, totalPlan } from "../../planner/recovery/totalPlan.js";
+import { type PlannedHosts, totalPlan } from "../../planner/recovery/totalPlan.js";
 import { reportDefaults } from "../../results/assumptionSchemas.js";
+import { listHostPurchases } from "../../results/hostPurchases.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { UNCHECKED_REQUIREMENT_CODE } from "../../results/unusedInputWarnings.js";
 import { listStatedInputs, nameInput } from "../../scenario/statedInputs.js";

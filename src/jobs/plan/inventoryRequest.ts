@@ -3,7 +3,7 @@
 import { DEFAULT_ARCHITECTURE } from "../../architectures/registry.js";
 import type { DisruptionClass } from "../../cluster/disruption/disruptionClass.js";
 import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
-import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
+import { InputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -14,7 +14,7 @@ import { RECOVERY_FIELDS } from "../../planner/recovery/recoveryTerms.js";
 import { buildPricesIn } from "../../planner/sizing/purchase/poolScenario.js";
 import { listCurrencies } from "../../planner/sizing/purchase/purchaseDefaults.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
-import { parseScenario } from "../../scenario/parseScenario.js";
+import { findMalformedOverrides, parseScenario } from "../../scenario/parseScenario.js";
 import { readExchangeRate } from "../requests/purchaseCurrency.js";
 import { type PurchaseOptions, parsePurchaseOptions } from "../requests/purchaseOptions.js";
 import { selectCluster } from "../requests/selectCluster.js";
@@ -73,6 +73,9 @@ export function splitInventoryRequest(
     ...omitUndefined({ ...given }),
   };
   const overrides = filterOverrides(all, (path) => !Object.hasOwn(OPTIONS_BY_FIELD, path));
+  // Each half reads only its own fields, and the hosts may not be sized at all.
+  const malformed = findMalformedOverrides(overrides, catalog);
+  if (malformed.length > 0) throw new InputError(malformed);
   const terms = parsePurchaseOptions(options, readExchangeRate(scenario));
   const [currency = "USD"] = listCurrencies(terms);
   const server = {

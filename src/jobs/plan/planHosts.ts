@@ -8,8 +8,13 @@ import type { PlannedHosts } from "../../planner/recovery/totalPlan.js";
 import { assumeHost } from "../../planner/sizing/purchase/assumeHost.js";
 import { listWorkloads } from "../../planner/sizing/purchase/offerHosts.js";
 import { mergeClusters } from "../../planner/sizing/purchase/planInventory.js";
+import { joinClusterStacks } from "../../planner/sizing/purchase/poolScenario.js";
 import { describeInventory } from "../../report/capacity/inventoryText.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import { type HostQuestion, sizeInventory } from "../sizeInventory.js";
+
+/** The name of a cluster begins those of its services. */
+const MAX_NAME_LENGTH = 150;
 
 const lacksHosts = ({ hosts }: InventoryCluster): boolean =>
   hosts.length === 0 || hosts.some(({ cores, memoryBytes }) => !cores || !memoryBytes);
@@ -35,8 +40,11 @@ function sizeClusters(question: HostQuestion): PlannedHosts {
   const verdict = findWorstRowVerdict(parts.map((part) => part.verdict))!;
   const results = parts.map(({ result }) => result);
   const { purchase: _, density: __, ...worst } = parts.find((part) => part.verdict === verdict)!.result;
+  const names = clusters.map(({ name }) => name.slice(0, MAX_NAME_LENGTH));
+  const stacks = parts.map(({ document }, i) => [names[i]!, readBlock(document!.stack)] as const);
   return {
     verdict,
+    document: { ...parts[0]!.document, stack: joinClusterStacks(stacks) },
     addedCostPerYear: sumBy(parts, (part) => part.addedCostPerYear),
     zoneFailover: maxBy(parts, ({ zoneFailover }) => zoneFailover?.mean ?? Number.POSITIVE_INFINITY).zoneFailover,
     result: {

@@ -1,5 +1,7 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { createInputError, runStepsCollectingProblems } from "../../input/diagnostics/inputError.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { unique } from "../../kernel/collections.js";
 import { findProduct } from "../../platforms/products.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { filterOverrides } from "../../scenario/commandLineOverrides.js";
@@ -7,6 +9,7 @@ import { REMOVED } from "../../scenario/overrides/flaggedFields.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
 import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
+import { leadToSameResult } from "../../study/droppedValues/leadToSameResult.js";
 import { createRequestForUsualDesigns } from "../compare/usualDesigns.js";
 import type { CompareRequest } from "../compare.js";
 import {
@@ -50,8 +53,9 @@ export function createCompareRequest(question: CompareQuestion): CompareRequest 
   if (files.length > 1) return createRequestForDesigns(resolveEach(scenarios, names, overrides), files, services);
   const variants = listVariants(overrides, question.choosePlatform);
   if (variants.length > 1) {
-    const contenders = runStepsCollectingProblems(
-      ...variants.map((variant) => () => resolveVariant(scenario, variant)),
+    const contenders = distinguishPlatforms(
+      runStepsCollectingProblems(...variants.map((variant) => () => resolveVariant(scenario, variant))),
+      variants,
     );
     const isSized = variants.some(({ nodes, gpus }) => nodes ?? gpus) || peekStatedDesign(scenario).nodes;
     return isSized || services
@@ -90,6 +94,41 @@ function resolveVariant(scenario: StatedScenario, overrides: ScenarioOverrides):
 }
 
 /**
+ * Names designs on several platforms after them. A single server that is the same on each is kept once.
+ * @param variants the overrides of each design.
+ * @throws InputError if that leaves nothing to compare.
+ */
+function distinguishPlatforms(
+  designs: readonly ScenarioWithDesign[],
+  variants: readonly ScenarioOverrides[],
+): readonly ScenarioWithDesign[] {
+  const named = variants.flatMap((variant) => variant["platform.name"] ?? []);
+  const platforms = unique(named);
+  if (platforms.length < 2 || named.length < variants.length) return designs;
+  const kept = designs.filter((design, i) => !designs.slice(0, i).some((earlier) => isSameServer(earlier, design)));
+  if (kept.length < 2)
+    throw createInputError(
+      "--platform",
+      `${joinWithAnd(platforms)} are the same on one server, which has no failover; compare them on several nodes`,
+    );
+  const hasSeveral = unique(variants.map(({ architecture }) => architecture)).length > 1;
+  return kept.map((design) => {
+    const { scenario } = design;
+    const { architecture } = scenario;
+    const sharing = designs.filter((other) => other === design || isSameServer(design, other));
+    const names = sharing.map((one) => one.scenario.platform!.name).join(" or ");
+    const title =
+      sharing.length === platforms.length ? architecture : hasSeveral ? `${architecture} on ${names}` : names;
+    return { ...design, scenario: { ...scenario, title } };
+  });
+}
+
+/** Whether two designs are single servers that differ in nothing but the name of their platform. */
+const isSameServer = (one: ScenarioWithDesign, other: ScenarioWithDesign): boolean =>
+  [one, other].every(({ scenario }) => scenario.spec.nodes === 1) &&
+  leadToSameResult(one, { ...other, scenario: { ...other.scenario, platform: one.scenario.platform } }, false);
+
+/**
  * Lists the designs that several platforms, products, sizes or numbers of spares ask for, in every combination. Returns none for a list of
  * architectures alone, which are sized for the same work.
  */
@@ -103,6 +142,12 @@ function listVariants(
   const designs = split(architecture);
   const platforms = split(platform);
   if (!designs.some(findProduct) && platforms.length < 2 && sizes.length < 2 && split(spares).length < 2) return [];
+  const product = designs.find(findProduct);
+  if (product && platform !== undefined)
+    throw createInputError(
+      "--platform",
+      `cannot apply to ${product}, which is a platform itself; list all of them in --platform`,
+    );
   const axes: ScenarioOverrides[][] = [
     designs.map((name) => (findProduct(name) ? { "platform.name": choosePlatform(name)! } : { architecture: name })),
     platforms.map((name) => ({ "platform.name": choosePlatform(name) ?? name })),

@@ -2,6 +2,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { groupBy, sumBy, unique } from "../../kernel/collections.js";
 import { findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
 import type { BudgetVerdict } from "../../results/budgetSchema.js";
+import { listHostPurchases } from "../../results/hostPurchases.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
 import type { PlanTotal } from "../../results/planTotalSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
@@ -10,13 +11,6 @@ import type { InventoryPlan } from "../sizing/purchase/buyHosts.js";
 import { SHARED_STORAGE } from "../sizing/purchase/buyHosts.js";
 
 type BillLine = PlanTotal["bill"][number];
-
-/** Lists the purchases of a result: one, or one for each cluster. */
-export const listHostPurchases = ({
-  purchase,
-  clusters,
-}: Pick<InventoryCapacityResult, "purchase" | "clusters">): PurchasePlan[] =>
-  purchase ? [purchase] : clusters.flatMap((cluster) => cluster.purchase ?? []);
 
 function listHostLines(purchases: readonly PurchasePlan[]): BillLine[] {
   const lines = purchases.flatMap(({ billOfMaterials }) => billOfMaterials.filter(({ after }) => after === 0));

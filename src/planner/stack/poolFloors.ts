@@ -4,7 +4,7 @@ import type { ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
 
 /** Returns the fewest hosts on which every replica runs, with a quorum, after the loss of some. */
 export function countSafeHosts(pool: HostPool, spares = 1): number {
-  let hosts = Math.max(countHostsNeeded(pool) + spares, pool.sites.length);
+  let hosts = Math.max(countHostsNeeded(pool) + spares, pool.sites.length, pool.minHosts ?? 1);
   while (hosts - spares < countHostsForQuorum({ ...pool, hosts })) hosts++;
   return hosts;
 }

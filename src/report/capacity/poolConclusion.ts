@@ -78,6 +78,10 @@ export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, poo
   const best = getRecommendedSize(pool);
   const isPriced = best.cost.downtime !== null;
   const allTargets = targets > 1 ? "all targets" : "the target";
+  if (recommendation.isMinimum && best.missed.length === 0)
+    return [
+      `${nameSize(best)} is the smallest size that the pool's minHosts allows${targets > 0 ? `, and meets ${allTargets}` : ""}.`,
+    ];
   const cheaper = pool.sizes.find(({ hosts }) => hosts === recommendation.cheaperHosts);
   if (cheaper && best.missed.length === 0) return explainCostlierSize(pool, cheaper);
   const rule = isPriced ? undefined : RULES[pool.purchase?.basis];

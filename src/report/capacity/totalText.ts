@@ -4,8 +4,8 @@ import { advice, flag, type Message, say } from "../../input/format/messages/mes
 import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { sumBy, unique } from "../../kernel/collections.js";
-import { listHostPurchases } from "../../planner/recovery/totalPlan.js";
 import { SHARED_STORAGE } from "../../planner/sizing/purchase/buyHosts.js";
+import { listHostPurchases } from "../../results/hostPurchases.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
 import type { PlanTotal } from "../../results/planTotalSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";

@@ -45,7 +45,8 @@ export function explainUnknownKey(
     const message = `${quoteValueForMessage(name)} is a platform setting, but no platform is selected`;
     return platform ? undefined : { file: SET_FLAG, path: "", ...toProblemText(message, flag("--platform", owner)) };
   }
-  if (typo === undefined && (platform || isStack)) return undefined;
+  const isInBlock = name.includes(".") && known.some((path) => path.startsWith(`${first}.`));
+  if (typo === undefined && (isStack || (platform && !isInBlock))) return undefined;
   const suggestion = typo ?? findRelated(name, known);
   const message = `unknown key${suggestion ? "" : " (hasim schema lists the keys, and hasim models the defaults)"}`;
   return { file: SET_FLAG, path: name, message, suggestion };

@@ -27,6 +27,8 @@ import type { PlatformName } from "../../platforms/registry.js";
 /** What a scenario assumes about the loss of its site, whether or not its targets cover that. */
 export interface SiteLossSpec {
   readonly recovery: RecoveryStrategySpec;
+  /** What `recovery` would be if the scenario stated none. Absent if it does state none. */
+  readonly usualRecovery?: RecoveryStrategySpec;
   /** The assumed mean time between such losses, in seconds. It enters no yearly downtime. */
   readonly mtbf: number;
   /** The share of the data that is rewritten each day. */
@@ -88,6 +90,7 @@ export function resolveSiteLoss(document: SiteLossDocument, isRented: boolean, c
     const facts = createPresetDefaultsTracker(catalog);
     return {
       recovery,
+      ...(recovery.isStated && { usualRecovery: resolveStrategy({ ...input, recovery: undefined }, facts) }),
       mtbf: buildLifetimeDistribution(facts.life("site.site.life")).mean,
       dailyChange,
       isDailyChangeAssumed: input.dailyChange === undefined,

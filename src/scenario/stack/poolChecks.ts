@@ -1,5 +1,6 @@
 import { checkDisruptions } from "../../cluster/disruption/disruptionsSection.js";
-import { countHostsNeeded } from "../../cluster/stack/pools/homePlacement.js";
+import { countHostsNeeded, countMostApart } from "../../cluster/stack/pools/homePlacement.js";
+import { compilePool } from "../../cluster/stack/pools/hostPool.js";
 import {
   type FieldPathSegment,
   quoteValueForMessage,
@@ -38,7 +39,7 @@ const WORKLOAD_KEYS: readonly string[] = [
   "disruptions",
 ];
 /** The keys of a workload that a cluster on a pool has no use for. */
-const REPLICA_KEYS = ["replicas", "need", "perHost", "pinnedTo"] as const;
+const REPLICA_KEYS = ["replicas", "need", "perHost", "antiAffinity", "pinnedTo"] as const;
 
 /**
  * Finds errors in a stack's pools and in the services on them.
@@ -101,6 +102,9 @@ function checkWorkload(stack: RawServiceStack, name: string, service: RawStackSe
       reject(key, `does not apply to a service on a pool; ${suggestForWorkload(key, service.pool!)}`),
     ),
     ...checkWorkloadDisruptions(path, service),
+    ...(service.antiAffinity && (service.perHost ?? 1) > 1
+      ? [reject("perHost", "contradicts antiAffinity, which keeps the replicas apart; remove one of them")]
+      : []),
     ...(need > replicas ? [{ path: [...path, "need"], message: tooMany, suggestion: `${replicas}` }] : []),
     ...(service.platform && service.platform.name !== pool.platform?.name
       ? [reject("platform", `must be the platform of its pool; ${moveToPool}, or add an architecture for a cluster`)]
@@ -255,7 +259,12 @@ function checkRoom(stack: RawServiceStack, name: string, given: RawPool): Valida
     return [{ path: [...path, "hosts"], message, suggestion, dependsOn: [`${path.join(".")}.overcommit`] }];
   };
   if (hosts < needed) {
-    const why = widest === needed ? `, because the ${widest} replicas of a service run on different hosts` : "";
+    const why =
+      widest === needed
+        ? `, because the ${widest} replicas of a service run on different hosts`
+        : countMostApart(compilePool(pool)) === needed
+          ? ", because the members of an anti-affinity group run on different hosts"
+          : "";
     return tooFew(`hold the pool's services; they need ${needed} hosts with none to spare${why}`, needed);
   }
   return hosts < sites.length ? tooFew(`be spread over ${sites.length} sites`, sites.length) : [];

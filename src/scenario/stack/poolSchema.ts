@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { nameSchema } from "../../input/document/nameSchema.js";
 import {
+  durationSchema,
   memorySizeSchema,
   moneyRateSchema,
   positiveIntegerSchema,
@@ -45,6 +46,14 @@ export const poolWorkloadFields = {
     .optional()
     .describe(
       "Number of replicas on a pool that run together on the fullest host, if nothing keeps them apart. Default: 1, so that no two ever share a host.",
+    ),
+  antiAffinity: z
+    .array(nameSchema)
+    .min(1)
+    .max(200)
+    .optional()
+    .describe(
+      "The anti-affinity groups of a service on a pool, such as [sql]. No two services or replicas of a group ever share a host, even after a failure. Default: none.",
     ),
   pinnedTo: z
     .enum(["host", "site"])
@@ -95,6 +104,11 @@ export const poolSchema = strictObjectSchema({
     .describe(
       "Number of hosts, including spare capacity, or a list of unequal ones such as [{count: 7, memory: 128GB}, {count: 1, memory: 256GB}]. Default: N+1, one more than the services need.",
     ),
+  minHosts: hostCount
+    .optional()
+    .describe(
+      "The fewest hosts that hasim may recommend, for a need that the scenario does not describe, such as disks or GPUs. Optional.",
+    ),
   cores: cores.optional().describe("The CPU cores of each host, such as 64. Default: not limited."),
   memory: memorySizeSchema
     .optional()
@@ -122,6 +136,17 @@ export const poolSchema = strictObjectSchema({
   price: moneyRateSchema
     .optional()
     .describe("What one host costs in all, such as $9k/y. Default: hasim's estimate for a server of that size."),
+  dataLoss: strictObjectSchema({
+    node: durationSchema.describe(
+      "When a host fails: 0s on shared or synchronous storage, or the interval of a periodic replication.",
+    ),
+    storage: durationSchema.optional().describe("When the storage fails. Optional."),
+    zone: durationSchema.optional().describe("When one of the pool's zones is lost. Optional."),
+  })
+    .optional()
+    .describe(
+      "The most writes that a service on the pool loses, such as {node: 0s, storage: 26h}. It judges an RPO. Default: a service loses what its backup lacks.",
+    ),
   ...hostFields,
 }).describe("Hosts that services share, such as a vSphere cluster or the nodes of a Kubernetes cluster.");
 

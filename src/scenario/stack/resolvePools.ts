@@ -10,7 +10,7 @@ import {
 } from "../../cluster/stack/pools/hostPool.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { range, sum, sumBy } from "../../kernel/collections.js";
+import { range, sum, sumBy, unique } from "../../kernel/collections.js";
 import { getOrCompute } from "../../kernel/memoize.js";
 import { findQuorumOfHosts } from "../../platforms/clusterRules/clusterSize.js";
 import { scaleHostPrice } from "../prices/hostPrice.js";
@@ -56,6 +56,7 @@ function toWorkload(service: RawStackService, isNeeded: boolean): PoolWorkload {
   }
   return {
     ...{ ...size, replicas, need, pinnedTo },
+    antiAffinity: service.antiAffinity && unique(service.antiAffinity),
     perHost: Math.min(perHost, replicas) > 1 ? Math.min(perHost, replicas) : undefined,
     recovery: recovery.some((value) => value !== undefined) ? JSON.stringify(recovery) : undefined,
     deploys: service.disruptions && JSON.stringify(service.disruptions),
@@ -114,7 +115,14 @@ export function buildHostPool(
   sites: readonly number[],
   hosts: number | undefined,
 ): HostPool {
-  const { cores, memory, overcommit = 1, preemption = false, platform } = withLargestHosts(stack.pools![name]!);
+  const {
+    cores,
+    memory,
+    minHosts,
+    overcommit = 1,
+    preemption = false,
+    platform,
+  } = withLargestHosts(stack.pools![name]!);
   const toCapacity = (size: Resources) => ({ cores: size.cores && size.cores * overcommit, memory: size.memory });
   const distinct = new Map<string, PoolWorkload>();
   const workloads = listTenants(stack, name).flatMap(({ service, workload }) => {
@@ -125,6 +133,7 @@ export function buildHostPool(
     hosts: hosts ?? 0,
     capacity: toCapacity({ cores, memory }),
     sizes: listHostSizes(stack.pools![name]!)?.map(toCapacity),
+    minHosts,
     sites,
     preemption,
     workloads,
@@ -134,7 +143,7 @@ export function buildHostPool(
         (platform.coordinatorsIn === ON_NODES ? {} : undefined)),
   };
   if (hosts !== undefined || workloads.length === 0) return pool;
-  const sized = { ...pool, hosts: Math.max(countHostsNeeded(pool) + 1, sites.length) };
+  const sized = { ...pool, hosts: Math.max(countHostsNeeded(pool) + 1, sites.length, minHosts ?? 1) };
   return countHostsForQuorum(sized) < sized.hosts ? sized : { ...sized, hosts: sized.hosts + 1 };
 }
 
@@ -165,7 +174,7 @@ export function createPoolResolver(
       const { hosts, cores, memory, overcommit = 1, preemption, platform } = withLargestHosts(given);
       const hostSizes = listHostSizes(given) ?? [{ cores, memory }];
       const sizes = tenants.map(({ service, workload }) => [workload, service.count]);
-      const key = JSON.stringify([hosts, hostSizes, overcommit, preemption, placed, sizes, platform]);
+      const key = JSON.stringify([hosts, given.minHosts, hostSizes, overcommit, preemption, placed, sizes, platform]);
       const pool = getOrCompute(known, key, () => buildHostPool(stack, name, placed, hosts));
       const identical = new Map<PoolWorkload, PooledService>();
       const recoveries: Record<string, Scenario> = {};

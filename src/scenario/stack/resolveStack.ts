@@ -158,7 +158,7 @@ function withLossToSurvive(cluster: RawScenario, { needs }: RawScenario): RawSce
 /** Returns null for a service that only combines its dependencies. */
 function resolveExternalService(
   name: string,
-  { availability, outage, in: placement }: RawStackService,
+  { isStorage, availability, outage, in: placement }: RawStackService,
   sites: FailureDomainList,
   defaults: PresetDefaultsTracker,
 ): ExternalService | null {
@@ -168,6 +168,7 @@ function resolveExternalService(
     kind: "external",
     unavailability: 1 - availability,
     outage: buildLifetimeDistribution(outage ?? defaults.life(`${name}.outage`, "external.outage")),
+    ...(isStorage && { isStorage }),
     ...(hosts && { sites: hosts.map((host) => sites.findIndex((site) => site.name === host)) }),
   };
 }

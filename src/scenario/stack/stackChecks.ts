@@ -124,6 +124,14 @@ function checkService(
 ): ValidationFinding[] {
   const path = ["stack", "services", name];
   const { availability, outage } = service;
+  if (service.isStorage && (availability === undefined || service.managed !== undefined))
+    return [
+      {
+        path: [...path, "isStorage"],
+        message: "is only for an external service with availability; remove it",
+        at: "key",
+      },
+    ];
   if (service.managed !== undefined) return checkManagedService(path, service, raw);
   if (isPoolWorkload(service)) return [];
   if (availability !== undefined && serviceDefinesCluster(service)) {

@@ -132,6 +132,12 @@ export const stackServiceSchema = strictObjectSchema({
     .describe(
       "Mean outage duration of an external service, such as 30min, or a distribution. Requires availability or managed. Default: {external.outage}.",
     ),
+  isStorage: z
+    .boolean()
+    .optional()
+    .describe(
+      "If true, an external service is shared storage, such as an array, so an RTO for storage covers its outages. Requires availability. Default: false.",
+    ),
   ...serviceRoleFields,
   price: moneyRateSchema
     .optional()

@@ -46,6 +46,7 @@ const NON_CLUSTER_KEYS = [
   "managed",
   "availability",
   "outage",
+  "isStorage",
   "price",
   "in",
 ] as const;

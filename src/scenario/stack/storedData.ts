@@ -19,10 +19,11 @@ export const isDataThreat = (key: string): boolean => DATA_THREAT_NAMES.some((na
 export const DATA_THREAT_ALTERNATIVE =
   "to judge what a restore loses, replace this key with backup and objectives: {rpo: {corruption: 24h}}";
 
-/** Checks whether a service that is not a cluster stores data: a managed store, or a pooled workload with a backup. */
+/** Checks whether a service that is not a cluster stores data: a managed store, or a pooled workload with a backup or a stated loss. */
 export function isStoreWithoutCluster(raw: RawScenario, service: RawStackService): boolean {
   if (service.managed !== undefined) return isManagedStore(MANAGED_PRODUCTS.get(service.managed));
-  return isPoolWorkload(service) && (service.backup ?? service.objectives?.rpo ?? raw.backup) !== undefined;
+  const stated = service.backup ?? service.objectives?.rpo ?? raw.backup ?? raw.stack?.pools?.[service.pool!]?.dataLoss;
+  return isPoolWorkload(service) && stated !== undefined;
 }
 
 /** Resolves the copies of the data of a managed store or a pooled workload; undefined for any other service. */
@@ -32,9 +33,10 @@ export function resolveStoredData(
   defaults: PresetDefaultsTracker,
 ): StoredData | undefined {
   if (!isStoreWithoutCluster(raw, service)) return undefined;
-  const { managed, nodes, backup = raw.backup } = service;
+  const { managed, nodes, pool, backup = raw.backup } = service;
   return {
     isReplicated: managed !== undefined && getManagedScope(MANAGED_PRODUCTS.get(managed)!, nodes) !== "zonal",
+    losses: pool === undefined ? undefined : raw.stack?.pools?.[pool]?.dataLoss,
     backup: backup && resolveBackupSchedule(backup, defaults),
   };
 }

@@ -151,8 +151,8 @@ function listItems(scenario: Scenario, design: PricedDesign, secondSite?: Second
     crossZoneTraffic: otherZones && (otherZones * (writeRate || findSentRate(scenario, design)) * YEAR) / TERABYTE,
     crossRegionTraffic: writtenTbPerYear * countRemoteCopies("region", spec),
     staffHour: countStaffHours(spec.nodes, buys.hasSeveralWriters) + staffHours,
-    logArchive: spec.backup.logs ? 1 : 0,
-    snapshots: spec.backup.snapshots ? size / TERABYTE : 0,
+    logArchive: state === "stateful" && spec.backup.logs ? 1 : 0,
+    snapshots: state === "stateful" && spec.backup.snapshots ? size / TERABYTE : 0,
     // These are listed with the other items of the backups.
     backupStorage: 0,
     immutableVault: 0,

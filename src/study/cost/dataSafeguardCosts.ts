@@ -2,7 +2,7 @@ import type { ClusterDesign } from "../../architectures/architecture.js";
 import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import { getPartitionServingRules } from "../../platforms/partitionServingRules.js";
 import { getPlatform } from "../../platforms/registry.js";
-import { type DataSafeguardKind, requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
+import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 
 /**
@@ -27,8 +27,8 @@ export function usesSharedStorage(
 }
 
 /**
- * Returns the quantities of the price items that safeguards need. Shared storage is paid for unless `needs.safeguards`
- * waives it, and the others only if it requires them.
+ * Returns the quantities of the price items that safeguards need. Fence devices are paid for if `needs.safeguards` requires
+ * them. A waiver of the storage saves its redundancy, but neither the disks nor a storage system that the scenario describes.
  * @param terabytes the size of one service's data.
  */
 export function countDataSafeguardPurchases(
@@ -38,16 +38,16 @@ export function countDataSafeguardPurchases(
 ): Readonly<Record<string, number>> {
   const { spec, state, needs, platform } = scenario;
   const { storage } = spec;
-  const requires = (safeguard: DataSafeguardKind): boolean =>
-    state === "stateful" && requiresDataSafeguard(needs?.safeguards, safeguard);
+  const isStateful = state === "stateful";
   const copies = platform && getPlatform(platform.name).writtenEverywhere ? spec.nodes : buys.dataCopies;
-  const paysForStorage =
-    usesSharedStorage(scenario, { recoveryPoint }) && !needs?.safeguards?.waive?.includes("storage");
+  const isWaived = needs?.safeguards?.required === false || needs?.safeguards?.waive?.includes("storage");
+  const paysForStorage = usesSharedStorage(scenario, { recoveryPoint }) && (storage !== undefined || !isWaived);
   return {
-    fencing: requires("fencing") && hasFenceDevices(scenario) ? spec.nodes : 0,
+    fencing:
+      isStateful && requiresDataSafeguard(needs?.safeguards, "fencing") && hasFenceDevices(scenario) ? spec.nodes : 0,
     sharedStorage: paysForStorage ? (spec.storage?.count ?? 1) : 0,
-    ...(requires("storage") && { dataStorage: terabytes * copies }),
-    ...(state === "stateful" &&
+    ...(isStateful && needs?.safeguards?.required !== undefined && { dataStorage: terabytes * copies }),
+    ...(isStateful &&
       storage?.isOnNodes && { dataStorage: (terabytes * copies * storage.units) / (storage.units - storage.survives) }),
   };
 }

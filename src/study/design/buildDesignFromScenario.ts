@@ -3,6 +3,7 @@ import { buildClusterDesign, findArchitecture } from "../../architectures/regist
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { applyPlatformFailoverTiming } from "../platform/applyPlatformTiming.js";
 import { addStandby } from "../siteLoss/addStandby.js";
+import { dropReplacedStrategy } from "../siteLoss/replacedStrategy.js";
 import { applyOwnPartitionBehavior } from "./partitionClients.js";
 import type { ScenarioWithDesign } from "./scenarioWithDesign.js";
 import { withStorageGroupOutages } from "./storageGroups.js";
@@ -20,5 +21,5 @@ export function buildDesignFromScenario(
   const validationErrors = architecture.complaints(given.spec);
   if (validationErrors.length > 0) return { validationErrors };
   const scenario = withStorageGroupOutages(applyOwnPartitionBehavior(applyPlatformFailoverTiming(given)));
-  return addStandby({ scenario, design: buildClusterDesign(architecture.name, scenario.spec) });
+  return addStandby(dropReplacedStrategy({ scenario, design: buildClusterDesign(architecture.name, scenario.spec) }));
 }

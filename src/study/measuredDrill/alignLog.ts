@@ -1,5 +1,5 @@
 import type { LoadTestLog } from "../../importers/loadTests/logReader.js";
-import { describeUnusedColumns } from "../../importers/unusedColumns.js";
+import { describeUnusedColumns } from "../../importers/unread/unusedColumns.js";
 import { UnparsableFileError } from "../../input/configFiles/configFileText.js";
 import { parseDateTimeAnyOrder, toUnixSeconds } from "../../input/dates/parseDateTime.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";

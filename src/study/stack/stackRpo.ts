@@ -175,7 +175,18 @@ function judgeEachClass({ rpo }: Objectives, judge: (time: RtoRpoTarget) => Outc
  * a hard limit, as it is for a cluster.
  */
 const findStoreLoss = (store: StoredData, of: TargetKey | undefined, objectives: Objectives): number | undefined =>
-  failsOver(store, of) ? 0 : findBackupAge(store, of, objectives);
+  failsOver(store, of) ? 0 : (findStatedLoss(store, of, objectives) ?? findBackupAge(store, of, objectives));
+
+/** Returns the most that a pool says it loses in the failures that a target covers; undefined if it names none of them. */
+function findStatedLoss({ losses }: StoredData, of: TargetKey | undefined, { rpo }: Objectives): number | undefined {
+  if (!losses) return undefined;
+  const { node = 0, storage, zone } = losses;
+  const hasOwnTarget = typeof rpo === "object" && rpo.storage !== undefined;
+  const ofHardware = Math.max(node, hasOwnTarget ? 0 : (storage ?? 0));
+  if (of === undefined) return Math.max(ofHardware, zone ?? 0);
+  const byKey: Partial<Record<TargetKey, number | undefined>> = { application: node, node: ofHardware, storage, zone };
+  return byKey[of];
+}
 
 const failsOver = ({ isReplicated }: StoredData, of: TargetKey | undefined): boolean =>
   isReplicated && of !== "region" && of !== "corruption";
@@ -199,9 +210,11 @@ function judgeStore(store: StoredData, { of, seconds }: RtoRpoTarget, objectives
   const restore =
     age !== undefined &&
     `a restore from backup loses ${Number.isFinite(age) ? `up to ${formatDuration(age)}` : "all data"}`;
+  const stated = findStatedLoss(store, of, objectives);
+  const ofPool = stated !== undefined && `its pool loses ${stated > 0 ? `up to ${formatDuration(stated)}` : "no data"}`;
   const got = failsOver(store, of)
     ? `a failover loses no data; ${restore || "add backup to see what a restore loses"}`
-    : restore || "unknown; describe its backups, such as backup: {every: 24h, logs: 5min}";
+    : ofPool || restore || "unknown; describe its backups, such as backup: {every: 24h, logs: 5min}";
   return { got, verdict: judgeCertainFailure(measureStoreLoss(store, of, objectives), seconds) };
 }
 

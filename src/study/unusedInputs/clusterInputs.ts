@@ -14,6 +14,7 @@ import { nameInput, type StatedInputs } from "../../scenario/statedInputs.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { assessSiteLoss } from "../siteLoss/assessSiteLoss.js";
 import { asksAboutSiteLoss, findWidestLostPlace } from "../siteLoss/planRecovery.js";
+import { takesOverElsewhere } from "../siteLoss/replacedStrategy.js";
 import { findUnusedInputs, type ReasonsForNoEffect, type UnusedInput } from "./findUnusedInputs.js";
 
 export const NO_LOAD = say`no load is defined${advice` (it needs both ${flag("--demand")} and ${flag("--capacity-per-node")})`}`;
@@ -115,8 +116,8 @@ export function explainUnusedRestoreFields(
 
 /** Explains the fields about the loss of a site, if it is not asked about or the design recovers in another way. */
 function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign): ReasonsForNoEffect {
-  const { spec, siteLoss } = scenario;
-  if (!asksAboutSiteLoss(scenario)) {
+  const { spec, siteLoss, statedInputs = {} } = scenario;
+  if (!asksAboutSiteLoss(scenario) && !(statedInputs["recovery.strategy"] ?? statedInputs["recovery.place"])) {
     const isLocal = listSitesWithNodes(spec.sites ?? []).length < 2 && !spec.backup.logs;
     const noLink = isLocal && say`no data goes to another site${seeFlag("--survive")}`;
     return {
@@ -125,8 +126,7 @@ function explainUnusedRecoveryFields(scenario: Scenario, design: ClusterDesign):
     };
   }
   const { strategy, place } = assessSiteLoss({ scenario, design }, findWidestLostPlace(scenario));
-  const spansSites = strategy === "stretched" || strategy === "multi-site" || spec.recovery !== undefined;
-  const takesOver = spansSites && "the design has nodes at another site, which take over";
+  const takesOver = takesOverElsewhere({ scenario, design }) && "the design has nodes at another site, which take over";
   return {
     "recovery.strategy": strategy !== siteLoss.recovery.strategy && takesOver,
     "recovery.place":

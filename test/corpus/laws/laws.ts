@@ -11,6 +11,7 @@ import { checkOtherLayouts, checkSpellings } from "./oneSystem.js";
 import { checkCloseCall, checkRelaxations, checkSeed, checkSharedSearch, checkTicks } from "./planScreen.js";
 import { checkForcedPurchase, checkPricedPurchase } from "./purchaseSearch.js";
 import { checkContainedDesigns, checkDeadServer, checkIdleStandbys, checkSiteLoss } from "./recovery.js";
+import { checkExportedPurchase, checkSavedQuestion } from "./reopenedAnswer.js";
 import { checkStatedChoice } from "./statedChoice.js";
 import { checkTickedFigures } from "./tickedFigures.js";
 import { checkUnusedInputs } from "./unusedInput.js";
@@ -20,6 +21,8 @@ export const LAWS: Readonly<Record<string, Law>> = {
   "a laxer target never costs more": checkLaxerTarget,
   "a total is the sum of its bill": checkBillTotal,
   "run confirms an exported plan": checkExportedPlan,
+  "exported hosts get the same size, verdicts and downtime again": checkExportedPurchase,
+  "a saved question gives the answer that wrote it": checkSavedQuestion,
   "an exported plan passes its table of faults": checkExportedTable,
   "a table of faults passes only if each single fault does": checkFaultTables,
   "two spellings of one system get one answer": checkSpellings,

@@ -20,7 +20,7 @@ const ECHOES = [
 const DECISIONS = ["architecture", "id", "model", "place", "strategy", "verdict", "what"];
 
 /** Lists the numbers and the decisions of a result, each with its path. A cost of nothing is the same as none. */
-function listFigures(value: unknown, path: readonly string[] = []): string[] {
+export function listFigures(value: unknown, path: readonly string[] = []): string[] {
   if (isObject(value))
     return Object.entries(value).flatMap(([key, inner]) =>
       ECHOES.includes(key) ? [] : listFigures(inner, [...path, key]),

@@ -144,7 +144,7 @@ export async function handler(flags: Flags, tables: QuestionTables): Promise<num
   printScenarioInputWarnings(request.text, request.fileName, request.overrides);
   await writeFilesAndPrint(
     [
-      out && (() => writeSizedScenario(out, document!, "load", { flags, purchase: result.purchase })),
+      out && (() => writeSizedScenario(out, document!, "load", { flags, purchases: [result.purchase!] })),
       csv && (() => writeOutputFile(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: history ? [] : [file] }),
     ],

@@ -4,20 +4,18 @@ import { createInputError } from "../../../input/diagnostics/inputError.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import type { SizeRequest } from "../../../jobs/size.js";
 import { sizeJob } from "../../../jobs/size.js";
-import { sumBy } from "../../../kernel/collections.js";
 import {
   BILL_CSV_HEADER,
   formatBillOfMaterialsCsv,
   formatPoolBillsCsv,
 } from "../../../report/capacity/billOfMaterialsCsv.js";
-import { MAX_STACK_SERVICES } from "../../../scenario/stack/stackSchema.js";
 import { type ChartAndReportRequest, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import { printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { formatCapacityOutput } from "./capacityOutput.js";
-import { writeSizedScenario } from "./sizedScenario.js";
+import { rejectOversizedStack, writeSizedScenario } from "./sizedScenario.js";
 
 /** Checks whether each cluster of an inventory is N+1, and plans what to buy. */
 export async function printInventoryCapacity(
@@ -35,15 +33,16 @@ export async function printInventoryCapacity(
       "--csv",
       "writes the bill of a purchase, which takes running workloads and either one --cluster or a quote",
     );
-  const workloads = sumBy(result.clusters, (cluster) => cluster.workloads.count);
-  if (out && workloads > MAX_STACK_SERVICES)
-    throw createInputError(
-      "--out",
-      `a scenario holds at most ${MAX_STACK_SERVICES} workloads, not ${workloads}; remove the flag`,
-    );
+  if (out) rejectOversizedStack(document!);
   await writeFilesAndPrint(
     [
-      out && (() => writeSizedScenario(out, document!, "inventory", { flags, purchase: result.purchase })),
+      out &&
+        (() =>
+          writeSizedScenario(out, document!, "inventory", {
+            flags,
+            purchases: [result.purchase!],
+            budget: result.budget,
+          })),
       csv && (() => writeOutputFile(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: [] }),
     ],
@@ -63,10 +62,11 @@ export async function printPoolCapacity(
   const csv = validateOutputPathFlag(flags, "csv", [".csv"], BILL_CSV_HEADER);
   const outcome = sizeJob(request);
   const { kind, result, document } = outcome;
+  const purchases = result.pools.map(({ purchase }) => purchase);
   const origin = { scenarios: [flags.scenario as string | undefined] };
   await writeFilesAndPrint(
     [
-      out && (() => writeSizedScenario(out, document!, "pools", { flags, purchase: result.pools[0]?.purchase })),
+      out && (() => writeSizedScenario(out, document!, "pools", { flags, purchases, budget: result.budget })),
       csv && (() => writeOutputFile(csv, formatPoolBillsCsv(result.pools))),
       () => writeChartAndReportFiles(visuals, kind, result, origin),
     ],

@@ -3,6 +3,7 @@
 import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
 import { catchInputProblems, createInputError, InputError } from "../../../input/diagnostics/inputError.js";
 import { formatInteger } from "../../../input/format/numbers.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { isStackPlan, serializePlan } from "../../../jobs/plan/savedPlan.js";
 import { planJob, type SitePlanOutcome } from "../../../jobs/plan.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
@@ -23,8 +24,9 @@ import { formatPurchaseDetails } from "../../../report/capacity/purchaseDetails.
 import { buildTotalDiff } from "../../../report/capacity/totalText.js";
 import { renderDocument } from "../../../report/format/renderDocument.js";
 import { formatTotalPurchases } from "../../../report/recoveryPlan/recoveryPlanText.js";
-import { formatRecommendedStack, formatStackPlanDiff } from "../../../report/stackPlan/stackPlanText.js";
+import { formatStackPlanDiff } from "../../../report/stackPlan/stackPlanText.js";
 import { addPlannedHosts } from "../../../results/convertPlanFormats.js";
+import { listHostPurchases } from "../../../results/hostPurchases.js";
 import type { InventoryCapacityResult } from "../../../results/inventoryCapacityResultSchema.js";
 import { formatJson } from "../../../results/json.js";
 import type { StackPlanResult } from "../../../results/stackPlanResultSchema.js";
@@ -44,9 +46,8 @@ import { printDiagnostic } from "../../terminal/printDiagnostic.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
 import { withColumns } from "./columnDetails.js";
 import { readPlanRequest, readSavedPlan } from "./planInputs.js";
-import { writeRecommendedScenario } from "./recommendedScenario.js";
 import { formatRecoveryPlan, prepareRunbook, printRecoveryPlan } from "./siteRecovery.js";
-import { writeSizedScenario } from "./sizedScenario.js";
+import { rejectOversizedStack, writeSizedScenario } from "./sizedScenario.js";
 
 const STACK_CHARTS: readonly (string | undefined)[] = ["pareto", "sensitivity", "services", "after"];
 /** The search for local changes to an inventory of more VMs than this can take minutes. */
@@ -113,6 +114,7 @@ async function printOutcome(
   outcome: SitePlanOutcome,
 ): Promise<number> {
   const { kind, result, hostScenario } = outcome;
+  if (out) rejectOversizedStack(hostScenario!);
   const before = flags.diff === undefined ? undefined : readSavedPlan(String(flags.diff));
   if (before && !isStackPlan(before))
     throw createInputError(
@@ -126,11 +128,7 @@ async function printOutcome(
   await writeFilesAndPrint(
     [
       save && (() => writeOutputFile(save, serializePlan(getStack()))),
-      out &&
-        (() =>
-          hostScenario
-            ? writeSizedScenario(out, hostScenario, "inventory", { flags, purchase: result.purchase })
-            : writeRecommendedScenario(out, formatRecommendedStack(getStack()))),
+      out && (() => writeHosts(out, flags, outcome)),
       kind === "recoveryPlan" && writeRunbook(result.disasterRecovery),
       drawsStack &&
         (() =>
@@ -168,4 +166,22 @@ async function printOutcome(
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);
+}
+
+/** Writes the hosts of a plan. Its budget is for what it adds, which is what the hosts cost only if it adds all of them and nothing else. */
+function writeHosts(out: string, flags: Flags, { kind, result, hostScenario }: SitePlanOutcome): void {
+  const { clusters } = kind === "recoveryPlan" ? result.hosts! : result;
+  const purchases = listHostPurchases({ ...result, clusters });
+  const { budget } = result.total!;
+  const isForHosts = kind !== "recoveryPlan" && purchases.every(({ ownedHosts }) => ownedHosts === 0);
+  const omitted = flattenAndDropFalsy(
+    kind === "recoveryPlan" && "the recovery from a disaster",
+    budget && !isForHosts && "the budget",
+  );
+  writeSizedScenario(out, hostScenario!, "inventory", {
+    flags,
+    purchases,
+    budget: isForHosts ? budget : undefined,
+    omitted,
+  });
 }

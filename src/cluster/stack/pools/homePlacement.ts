@@ -27,9 +27,14 @@ const getTightestPacking: (pool: HostPool) => TightestPacking = memoize(
 /** Returns the number of hosts that the workloads need while none is down. Each replica must fit on an empty host. */
 export const countHostsNeeded = (pool: HostPool): number => getTightestPacking(pool).hosts;
 
+/** Counts the replicas in the largest anti-affinity group; 0 if there is none. */
+export const countMostApart = ({ keptApart }: CompiledPool): number =>
+  keptApart.flat().reduce((most, { length }) => Math.max(most, length), 0);
+
 /** Tries several bin-packing heuristics. Their result is optimal whenever it equals the lower bound. */
 function packTightly(compiled: CompiledPool): TightestPacking {
   const { cores, memory, getCores, getMemory, pool } = compiled;
+  const mostApart = countMostApart(compiled);
   const countToHold = (total: number, getRoom: (host: number) => number): number => {
     let hosts = 0;
     for (let left = total; left > 0; hosts++) left -= getRoom(hosts);
@@ -38,6 +43,7 @@ function packTightly(compiled: CompiledPool): TightestPacking {
   const lowerBound = Math.max(
     countToHold(sum(cores), getCores),
     countToHold(sum(memory), getMemory),
+    mostApart,
     ...pool.workloads.map(({ replicas, perHost = 1 }) => Math.ceil(replicas / perHost)),
   );
   const pack = memoize(
@@ -50,18 +56,21 @@ function packTightly(compiled: CompiledPool): TightestPacking {
   let hosts = lowerBound;
   for (let step = 1; !pack(hosts); step *= 2) [failed, hosts] = [hosts, hosts + step];
   hosts = bisectFirstTrueInteger(failed, hosts, (count) => pack(count) !== undefined);
-  const tighter = hosts > lowerBound && !pool.sizes ? packFullestHostsFirst(compiled, hosts - 1) : undefined;
+  const mayBeTighter = hosts > lowerBound && !pool.sizes && mostApart === 0;
+  const tighter = mayBeTighter ? packFullestHostsFirst(compiled, hosts - 1) : undefined;
   return tighter ? { hosts: Math.max(...tighter) + 1, home: tighter } : { hosts, home: pack(hosts)! };
 }
 
-/** Packs as the sizing of an inventory does, if no workload has replicas to keep apart. */
+/** Packs as the sizing of an inventory does, if each workload has one replica. */
 function packSingles(compiled: CompiledPool, hosts: number): Int32Array | undefined {
   const { cores, memory, getCores, getMemory, sizeOrder, pool } = compiled;
   if (sizeOrder.length > pool.workloads.length) return undefined;
-  const alike = [...groupBy(sizeOrder, (replica) => `${cores[replica]} ${memory[replica]}`).values()];
+  const getGroups = (replica: number) => pool.workloads[replica]!.antiAffinity;
+  const alike = [...groupBy(sizeOrder, (one) => `${cores[one]} ${memory[one]} ${getGroups(one)}`).values()];
   const groups = alike.map((replicas) => ({
     size: [cores[replicas[0]]!, memory[replicas[0]]!],
     count: replicas.length,
+    antiAffinity: getGroups(replicas[0]),
   }));
   const placements = packGroups(
     groups,
@@ -87,7 +96,7 @@ function packDecreasing(
   prefer: "emptiest" | "first",
   order = compiled.sizeOrder,
 ): Int32Array | undefined {
-  const { cores, memory, getCores, getMemory, workloadOf, firstReplica, pool } = compiled;
+  const { cores, memory, getCores, getMemory, workloadOf, firstReplica, keptApart, pool } = compiled;
   const home = new Int32Array(order.length).fill(WAITING);
   const usedCores = new Int32Array(hosts);
   const usedMemory = new Int32Array(hosts);
@@ -100,12 +109,13 @@ function packDecreasing(
     const { perHost = 1 } = pool.workloads[workload]!;
     if (i > 0 && workloadOf[order[i - 1]!] !== workload) inSite.fill(0);
     const together = replica - firstReplica[workload]! < perHost ? home[firstReplica[workload]!]! : WAITING;
+    const barred = new Set(keptApart[workload]!.flatMap((group) => group.map((member) => home[member])));
     let best = -1;
     let bestCost = Number.POSITIVE_INFINITY;
     for (let host = 0; host < hosts; host++) {
       const here = lastWorkload[host] === workload ? siblings[host]! : 0;
       if (here >= perHost || usedCores[host]! + cores[replica]! > getCores(host)) continue;
-      if (usedMemory[host]! + memory[replica]! > getMemory(host)) continue;
+      if (usedMemory[host]! + memory[replica]! > getMemory(host) || barred.has(host)) continue;
       const load = prefer === "first" ? 0 : usedCores[host]! / getCores(host) + usedMemory[host]! / getMemory(host);
       const cost = host === together ? -1 : SITE_WEIGHT * (inSite[host % inSite.length]! + here) + load;
       if (cost >= bestCost) continue;

@@ -1,4 +1,5 @@
 import { range } from "../../../kernel/collections.js";
+import { getOrCompute } from "../../../kernel/memoize.js";
 import { majoritySize } from "../../quorum/majority.js";
 
 /** An amount of computing resources. */
@@ -15,6 +16,8 @@ export interface PoolWorkload extends Resources {
   readonly replicas: number;
   /** How many replicas run on the fullest host. If absent, no two of them ever share a host. */
   readonly perHost?: number | undefined;
+  /** The names of its anti-affinity groups. No two replicas of a group ever share a host, whichever workloads they belong to. */
+  readonly antiAffinity?: readonly string[] | undefined;
   /** The number of replicas that must run for the service to be up. */
   readonly need: number;
   /** What its replicas cannot leave, as with a local or a zonal disk. They wait for it to come back. */
@@ -30,6 +33,8 @@ export interface PoolWorkload extends Resources {
 /** Hosts and the workloads that share them. */
 export interface HostPool {
   readonly hosts: number;
+  /** The fewest hosts that a sizing may choose, for needs that are not modeled. */
+  readonly minHosts?: number | undefined;
   /** What one host offers to workloads. A resource that is absent is not limited. */
   readonly capacity: Resources;
   /** If the hosts differ: what the first ones offer instead, from the smallest up. */
@@ -43,6 +48,9 @@ export interface HostPool {
   /** Set if the hosts vote, so that nothing runs without a majority. `votes` counts those outside the hosts too. */
   readonly quorum?: { readonly votes?: number | undefined } | undefined;
 }
+
+/** Whether a witness votes beside a pool's hosts. */
+export const hasOutsideVote = ({ hosts, quorum }: HostPool): boolean => (quorum?.votes ?? 0) > hosts;
 
 /** Returns the number of hosts that must be up for any of them to run workloads. */
 export function countHostsForQuorum({ hosts, quorum }: Pick<HostPool, "hosts" | "quorum">): number {
@@ -61,6 +69,8 @@ export interface CompiledPool {
   getMemory(host: number): number;
   /** Workload w has the replicas from `firstReplica[w]` up to but excluding `firstReplica[w + 1]`. */
   readonly firstReplica: Int32Array;
+  /** For each workload, the replicas of each of its anti-affinity groups. */
+  readonly keptApart: readonly (readonly (readonly number[])[])[];
   /** The following arrays are indexed by replica. */
   readonly workloadOf: Int32Array;
   readonly cores: Int32Array;
@@ -107,7 +117,13 @@ export function compilePool(pool: HostPool): CompiledPool {
   const bySize = (a: number, b: number) => share[b]! - share[a]! || priority[b]! - priority[a]! || a - b;
   const byUrgency = (a: number, b: number) => priority[b]! - priority[a]! || isExtra[a]! - isExtra[b]! || bySize(a, b);
   const replicas = Int32Array.from(workloadOf.keys());
+  const members = new Map<string, number[]>();
+  const keptApart = workloads.map(({ antiAffinity = [] }) =>
+    antiAffinity.map((name) => getOrCompute(members, name, () => [])),
+  );
+  for (const replica of replicas) for (const group of keptApart[workloadOf[replica]!]!) group.push(replica);
   return {
+    keptApart,
     ...{ pool, hostCores, hostMemory, getCores, getMemory, firstReplica, workloadOf, cores, memory, priority },
     restartOrder: replicas.toSorted(byUrgency),
     sizeOrder: replicas.toSorted(bySize),

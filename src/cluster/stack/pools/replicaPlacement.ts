@@ -109,8 +109,10 @@ export class ReplicaScheduler {
   }
 
   private markSiblingHosts({ hostOf }: PlacementState, replica: number, mark: number): void {
-    const { firstReplica, workloadOf, pool } = this.compiled;
+    const { firstReplica, workloadOf, keptApart, pool } = this.compiled;
     const workload = workloadOf[replica]!;
+    for (const group of keptApart[workload]!)
+      for (const member of group) if (hostOf[member] !== WAITING) this.hasSibling[hostOf[member]!] = mark;
     if (pool.workloads[workload]!.perHost !== undefined) return;
     for (let sibling = firstReplica[workload]!; sibling < firstReplica[workload + 1]!; sibling++)
       if (hostOf[sibling] !== WAITING) this.hasSibling[hostOf[sibling]!] = mark;

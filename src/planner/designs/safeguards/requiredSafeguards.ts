@@ -6,20 +6,15 @@ import { readBlock, type ScenarioFields } from "../../../scenario/scenarioFields
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 
 /**
- * Returns the safeguards that a plan requires, as its scenarios state them under `needs.safeguards`. Returns undefined
- * if it requires none: for a stateless service, if all are waived, or by default with an explicit `environment: none`.
+ * Returns the safeguards that a plan requires or waives, as its scenarios state them under `needs.safeguards`. Returns
+ * undefined if they do not apply: to a stateless service, or by default with an explicit `environment: none`.
  */
 export function findRequiredDataSafeguards(context: ParsedPlanRequest): DataSafeguardRequirements | undefined {
   const { required = context.document.environment !== "none", waive = [] } = context.needs.safeguards ?? {};
   const waived = DATA_SAFEGUARD_KINDS.filter((safeguard) => waive.includes(safeguard));
-  if (
-    !required ||
-    context.addsNoSafeguards ||
-    context.base.state === "stateless" ||
-    waived.length === DATA_SAFEGUARD_KINDS.length
-  )
-    return undefined;
-  return { required, ...(waived.length > 0 && { waive: waived }) };
+  const isOutOfScope = !required && context.document.environment === "none";
+  if (isOutOfScope || context.addsNoSafeguards || context.base.state === "stateless") return undefined;
+  return { required, ...(required && waived.length > 0 && { waive: waived }) };
 }
 
 /** Adds the required safeguards that a candidate lacks to its scenario changes, and reports which were added. */

@@ -1,5 +1,6 @@
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
 import { countHostsNeeded } from "../../../cluster/stack/pools/homePlacement.js";
+import { hasOutsideVote } from "../../../cluster/stack/pools/hostPool.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
 import { isMessage } from "../../../input/format/messages/message.js";
 import { flattenAndDropFalsy, formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
@@ -152,7 +153,7 @@ function withPools(document: ScenarioFields, pools: readonly StackPoolSpec[]): S
 function spreadOverZones(parsed: ParsedStackPlanRequest, zones: number): ParsedStackPlanRequest | InvalidInputResult {
   const { request, today } = parsed;
   const { pools = [], sites } = today.stack;
-  if (zones === 2 && pools.some(({ pool }) => pool.quorum)) return TWO_ZONES_LOSE_QUORUM;
+  if (zones === 2 && pools.some(({ pool }) => pool.quorum && !hasOutsideVote(pool))) return TWO_ZONES_LOSE_QUORUM;
   if (pools.every(({ pool }) => pool.sites.length === zones)) return parsed;
   const message = "does not match the stack's own sites; list each pool's sites under its key in";
   if (sites.length > 0) return { problems: [{ file: "--zones", path: "", message }] };
@@ -241,6 +242,7 @@ function planPool(
         hosts,
         spares,
         basis: targets > 0 ? "targets" : cost.downtime === null ? "downtime" : "cost",
+        ...(hosts === present.pool.minHosts && { isMinimum: true }),
         ...(cheaper && cost.downtime !== null && { cheaperHosts: cheaper.hosts }),
       },
       ...summarizeHostFailures(spec),

@@ -20,6 +20,7 @@ import { listLargerHosts } from "./assumeHost.js";
 import { priceHosts } from "./buildPurchase.js";
 import { chooseDesign } from "./chooseDesign.js";
 import { chooseSize } from "./chooseSize.js";
+import { exportHosts } from "./exportHosts.js";
 import { findRuleForRecovery, survivesLostZone, timeZoneFailover } from "./hostFailures.js";
 import {
   listHostNotes,
@@ -34,7 +35,7 @@ import { createInventorySubject } from "./inventorySubject.js";
 import { listDesignVariants } from "./listDesignVariants.js";
 import { createFleet, getOwned, listWorkloads, rejectModels, type SizingRules } from "./offerHosts.js";
 import { findMainCause, USUAL_ZONES } from "./outOfReach.js";
-import { buildFleetDocument, type PoolSetting } from "./poolScenario.js";
+import type { PoolSetting } from "./poolScenario.js";
 import { addBudgetVerdict } from "./purchaseBudget.js";
 import { listOmittedCosts, noteOmittedCosts } from "./purchaseDefaults.js";
 import { addObligations, listDesignObligations } from "./purchaseObligations.js";
@@ -112,7 +113,7 @@ export function buyHosts(
   const { chosen, purchase, budget } = choice;
   const { context, offer, rules, model: given } = chosen;
   const { downtime } = context;
-  const { today, asked, document } = downtime.parsed;
+  const { today } = downtime.parsed;
   const { prices } = today.stack.pools![0]!.scenario;
   const countsArray = setting.array !== undefined || downtime !== shared.downtime;
   const { fleet } = offer;
@@ -153,25 +154,13 @@ export function buyHosts(
     spares,
     zones: spares > 0 ? zones : undefined,
   });
-  const { objectives: _, downtimeCost: __, ...kept } = asked;
-  const goals = {
-    availability: today.scenario.objectives.availability,
-    costPerSecond: today.scenario.downtimeCost?.perSecond,
-  };
-  const size = { hosts, overcommit: rules.overcommit, costPerYear };
-  const { stack } = buildFleetDocument(
-    { ...(countsArray ? withArray : setting), currency: prices.currency, hasWitness: chosen.hasWitness },
-    fleet,
-    size,
-    goals,
-  );
   const modeled = listDefaultsUsedByStack(today, offer.model.price ? [] : [getPoolCost(today.stack.pools![0]!)]);
   const notConsidered = rejected.problems.map((problem) => say`Not considered: ${getProblemMessage(problem)}.`);
   return {
     rejected: notConsidered,
     addedCostPerYear: priceHosts({ ...chosen.sized, ownedItems: [] }, hosts).costPerYear,
     ...(zones && survivesLostZone(chosen, zones) && { zoneFailover: timeZoneFailover(context, chosen) }),
-    document: { ...kept, scope: document.scope, stack },
+    document: exportHosts(countsArray ? withArray : setting, chosen, purchase.designs![0]!.failureTable),
     result: {
       ...common,
       ...addBudgetVerdict({ ...assessment, targets: [...assessment.targets, ...chosen.targets] }, budget),
@@ -241,7 +230,7 @@ export function buyHosts(
           lacksArray &&
             !countsArray &&
             !zones &&
-            (goals.availability ?? goals.costPerSecond) !== undefined &&
+            (today.scenario.objectives.availability ?? today.scenario.downtimeCost) !== undefined &&
             say`The downtime leaves out the outages of the array.${advice` To count them, use ${flag("--storage", "san")}.`}`,
           noteOmittedCosts(leavesOut),
         ),

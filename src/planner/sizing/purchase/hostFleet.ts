@@ -137,6 +137,11 @@ export class HostFleet {
     return this;
   }
 
+  /** Lists each cluster by itself. */
+  listClusters(): readonly HostFleet[] {
+    return [this];
+  }
+
   listHosts = (hosts: number): UsableHost[] => range(hosts).map((host) => this.owned[host] ?? this.spec.added);
 
   /** Returns the fewest hosts for a multiple of today's workloads; +Infinity if that is more than a pool can have. */

@@ -1,5 +1,5 @@
 import { countHostsNeeded } from "../../../cluster/stack/pools/homePlacement.js";
-import type { Resources as PoolResources } from "../../../cluster/stack/pools/hostPool.js";
+import { hasOutsideVote, type Resources as PoolResources } from "../../../cluster/stack/pools/hostPool.js";
 import type { InventoryCluster, Resources } from "../../../importers/inventory/inventoryTypes.js";
 import { isMessage, type Message, say } from "../../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
@@ -66,7 +66,11 @@ export function offerPoolHosts(
   const cluster: InventoryCluster = {
     name: present.name,
     hosts: range(pool.hosts).map((host) => toResources(pool.sizes?.[host] ?? pool.capacity, present.overcommit)),
-    workloads: pool.workloads.map((workload) => ({ ...toResources(workload), count: workload.replicas })),
+    workloads: pool.workloads.map((workload) => ({
+      ...toResources(workload),
+      count: workload.replicas,
+      antiAffinity: workload.antiAffinity,
+    })),
   };
   const rules = {
     overcommit,
@@ -74,6 +78,7 @@ export function offerPoolHosts(
     hostOverhead,
     maxUtilization,
     quorum: pool.quorum,
+    hasWitness: request.zones === 2 && hasOutsideVote(pool),
     threadsPerCore: overcommit,
     getStorage: () => undefined,
   };

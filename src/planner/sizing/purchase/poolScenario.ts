@@ -2,12 +2,15 @@ import type { FailureDomainFields } from "../../../cluster/failureDomains/sitesS
 import type { Resources } from "../../../cluster/stack/pools/hostPool.js";
 import type { SharedStorageSpec } from "../../../cluster/storage/storageSection.js";
 import { HOUR } from "../../../input/units/timeConstants.js";
-import { groupBy, range, sumBy } from "../../../kernel/collections.js";
+import { groupBy, range, sumBy, unique } from "../../../kernel/collections.js";
 import { buildVoteSettings } from "../../../platforms/clusterRules/clusterSize.js";
 import { formatExampleExchangeRate } from "../../../scenario/prices/pricesSchema.js";
-import type { PoolFields, ScenarioFields, ServiceFields } from "../../../scenario/scenarioFields.js";
-import { toScenarioFields } from "../../../scenario/scenarioFields.js";
+import type { PoolFields, ScenarioFields, SectionFields, ServiceFields } from "../../../scenario/scenarioFields.js";
+import { readBlock, toScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { HostFleet } from "./hostFleet.js";
+import { listWithAntiAffinity } from "./keptApart.js";
+
+type StackFields = SectionFields<"stack">;
 
 /** Where the hosts of an inventory run, and the currency of their prices. */
 export interface PoolSetting {
@@ -54,6 +57,7 @@ export function buildPoolDocument(
           [ARRAY]: {
             availability: `${round((100 * array.life.mean) / (array.life.mean + array.repair.mean))}%`,
             outage: `${round(array.repair.mean)}s`,
+            isStorage: true,
           },
         }),
       },
@@ -82,36 +86,68 @@ export function buildHostFields(hosts: readonly Resources[], overcommit: number)
   };
 }
 
+/** The hosts of one cluster of a purchase. */
+interface FleetSize {
+  readonly hosts: number;
+  readonly minHosts: number | undefined;
+  readonly overcommit: number;
+  readonly costPerHost: number;
+  readonly dataLoss: PoolFields["dataLoss"];
+}
+
 /**
- * Builds the scenario of a fleet: the room of its hosts after their overhead, and one service for each size of workload.
- * Each workload has the target, and an equal share of the cost of downtime. Of several equal clusters, it is the fullest.
+ * Builds the stack of one cluster: the room of its hosts after their overhead, and one service for each size of workload and
+ * each set of anti-affinity groups. The groups are numbered, because their names may be those of VMs.
+ * @param each the targets and the cost of downtime of every workload.
  */
-export function buildFleetDocument(
+export function buildFleetStack(
   setting: PoolSetting & { readonly currency: string },
-  fleet: HostFleet,
-  size: { readonly hosts: number; readonly overcommit: number; readonly costPerYear: number },
-  goals: { readonly availability: number | undefined; readonly costPerSecond: number | undefined },
-): ScenarioFields {
-  const { demand, groups, listHosts } = fleet.fullest;
+  { demand, groups, listHosts }: HostFleet,
+  { hosts, minHosts, overcommit, costPerHost, dataLoss }: FleetSize,
+  each: { readonly objectives: ServiceFields["objectives"]; readonly costPerSecond: number | undefined },
+): StackFields {
   const money = (amount: number, period: string) => `${round(amount)} ${setting.currency}/${period}`;
-  const hosts = listHosts(size.hosts / fleet.clusters).map(({ cores, memoryBytes }) => ({
+  const rooms = listHosts(hosts).map(({ cores, memoryBytes }) => ({
     cores: demand.cores && cores,
     memory: demand.memoryBytes && memoryBytes,
   }));
-  const pool = { ...buildHostFields(hosts, size.overcommit), price: money(size.costPerYear / size.hosts, "y") };
-  const { availability, costPerSecond } = goals;
-  // Pods without requests take no room that a scenario can describe.
+  const pool = { ...buildHostFields(rooms, overcommit), minHosts, price: money(costPerHost, "y"), dataLoss };
+  const names = unique(groups.flatMap(({ apart }) => apart.flatMap(({ antiAffinity = [] }) => antiAffinity)));
+  const numbers = new Map(names.map((name, i) => [name, i + 1]));
   const services = groups
+    // Pods without requests take no room that a scenario can describe.
     .filter(({ size: [cores, bytes] }) => cores || bytes || !(demand.cores || demand.memoryBytes))
-    .map(({ size: [cores, bytes], count }, i) => [
-      `size-${i + 1}`,
-      {
-        ...{ count, ...toFields(cores!, Math.floor(bytes! / MEBIBYTE)) },
-        objectives: availability && { availability: `${Number((100 * availability).toPrecision(13))}%` },
-        downtimeCost: costPerSecond && money((costPerSecond * HOUR) / fleet.demand.count, "h"),
-      },
-    ]);
-  return buildPoolDocument(setting, pool, Object.fromEntries(services));
+    .flatMap((group) => [...groupBy(listWithAntiAffinity(group, group.apart), (one) => `${one.antiAffinity}`).values()])
+    .map((alike): ServiceFields => {
+      const { size, antiAffinity } = alike[0];
+      return {
+        count: sumBy(alike, ({ count }) => count),
+        ...toFields(size[0]!, Math.floor(size[1]! / MEBIBYTE)),
+        antiAffinity: antiAffinity?.map((name) => `group-${numbers.get(name)}`),
+        objectives: each.objectives,
+        downtimeCost: each.costPerSecond ? money(each.costPerSecond * HOUR, "h") : undefined,
+      };
+    });
+  const named = Object.fromEntries(services.map((service, i) => [`size-${i + 1}`, service]));
+  return readBlock(buildPoolDocument(setting, pool, named).stack);
+}
+
+/** Joins the stacks of several clusters, each under its name. They share their sites and their array. */
+export function joinClusterStacks(clusters: readonly (readonly [name: string, stack: StackFields])[]): StackFields {
+  if (clusters.length === 1) return clusters[0]![1];
+  const pools: Record<string, PoolFields> = {};
+  const services: Record<string, ServiceFields> = {};
+  for (const [cluster, stack] of clusters) {
+    const rename = (name: string): string => (name === POOL ? cluster : `${cluster} ${name}`);
+    for (const [name, pool] of Object.entries(stack.pools!)) pools[rename(name)] = readBlock(pool);
+    for (const [name, fields] of Object.entries(stack.services!)) {
+      const service = readBlock(fields);
+      if (service.pool === undefined) services[name] = service;
+      else services[rename(name)] = { ...service, pool: rename(service.pool) };
+    }
+  }
+  const unmodeled = unique(clusters.flatMap(([, stack]) => stack.unmodeled ?? []));
+  return { ...clusters[0]![1], pools, services, unmodeled: unmodeled.length > 0 ? unmodeled : undefined };
 }
 
 /** Returns the `prices:` of a scenario in a currency. The rough rate matters only for what has no stated price. */

@@ -69,6 +69,8 @@ function dealOwnedHosts({ owned, added, workloads }: FleetSpec, clusters: number
 class SplitFleet extends HostFleet {
   /** One for each distinct share of the workloads. */
   private readonly parts: readonly HostFleet[];
+  /** The part that each cluster is. */
+  private readonly all: readonly HostFleet[];
 
   constructor(spec: FleetSpec) {
     super(spec);
@@ -77,6 +79,7 @@ class SplitFleet extends HostFleet {
       share.map((one) => `${one.count} ${toVector(one)} ${one.antiAffinity ?? ""}`).join(),
     );
     this.parts = [...distinct.values()].map(([workloads]) => new HostFleet({ ...spec, workloads, owned, clusters: 1 }));
+    this.all = [...distinct.values()].flatMap((alike, i) => alike.map(() => this.parts[i]!));
   }
 
   private readonly findFullest = lazily(() => {
@@ -88,6 +91,10 @@ class SplitFleet extends HostFleet {
 
   override get fullest(): HostFleet {
     return this.findFullest();
+  }
+
+  override listClusters(): readonly HostFleet[] {
+    return this.all;
   }
 
   override countHosts(factor: number, redundancy: Redundancy): number {

@@ -164,7 +164,9 @@ function describeOutcomes(
             ? cause
             : own.isEnvironment
               ? "network"
-              : "outage",
+              : own.isStorage
+                ? "storage"
+                : "outage",
       class: getClassOfCause(cause),
       // The rows of a pool overlap, because its workloads share hosts.
       perYear: "pool" in first.getSource() ? perYear : incidents,

@@ -49,11 +49,12 @@ export function formatPriority(priority: number): string {
 /** Describes a service on a pool in one line. */
 export function describeWorkload({ pools }: ServiceStackSpec, { pool, workload, deploys }: PooledService): string {
   const { name, pool: hosts, overcommit } = pools![pool]!;
-  const { replicas, need, priority, perHost, pinnedTo } = workload;
+  const { replicas, need, priority, perHost, antiAffinity, pinnedTo } = workload;
   const hasPriorities = hosts.workloads.some((other) => other.priority !== priority);
   return flattenAndDropFalsy(
     replicas > 1 ? `${formatCountWithNoun(replicas, "replica")} (${need} must be up) on ${name}` : `on ${name}`,
     perHost !== undefined && `up to ${perHost} on one host`,
+    antiAffinity && `kept apart in ${joinWithAnd(antiAffinity)}`,
     pinnedTo && `pinned to its ${pinnedTo}`,
     deploys && "down during each deploy",
     describeResources(workload, overcommit > 1 ? "vCPU" : "core"),

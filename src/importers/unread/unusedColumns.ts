@@ -1,8 +1,8 @@
 // The one line in which an answer names the columns of a table that it did not use.
 
-import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
-import { advice, flag, forTerminal, type Message, say } from "../input/format/messages/message.js";
-import { listSome } from "../input/format/wordingHelpers.js";
+import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { advice, flag, forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { listSome } from "../../input/format/wordingHelpers.js";
 
 export interface UnusedColumn {
   /** Empty if it has none. */

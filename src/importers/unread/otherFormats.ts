@@ -1,6 +1,6 @@
 // Recognizes the files that show a table to a person, but are none to hasim.
 
-import { type ImportedTextFile, UnparsableFileError } from "../input/configFiles/configFileText.js";
+import { type ImportedTextFile, UnparsableFileError } from "../../input/configFiles/configFileText.js";
 
 const COPY = "copy the table into a spreadsheet, and save that as CSV";
 

@@ -1,0 +1,62 @@
+// An input that cannot take effect is refused or named, and is never billed.
+import { expect, it } from "vitest";
+import { runHasim } from "../cli/runCli.js";
+import { runCommand } from "../corpus/answerSystem.js";
+import { splitCommand } from "../corpus/questions.js";
+
+const FILES = { "vms.csv": "Name,vCPU,Memory GB,Disk GB\nshop,4,16,200\n" };
+
+it.each([
+  ["plan vms.csv --survive site --platform proxmox --set replication.nonsense=3d", "replication.nonsense: unknown key"],
+  ["plan vms.csv --survive site --platform vsphere --set ttl=3", "ttl: unknown key"],
+  ["plan vms.csv --survive site --mtbf soon", "is not a duration"],
+  ["compare --platform patroni,pacemaker --arch single", "the same on one server"],
+  ["compare --platform patroni --arch etcd,repmgr", "cannot apply to etcd"],
+])("%s is refused", async (command, message) => {
+  const { code, stderr } = await runHasim(splitCommand(command), FILES);
+  expect(stderr).toContain(message);
+  expect(code).toBe(2);
+});
+
+it("a comparison names each design's platform, and has a single server once", { tags: "deep" }, async () => {
+  const { result } = await runCommand("compare --platform patroni,pacemaker --arch single,active-passive");
+  expect(result.results.map(({ scenario }) => scenario)).toEqual([
+    "single",
+    "active-passive on patroni",
+    "active-passive on pacemaker",
+  ]);
+});
+
+const listBill = ({ result }) => result.cost.lines.map(({ what, perYear }) => `${what} ${perYear}`);
+
+it.each([
+  ["--arch active-passive --sites 2", "--recovery-strategy pilot-light"],
+  ["--arch active-passive --sites 2 --survive site", "--recovery-place cloud"],
+  ["--arch multi-site", "--recovery-strategy restore"],
+  ["--arch warm-standby", "--recovery-strategy restore"],
+  ["--arch active-active --state stateless", "--set backup.logs=5m"],
+])("run %s names %s, and does not bill it", { tags: "deep" }, async (design, input) => {
+  const stated = await runCommand(`run ${design} ${input}`);
+  expect(listBill(stated)).toEqual(listBill(await runCommand(`run ${design}`)));
+  expect(stated.result.warnings.map(({ code }) => code).join()).toMatch(/setting-(without-effect|not-as-given)/);
+});
+
+it.each([
+  "run --arch active-passive --safeguards --waive storage",
+  "run --arch quorum --safeguards --waive storage",
+  "run --arch active-passive --set needs.safeguards.required=false",
+])("%s pays for the disks, and not for their redundancy", async (command) => {
+  const bill = listBill(await runCommand(command)).join();
+  expect(bill).toContain("dataStorage");
+  expect(bill).not.toContain("sharedStorage");
+});
+
+it.each(["--waive storage", "--waive storage,backup,fencing", "--safeguards false"])(
+  "a plan with %s buys the disks",
+  { tags: "deep" },
+  async (waiver) => {
+    const { stdout } = await runHasim(splitCommand(`plan --rto 2m --architectures active-passive ${waiver} --buy`));
+    expect(stdout).toContain("Data storage (TB)");
+    expect(stdout).not.toContain("Shared storage");
+  },
+);
