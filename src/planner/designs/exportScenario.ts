@@ -3,6 +3,7 @@ import { listSeparateSites } from "../../cluster/failureDomains/separateSites.js
 import { readStatedWritePeak } from "../../cluster/writePattern.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { formatDefaultName } from "../../input/presets/formatDefaultName.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { isLatencyUnknown, p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { getValueAtPath } from "../../scenario/commandLineOverrides.js";
@@ -112,8 +113,10 @@ function exportRequests(context: ParsedPlanRequest): ScenarioFields["requests"] 
   const { load } = base.spec;
   const p99 = p99LatencyObjective.readTarget({ needs: context.needs, spec: context.base.spec });
   if (!load || p99 === undefined) return document.requests;
-  const takes = isLatencyUnknown(base) ? {} : { takes: `${getRequestQueueing(base.spec, load).takes}s` };
-  return { ...document.requests, ...takes, p99: `${p99}s` };
+  const takes = isLatencyUnknown(base)
+    ? {}
+    : { takes: `${formatForInput(getRequestQueueing(base.spec, load).takes)}s` };
+  return { ...document.requests, ...takes, p99: `${formatForInput(p99)}s` };
 }
 
 /** Drops undefined fields, and returns undefined if none remain. */

@@ -4,6 +4,7 @@ import { chooseSpares } from "../../cluster/training/chooseSpares.js";
 import { createJobSolver } from "../../cluster/training/jobClosedForm.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { HOUR, YEAR } from "../../input/units/timeConstants.js";
 import { MIN_USEFUL_SHARE } from "../../study/workload/gpuJob.js";
 import { type ParsedPlanRequest, parsePlanRequest } from "../request/planRequest.js";
@@ -31,7 +32,7 @@ export function defaultDowntimeCostToNodePrice(context: ParsedPlanRequest): Pars
     .flatMap((built) => (isRefusal(built) ? [] : [built.infrastructure / useful]));
   const perHour = Number(((Math.min(...prices) * HOUR) / YEAR).toFixed(2));
   if (!(perHour > 0 && Number.isFinite(perHour))) return context;
-  const value = `${perHour} ${base.prices.currency}/h`;
+  const value = `${formatForInput(perHour)} ${base.prices.currency}/h`;
   const reparsed = parsePlanRequest({ ...request, overrides: { ...request.overrides, downtimeCost: value } });
   const source = isOnGpus
     ? "what an hour of useful training costs, with the spares that pay"

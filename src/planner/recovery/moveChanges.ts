@@ -1,6 +1,7 @@
 import { findBacklog, readStatedLinkSpeed } from "../../cluster/linkLoad.js";
 import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.js";
 import { keepsReplica } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { RecoveredTier, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { SectionFields } from "../../scenario/scenarioFields.js";
@@ -66,7 +67,7 @@ export function listMoveChanges(
         strategy,
         place,
         ...(replica && { replica }),
-        ...(lag !== undefined && { lag: `${Math.ceil(1000 * Math.max(0, lag - ownBacklog)) / 1000}s` }),
+        ...(lag !== undefined && { lag: `${formatForInput(Math.ceil(1000 * Math.max(0, lag - ownBacklog)) / 1000)}s` }),
       };
       const label = LABELS[strategy];
       // Every design writes `nodes`, so a plan buys either one of those or this.

@@ -1,9 +1,10 @@
-// Describes an inventory as a stack: a pool for each cluster, and a service for each size of VM.
+// Describes an inventory as a stack: a pool for each cluster, and a service for each size of VM and set of anti-affinity groups.
 
 import { sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory, InventoryCluster, Resources } from "../../importers/inventory/inventoryTypes.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
-import { groupBy, maxBy, minBy, range, sumBy } from "../../kernel/collections.js";
+import { groupBy, maxBy, minBy, range, sumBy, unique } from "../../kernel/collections.js";
+import { countMembers } from "../../planner/sizing/purchase/keptApart.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,
@@ -37,9 +38,13 @@ export function inventoryToSystem(
   const services = clusters.flatMap(({ unlisted, ...listed }) => {
     const cluster = unlisted ? { ...listed, workloads: [...listed.workloads, unlisted] } : listed;
     const pool = buildPool(cluster, at, overcommit);
-    const bySize = groupBy(
-      cluster.workloads,
-      ({ cores, memoryBytes }) => `${cores} vCPU ${formatMemory(memoryBytes, Math.ceil)}`,
+    // The groups are numbered, because their names may be those of VMs.
+    const groups = unique(cluster.workloads.flatMap(({ antiAffinity = [] }) => antiAffinity));
+    const numbers = new Map(groups.map((group, i) => [group, i + 1]));
+    const listGroups = ({ antiAffinity = [] }: InventoryCluster["workloads"][number]): string[] =>
+      antiAffinity.map((group) => `group-${numbers.get(group)}`);
+    const bySize = groupBy(cluster.workloads, (vm) =>
+      [`${vm.cores} vCPU`, formatMemory(vm.memoryBytes, Math.ceil), ...listGroups(vm)].join(" "),
     );
     return [...bySize]
       .sort(([, [a]], [, [b]]) => b.memoryBytes - a.memoryBytes || b.cores - a.cores)
@@ -48,6 +53,7 @@ export function inventoryToSystem(
         const fields: ImportedScenarioFields = {
           "pool.cores": pool.fields.cores && same[0].cores > 0 ? { value: same[0].cores, origin: "" } : undefined,
           "pool.memory": pool.fields.memory && { value: formatMemory(same[0].memoryBytes, Math.ceil), origin: "" },
+          "pool.antiAffinity": same[0].antiAffinity?.length ? { value: listGroups(same[0]), origin: "" } : undefined,
           count: count > 1 ? { value: count, origin: "" } : undefined,
         };
         return {
@@ -136,5 +142,6 @@ function assumeHosts({ workloads }: InventoryCluster, overcommit: number): Resou
     Math.max(TYPICAL_HOST[key], 2 * maxBy(workloads, (vm) => vm[key])[key]);
   const host = { cores: findSize("cores"), memoryBytes: findSize("memoryBytes"), gpus: 0, storageBytes: 0 };
   const share = Math.max(demand.cores / overcommit / host.cores, demand.memoryBytes / host.memoryBytes);
-  return range(Math.max(2, Math.ceil(share / MAX_FILL)) + 1).map(() => host);
+  const mostApart = Math.max(0, ...countMembers(workloads).values());
+  return range(Math.max(2, mostApart, Math.ceil(share / MAX_FILL)) + 1).map(() => host);
 }

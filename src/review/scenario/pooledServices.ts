@@ -41,7 +41,12 @@ function getPodsField({ fields }: ImportedService, key: string): ImportedValueWi
 /** Returns the fields of a service's entry in a stack that tie it to its pool: all of them, if it is a workload. */
 export function buildPooledFields(service: ImportedService, pool: ImportedPool): ImportedScenarioFields {
   const { fields } = service;
-  const room = { pool: { value: pool.name, origin: "" }, cores: fields["pool.cores"], memory: fields["pool.memory"] };
+  const room = {
+    pool: { value: pool.name, origin: "" },
+    cores: fields["pool.cores"],
+    memory: fields["pool.memory"],
+    antiAffinity: fields["pool.antiAffinity"],
+  };
   if (!isImportedWorkload(service)) return room;
   const replicas = getPodsField(service, "count") ?? fields["pool.replicas"]!;
   const count = Number(replicas.value);

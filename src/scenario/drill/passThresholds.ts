@@ -2,6 +2,7 @@ import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators } from "../../input/document/foldCaseAndSeparators.js";
 import { formatDuration, parseDuration, secondsPerTimeUnit } from "../../input/units/duration.js";
 import { formatPercent, parseFraction } from "../../input/units/fraction.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { LARGE_SHARES } from "../../input/units/plausibleRanges.js";
 import { type QuantityParseResult, withPlausibleRange } from "../../input/units/quantityParser.js";
 import { HOUR, MINUTE, YEAR } from "../../input/units/timeConstants.js";
@@ -165,5 +166,5 @@ function formatLimit(limit: number): string {
   const unit = limit === 0 ? "s" : (LIMIT_UNITS.find(([below]) => limit < below)?.[1] ?? "y");
   const short = `${Number((limit / secondsPerTimeUnit(unit)!).toPrecision(3))}${unit}`;
   const parsed = parseDuration(short);
-  return "value" in parsed && parsed.value === limit ? short : `${limit}s`;
+  return "value" in parsed && parsed.value === limit ? short : `${formatForInput(limit)}s`;
 }

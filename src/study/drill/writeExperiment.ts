@@ -1,5 +1,6 @@
 import { formatNodeName } from "../../cluster/trace/traceEvent.js";
 import { formatDuration } from "../../input/units/duration.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import { DAY, HOUR, MINUTE } from "../../input/units/timeConstants.js";
 import type { SurvivalRow } from "../../results/survivalResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -27,7 +28,7 @@ export function writeExperiment(
         ? formatDuration(seconds)
         : seconds % MINUTE === 0
           ? `${seconds / MINUTE}min`
-          : `${seconds}s`;
+          : `${formatForInput(seconds)}s`;
   return {
     faults: faults.map(
       ({ at = 0, kind, whom, part, cutDomains, domains = cutDomains, lasts, clients, unplugged, destroys }) => ({

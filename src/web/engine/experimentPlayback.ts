@@ -5,6 +5,7 @@ import { formatTraceSubject } from "../../cluster/trace/traceEvent.js";
 import { catchInputProblems, extractInputProblems } from "../../input/diagnostics/inputError.js";
 import { formatDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import {
   resolveClusterOrStackOrThrow,
   resolveDesignOrThrow,
@@ -222,7 +223,12 @@ export function buildExperiment(
     {
       ...design,
       ...(design.platform && objectives?.rtoAt && { objectives: { rtoAt: objectives.rtoAt } }),
-      experiment: { ...settings, ...(faults === own && { lasts }), ...(seconds && { lasts: `${seconds}s` }), faults },
+      experiment: {
+        ...settings,
+        ...(faults === own && { lasts }),
+        ...(seconds && { lasts: `${formatForInput(seconds)}s` }),
+        faults,
+      },
     },
     setting.scenario,
   );

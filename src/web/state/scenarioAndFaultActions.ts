@@ -1,4 +1,5 @@
 import { batch, signal } from "@preact/signals";
+import { formatForInput } from "../../input/units/parseNumber.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import type { FirstScreen } from "../engine/firstScreen.js";
 import type { ComparedCluster } from "../engine/jobs/compare.js";
@@ -141,7 +142,11 @@ export function injectFaultNow(fault: Omit<ScheduledFault, "at">): Promise<void>
   return enqueue(() => {
     const { setting, faults } = currentPlayback.value!;
     const past = faults.filter((entry) => entry.at <= at).map((entry) => entry.fault);
-    return loadSetup({ ...setting, faults: [...past, { at: `${at}s`, ...fault }] }, currentPlayback.value, at);
+    return loadSetup(
+      { ...setting, faults: [...past, { at: `${formatForInput(at)}s`, ...fault }] },
+      currentPlayback.value,
+      at,
+    );
   });
 }
 

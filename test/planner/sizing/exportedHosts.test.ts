@@ -119,3 +119,10 @@ describe("an anti-affinity group on a pool", () => {
     });
   });
 });
+
+it("an imported inventory keeps its VMs apart, under numbered groups", async () => {
+  const { stdout } = await runHasim(["import", "apart.csv"], FILES);
+  expect(stdout).not.toMatch(/\b(db|web)\b/);
+  const again = await runHasim(["run", "x.yaml", "--json"], { "x.yaml": stdout });
+  expect(JSON.parse(again.stdout).pools.cluster).toMatchObject({ minimumHosts: 3, toleratedFailures: 1 });
+});

@@ -3,6 +3,7 @@
 import { stringify } from "yaml";
 import { createInputError } from "../../../input/diagnostics/inputError.js";
 import { flattenAndDropFalsy, joinWithAnd } from "../../../input/format/wordingHelpers.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
 import { toFlagName } from "../../../jobs/requests/purchaseOptions.js";
@@ -48,7 +49,7 @@ export function writeSizedScenario(
     growsElsewhere && Object.values(readBlock(document.stack).pools!).every((pool) => readBlock(pool).minHosts);
   const rules = omitUndefined({
     ...(purchase?.growth &&
-      !omitsGrowth && { growth: toPercent(purchase.growth), horizon: `${purchase.horizon / YEAR}y` }),
+      !omitsGrowth && { growth: toPercent(purchase.growth), horizon: `${formatForInput(purchase.horizon / YEAR)}y` }),
     ...(kind === "inventory" && findPoolRules(purchases)),
     ...Object.fromEntries(KEPT_OPTIONS[kind].map((name) => [name, flags[toFlagName(name)]])),
     ...ofBudget,
@@ -102,10 +103,10 @@ function exportBudget(
   purchases: readonly PurchasePlan[],
 ): Record<string, string> | undefined {
   if (verdict === "inconclusive") return undefined;
-  if (limits === "annualCost") return { budget: `${amount} ${currency}/y` };
+  if (limits === "annualCost") return { budget: `${formatForInput(amount)} ${currency}/y` };
   const [host, other] = unique(purchases.map(priceHost));
   if (other || purchases.some(({ ownedHosts }) => ownedHosts > 0)) return undefined;
-  return { budget: `${amount} ${currency}`, host: host! };
+  return { budget: `${formatForInput(amount)} ${currency}`, host: host! };
 }
 
 /** Spreads the first order and its yearly costs over its hosts, in the notation of `--host`. */

@@ -1,3 +1,4 @@
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
@@ -30,7 +31,7 @@ export function listCheckpointIntervalChoices(
   const within = findMaxIntervalForRpo(context, { ...job, ...best.changes });
   const short: DesignChoice | false = within !== undefined && {
     features: [{ kind: "checkpoints", every: formatDurationForLabel(within) }],
-    changes: { checkpoints: { ...raw, every: `${within}s` } },
+    changes: { checkpoints: { ...raw, every: `${formatForInput(within)}s` } },
   };
   // A job described by its GPUs keeps a stated interval, as in `run`, unless it has an RPO to meet.
   if (context.base.gpus !== undefined && every !== "optimal" && context.base.objectives.rpo === undefined) return [own];

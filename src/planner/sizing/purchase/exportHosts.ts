@@ -2,6 +2,7 @@
 
 import type { DisruptionClass } from "../../../cluster/disruption/disruptionClass.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { omitUndefined } from "../../../kernel/collections.js";
 import type { FailureTableRow } from "../../../objectives/failures/failureTable.js";
 import { OVERRIDING_KEYS } from "../../../objectives/rtoRpoTargets.js";
@@ -58,7 +59,7 @@ function exportDataLoss(rows: readonly FailureTableRow[]): PoolFields["dataLoss"
       .filter(({ cause }) => cause === wanted)
       .map(({ dataLoss }) => dataLoss ?? Number.POSITIVE_INFINITY);
     const worst = Math.max(...losses);
-    return Number.isFinite(worst) ? `${worst}s` : undefined;
+    return Number.isFinite(worst) ? `${formatForInput(worst)}s` : undefined;
   };
   const node = find("node");
   return node === undefined ? undefined : { node, storage: find("storage"), zone: find("zone") };

@@ -1,6 +1,7 @@
 import type { FailureDomainFields } from "../../../cluster/failureDomains/sitesSection.js";
 import type { Resources } from "../../../cluster/stack/pools/hostPool.js";
 import type { SharedStorageSpec } from "../../../cluster/storage/storageSection.js";
+import { formatForInput } from "../../../input/units/parseNumber.js";
 import { HOUR } from "../../../input/units/timeConstants.js";
 import { groupBy, range, sumBy, unique } from "../../../kernel/collections.js";
 import { buildVoteSettings } from "../../../platforms/clusterRules/clusterSize.js";
@@ -56,7 +57,7 @@ export function buildPoolDocument(
         ...(array && {
           [ARRAY]: {
             availability: `${round((100 * array.life.mean) / (array.life.mean + array.repair.mean))}%`,
-            outage: `${round(array.repair.mean)}s`,
+            outage: `${formatForInput(round(array.repair.mean))}s`,
             isStorage: true,
           },
         }),
@@ -106,7 +107,7 @@ export function buildFleetStack(
   { hosts, minHosts, overcommit, costPerHost, dataLoss }: FleetSize,
   each: { readonly objectives: ServiceFields["objectives"]; readonly costPerSecond: number | undefined },
 ): StackFields {
-  const money = (amount: number, period: string) => `${round(amount)} ${setting.currency}/${period}`;
+  const money = (amount: number, period: string) => `${formatForInput(round(amount))} ${setting.currency}/${period}`;
   const rooms = listHosts(hosts).map(({ cores, memoryBytes }) => ({
     cores: demand.cores && cores,
     memory: demand.memoryBytes && memoryBytes,

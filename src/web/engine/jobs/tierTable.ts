@@ -28,7 +28,7 @@ import {
 function formatExactDuration(seconds: number | undefined): string {
   if (seconds === undefined) return "";
   if (seconds > 0 && seconds % HOUR === 0) return `${seconds / HOUR}h`;
-  return seconds > 0 && seconds % MINUTE === 0 ? `${seconds / MINUTE}m` : `${seconds}s`;
+  return seconds > 0 && seconds % MINUTE === 0 ? `${seconds / MINUTE}m` : `${formatForInput(seconds)}s`;
 }
 
 const formatExactDays = (seconds: number | undefined): string =>
