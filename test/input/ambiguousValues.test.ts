@@ -130,6 +130,7 @@ describe("a value whose default reading is the only plausible one has it, withou
     ["failover: #", "11.103s", "11103ms"],
     ["failover: {empirical: [#, 9s]}", "12.250s", "12250ms"],
     ["failover: #", "2m", "120s"],
+    ["stack: {services: {dns: {availability: 99.9%, outage: #}}}", "2m", "120s"],
     ["detection: {heartbeat: {every: #, misses: 2}}", "1.500s", "1500ms"],
     ["detection: {heartbeat: {every: #, misses: 2}}", "1m", "60s"],
     ["backup: {every: #}", "15m", "900s"],

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { runHasim } from "../../cli/runCli.js";
+import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { splitCommand } from "../../corpus/questions.js";
 
 const HOST = "--host 'cores=32,memory=256GB,price=$15000'";
@@ -20,8 +20,9 @@ const listVerdicts = ({ assessment }) =>
   [...new Set(assessment.targets.map(({ name, verdict }) => `${name.split(" ")[0]} ${verdict}`))].sort();
 
 async function reopen(command: string) {
-  const first = await runHasim([...splitCommand(command), "--json", "--out", "x.yaml"], FILES);
-  const text = readFileSync(join(first.dir, "x.yaml"), "utf8");
+  const folder = createTempFolder();
+  const first = await runHasim([...splitCommand(command), "--json", "--out", "x.yaml"], FILES, folder);
+  const text = readFileSync(join(folder, "x.yaml"), "utf8");
   const again = await runHasim(["capacity", "x.yaml", "--json"], { "x.yaml": text });
   const result = JSON.parse(again.stdout);
   return {
