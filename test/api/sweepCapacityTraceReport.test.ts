@@ -97,7 +97,7 @@ describe("report", () => {
   });
 });
 
-it("gives the same results on worker threads", { tags: "release" }, async () => {
+it("gives the same results on worker threads", async () => {
   const compute = { workers: 1 };
   const vary = { "db.mttr": ["1h", "8h"] };
   expect(await library.sweepAsync(SHOPS[0], vary, {}, EXACT, compute)).toEqual(sweep(SHOPS[0], vary, {}, EXACT));

@@ -52,7 +52,6 @@ const KNOWN_MISMATCHES: Readonly<Record<string, readonly string[]>> = {
 describe("consensus daemons measured on loopback", () => {
   it.each(rows.filter(({ lasts }) => !lasts))(
     "$system $setting, $fault",
-    { tags: "release" },
     ({ system, setting, fault, until, model, trials }) => {
       const metric = until === "detected" ? "ttd" : "ttr";
       const observed = trials.map(Number).sort((a, b) => a - b);

@@ -135,7 +135,7 @@ function listMismatches(simulated: readonly Outcome[], { measured, hasLeader }: 
 }
 
 describe("an experiment has the outcome measured on the real daemon", () => {
-  it.each(rows.map((row) => [row.name, row] as const))("%s", { tags: "release" }, (_, row) => {
+  it.each(rows.map((row) => [row.name, row] as const))("%s", (_, row) => {
     const simulated = range(SEEDS).map((seed) => simulateOutcome(row, seed));
     expect(listMismatches(simulated, row), JSON.stringify(simulated)).toEqual(KNOWN_MISMATCHES[row.name] ?? []);
   });

@@ -36,7 +36,7 @@ describe.each([
     expect(findMismatches(comparisons)).toEqual([]);
   });
 
-  it.each(distortions)("rejects %s", { tags: "release" }, (_name, change) => {
+  it.each(distortions)("rejects %s", (_name, change) => {
     expect(findMismatches(distort(comparisons, change))).not.toEqual([]);
   });
 

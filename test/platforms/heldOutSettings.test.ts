@@ -41,9 +41,7 @@ describe("held-out settings", () => {
     expect(last(five)).toBeGreaterThan(3.55);
   });
 
-  it("Sentinel detects after down-after and one or two ticks, or up to a PING later if the master is unresponsive", {
-    tags: "release",
-  }, () => {
+  it("Sentinel detects after down-after and one or two ticks, or up to a PING later if the master is unresponsive", () => {
     for (const downAfter of [2.5, 5, 30]) {
       const killed = times("sentinel", "kill", { downAfter });
       expect(killed.ttd[0]).toBeGreaterThan(downAfter);

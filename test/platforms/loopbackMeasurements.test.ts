@@ -36,7 +36,7 @@ function parseSettings(platform: PlatformName, text: string): object {
 }
 
 describe("failovers of real daemons on loopback", () => {
-  it.each(measured)("%s", { tags: "release" }, (_, trials) => {
+  it.each(measured)("%s", (_, trials) => {
     const [system, setting, fault, until] = trials[0]!;
     const platform = system.split(" ")[0] as PlatformName;
     const { ttd, ttr } = sampleIncidentTimes(getProtocol(platform).incident(parseSettings(platform, setting), fault));

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";

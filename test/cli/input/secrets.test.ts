@@ -41,7 +41,7 @@ const LOOKALIKES = {
 };
 
 describe("a password in a file is never echoed", () => {
-  it.each(Object.entries({ ...UNRECOGNIZED, ...LOOKALIKES }))("from %s", { tags: "release" }, async (_, text) => {
+  it.each(Object.entries({ ...UNRECOGNIZED, ...LOOKALIKES }))("from %s", async (_, text) => {
     const folder = createTempFolder();
     const commands = ["run", "compare x", "plan", "drill", "trace", "verify", "import", "explore", "merge"];
     for (const command of [...commands, "export --to json", "check", "check --json --sarif x.sarif"]) {

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/runResult.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";

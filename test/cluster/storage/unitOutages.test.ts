@@ -94,18 +94,14 @@ describe("a storage unit that is only temporarily down", () => {
     [3, 2, 2],
     [2, 1, 2],
     [4, 1, 3],
-  ])(
-    "matches a hand-written chain for %i units that survive %i losses, with %i needed",
-    { tags: "release" },
-    (units, survives, minimum) => {
-      const known = byHand(units, survives, minimum, QUICK);
-      const { figures, unavailability, downtimeByPhase } = solve(storageYaml(units, survives, minimum, QUICK));
-      expect(figures.dataLost!.mean! / known.lost).toBeCloseTo(1, 9);
-      expect(figures.dataShort!.mean! / known.short).toBeCloseTo(1, 9);
-      expect(unavailability.mean! / (known.lost + known.short)).toBeCloseTo(1, 6);
-      expect(downtimeByPhase.storage!.mean! / (8766 * HOUR) / unavailability.mean!).toBeCloseTo(1, 6);
-    },
-  );
+  ])("matches a hand-written chain for %i units that survive %i losses, with %i needed", (units, survives, minimum) => {
+    const known = byHand(units, survives, minimum, QUICK);
+    const { figures, unavailability, downtimeByPhase } = solve(storageYaml(units, survives, minimum, QUICK));
+    expect(figures.dataLost!.mean! / known.lost).toBeCloseTo(1, 9);
+    expect(figures.dataShort!.mean! / known.short).toBeCloseTo(1, 9);
+    expect(unavailability.mean! / (known.lost + known.short)).toBeCloseTo(1, 6);
+    expect(downtimeByPhase.storage!.mean! / (8766 * HOUR) / unavailability.mean!).toBeCloseTo(1, 6);
+  });
 
   it("reduces redundancy without a rebuild, so availability is binomial k of n if no unit is lost", () => {
     const calm = { ...QUICK, life: 1e15, out: 1e15 };

@@ -42,7 +42,7 @@ describe("bad weeks", () => {
     ]);
   });
 
-  test("all solvers give a pool the downtime of its Markov chain", { tags: "release" }, () => {
+  test("all solvers give a pool the downtime of its Markov chain", () => {
     const pool = { gpus: 24, service: { demand: "200/s", capacityPerNode: "100/s" }, mttr: { exponential: "189h" } };
     const exact = simulate(pool, {}, { method: "exact" }).unavailability;
     for (const method of ["crude", "accelerated", "episodes"] as const)
@@ -59,7 +59,7 @@ describe("the closed form of a job", () => {
     { gpus: 1024, mtbf: "1y", repairContract: "next-business-day", crews: 1, service: { spares: 9 } },
     { gpus: 512, mtbf: "1y", repairContract: "next-business-day", crews: 1, service: { spares: 1 }, coverage: "70%" },
     { gpus: 1024, mtbf: "1y", mttr: { fixed: "2d" }, crews: 1, service: { spares: 4 } },
-  ])("agrees with a simulation of %j", { tags: "release" }, (job) => {
+  ])("agrees with a simulation of %j", (job) => {
     const solved = computeJobMetrics(build(job).scenario.spec);
     const simulated = simulate(job, {}, { method: "crude", replications: 40, level: 0.999 });
     expectOverlap(solved.unavailability, simulated.unavailability);

@@ -74,7 +74,7 @@ async function startPrometheus(targetPort: number) {
   };
 }
 
-it("parses the responses of a real Prometheus server", { tags: ["prometheus", "release"] }, async () => {
+it("parses the responses of a real Prometheus server", { tags: "prometheus" }, async () => {
   const target = await startTarget();
   const call = await startPrometheus(target.port);
   const range = { start: START, end: START + 119 * MINUTE, step: MINUTE };

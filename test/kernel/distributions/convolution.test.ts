@@ -32,7 +32,7 @@ describe("the sum of two durations", () => {
     }
   });
 
-  it("samples and residual lives follow the survival function", { tags: "release" }, () => {
+  it("samples and residual lives follow the survival function", () => {
     const stream = new RandomStream();
     stream.seed(1, 2, 3, 4);
     const share = (draw: () => number, beyond: number, n: number) =>

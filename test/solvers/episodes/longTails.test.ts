@@ -52,16 +52,14 @@ describe("episodes with long-tailed repairs", () => {
   const queues = sampleQueues(selectCount(100, 1000));
   const solveAll = lazily(() => queues.flatMap(solveQueue));
 
-  it("hold the exact downtime in their range", { tags: "release" }, () => expectCoverage(solveAll()));
+  it("hold the exact downtime in their range", () => expectCoverage(solveAll()));
 
   it("are seldom refused, and mostly have a range of under ±2.5%", () => {
     expect(solveAll().length).toBeGreaterThanOrEqual(0.98 * queues.length);
     expect(solveAll().filter(({ low, high }) => high - low < 0.05).length).toBeGreaterThan(0.7 * queues.length);
   });
 
-  it("never meet a target that the exact downtime misses by 0.1%, and meet one with 20% to spare", {
-    tags: "release",
-  }, () => {
+  it("never meet a target that the exact downtime misses by 0.1%, and meet one with 20% to spare", () => {
     for (const queue of queues.slice(0, selectCount(30, 300))) {
       const judge = (factor: number) => {
         const availability = 100 * (1 - (factor * computeExactDowntime(queue)) / YEAR);
@@ -75,14 +73,14 @@ describe("episodes with long-tailed repairs", () => {
     }
   });
 
-  it("hold it if every node has its own technician", { tags: "release" }, () => {
+  it("hold it if every node has its own technician", () => {
     const parallel = queues.slice(0, selectCount(40, 400)).map((queue) => ({ ...queue, isParallel: true }));
     const solved = parallel.flatMap(solveQueue);
     expect(solved.length).toBeGreaterThan(0.85 * parallel.length);
     expectCoverage(solved);
   });
 
-  it("hold it if harmless crashes interrupt the repairs many times", { tags: "release" }, () => {
+  it("hold it if harmless crashes interrupt the repairs many times", () => {
     const crash = "crash: {mtbf: 90d, mttr: {deterministic: 1ms}, detection: 1ms, crew: false}";
     const interrupted = queues.filter((queue) => computeExactDowntime(queue) > 500).slice(0, selectCount(20, 100));
     const solved = interrupted.flatMap((queue) =>

@@ -51,7 +51,6 @@ failover: {lognormal: {mean: 15s, sigma: 0.5}}`)!;
 
   it.each([solveEpisodes, refineRecoveries, sketchRecoveries].map((solve) => [solve.name, solve] as const))(
     "agrees with a long simulation in every class, by %s",
-    { tags: "release" },
     (_, solve) => {
       const recoveries = new EpisodeRecoveries(solve(cluster.design.model) as EpisodeSolution, 1, "disruption");
       expect(simulate().length).toBeGreaterThan(1);

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { readFileSync } from "node:fs";
 import fc from "fast-check";

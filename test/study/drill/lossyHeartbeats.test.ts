@@ -28,7 +28,7 @@ describe("on a network that loses and delays heartbeats, simulated detection mat
     ["latency: 300ms", 3, 2.8],
     ["latency: 300ms, jitter: 200ms, loss: 10%", 4, undefined],
     ["latency: {exponential: 100ms}", 3, 2.6],
-  ])("%s, %i misses", { tags: "release" }, (network, misses, mean) => {
+  ])("%s, %i misses", (network, misses, mean) => {
     const { played, law: distribution } = detections(network, misses);
     if (mean !== undefined) expect(distribution.mean).toBeCloseTo(mean, 12);
     // With heavy loss a node may already be suspected when it crashes. Those few cases are detected at once.

@@ -15,7 +15,7 @@ import { preciseAccumulatedReward } from "./bigintReference.js";
 
 const relativeError = (value: number, known: number): number => (value === known ? 0 : Math.abs(value / known - 1));
 
-it("the long-horizon formulas match 900-bit arithmetic to 1e-9", { tags: "release" }, () => {
+it("the long-horizon formulas match 900-bit arithmetic to 1e-9", () => {
   // The system degrades in steps and is repaired faster, in one step. Rates span eight decades and times twelve.
   const between = (min: number, max: number) =>
     fc.integer({ min: 100 * min, max: 100 * max }).map((power) => 10 ** (power / 100));
