@@ -11,6 +11,7 @@ import { bundleLibrary, writeLibraryTypes } from "./build/library.mjs";
 import { buildModules } from "./build/modules.mjs";
 import { addExampleAnswers, buildPage } from "./build/page.mjs";
 import { isPreparingClone } from "./build/prepare.mjs";
+import { bundleVega } from "./build/vega.mjs";
 
 process.chdir(import.meta.dirname);
 
@@ -49,7 +50,7 @@ await runIfStale("dist/.built", async () => {
   await buildModules();
   writeAtomically("dist/build.txt", computeBuildId());
   runNode("dist/cli/compilePresets.js");
-  await Promise.all([buildCli(), bundleLibrary(), buildPage()]);
+  await Promise.all([buildCli(), bundleLibrary(), buildPage(), bundleVega()]);
 });
 if (process.argv.includes("--types") && !isPreparingClone(process.env, import.meta.dirname)) {
   await runIfStale("dist/.typed", async () => {

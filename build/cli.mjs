@@ -4,9 +4,10 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { listFiles, writeAtomically } from "./files.mjs";
 import { PatchTracker } from "./guards.mjs";
+import { useBundledVega } from "./vega.mjs";
 
-/** Packages needed only for charts, interactive prompts and Terraform source code, which are not bundled. */
-const EXTERNAL = /^(vega|vega-lite|@resvg\/resvg-js|@clack\/prompts|web-tree-sitter)$/;
+/** Packages needed only for PNG files, interactive prompts and Terraform source code, which are not bundled. */
+const EXTERNAL = /^(@resvg\/resvg-js|@clack\/prompts|web-tree-sitter)$/;
 
 const COMMAND = "dist/bin/hasim.js";
 const LICENSES = "dist/bin/LICENSES.txt";
@@ -22,6 +23,7 @@ export async function buildCli() {
   const patches = new PatchTracker(["dynamic imports", "string-width"]);
   const plugins = [
     licenses({ thirdParty: { output: LICENSES } }),
+    useBundledVega,
     createImportPlugin(patches),
     createStringWidthPlugin(patches),
   ];

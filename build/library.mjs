@@ -2,6 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { listFiles, writeAtomically } from "./files.mjs";
+import { useBundledVega } from "./vega.mjs";
 
 const FOLDER = "dist/lib";
 const SCENARIO_TYPE = join("dist/scenario/scenarioDocument.d.ts");
@@ -24,11 +25,14 @@ function readReachableDeclarations() {
 export async function bundleLibrary() {
   const { rolldown } = await import("rolldown");
   const { dependencies, optionalDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
-  const external = Object.keys({ ...dependencies, ...optionalDependencies }).map((name) => RegExp(`^${name}(/|$)`));
+  const external = Object.keys({ ...dependencies, ...optionalDependencies })
+    .filter((name) => !name.startsWith("vega"))
+    .map((name) => RegExp(`^${name}(/|$)`));
   const bundle = await rolldown({
     input: "dist/index.js",
     platform: "node",
     external,
+    plugins: [useBundledVega],
     checks: { pluginTimings: false },
   });
   const [{ code }] = (await bundle.generate({ format: "esm", comments: false, codeSplitting: false })).output;

@@ -16,7 +16,7 @@ interface TextMetrics {
 const MARK_ARIA_ATTRIBUTES = / (role="graphics-[a-z-]+"|aria-[a-z]+="[^"]*")/g;
 
 /**
- * Renders a chart as SVG, deterministically. Vega takes about a third of a second to load, so it is imported only when
+ * Renders a chart as SVG, deterministically. Vega is slow to load, so it is imported only when
  * this is called.
  */
 export async function renderChartSvg(chart: Chart, theme: ChartTheme = "light"): Promise<string> {
