@@ -107,7 +107,7 @@ export function createFleet(
           cores: host.cores || model.cores,
           memoryBytes: host.memoryBytes || model.memoryBytes,
         }))
-      : range(kept.count).map(() => ({ ...model, zone: undefined, ...omitUndefined(kept) }));
+      : range(kept.count).map(() => ({ ...model, zone: undefined, ...omitUndefined({ ...kept, count: undefined }) }));
   // A demand in GHz is counted in cores of the model.
   const needsClock = listed.some(({ gigahertz }) => gigahertz);
   const clock = (needsClock && model.gigahertz) || undefined;
