@@ -43,7 +43,6 @@ const INVENTORIES: Files = {
   "namesakes.csv": `Name,vCPUs,Memory (GB),Disk (GB),Owner,Path\na,4,16,50,${SECRET}a,c\na,4,16,50,${SECRET}b,c\nb,2,8,70,,${SECRET}c\nb,2,8,70,,${SECRET}d\n`,
   // Without a column of names, the notes label the rows.
   "nameless.csv": `Type,vCPUs,Memory (GB),Notes\nweb,4,16,${SECRET}\nweb,4,16,${SECRET}\ndb,2,8,${SECRET} (x3)\nmail,16,64,sum ${SECRET}\n`,
-  "doubt.csv": `Name,vCPUs,Memory (GB),Seats,Notes\ndesk,4,16,40,${SECRET}\napp,4,16,30,${SECRET}\n`,
   "sheets.xlsx": createWorkbook({
     VMs: {
       rows: withColumn(
@@ -108,7 +107,7 @@ async function explore(tables: Readonly<Record<string, string>>, files: Files) {
     expect(contents.accounts.flatMap(({ problems }) => problems)).toEqual([]);
     return { tables: contents, names: nameTables(chosen) };
   };
-  return { stdout, state, held: await read(held), whole: await read(whole) };
+  return { stdout, stderr, state, held: await read(held), whole: await read(whole) };
 }
 
 type Opened = Awaited<ReturnType<typeof explore>>["held"];
@@ -157,6 +156,14 @@ describe("the page of hasim explore", () => {
     await expect(answerSiteRecovery({}, rows, held.tables, held.names)).rejects.toMatchObject({
       problems: [{ message: expect.stringContaining('tests the column "Folder"') }],
     });
+  });
+
+  it("holds no figure of a column that might count VMs, and is inconclusive for that", async () => {
+    const files = { "pin.csv": "Name,vCPUs,Memory (GB),PIN\nweb,4,16,4711\ndb,8,32,1815\n", "quotes.csv": QUOTES };
+    const { held, state, stderr } = await explore({ inventory: "pin.csv", quotes: "quotes.csv" }, files);
+    expect(state).not.toMatch(/4711|1815/);
+    expect(stderr).toContain("ignore='PIN'");
+    expect(JSON.stringify(buy(held))).toMatch(/Inconclusive.*PIN/);
   });
 
   it("is not written for a table that cannot be read", async () => {

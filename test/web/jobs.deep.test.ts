@@ -133,7 +133,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     });
     const marked = page.locator("[aria-invalid=true]");
     expect(await marked.inputValue()).toBe("$5.000/h");
-    expect(await readInnerText(page, ".field .complaint")).toContain("$5/h or $5000/h");
+    await expect.poll(() => readInnerText(page, ".field .complaint")).toContain("$5/h or $5000/h");
 
     await page.getByRole("tab", { name: "Simulate" }).click();
     await page.getByText("6min or 6months").waitFor();

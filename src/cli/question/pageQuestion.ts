@@ -5,8 +5,10 @@ import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { findSubjectKind, openFiles } from "../../api/readQuestionTables.js";
 import type { TableKind } from "../../api/recognizeTables.js";
 import type { PageQuestion } from "../../api/tableContents.js";
+import type { Inventory, LoadHistory } from "../../importers/inventory/inventoryTypes.js";
 import { decodeText } from "../../input/configFiles/decodeText.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
+import { say, toTypedText } from "../../input/format/messages/message.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import { omitUnreadText } from "../../scenario/omitUnreadText.js";
@@ -19,6 +21,7 @@ import { omitPlanRequirementFlags, readPlanRequirementFlags } from "../flags/pla
 import { isFolder, readInputBytes, TABLE_FILE } from "../inputFiles.js";
 import { replacePaths, shortenPath } from "../sharedPaths.js";
 import { TABLE_FILES } from "../tableFiles.js";
+import { printWarning } from "../terminal/inputWarnings.js";
 import { listScenarios } from "../thirdPartyConfigDetection.js";
 import { composeQuestion } from "./saveQuestion.js";
 import { describeNonTable, findNamedTables, isTable, resolveTablePath } from "./tablePaths.js";
@@ -124,6 +127,7 @@ async function readPageTables(
   };
   const hasOtherTables = keys.some((key) => namesTables(key) && !(key.path in KINDS));
   const held = await holdTables(given, options, hasOtherTables);
+  for (const { contents } of held) if (contents.kind === "subject") warnOfOpenDoubts(contents.subject);
   const paths = given.map(({ files }) => files.map(({ name }) => name));
   const names = paths.map((some) => some.map((path) => basename(path)));
   return {
@@ -131,4 +135,14 @@ async function readPageTables(
     tables: stringify(replacePaths(held, paths.flat(), basename)),
     holdings: held.map(({ headers }, i) => `${joinWithAnd(names[i]!)}: ${headers.join(", ") || "names and sizes"}`),
   };
+}
+
+/** Warns of the doubts that a page cannot judge, because it does not hold their columns. */
+function warnOfOpenDoubts(subject: Inventory | LoadHistory): void {
+  const doubts = subject.kind === "inventory" ? (subject.otherReading?.doubts ?? []) : [];
+  for (const { condition, remedy } of doubts.filter(({ isOfUnusedColumn }) => isOfUnusedColumn))
+    printWarning({
+      code: "check-input",
+      ...toTypedText(say`The page is inconclusive, because its answers may not hold if ${condition}${remedy}.`),
+    });
 }

@@ -162,6 +162,7 @@ export function doubtUnusedColumns(table: VmTable, reading: TableReading): void 
       condition: `${table.mentionColumn(column)} ${MEANINGS[role]}`,
       remedy,
       choices,
+      isOfUnusedColumn: true,
       warning: toText(warning),
     });
   }

@@ -4,7 +4,7 @@ import { respellAmounts } from "../../input/units/localAmounts.js";
 import type { Money } from "../../input/units/money.js";
 import { parseMoney } from "../../input/units/money.js";
 import { DAY, HOUR, YEAR } from "../../input/units/timeConstants.js";
-import { columnChoice } from "../tables/columnChoices.js";
+import { columnChoice, PAID_ONCE } from "../tables/columnChoices.js";
 import type { Column } from "../tables/columns.js";
 import { isNumericCell, NO_VALUE, nameColumns } from "../tables/columns.js";
 import { describeUnclearCurrency, findCurrency, findMoneyScale, SHARED_SIGN } from "../tables/moneyHeaders.js";
@@ -140,6 +140,27 @@ function findPeriodsPerYear(text: string): number | undefined {
   return PERIODS_PER_YEAR[(noun ?? adverb ?? "").charAt(0).toLowerCase()];
 }
 
+/** What a price that is paid once can be for. A word that this misses is an error, which errs on the safe side. */
+const NO_PERIOD =
+  /^(?:once|one[ -]?(?:time|off)|upfront|purchase|buy|capex|outright|perpetual|each|ea|(?:unit|piece|pc|item|host|server|node|system|set|no)s?|einmalig|kauf|stück|stk|achat|unité|pièce|serveur)$/i;
+const PRICE_BASIS = /(?:\b(?:per|pro|par|je) |(?<=[$€£¥₹]|\b[A-Z]{3}) ?\/ ?)(\p{L}+)/u;
+
+/** @throws UnparsableFileError if the header of a price or its billing period has a word that could make it a rent. */
+function rejectUnknownPeriod(table: QuoteTable, row: SheetRow, column: Column): void {
+  if (column.header.endsWith(`(${PAID_ONCE})`)) return;
+  const billing = table.readText(row, table.columns.billing).replace(/^per |\.$/gi, "");
+  const word = [billing, PRICE_BASIS.exec(column.header)?.[1] ?? ""].find(
+    (text) => !/\d/.test(text) && !NO_VALUE.test(text) && !NO_PERIOD.test(text) && !findCurrency(text),
+  );
+  if (word === undefined) return;
+  const choose = (unit: string) => columnChoice("price", table.identify(table.header[column.index]!), unit);
+  throw table.createError(
+    row,
+    column,
+    say`cannot tell whether ${quoteValueForMessage(word)} makes this price a rent${advice`; use ${choose("per month")} or another period, or (${PAID_ONCE}) if it is paid once`}`,
+  );
+}
+
 /** Creates the reader of amounts, which must all be in one currency: that of the first cell or header to name one, or else dollars. */
 export function createMoneyReader(table: QuoteTable): MoneyReader {
   const findStated = (row: SheetRow, column: Column): string | undefined =>
@@ -164,7 +185,9 @@ export function createMoneyReader(table: QuoteTable): MoneyReader {
   };
   const readRent: MoneyReader["readRent"] = (row, column) => {
     const billing = table.readText(row, table.columns.billing);
-    const periods = findPeriodsPerYear(`${table.readText(row, column)} ${column.header} /${billing}`);
+    const periods =
+      findPeriodsPerYear(`${table.readText(row, column)} ${column.header} /${billing}`) ?? findPeriodsPerYear(billing);
+    if (!periods) rejectUnknownPeriod(table, row, column);
     const quantity = periods && table.readQuantity(row, column, periods !== PERIODS_PER_YEAR.h);
     if (!quantity) return undefined;
     checkCurrency(row, column);

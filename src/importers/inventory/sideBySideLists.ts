@@ -65,6 +65,7 @@ export function splitSideBySideLists(table: VmTable, reading: TableReading): VmT
       condition: `the second list in ${table.describePlace()}, ${place}, has further VMs`,
       remedy,
       choices: [{ role: APPEND_ROLE, name }],
+      isOfUnusedColumn: true,
       warning: toText(warning),
     });
   }

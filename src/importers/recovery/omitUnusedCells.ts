@@ -13,7 +13,8 @@ export const hasRole = ({ role }: ColumnUse): boolean => role !== null && role !
 
 /**
  * Empties the cells and the headers of the columns that have no role, and on which no tier depends. The same question
- * has the same answer, and a new rule on such a column is an error.
+ * has the same answer, and a new rule on such a column is an error. Only a doubt about such a column can no longer be
+ * judged, because the other reading holds its values.
  * @param uses how the columns of the inventory were read.
  */
 export function omitUnusedCells(
@@ -57,7 +58,9 @@ export function omitUnusedCells(
     ...inventory,
     listedVms: listedVms.map(reduceVm),
     ...(otherReading?.contents && {
-      otherReading: { ...otherReading, contents: omitUnusedCells(otherReading.contents, uses, tiers) },
+      otherReading: otherReading.doubts.some(({ isOfUnusedColumn }) => isOfUnusedColumn)
+        ? { doubts: otherReading.doubts }
+        : { ...otherReading, contents: omitUnusedCells(otherReading.contents, uses, tiers) },
     }),
   };
 }

@@ -44,6 +44,8 @@ export const RESTORE_COLUMNS = {
     fits: (column: Column) => holdsDurations(column) && !/target|plan|estimat|expect|sla/.test(column.key),
     resembles: ({ key }: Column) => /duration|dauer|recoverytime/.test(key),
   },
+  /** It only labels the rows. */
+  name: "(vm|server|system|machine|job)(name)? name",
   state: "status result state outcome",
 };
 

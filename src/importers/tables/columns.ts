@@ -25,6 +25,8 @@ export interface Column {
 
 const HEADER =
   /^(?:([kmgt]i?b)(?=ram|mem|disk)|(%))?(.*?)(?:(?:in)?\|?([kmgt]i?b(?:ytes?)?|bytes|milli(?:cores)?|[gm]hz|%|percent(?:age)?|pct))?$/;
+/** The French units of bytes at the end of a header, as in "Disque (To)". Without brackets or "en", they could be English words. */
+const OCTETS = /(?<=[([]|\ben )([KMGT]i?)o(?=[)\]]|$)/;
 const NUMBER = /^[^\d\s]{0,3}?(?<![a-z]-?) ?(?:\d+ ?[x×] ?)?[-+]?[\d.,'’ \u00a0\u202f]*\d(?:e[+-]?\d+)?[^\d:]{0,12}$/i;
 /** An address or a date with dots could pass for a number with separators. */
 const DOTTED = /^\d+(?:\.\d+){3}$|^\d\d?\.\d\d?\.\d\d/;
@@ -45,7 +47,10 @@ export const splitWords = (name: string): string[] =>
 export function toColumn(cell: string | number, index: number, below: readonly (string | number)[] = []): Column {
   const header = String(cell).trim();
   // A size's unit may stand between the words, as in "RAM GB (sum)".
-  const ordered = header.toLowerCase().replace(/(?<![a-z\d])([kmgt]i?b)(?![a-z])(.*)/s, "$2 $1");
+  const ordered = header
+    .replace(OCTETS, "$1B")
+    .toLowerCase()
+    .replace(/(?<![a-z\d])([kmgt]i?b)(?![a-z])(.*)/s, "$2 $1");
   // The mark keeps "Disk bytes" from ending in "kbytes".
   const marked = ordered.replace(/[^a-z\d#%]+(?=bytes\W*$)/, "|");
   const [, before, percent, key = "", after] = HEADER.exec(marked.replace(/[^a-z\d#%|]|\|(?!bytes)/g, ""))!;

@@ -17,6 +17,8 @@ export interface Doubt {
   readonly remedy: Message;
   /** What makes the reader take the condition for true. Absent if only an edit of the table can. */
   readonly choices?: readonly ColumnChoice[];
+  /** True if the other reading takes its figures from a column that has no role. */
+  readonly isOfUnusedColumn?: true;
   /** The table's warning about it, which an answer that has judged the doubt leaves out. */
   readonly warning?: string;
   /** Present if it matters only to a recovery, or only to a rule that tests this column. */

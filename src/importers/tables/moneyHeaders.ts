@@ -13,7 +13,7 @@ const IN_MILLIONS = /\b(?:m(?= ?[$€£]|usd|eur|gbp|chf)|(?<=(?:[$€£]|usd|eu
 export function findMoneyScale(header: string): number {
   const text = header.replaceAll("_", " ");
   if (/\b(?:lakhs?|lacs)\b/i.test(text)) return 1e5;
-  if (/\bcrores?\b/i.test(text)) return 1e7;
+  if (/\b(?:crores?|cr)\b/i.test(text)) return 1e7;
   return IN_THOUSANDS.test(text) ? 1000 : IN_MILLIONS.test(text) ? 1e6 : 1;
 }
 

@@ -26,6 +26,11 @@ export async function readSheets(file: InputFile, wanted: readonly string[] = []
   if (isWorkbook(file.bytes)) return readWorkbook(file, wanted);
   if (![TABLE_FILE, MAYBE_TABLE_FILE, MARKDOWN_FILE].some((pattern) => pattern.test(file.name))) return [];
   const source = decode(file);
+  if (TABLE_FILE.test(file.name) && /^[^\n]?\0/.test(source.text) && !/\.xls/i.test(file.name))
+    throw new UnparsableFileError(
+      { file: file.name },
+      "has null bytes between its letters, as UTF-16 without a byte order mark does; save it as UTF-8",
+    );
   const pasted = readMarkdownTables(source);
   if (pasted[0] || MARKDOWN_FILE.test(file.name)) return pasted;
   const sheet = catchUnparsable(() => readCsv(source));

@@ -11,8 +11,12 @@ const LOCAL_SPELLINGS: readonly (readonly [local: RegExp, plain: string])[] = [
   // A dash stands for no cents: 9.500.-, 9500.- and 7,90,000/-.
   [/(?<=\d\.\d{3})\.-+(?!\d)/g, ",00"],
   [/(?<=\d)(?:\.-+| ?\/-)(?!\d)/g, ".00"],
-  [/ ?(?:\/ ?|\bpro |\bim |\bpar )(?:monat|mois)\b| mtl\b\.?/gi, "/month"],
-  [/ ?(?:\/ ?|\bpro |\bim |\bpar )(?:jahr|an)\b| p\. ?a\b\.?/gi, "/year"],
+  [
+    / ?(?:\/ ?|\bpro |\bim |\bpar )(?:monat|mois|mt|mte)\b\.?|(?:^| |(?<=\())(?:mtl|monatlich|mensuel(?:le)?|p\. ?m)\b\.?/gi,
+    "/month",
+  ],
+  [/ ?(?:\/ ?|\bpro |\bim |\bpar )(?:jahr|an)\b|(?:^| |(?<=\())(?:jährlich|annuel(?:le)?|p\. ?a)\b\.?/gi, "/year"],
+  [/ ?(?:\/ ?|\bpro |\bim |\bpar )(?:quartal|trimestre)\b/gi, "/quarter"],
   [/ ?(?:\/ ?|\bpro |\bpar )(?:stunde|std|heure)\b\.?/gi, "/h"],
   [
     /,? (?:HT|TTC|net(?:to)?|brutto|(?:\+|plus|ex|(?:ex|in)[ck]l|zzgl)\.? ?(?:VAT|GST|MwSt|TVA|tax))\b\.?(?=$|\/)/gi,

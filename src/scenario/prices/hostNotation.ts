@@ -51,7 +51,8 @@ const HOST_KEYS = {
 
 /** Parses `cores=64,memory=1TB,price=$34,000`. */
 export function parseHostFields(text: string, flag: string, keys: readonly (keyof typeof HOST_KEYS)[]): object {
-  const entries = text.split(/,(?!\d{3}(?:\D|$))/).flatMap((part): unknown[][] => {
+  // A comma between two digits is part of a number.
+  const entries = text.split(/(?<!\d),|,(?!\d)/).flatMap((part): unknown[][] => {
     const [, name = "", value = ""] = /^\s*(\w+)\s*=\s*(.*?)\s*$/.exec(part) ?? [];
     const key = keys.find((known) => known === name.toLowerCase());
     if (!key) return reject(flag, part, `key=value with one of the keys ${keys.join(", ")}`, "cores=64,memory=1TB");

@@ -127,3 +127,8 @@ it("an imported inventory keeps its VMs apart, under numbered groups", async () 
   const again = await runHasim(["run", "x.yaml", "--json"], { "x.yaml": stdout });
   expect(JSON.parse(again.stdout).pools.cluster).toMatchObject({ minimumHosts: 3, toleratedFailures: 1 });
 });
+
+it("an export without a spare says that it judges each size of VM", { tags: "deep" }, async () => {
+  const { first } = await reopen(`capacity vms.csv ${HOST} --spares 0 --availability 99%`);
+  expect(first.stderr.replace(/\s+/g, " ")).toContain("is for the average VM");
+});

@@ -191,7 +191,9 @@ describe("a team's way of working", () => {
     const releases = (deploys: string) => getCauseMinutes(solve({ ...SINGLE, changes: { deploys } }), "release");
     for (const deploys of ["daily", "7 deploys a week", "1 release/day"])
       expect(releases(deploys)).toBeCloseTo(releases("1/d"), 6);
-    expect(check({ ...SINGLE, changes: { deploys: "20/m" } })).toMatchObject([{ suggestion: "20/month" }]);
+    expect(check({ ...SINGLE, changes: { deploys: "20/m" } })).toMatchObject([
+      { message: expect.stringContaining("20/min or 20/month") },
+    ]);
   });
 
   it("rejects releases that are described twice", () => {

@@ -98,7 +98,7 @@ describe("a forecast from a history", () => {
   });
 
   it.each([
-    ["6m", 'try "6months"'],
+    ["6m", "can mean 6min or 6months"],
     ["180", 'try "180d"'],
     ["0s", "longer than 0"],
     ["soon", "is not a duration"],

@@ -2,6 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { formatForInput } from "../../../src/input/units/parseNumber.js";
 import { formatExperimentDetails } from "../../../src/report/drill/chaosExperimentText.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
@@ -28,7 +29,7 @@ const loseNode = ({
     architecture: "active-active",
     nodes,
     state: "stateless",
-    service: { demand: `${demand}/s`, capacityPerNode: "50/s", minimum: "50%" },
+    service: { demand: `${formatForInput(demand)}/s`, capacityPerNode: "50/s", minimum: "50%" },
     detection: "3s",
     failover: "0s",
     coverage: "100%",

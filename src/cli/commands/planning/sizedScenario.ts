@@ -60,6 +60,7 @@ export function writeSizedScenario(
     omitted,
     !ofBudget && "the budget",
     growsElsewhere && "the growth of disks, GPUs or pods",
+    kind === "inventory" && averagesWaitingVms(purchases) && "that the availability target is for the average VM",
     kind === "inventory" && listOmittedRtos(document, purchases),
   );
   if (lacking.length > 0)
@@ -78,6 +79,10 @@ function listOmittedRtos({ stack }: ScenarioFields, purchases: readonly Purchase
   const classes = unique(judged.flatMap((row) => (isKept(row.class) ? [] : row.cause)));
   return classes.length > 0 ? [`the RTO for ${classes.join(", ")}`] : [];
 }
+
+/** Without a spare, some VMs wait for a host. An inventory is judged by its average VM, and a pool by each of its services. */
+const averagesWaitingVms = (purchases: readonly PurchasePlan[]): boolean =>
+  purchases.some(({ spares, sizes }) => spares === 0 && sizes.some(({ meetsTarget }) => meetsTarget !== null));
 
 /** Whether later orders are for a resource that a pool does not have. */
 const growsBeyondPool = ({ growth, limit, isLimitedByPods }: PurchasePlan): boolean =>
