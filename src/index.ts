@@ -1,6 +1,19 @@
 // The public library: the functions in docs/reference/library.md, and the types of their parameters and results.
 // Each export is documented at its definition.
 
+export type {
+  CapacityPlanResult,
+  ComparisonResult,
+  InventoryCapacityResult,
+  PlanResult,
+  PlatformDrillResult,
+  PoolCapacityResult,
+  RecoveryPlanResult,
+  RunResult,
+  StackComparisonResult,
+  StackPlanResult,
+  StackResult,
+} from "./api/answeredResults.js";
 export { ScenarioError, type ScenarioInput, type SimulateOptions } from "./api/argumentValidation.js";
 export type { AskJob, AskOutcome } from "./api/ask/answerQuestion.js";
 export type { TableContents } from "./api/ask/givenTables.js";
@@ -52,19 +65,11 @@ export {
   verifyAsync,
 } from "./parallel/asyncApi.js";
 export type { Chart } from "./report/charts/vegaLitePrimitives.js";
-export type { CapacityPlanResult } from "./results/capacityResultSchema.js";
 export type { ClusterOrStackResult } from "./results/comparableResult.js";
-export type { ComparisonResult, StackComparisonResult } from "./results/comparisonResultSchema.js";
 export type { ConfigReview, ImportResult } from "./results/configImportAndReviewSchemas.js";
-export type { PlatformDrillResult } from "./results/drillResult.js";
-export type { InventoryCapacityResult } from "./results/inventoryCapacityResultSchema.js";
 export type { ModelVsHistoryComparison, OutageHistoryFitResult } from "./results/outageHistoryFitResult.js";
-export type { PlanResult } from "./results/planResultSchema.js";
-export type { PoolCapacityResult } from "./results/poolCapacityResultSchema.js";
-export type { RecoveryPlanResult } from "./results/recoveryPlanResultSchema.js";
-export type { Estimate, RunResult } from "./results/runResult.js";
-export type { StackResult } from "./results/serviceStackResult.js";
-export type { StackPlanResult } from "./results/stackPlanResultSchema.js";
+export type { Estimate } from "./results/runResult.js";
+export type { ShortAnswer } from "./results/shortAnswerSchema.js";
 export type { SweepResult } from "./results/sweepResultSchema.js";
 export type { ExpectedMetricCheck } from "./results/verifyResultSchema.js";
 export type { ImportedSlo } from "./review/slo/selectStrictestSlo.js";

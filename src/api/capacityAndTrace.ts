@@ -6,11 +6,10 @@ import { parseStartDate } from "../jobs/requests/startDate.js";
 import { sizeJob } from "../jobs/size.js";
 import { isObject } from "../kernel/collections.js";
 import { isStackPlanRequest } from "../planner/request/planRequest.js";
-import type { CapacityPlanResult } from "../results/capacityResultSchema.js";
-import type { InventoryCapacityResult } from "../results/inventoryCapacityResultSchema.js";
-import type { PoolCapacityResult } from "../results/poolCapacityResultSchema.js";
+import { toAnsweredResult } from "../report/shortAnswer/summarizeOutcome.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import type { SimulationEventTrace } from "../study/drill/traceTrialOrOutage.js";
+import type { CapacityPlanResult, InventoryCapacityResult, PoolCapacityResult } from "./answeredResults.js";
 import {
   createArgumentError,
   isBoolean,
@@ -77,8 +76,9 @@ export function capacity(
   });
   if (isStack) {
     const purchase = { ...stated, ...validateOptions(options, PURCHASE_VALIDATORS) };
-    return throwAsScenarioError(() => sizeJob({ kind: "poolCapacity", scenario: request, purchase, unjudgedTargets }))
-      .result;
+    return toAnsweredResult(
+      throwAsScenarioError(() => sizeJob({ kind: "poolCapacity", scenario: request, purchase, unjudgedTargets })),
+    );
   }
   const validators = Object.fromEntries(LOAD_PURCHASE_OPTIONS.map((name) => [name, PURCHASE_VALIDATORS[name]]));
   const all = {
@@ -91,9 +91,11 @@ export function capacity(
     ...validateOptions(options as CapacityOptions, all),
   };
   const dateAfter = from === undefined ? undefined : throwAsScenarioError(() => parseStartDate(from, "options.from"));
-  return throwAsScenarioError(() =>
-    sizeJob({ kind: "capacity", scenario: request, zones, dateAfter, purchase, unjudgedTargets }),
-  ).result;
+  return toAnsweredResult(
+    throwAsScenarioError(() =>
+      sizeJob({ kind: "capacity", scenario: request, zones, dateAfter, purchase, unjudgedTargets }),
+    ),
+  );
 }
 
 const isScalar = (value: unknown): boolean => typeof value === "string" || typeof value === "number";
@@ -126,7 +128,9 @@ export function planPurchase(
     throw createArgumentError("inventory", "must be an inventory from parseCapacityFile");
   const purchase = validateOptions(options, { ...PURCHASE_VALIDATORS, cluster: isText });
   const scenario = { catalog: loadPresetCatalog(), overrides: requireStringOverrides(overrides) };
-  return throwAsScenarioError(() => sizeJob({ kind: "inventoryCapacity", inventory, scenario, purchase })).result;
+  return toAnsweredResult(
+    throwAsScenarioError(() => sizeJob({ kind: "inventoryCapacity", inventory, scenario, purchase })),
+  );
 }
 
 /** Selects what `trace` shows. By default, that is the first simulated outage. */

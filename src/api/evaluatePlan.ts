@@ -1,7 +1,8 @@
 import { createDesignCache, createPlanJudge, type JudgedDesign } from "../jobs/plan/planJudge.js";
 import { planJob } from "../jobs/plan.js";
-import type { PlanResult } from "../results/planResultSchema.js";
+import { toAnsweredResult } from "../report/shortAnswer/summarizeOutcome.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import type { PlanResult } from "./answeredResults.js";
 import {
   type ScenarioInput,
   throwAsScenarioError,
@@ -92,8 +93,9 @@ export function evaluatePlan(scenario: ScenarioInput, overrides: ScenarioOverrid
     judge: (changes = {}) => throwAsScenarioError(() => judge(toOverrides(changes))),
     plan(changes = {}) {
       const changed = { ...request, overrides: { ...overrides, ...toOverrides(changes) } };
-      return throwAsScenarioError(() => planJob({ kind: "plan", scenario: changed }, { map: "ifPossible", cache }))
-        .result;
+      return toAnsweredResult(
+        throwAsScenarioError(() => planJob({ kind: "plan", scenario: changed }, { map: "ifPossible", cache })),
+      );
     },
   };
 }

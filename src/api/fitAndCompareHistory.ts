@@ -3,12 +3,11 @@ import { createDataFile } from "../input/configFiles/configFileText.js";
 import { findFixedOffsetZone } from "../input/dates/timeZone.js";
 import type { ServiceHours } from "../objectives/availability.js";
 import type { ModelVsHistoryComparison, OutageHistoryFitResult } from "../results/outageHistoryFitResult.js";
-import type { RunResult } from "../results/runResult.js";
-import type { StackResult } from "../results/serviceStackResult.js";
 import { addOutageHistoryComparison } from "../study/history/compareWithModel.js";
 import { fitOutageHistory } from "../study/history/fitHistory.js";
 import { type FilteredOutageHistory, parseOutageHistorySources } from "../study/history/parseOutageHistorySources.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
+import type { RunResult, StackResult } from "./answeredResults.js";
 import {
   createArgumentError,
   parseScenarioInput,

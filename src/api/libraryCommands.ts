@@ -3,16 +3,19 @@ import { compareJob, createRequestForDesigns } from "../jobs/compare.js";
 import { checkStackPlanRequest } from "../jobs/plan/checkStackPlanRequest.js";
 import { planJob } from "../jobs/plan.js";
 import { runJob } from "../jobs/run.js";
-import type { ComparisonResult } from "../results/comparisonResultSchema.js";
-import type { PlatformDrillResult } from "../results/drillResult.js";
-import type { PlanResult } from "../results/planResultSchema.js";
-import type { RunResult } from "../results/runResult.js";
-import type { StackResult } from "../results/serviceStackResult.js";
-import type { StackPlanResult } from "../results/stackPlanResultSchema.js";
+import { toAnsweredResult } from "../report/shortAnswer/summarizeOutcome.js";
 import type { ExpectedMetricCheck } from "../results/verifyResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { simulatePlatformDrill } from "../study/drill/simulatePlatformDrill.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../study/method/solverRunOptions.js";
+import type {
+  ComparisonResult,
+  PlanResult,
+  PlatformDrillResult,
+  RunResult,
+  StackPlanResult,
+  StackResult,
+} from "./answeredResults.js";
 import type { SimulateOptions } from "./argumentValidation.js";
 import {
   createArgumentError,
@@ -52,7 +55,7 @@ export function simulate(
   const { solver, varyDefaults } = resolveSimulateOptions(options);
   const parsed = parseScenarioInput(scenario, overrides);
   const request = { subject: requireCluster(parsed), parsed, catalog: loadPresetCatalog() };
-  return throwAsScenarioError(() => runJob(request, solver, { varyDefaults })).result;
+  return toAnsweredResult(throwAsScenarioError(() => runJob(request, solver, { varyDefaults })));
 }
 
 /**
@@ -90,7 +93,7 @@ export function stack(
 ): StackResult {
   const runOptions = resolveRunOptions(options);
   const parsed = parseScenarioInput(scenario, overrides);
-  return runJob({ subject: requireStack(parsed), parsed, catalog: loadPresetCatalog() }, runOptions).result;
+  return toAnsweredResult(runJob({ subject: requireStack(parsed), parsed, catalog: loadPresetCatalog() }, runOptions));
 }
 
 /**
@@ -112,7 +115,7 @@ export function compare(
   if (!Array.isArray(scenarios) || scenarios.length < 2)
     throw createArgumentError("scenarios", "must be a list of two or more");
   const clusters = scenarios.map((scenario) => parseScenarioWithDesign(scenario, overrides));
-  return compareJob(createRequestForDesigns(clusters, []), runOptions).result as ComparisonResult;
+  return toAnsweredResult(compareJob(createRequestForDesigns(clusters, []), runOptions)) as ComparisonResult;
 }
 
 /**
@@ -125,7 +128,9 @@ export function compare(
  * const { recommendation } = plan({ rto: "15min", downtimeCost: "$500/h" });
  */
 export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): PlanResult {
-  return throwAsScenarioError(() => planJob({ kind: "plan", scenario: toPlanRequest(scenario, overrides) })).result;
+  return toAnsweredResult(
+    throwAsScenarioError(() => planJob({ kind: "plan", scenario: toPlanRequest(scenario, overrides) })),
+  );
 }
 
 /**
@@ -139,8 +144,9 @@ export function plan(scenario: ScenarioInput, overrides: ScenarioOverrides = {})
  * const { recommendation } = planStack({ stack: { services }, needs: { budget: "$25k/y" } });
  */
 export function planStack(scenario: ScenarioInput, overrides: ScenarioOverrides = {}): StackPlanResult {
-  return throwAsScenarioError(() => planJob({ kind: "stackPlan", scenario: toPlanRequest(scenario, overrides) }))
-    .result;
+  return toAnsweredResult(
+    throwAsScenarioError(() => planJob({ kind: "stackPlan", scenario: toPlanRequest(scenario, overrides) })),
+  );
 }
 
 /**
@@ -204,7 +210,8 @@ export function drill(scenario: ScenarioInput, overrides: ScenarioOverrides = {}
   const { scenario: parsed } = parseScenarioInput(scenario, overrides);
   if (!parsed.drill) throw createArgumentError("scenario", "has no drill section");
   try {
-    return simulatePlatformDrill(parsed, parsed.drill);
+    const result = simulatePlatformDrill(parsed, parsed.drill);
+    return toAnsweredResult({ kind: "drill", result, areTargetsMet: result.passed });
   } catch (error) {
     // The platform throws a `RangeError` for settings that contradict each other.
     if (error instanceof RangeError) throw createArgumentError("scenario", error.message);

@@ -10,8 +10,9 @@ import type { RecoveryPlanOptions } from "../jobs/plan/siteRecovery.js";
 import { planJob } from "../jobs/plan.js";
 import { RECOVERY_HOST_OPTIONS } from "../jobs/requests/purchaseOptions.js";
 import { isObject } from "../kernel/collections.js";
-import type { RecoveryPlanResult } from "../results/recoveryPlanResultSchema.js";
+import { toAnsweredResult } from "../report/shortAnswer/summarizeOutcome.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
+import type { RecoveryPlanResult } from "./answeredResults.js";
 import type { ScenarioInput, Validator } from "./argumentValidation.js";
 import {
   createArgumentError,
@@ -89,5 +90,5 @@ export function planSiteRecovery(
   });
   const inventory = hasKind(subject, "inventory") ? (subject as Inventory) : undefined;
   const scenario = toPlanRequest(toScenarioText(inventory ? {} : subject), overrides);
-  return throwAsScenarioError(() => planJob({ kind: "recoveryPlan", scenario, inventory, recovery })).result;
+  return toAnsweredResult(throwAsScenarioError(() => planJob({ kind: "recoveryPlan", scenario, inventory, recovery })));
 }

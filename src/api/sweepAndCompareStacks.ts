@@ -4,7 +4,8 @@ import { MAX_SWEEP_POINTS, resolveSweepPoints, sweepDesigns } from "../jobs/comp
 import { compareJob, createRequestForDesigns } from "../jobs/compare.js";
 import { resolveClusterOrStackOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
 import { listEntries, unique } from "../kernel/collections.js";
-import { type StackComparisonResult, stackComparisonResultSchema } from "../results/comparisonResultSchema.js";
+import { toAnsweredResult } from "../report/shortAnswer/summarizeOutcome.js";
+import { stackComparisonResultSchema } from "../results/comparisonResultSchema.js";
 import { toPublicResult } from "../results/json.js";
 import { getSweepResultSchema, type SweepAxis, type SweepResult } from "../results/sweepResultSchema.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
@@ -12,6 +13,7 @@ import { parseScenario } from "../scenario/parseScenario.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import type { SolverRunOptions } from "../study/method/solverRunOptions.js";
 import { SWEEP_EVENT_BUDGETS } from "../study/method/solverRunOptions.js";
+import type { StackComparisonResult } from "./answeredResults.js";
 import {
   createArgumentError,
   requireStringOverrides,
@@ -49,8 +51,8 @@ export function compareStacks(
   const contenders = throwAsScenarioError(() =>
     scenarios.map((scenario, i) => load(toScenarioText(scenario), names[i]!, requireStringOverrides(overrides))),
   );
-  const { result } = compareJob(createRequestForDesigns(contenders, names), runOptions);
-  return toPublicResult(stackComparisonResultSchema, result);
+  const outcome = compareJob(createRequestForDesigns(contenders, names), runOptions);
+  return toAnsweredResult({ ...outcome, result: toPublicResult(stackComparisonResultSchema, outcome.result) });
 }
 
 /** The values to try for each path of a scenario: `{ nodes: [3, 4], mttr: ["4h", "24h"] }`. */

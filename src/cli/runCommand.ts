@@ -6,7 +6,7 @@ import { withStepListener } from "../kernel/tasks/workSteps.js";
 import { type Command, takesOneScenario } from "./command.js";
 import { type CommandName, loadCommand } from "./commandRegistry.js";
 import { formatFlag, resolveFlagAliases } from "./flags/flagAliases.js";
-import { resolveOutputFormat } from "./flags/formatFlag.js";
+import { listOutputFormats, resolveOutputFormat } from "./flags/formatFlag.js";
 import { addNodeReserve, interpretFlags } from "./flags/interpretFlags.js";
 import { setForcedReplacement } from "./outputs/replacementRules.js";
 import { runWithWorkerPool } from "./parallel/runWithWorkerPool.js";
@@ -79,7 +79,7 @@ export async function readFlags(
   const steps: ((flags: Flags) => Flags)[] = [
     (given) => joinRepeatedFlags(given, command.listFlags),
     (given) => resolveFlagAliases(given, known, parsedArgv),
-    (given) => resolveOutputFormat(given, known),
+    (given) => resolveOutputFormat(given, known, listOutputFormats(command.command)),
     (given) => interpretFlags(expandDesignShorthand(given, known), known),
   ];
   return { ...parsed, flags: { files, ...steps.reduce(attempt, flags) }, problems: faults };

@@ -3,12 +3,12 @@ import type { DrillQuestion } from "../jobs/question/drillRequest.js";
 import { resolveSurvivalSubject } from "../jobs/question/survivalSubject.js";
 import { surviveJob } from "../jobs/survive.js";
 import { formatSurvivalAnswer, formatSurvivalDetails } from "../report/answer/survivalAnswer.js";
-import { createJsonFormatter } from "../results/json.js";
 import type { SurvivalResult } from "../results/survivalResult.js";
 import { survivalResultSchema } from "../results/survivalResult.js";
 import type { ChartFileRequest } from "./chartFile.js";
 import { parseChartFlags, writeChartFile } from "./chartFile.js";
-import { formatCommandOutput, writeFilesAndPrint } from "./outputs/writeFilesAndPrint.js";
+import { formatJobOutput, selectKeysOf } from "./outputs/jobOutput.js";
+import { writeFilesAndPrint } from "./outputs/writeFilesAndPrint.js";
 import { hideFolders } from "./sharedPaths.js";
 import { toExitCode } from "./terminal/exitCodes.js";
 import { createProgressLine } from "./terminal/progressLine.js";
@@ -21,7 +21,7 @@ export async function printSurvival(question: DrillQuestion): Promise<number> {
   const outcome = surviveJob(subject, createProgressLine("faults"));
   const format = flags.details ? formatSurvivalDetails : formatSurvivalAnswer;
   await writeFilesAndPrint([chart && (() => writeTableChart(chart, outcome.result))], () =>
-    formatCommandOutput(flags, outcome.result, createJsonFormatter(survivalResultSchema), format),
+    formatJobOutput(flags, outcome, format, selectKeysOf(survivalResultSchema)),
   );
   return toExitCode(outcome);
 }

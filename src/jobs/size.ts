@@ -67,7 +67,7 @@ export type SizeRequest = SubjectRequest & {
   readonly unjudgedTargets?: readonly UnjudgedTarget[] | undefined;
 };
 
-type SizeOutcome = (
+export type SizeOutcome = (
   | JobOutcome<"capacity", CapacityPlanResult>
   | JobOutcome<"poolCapacity", PoolCapacityResult>
   | JobOutcome<"inventoryCapacity", InventoryCapacityResult>

@@ -352,6 +352,7 @@ const comparedOption = candidateResult
 const comparison = z.object({
   targets: z.array(z.object({ objective, label: stringSchema.describe("A column header, such as RTO 15m.") })),
   allowedDowntimePerYear: allowedDowntimeField,
+  budget: numberSchema.exactOptional().describe("The most that the infrastructure may cost a year."),
   recoveryTargets: recoveryTargetsSchema.exactOptional(),
   choices: choicesSchema.exactOptional(),
   dependsOnPrice: z

@@ -68,7 +68,20 @@ const cost = z.object({
     .array(z.object({ after: numberSchema, costs: numberSchema }))
     .describe("Higher costs per minute that apply once an outage has lasted the given number of seconds."),
   currency: stringSchema,
-  lines: z.array(z.object({ what: stringSchema, perYear: numberSchema, source: stringSchema, grade: stringSchema })),
+  lines: z.array(
+    z.object({
+      what: stringSchema,
+      item: stringSchema
+        .exactOptional()
+        .describe("Its key in the price list. Absent before 0.9.0, as are the next three."),
+      quantity: numberSchema.exactOptional(),
+      unitPrice: numberSchema.exactOptional(),
+      isBought: z.boolean().exactOptional().describe("True if the price is paid once, and false if every year."),
+      perYear: numberSchema,
+      source: stringSchema,
+      grade: stringSchema,
+    }),
+  ),
 });
 
 const layout = z.object({

@@ -2,6 +2,8 @@ import { extractInputProblems } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { findJobForTraining } from "../../jobs/question/sizeRequest.js";
 import { keepDistinct } from "../../kernel/collections.js";
+import { toAnsweredResult } from "../../report/shortAnswer/summarizeOutcome.js";
+import type { ShortAnswer } from "../../results/shortAnswerSchema.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import type { ScenarioInput } from "../argumentValidation.js";
 import { createArgumentError, ScenarioError, toScenarioText } from "../argumentValidation.js";
@@ -19,6 +21,7 @@ export type AskJob = keyof OutcomesByJob;
 
 /** What `ask` returns for a job. `kind` tells the types of `result` apart. */
 export type AskOutcome<Job extends AskJob = AskJob> = OutcomesByJob[Job] & {
+  readonly result: { readonly answer: ShortAnswer };
   /** The keys and blocks of the question that the job did not use. */
   readonly unusedKeys: readonly string[];
 };
@@ -55,7 +58,9 @@ export async function answerQuestion<Job extends AskJob>(
     const peek = (): object => Object(parseAndNormalizeScenario(text, QUESTION_NAME, loadPresetCatalog()).data);
     const answering = (job === "capacity" && findJobForTraining({}, peek)) || job;
     asked = { ...(await divideQuestion(text, answering, store)), machine };
-    const { kind, result, areTargetsMet } = await ANSWERS[answering](asked, answering !== job);
+    const outcome = await ANSWERS[answering](asked, answering !== job);
+    const { kind, areTargetsMet } = outcome;
+    const result = toAnsweredResult(outcome);
     return { kind, result, areTargetsMet, unusedKeys: asked.unused } as unknown as AskOutcome<Job>;
   } catch (error) {
     const problems = extractInputProblems(error).map((problem) => (asked ? locateProblem(problem, asked) : problem));

@@ -9,7 +9,6 @@ import { formatComparisonAnswer } from "../../report/answer/comparisonAnswer.js"
 import { formatComparisonDetails } from "../../report/comparison/detailsText.js";
 import { formatResultsCsv, RESULTS_CSV_HEADER } from "../../report/csv.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
-import { createJsonFormatter } from "../../results/json.js";
 import type { ComparisonExtent } from "../../study/compare/comparisonExtent.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { parseEvaluationMethodFlags, withEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
@@ -20,14 +19,10 @@ import { EXPLAIN_FLAG, withOutputFlags } from "../flags/outputFlags.js";
 import { withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
 import { warnOfUnusedMethodFlags } from "../flags/unusedFlags.js";
+import { formatJobOutput, isWholeJsonWanted, selectKeysOf } from "../outputs/jobOutput.js";
 import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import {
-  formatCommandOutput,
-  isJsonWanted,
-  printExplanation,
-  writeFilesAndPrint,
-} from "../outputs/writeFilesAndPrint.js";
+import { printExplanation, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { openScenario } from "../scenarioLoading.js";
 import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
@@ -77,11 +72,11 @@ export async function handler(flags: Flags): Promise<number> {
       () => writeChartAndReportFiles(visuals, "comparison", comparison, origin),
     ],
     () =>
-      formatCommandOutput(
+      formatJobOutput(
         flags,
-        comparison,
-        createJsonFormatter(stackComparisonResultSchema),
+        { ...outcome, result: comparison },
         flags.details ? formatComparisonDetails : formatComparisonAnswer,
+        selectKeysOf(stackComparisonResultSchema),
       ),
   );
   await printExplanation(flags, outcome);
@@ -90,7 +85,7 @@ export async function handler(flags: Flags): Promise<number> {
 
 /** Finds how much of the comparison the requested outputs show. */
 function chooseExtent(flags: Flags): ComparisonExtent {
-  if (isJsonWanted(flags) || flags.details || flags.csv || flags.report) return "all";
+  if (isWholeJsonWanted(flags) || flags.details || flags.csv || flags.report) return "all";
   return flags.chart ? "charts" : "answer";
 }
 

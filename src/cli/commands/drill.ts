@@ -24,7 +24,6 @@ import { buildOtherFaultsSection, formatPlatformDrillDetails } from "../../repor
 import { formatDrillTrend } from "../../report/drill/trendText.js";
 import { renderDocument, type TerminalStyle } from "../../report/format/renderDocument.js";
 import { type ChaosExperimentResult, drillResultSchema, type PlatformDrillResult } from "../../results/drillResult.js";
-import { createJsonFormatter } from "../../results/json.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { appendToDrillHistory, createDrillProvenance, validateDrillHistoryFile } from "../drillHistoryFile.js";
@@ -35,9 +34,10 @@ import { listFlagsUnusedOnPlatform, readScenarioOverrides, withScenarioFlags } f
 import { withShardFlags } from "../flags/shardFlags.js";
 import { warnOfUnusedFlags, warnOfUnusedSetKeys } from "../flags/unusedFlags.js";
 import { readLoadTestLogFile } from "../loadTestLogFile.js";
+import { formatJobOutput, selectKeysOf } from "../outputs/jobOutput.js";
 import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import { formatCommandOutput, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { openScenario } from "../scenarioLoading.js";
 import { hideFolders, listAbsolutePaths } from "../sharedPaths.js";
 import { printSurvival } from "../survivalDrill.js";
@@ -182,15 +182,19 @@ export async function handler(flags: Flags): Promise<number> {
       () => writeChartAndReportFiles(visuals, "drill", result, { scenarios: [file] }),
     ],
     () =>
-      formatCommandOutput(flags, result, createJsonFormatter(drillResultSchema), (escaped, style) =>
-        flattenAndDropFalsy(
-          (flags.details ? formatDetails : formatDrillAnswer)(escaped, style),
-          flags.details === true &&
-            "drill.fault" in implied &&
-            "platform" in escaped &&
-            renderDocument([buildOtherFaultsSection(escaped)], style),
-          drills.length > 0 && formatDrillTrend(escapeControlCharsDeep(drills), style),
-        ).join("\n"),
+      formatJobOutput(
+        flags,
+        { kind: "drill", result, areTargetsMet: result.passed },
+        (escaped, style) =>
+          flattenAndDropFalsy(
+            (flags.details ? formatDetails : formatDrillAnswer)(escaped, style),
+            flags.details === true &&
+              "drill.fault" in implied &&
+              "platform" in escaped &&
+              renderDocument([buildOtherFaultsSection(escaped)], style),
+            drills.length > 0 && formatDrillTrend(escapeControlCharsDeep(drills), style),
+          ).join("\n"),
+        selectKeysOf(drillResultSchema),
       ),
   );
   return result.passed ? ExitCode.DONE : ExitCode.MISSED;

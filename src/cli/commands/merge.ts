@@ -1,6 +1,6 @@
 import yargs, { type Argv } from "yargs";
 import { escapeControlChars } from "../../input/diagnostics/escapeControlChars.js";
-import { InputError } from "../../input/diagnostics/inputError.js";
+import { createInputError, InputError } from "../../input/diagnostics/inputError.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import { decodeTaskResult, getBuildId } from "../../parallel/serializedTask.js";
@@ -49,6 +49,8 @@ export async function handler(flags: Flags): Promise<number> {
   );
   const message = `does not apply to ${question.command}, the command that wrote these shards; remove the flag`;
   if (unknown.length > 0) throw new InputError(unknown.map((flag) => ({ file: `--${flag}`, path: "", message })));
+  if (flags.format === "answer" && original === sweep)
+    throw createInputError("--format", "a sweep has no single answer", "--format json");
   if (scenario) substituteScenarioForFile(scenario.name, scenario.text);
   if (scenario?.isImported) markAsImported(scenario.name);
   // A report names the single command that gives the same result.
@@ -63,7 +65,14 @@ export async function handler(flags: Flags): Promise<number> {
   ]);
   // A shard file may specify the query, but never which files are read or written.
   const queryFlags = pickResultDefiningFlags(Object.fromEntries(known.map((flag) => [flag, question.flags[flag]])));
-  const allFlags = { ...queryFlags, ...printed, ...flags, files, scenario: scenario?.name };
+  const allFlags = {
+    ...queryFlags,
+    ...printed,
+    ...(setsFormat && { format: undefined }),
+    ...flags,
+    files,
+    scenario: scenario?.name,
+  };
   for (const lines of understood)
     (allFlags.json || !known.includes("details") ? process.stderr : process.stdout).write(escapeControlChars(lines));
   const current = parts.filter((part) => part.build === getBuildId());

@@ -11,7 +11,6 @@ import { formatResultsCsv, RESULTS_CSV_HEADER } from "../../report/csv.js";
 import { listReproductionFlags } from "../../report/format/assumptionsAndProvenance.js";
 import { formatRunResultDetails } from "../../report/run/detailsText.js";
 import { formatServiceStackDetails } from "../../report/serviceStackOutput.js";
-import { createJsonFormatter } from "../../results/json.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { stackResultSchema } from "../../results/serviceStackResult.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
@@ -23,15 +22,10 @@ import { withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { withSloFlags } from "../flags/sloFlags.js";
 import { warnOfUnusedMethodFlags } from "../flags/unusedFlags.js";
+import { formatJobOutput, isWholeJsonWanted, selectKeysOf } from "../outputs/jobOutput.js";
 import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
-import {
-  formatCommandOutput,
-  isJsonWanted,
-  printExplanation,
-  printOpening,
-  writeFilesAndPrint,
-} from "../outputs/writeFilesAndPrint.js";
+import { printExplanation, printOpening, writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { readDesignScenario, readScenarioSource } from "../scenarioLoading.js";
 import { toExitCode } from "../terminal/exitCodes.js";
 import { clearProgressLine } from "../terminal/progressLine.js";
@@ -109,13 +103,17 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const { scenario } = request.subject;
   if (flags.shard !== undefined && (scenario.stack || options.replications === "auto"))
     throw createInputError("--shard", scenario.stack ? SHARD_REJECTS_STACK : SHARD_NEEDS_COUNT);
-  const isForText = !isJsonWanted(flags);
-  const showsTableFirst = process.stdout.isTTY && isForText && !(flags.details || flags.ordersServers || withHistory);
+  const isForText = !isWholeJsonWanted(flags);
+  const showsTableFirst = process.stdout.isTTY && !flags.json && !(flags.details || flags.ordersServers || withHistory);
   let printed = 0;
   const preview = (early: RunResult): void => {
     printed = printOpening(flags, buildRunAnswer(escapeControlCharsDeep(early)));
   };
-  const outcome = runJob(request, options, { ...RUN_JOB_OPTIONS, isForText, ...(showsTableFirst && { preview }) });
+  const outcome = runJob(request, options, {
+    varyDefaults: RUN_JOB_OPTIONS.varyDefaults && flags.format !== "answer",
+    isForText,
+    ...(showsTableFirst && { preview }),
+  });
   const result = withHistory?.(outcome.result, scenario) ?? outcome.result;
   clearProgressLine();
   warnOfUnusedMethodFlags(flags, [result]);
@@ -124,11 +122,11 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
     await writeFilesAndPrint(
       [write, () => writeChartAndReportFiles(visuals, "stack", result, { scenarios: [file] })],
       () =>
-        formatCommandOutput(
+        formatJobOutput(
           flags,
-          result,
-          createJsonFormatter(stackResultSchema),
+          { ...outcome, kind: "stack", result },
           flags.details ? formatServiceStackDetails : formatStackAnswer,
+          selectKeysOf(stackResultSchema),
         ),
     );
   else {
@@ -137,12 +135,14 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
       flags.ordersServers && "design" in request.subject
         ? (await import("../../jobs/orderJobServers.js")).addPurchaseToRun(result, request.subject)
         : result;
-    await writeFilesAndPrint([write, () => writeChartAndReportFiles(visuals, "result", ordered, origin)], () =>
-      formatCommandOutput(
-        flags,
-        ordered,
-        createJsonFormatter(runResultSchema),
-        flags.details ? formatRunResultDetails : formatRunAnswer,
+    await writeFilesAndPrint([write, () => writeChartAndReportFiles(visuals, "result", ordered, origin)], async () =>
+      (
+        await formatJobOutput(
+          flags,
+          { ...outcome, kind: "result", result: ordered },
+          flags.details ? formatRunResultDetails : formatRunAnswer,
+          selectKeysOf(runResultSchema),
+        )
       ).slice(printed),
     );
   }

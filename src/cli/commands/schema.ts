@@ -16,6 +16,7 @@ import { poolCapacityResultSchema } from "../../results/poolCapacityResultSchema
 import { recoveryPlanResultSchema } from "../../results/recoveryPlanResultSchema.js";
 import { runResultSchema } from "../../results/runResult.js";
 import { stackResultSchema } from "../../results/serviceStackResult.js";
+import { withAnswerKey } from "../../results/shortAnswerSchema.js";
 import { stackPlanResultSchema } from "../../results/stackPlanResultSchema.js";
 import { stackSweepResultSchema, sweepResultSchema } from "../../results/sweepResultSchema.js";
 import { verifyCommandResultSchema } from "../../results/verifyResultSchema.js";
@@ -27,19 +28,19 @@ export const command = "schema [of]";
 
 /** The schemas of `--json` output, by name. */
 const SCHEMAS = {
-  result: runResultSchema,
-  stack: stackResultSchema,
-  compare: comparisonResultSchema,
-  "stack-compare": stackComparisonResultSchema,
-  drill: drillResultSchema,
-  plan: planResultSchema,
-  "stack-plan": stackPlanResultSchema,
-  "recovery-plan": recoveryPlanResultSchema,
+  result: withAnswerKey(runResultSchema),
+  stack: withAnswerKey(stackResultSchema),
+  compare: withAnswerKey(comparisonResultSchema),
+  "stack-compare": withAnswerKey(stackComparisonResultSchema),
+  drill: withAnswerKey(drillResultSchema),
+  plan: withAnswerKey(planResultSchema),
+  "stack-plan": withAnswerKey(stackPlanResultSchema),
+  "recovery-plan": withAnswerKey(recoveryPlanResultSchema),
   sweep: sweepResultSchema,
   "stack-sweep": stackSweepResultSchema,
-  capacity: capacityPlanResultSchema,
-  "pool-capacity": poolCapacityResultSchema,
-  "inventory-capacity": inventoryCapacityResultSchema,
+  capacity: withAnswerKey(capacityPlanResultSchema),
+  "pool-capacity": withAnswerKey(poolCapacityResultSchema),
+  "inventory-capacity": withAnswerKey(inventoryCapacityResultSchema),
   verify: verifyCommandResultSchema,
   check: checkCommandResultSchema,
   import: importResultSchema,

@@ -4,7 +4,7 @@ import { expandPresetPlaceholders } from "../../input/presets/catalog.js";
 import { FAIL_ON_CONDITIONS } from "../checkGate.js";
 import { type Command, withCommandFlags } from "../command.js";
 import { listFlagNames } from "../flags/flagAliases.js";
-import { OUTPUT_FORMATS } from "../flags/formatFlag.js";
+import { listOutputFormats, OUTPUT_FORMATS } from "../flags/formatFlag.js";
 
 /** A flag or positional argument, as a command defines it. */
 export interface FlagDescription {
@@ -34,10 +34,7 @@ interface ParserDefinitions {
 }
 
 /** The values of flags that hasim parses itself, and that therefore have no choices in yargs. */
-const HANDLER_CHOICES = new Map<string, readonly string[]>([
-  ["format", OUTPUT_FORMATS],
-  ["fail-on", FAIL_ON_CONDITIONS],
-]);
+const HANDLER_CHOICES = new Map<string, readonly string[]>([["fail-on", FAIL_ON_CONDITIONS]]);
 
 /** Lists a command's positional arguments and flags, in the order of their definition. */
 export function describeCommandFlags(command: Command): FlagDescription[] {
@@ -54,7 +51,10 @@ export function describeCommandFlags(command: Command): FlagDescription[] {
     group: groups.findLast(([, keys]) => keys.includes(key))?.[0] ?? "Other:",
     isPositional: positionals.includes(key),
     takesValue: !options.boolean.includes(key),
-    choices: HANDLER_CHOICES.get(key) ?? [...new Set(options.choices[key])],
+    choices:
+      key === "format"
+        ? listOutputFormats(command.command)
+        : (HANDLER_CHOICES.get(key) ?? [...new Set(options.choices[key])]),
     defaultValue: key === "format" ? OUTPUT_FORMATS[0] : options.default[key],
   }));
 }

@@ -13,8 +13,8 @@ import { MCP_TOOLS, type McpTool } from "./tools.js";
 
 const INSTRUCTIONS =
   "hasim estimates the availability, failover time and cost of high-availability clusters. Write values with units, " +
-  "such as 30s, 99.95% or $5000/min. In results, times are in seconds, and each estimate has a mean and a 95% " +
-  "confidence interval. Inputs that you omit use defaults. Tell the user so, and report the confidence interval.";
+  "such as 30s, 99.95% or $5000/min. In results, times are in seconds. " +
+  "Inputs that you omit use defaults. Tell the user so, and pass on the warnings and the obligations of an answer.";
 
 /** The file name that results and problems use for a tool's `text`. */
 const TEXT_NAME = "<text>";
@@ -104,7 +104,9 @@ async function callTool(
     const reason = signal ? `hasim ${name} was stopped by ${signal}` : truncateMcpResultText(stderr);
     return { isError: true, content: [{ type: "text", text: reason }] };
   }
-  return formatResult(tool.output.parse(JSON.parse(json)), truncateMcpResultText(stdout), code === ExitCode.DONE);
+  const data: unknown = JSON.parse(json);
+  const output = tool.output.parse("answer" in tool.output.shape ? { answer: data } : data);
+  return formatResult(output, truncateMcpResultText(stdout), code === ExitCode.DONE);
 }
 
 /** The protocol recommends repeating structured content as JSON text, for clients that read only text. */

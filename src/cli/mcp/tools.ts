@@ -1,20 +1,10 @@
 import { z } from "zod";
 import { estimateSchema } from "../../kernel/statistics/estimateSchemas.js";
-import { verdictSchema } from "../../objectives/objectiveResultSchemas.js";
 import { assessmentSchema } from "../../results/assessmentSchema.js";
-import { capacityPlanResultSchema } from "../../results/capacityResultSchema.js";
 import { checkCommandResultSchema } from "../../results/checkResultSchema.js";
-import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { importResultSchema } from "../../results/configImportAndReviewSchemas.js";
-import { planResultSchema } from "../../results/planResultSchema.js";
-import { planTotalField } from "../../results/planTotalSchema.js";
-import { poolCapacityResultSchema } from "../../results/poolCapacityResultSchema.js";
-import { productionDowntimeForecastSchema } from "../../results/productionForecastSchema.js";
-import { purchaseSchema } from "../../results/purchaseSchema.js";
-import { siteRecoverySchema } from "../../results/recoveryPlanResultSchema.js";
 import { runResultSchema } from "../../results/runResult.js";
-import { stackPlanResultSchema } from "../../results/stackPlanResultSchema.js";
-import { survivalRowSchema } from "../../results/survivalResult.js";
+import { shortAnswerSchema } from "../../results/shortAnswerSchema.js";
 import { sweepResultSchema } from "../../results/sweepResultSchema.js";
 import type { Command } from "../command.js";
 import * as checkCommand from "../commands/check.js";
@@ -33,7 +23,7 @@ export interface McpTool {
   readonly description: string;
   /** The common flags of the command, which are arguments of the tool. None may write a file or open a connection. */
   readonly flags: string;
-  /** The output schema, which selects fields of the command's `--json`. */
+  /** The output schema: the answer of a job, or else some fields of the command's `--json`. */
   readonly output: z.ZodObject;
 }
 
@@ -42,50 +32,16 @@ const REQUIREMENT_FLAGS = `service set rto rpo availability downtime-cost surviv
 const CLUSTER_FLAGS = `${REQUIREMENT_FLAGS} arch nodes need zones sites gpus mtbf repair-contract witness fencing safeguards waive
   slo window longer-than slo-name max-time`;
 
-/** An assessment without the details that would crowd out the other results of a list. */
-const briefAssessment = assessmentSchema.omit({ intervals: true, causes: true });
+/** A job returns its answer, which the command writes by itself. */
+const answerOutput = z.object({ answer: shortAnswerSchema });
 
-const metricsOutput = runResultSchema
-  .pick({
-    understood: true,
-    availability: true,
-    downtimePerYear: true,
-    outagesPerYear: true,
-    objectives: true,
-    warnings: true,
-    slo: true,
-  })
-  .extend({
-    assessment: assessmentSchema,
-    cost: z
-      .object({ infrastructure: z.number(), outage: estimateSchema.nullable(), currency: z.string() })
-      .describe("Annual cost."),
-    forecast: productionDowntimeForecastSchema
-      .omit({ assumptions: true })
-      .nullish()
-      .describe("Expected downtime in production, including site, network and release outages."),
-  });
-
-const comparedOutput = metricsOutput.extend({
-  assessment: briefAssessment,
-  scenario: z.string(),
-  architecture: z.string().optional().describe("Absent for a stack."),
+const sweepPointOutput = runResultSchema.pick({ availability: true, downtimePerYear: true, objectives: true }).extend({
+  cost: z
+    .object({ infrastructure: z.number(), outage: estimateSchema.nullable(), currency: z.string() })
+    .describe("Annual cost."),
+  // The details would crowd out the other points.
+  assessment: assessmentSchema.omit({ intervals: true, causes: true }),
 });
-
-const briefPurchase = purchaseSchema.pick({
-  model: true,
-  hosts: true,
-  spares: true,
-  orders: true,
-  totalCost: true,
-  currency: true,
-});
-
-/** The verdict of a table of faults, in the terms of an experiment. */
-const renameVerdict = (verdict: unknown): unknown =>
-  verdict === "inconclusive" ? "undecided" : (verdict ?? undefined);
-
-const timesOutput = z.object({ mean: estimateSchema, p95: estimateSchema }).nullish();
 
 export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
   run: {
@@ -93,16 +49,14 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
     description:
       "Estimate the availability, annual downtime and cost of one cluster or a stack of services, in each scope: cluster, infrastructure and production.",
     flags: `${CLUSTER_FLAGS} history`,
-    output: metricsOutput,
+    output: answerOutput,
   },
   compare: {
     command: compareCommand,
     description:
       'Compare the downtime and cost of several clusters or stacks under the same failures. Pass several files, or a list in arch, such as "active-passive,n+1". With one design or none, the usual ones are added.',
     flags: CLUSTER_FLAGS,
-    output: stackComparisonResultSchema
-      .pick({ recommended: true, differences: true })
-      .extend({ results: z.array(comparedOutput) }),
+    output: answerOutput,
   },
   sweep: {
     command: sweepCommand,
@@ -112,10 +66,7 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
     output: z.object({
       points: z.array(
         sweepResultSchema.shape.points.element.extend({
-          result: metricsOutput
-            .pick({ availability: true, downtimePerYear: true, objectives: true, cost: true })
-            .extend({ assessment: briefAssessment })
-            .nullable(),
+          result: sweepPointOutput.nullable(),
         }),
       ),
     }),
@@ -126,10 +77,7 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
       "Work out how many nodes a growing load needs to meet an availability target, and from when. For a stack, work out how many spare hosts each pool needs. For an inventory of VMs and its quotes in files, say which hosts to buy.",
     flags: `service set arch availability rto rpo downtime-cost demand capacity-per-node request-time latency-p99 max-utilization
       growth horizon zones host budget platform gpus environment scope`,
-    output: capacityPlanResultSchema
-      .pick({ steps: true, latency: true, zoneLoss: true, outOfReach: true, warnings: true })
-      .extend({ assessment: assessmentSchema, pools: poolCapacityResultSchema.shape.pools, purchase: briefPurchase })
-      .partial(),
+    output: answerOutput,
   },
   trace: {
     command: traceCommand,
@@ -146,56 +94,14 @@ export const MCP_TOOLS: Readonly<Record<string, McpTool>> = {
     description:
       "Recommend the lowest-cost design that meets availability, RTO and RPO targets. Explains why, and what would change the recommendation. For a stack, recommends the best set of changes to its services. For an inventory of VMs and its tiers in files, plans the hosts and the recovery.",
     flags: `${REQUIREMENT_FLAGS} budget today max-sites restore-rate daily-change growth`,
-    output: z.object({
-      scope: assessmentSchema.shape.scope.optional(),
-      assessment: assessmentSchema.nullish().describe("Of the recommendation."),
-      obstacle: planResultSchema.shape.obstacle.optional(),
-      recommendation: z
-        .union([
-          planResultSchema.shape.recommendation.unwrap().omit({ because: true, insight: true }),
-          stackPlanResultSchema.shape.recommendation.unwrap().omit({ scenario: true, services: true }),
-        ])
-        .nullish()
-        .describe("For an inventory, the answer is in total, purchase and disasterRecovery instead."),
-      total: planTotalField,
-      purchase: briefPurchase.optional(),
-      disasterRecovery: siteRecoverySchema
-        .pick({ verdict: true, place: true, costPerYear: true, currency: true })
-        .optional(),
-      warnings: runResultSchema.shape.warnings.optional(),
-      today: stackPlanResultSchema.shape.today.omit({ services: true }).optional().describe("The stack as it is."),
-      changes: stackPlanResultSchema.shape.changes.optional(),
-    }),
+    output: answerOutput,
   },
   drill: {
     command: drillCommand,
     description:
       "Simulate one fault on a platform such as Patroni or etcd. Returns the time until the failure is detected, the service is restored and clients recover. With the fault all, returns a table of what the cluster survives.",
     flags: "service set arch nodes platform rto rpo seed fault for threshold measured",
-    output: z.object({
-      trials: z
-        .object({
-          count: z.number(),
-          ttd: timesOutput.nullable(),
-          ttr: timesOutput.nullable(),
-          ttrClients: timesOutput.optional(),
-        })
-        .optional()
-        .describe("Time to detect (ttd), to recover (ttr) and until clients recover (ttrClients), in seconds."),
-      failureTable: z
-        .array(
-          survivalRowSchema
-            .pick({ name: true, outcome: true, recoveryTime: true, dataLoss: true, verdict: true })
-            .partial(),
-        )
-        .optional(),
-      verdict: z
-        .preprocess(renameVerdict, verdictSchema.optional())
-        .describe(
-          "Of an experiment, or of all faults. It is undecided if the platform's reaction to a fault is not modeled.",
-        ),
-      failovers: z.number().nullish().describe("Number of trials in which another node took over."),
-    }),
+    output: answerOutput,
   },
   check: {
     command: checkCommand,

@@ -13,19 +13,18 @@ import { attemptAllFileWrites, type OptionalFileWriter } from "./outputFiles.js"
  * Finishes a command: writes its files, prints its result even if that failed, and only then reports any errors. Files
  * come first, because the process exits if stdout cannot be written.
  */
-export async function writeFilesAndPrint(writes: readonly OptionalFileWriter[], format: () => string): Promise<void> {
+export async function writeFilesAndPrint(
+  writes: readonly OptionalFileWriter[],
+  format: () => string | Promise<string>,
+): Promise<void> {
   try {
     await attemptAllFileWrites(writes);
   } finally {
-    const text = format();
+    const text = await format();
     clearProgressLine();
     process.stdout.write(text);
   }
 }
-
-/** Whether `formatCommandOutput` writes the JSON of a result, in place of its text or beside it. */
-export const isJsonWanted = ({ json }: Readonly<Record<string, unknown>>): boolean =>
-  Boolean(json || process.env.HASIM_JSON_FD);
 
 /**
  * Prints an answer part by part, each as soon as it is known.

@@ -92,7 +92,7 @@ export async function runShardCommand(
   const printed = {
     json: flags.json === true,
     details: flags.details === true,
-    ...(flags.format === "markdown" && { format: "markdown" as const }),
+    format: (["markdown", "answer"] as const).find((format) => format === flags.format),
   };
   writeOutputFile(out, serializeShardFile({ shard, shards, question, words, printed, understood, blocks }));
   process.stderr.write(

@@ -26,7 +26,7 @@ const shardFileSchema = z.object({
   }),
   /** The command line as typed, followed by its output mode and the notes on imported config files. */
   words: z.array(z.string()),
-  printed: z.object({ json: z.boolean(), details: z.boolean(), format: z.literal("markdown").optional() }),
+  printed: z.object({ json: z.boolean(), details: z.boolean(), format: z.enum(["markdown", "answer"]).optional() }),
   understood: z.array(z.string()),
   /** Encoded task results by key. They are decoded into buffers, which lie outside the size-limited heap. */
   blocks: z.record(

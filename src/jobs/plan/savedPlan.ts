@@ -2,6 +2,7 @@ import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { findUnreadableVersion, getVersionedFormatName } from "../../results/formatVersions.js";
 import { formatJson } from "../../results/json.js";
 import { type PlanResult, planResultSchema } from "../../results/planResultSchema.js";
+import type { Answered } from "../../results/shortAnswerSchema.js";
 import { type StackPlanResult, stackPlanResultSchema } from "../../results/stackPlanResultSchema.js";
 import { migrateResult } from "../migration/migrateResult.js";
 
@@ -15,7 +16,7 @@ export const isStackPlan = (plan: object): plan is StackPlanResult => "minimizes
 const getFormat = (plan: object): keyof typeof SCHEMAS => (isStackPlan(plan) ? "stack-plan" : "plan");
 
 /** Serializes a plan for saving: the `--json` output plus its format identifier. */
-export const serializePlan = (plan: AnyPlanResult): string =>
+export const serializePlan = (plan: Answered<AnyPlanResult>): string =>
   formatJson({ ...plan, format: getVersionedFormatName(getFormat(plan)) });
 
 /**

@@ -1,3 +1,4 @@
+import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { advice, flag, flagAside, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, joinWithAnd, listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
@@ -49,16 +50,12 @@ import { listWarningCaveats } from "./warningCaveats.js";
 export function buildComparisonAnswer(comparison: StackComparisonResult): Answer {
   const designs = listShownDesigns(comparison);
   const choice = designs[findRecommendedRow(comparison)];
-  // The faults of a design that hasim has chosen and then rejected are nothing that the user has to fix.
-  const relevant = designs.filter((design) => !choice || design === choice || !design.purchase.suggested);
-  const warnings = groupRunResultsByWarning(
-    relevant.map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
-  ).map(({ of, ...warning }) => ({ ...warning, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));
+  const warnings = listComparisonWarnings(designs, choice);
   const spares = buildSparesComparison(designs, choice);
   if (spares)
     return { ...spares, caveats: [...spares.caveats, ...listWarningCaveats(warnings), ...optional(TYPICAL_VALUES)] };
   const hasRecovery = designs.every(({ purchase }) => purchase.recovery);
-  const failures = relevant.flatMap(({ source }) => source.failureTable ?? []);
+  const failures = listRelevantDesigns(designs, choice).flatMap(({ source }) => source.failureTable ?? []);
   // The table says which designs have no backup, or lose writes. Other sentences name the safeguards, or their lack.
   const isSaid = (code: string): boolean =>
     (hasRecovery && ["no-copy", "async-loses"].includes(code)) ||
@@ -100,6 +97,21 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
 }
 
 export const formatComparisonAnswer = createAnswerFormatter(buildComparisonAnswer);
+
+/** The faults of a design that hasim has chosen and then rejected are nothing that the user has to fix. */
+const listRelevantDesigns = (
+  designs: readonly ComparedDesign[],
+  choice: ComparedDesign | undefined,
+): ComparedDesign[] => designs.filter((design) => !choice || design === choice || !design.purchase.suggested);
+
+/** Lists each warning once, with the names of the designs that have it. */
+export const listComparisonWarnings = (
+  designs: readonly ComparedDesign[],
+  choice: ComparedDesign | undefined,
+): (ScenarioWarning & { readonly subject: string })[] =>
+  groupRunResultsByWarning(
+    listRelevantDesigns(designs, choice).map((row) => ({ ...row, warnings: dropWarningsCoveredByForecast(row) })),
+  ).map(({ of, ...warning }) => ({ ...warning, subject: collectDistinctTexts(of, ({ name }) => name).join(", ") }));
 
 type Column = readonly [header: string, cell: (design: ComparedDesign) => Inline];
 

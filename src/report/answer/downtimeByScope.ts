@@ -43,6 +43,10 @@ export const findWidestCountedScope = (assessment: Assessment): DowntimeScope | 
 export const listWiderScopes = (assessment: Assessment): DowntimeScope[] =>
   SCOPES.filter((scope) => !isWithinScope(scope, assessment.scope) && addsCauses(assessment, scope));
 
+/** Lists the design's own scope, and each wider one that adds some downtime. */
+export const listShownScopes = (assessment: Assessment): DowntimeScope[] =>
+  SCOPES.filter((scope) => scope === "cluster" || addsCauses(assessment, scope));
+
 /** Formats the downtime in a scope. That in production is a forecast: "about 7h 40m". */
 export const formatExpectedDowntime = (assessment: Assessment, scope: DowntimeScope): string =>
   `${scope === "production" && addsCauses(assessment, scope) ? "about " : ""}${formatScopeDowntime(assessment, scope)}`;
@@ -129,7 +133,7 @@ export function isJudgedOnSimulatedDowntime({
  */
 export function buildCausesTable(assessment: Assessment, own: string, placement = ""): Block {
   const target = findAvailabilityTarget(assessment);
-  const scopes = SCOPES.filter((scope) => scope === "cluster" || addsCauses(assessment, scope));
+  const scopes = listShownScopes(assessment);
   const remarks = { cluster: "", infrastructure: placement, production: "rough guess" };
   const formatVerdictOrRemark = (scope: DowntimeScope): Inline => {
     if (!target) return muted(remarks[scope]);

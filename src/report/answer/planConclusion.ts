@@ -61,11 +61,16 @@ const OPENINGS = {
 /** The answer to a question that has neither a target nor a price. */
 export const DEPENDS_ON_PRICE = "The choice depends on what an hour of downtime costs you.";
 
+/** Names the recommended design, with where it runs. */
+export function nameRecommendedDesign(plan: PlanSummary): string {
+  const own = { ...plan.recommendation!.candidate, practices: [] };
+  const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
+  return locateRecommendedDesign(plan, name);
+}
+
 function describeRecommendedDesign(plan: PlanSummary): string {
   const { candidate } = plan.recommendation!;
-  const own = { ...candidate, practices: [] };
-  const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
-  const design = locateRecommendedDesign(plan, name);
+  const design = nameRecommendedDesign(plan);
   if (plan.comparison?.dependsOnPrice) return `${DEPENDS_ON_PRICE} If that is next to nothing, use ${design}.`;
   const row = plan.comparison?.rows.find(({ id }) => id === candidate.id);
   const choice = getChoice(row ?? plan.recommendation!);

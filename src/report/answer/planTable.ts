@@ -40,7 +40,7 @@ const listOtherTargets = (plan: PlanSummary) =>
 export const showsSiteLoss = (plan: PlanSummary): boolean => listRecoveryColumns(plan).length > 0;
 
 /** Lists a row for each choice and one for today's setup, or else the main options. */
-function selectRows(plan: PlanSummary): ComparisonRow[] {
+export function selectRows(plan: PlanSummary): ComparisonRow[] {
   const choices = listChoiceRows(plan);
   if (choices.length === 0) return selectMainRows(plan, MAX_OPTIONS);
   const all = listComparisonRows(plan);

@@ -118,7 +118,7 @@ export function describeVerdict(assessment: Assessment, subject: string, own: st
 
 const isJob = ({ figures }: RunResult): boolean => "effectiveTime" in figures;
 
-const nameClusterFailures = (result: RunResult): string =>
+export const nameClusterFailures = (result: RunResult): string =>
   nameCountedCauses([result.assessment], "cluster", nameOwnFailures([result]));
 
 function describePlacement({ assessment, nodes, layout }: RunResult): string {

@@ -29,7 +29,7 @@ const NAMES = { ...PRODUCT_NAMES, san: "SAN", nas: "NAS" };
 const nameArrays = ({ arrays, product }: HostDesign): string =>
   arrays > 1 ? `${arrays} ${product ? NAMES[product] : "array"}s` : product ? `a ${NAMES[product]}` : "an array";
 
-function nameDesign(design: HostDesign): string {
+export function nameHostDesign(design: HostDesign): string {
   const { kind, product, zones } = design;
   const name = product ? NAMES[product] : "Disks";
   if (kind === "array") return `Hosts and ${nameArrays(design)}`;
@@ -47,7 +47,7 @@ export function describeExtras({ designs: [chosen] = [], split }: PurchasePlan):
   return extras[0] ? ` with ${joinWithAnd(extras)}` : "";
 }
 
-const findRow = ({ failureTable }: HostDesign, cause: string): FailureTableRow | undefined =>
+export const findRow = ({ failureTable }: HostDesign, cause: string): FailureTableRow | undefined =>
   failureTable.findLast((row) => row.cause === cause);
 
 const mark = ({ verdict }: FailureTableRow, text: string): Inline =>
@@ -97,7 +97,7 @@ export function buildDesignsTable({ designs = [], currency, horizon, isRented }:
       : [design],
   );
   const columns: (Column<(typeof rows)[number]> | false)[] = [
-    ["Design", (row) => (row.isSmaller ? "The same, smaller" : nameDesign(row))],
+    ["Design", (row) => (row.isSmaller ? "The same, smaller" : nameHostDesign(row))],
     [
       "Hosts",
       ({ hosts, zones }) => (zones === 2 ? `${Math.ceil(hosts / 2)}+${Math.floor(hosts / 2)}` : formatInteger(hosts)),

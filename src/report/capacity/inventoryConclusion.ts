@@ -29,7 +29,7 @@ export function concludeInventory(result: InventoryCapacityResult): Message[] {
     outOfReach && describeOutOfReach(outOfReach),
     describeUnmetRecovery(result),
     purchase ? describePurchase(purchase, describeUnmetBudget(result.budget)) : describeClusters(result),
-    result.total && describeTotal(result.total),
+    result.total && describeTotal(result),
     listOtherWarnings(result).filter(qualifiesVerdict).map(toTypedText),
   );
 }

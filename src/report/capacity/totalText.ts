@@ -13,7 +13,7 @@ import { headline, paragraph, type Section, table, titledSection } from "../form
 import { buildBillTable, listPlannedLines, type ShownBillLine } from "./billTable.js";
 import { describeSplit } from "./clusterRulesText.js";
 import { buildDesignsTable, describeExtras, formatHostFailure } from "./designText.js";
-import { buildTable, describeUnmetBudget, formatQuoteName, listHostResources } from "./purchaseText.js";
+import { buildTable, describeUnmetBudget, formatQuoteName, getChosenSize, listHostResources } from "./purchaseText.js";
 
 function formatCostOfLines(lines: readonly ShownBillLine[], currency: string): string {
   const once = Math.round(sumBy(lines, (line) => line.once));
@@ -32,13 +32,16 @@ export function formatSpending(total: PlanTotal, part?: "hosts" | "recovery"): s
 }
 
 /** States the total, and whether it is over the budget. */
-export function describeTotal(total: PlanTotal): string[] {
+export function describeTotal(hosts: InventoryCapacityResult, recoveryCostPerYear = 0): string[] {
+  const total = hosts.total!;
   const { budget, currency } = total;
+  const annual = sumBy(listHostPurchases(hosts), (one) => getChosenSize(one).costPerYear) + recoveryCostPerYear;
   const added =
     budget &&
     `With depreciation, it adds ${formatRoughMoney(budget.cost, currency)} a year${budget.unpriced[0] ? `, without ${joinWithAnd(budget.unpriced)}` : ""}.`;
   return flattenAndDropFalsy(
     `In all, the plan costs ${formatSpending(total)}${total.leavesOut.includes(SHARED_STORAGE) ? ", without an array" : ""}.`,
+    !budget && total.now > 0 && `With depreciation, that is ${formatRoughMoney(annual, currency)} a year.`,
     budget && `${added} ${describeUnmetBudget(budget) ?? "That is within your budget."}`,
   );
 }

@@ -51,7 +51,7 @@ function summarizeBothHalves(hosts: InventoryCapacityResult, plan: SiteRecovery)
   const total = hosts.total!;
   const event = covers(plan, "site") ? `a lost ${plan.lostPlace}` : "ransomware";
   return flattenAndDropFalsy(
-    describeTotal(total),
+    describeTotal(hosts, plan.costPerYear),
     `For a failed host, ${describeHostsToHave(hosts)}: ${formatSpending(total, "hosts")}.`,
     listSplits(hosts),
     hosts.purchase && describeArrayChoice(hosts.purchase),

@@ -23,6 +23,10 @@ export const listOwnServices = ({ services }: StackResult): NamedService[] =>
 export const rankServices = (result: StackResult): NamedService[] =>
   listOwnServices(result).sort(([, a], [, b]) => b.wouldSave - a.wouldSave);
 
+/** Lists the services in the order of their table. */
+export const listRankedServices = (result: StackResult): NamedService[] =>
+  isPortfolio(result) ? rankApplications(result) : rankServices(result);
+
 /** Lists the services that have their own targets or downtime cost. */
 export function listAssessedServices(result: StackResult): NamedService[] {
   const targeted = new Set(result.objectives.map(({ service }) => service));
@@ -65,7 +69,7 @@ function describeDelays({ dependsOn }: StackServiceResult): string[] {
 /** Builds the table of the `max` services with the most impact on users or, in a portfolio, the most downtime. */
 export function buildServicesSection(result: StackResult, max = Number.POSITIVE_INFINITY, isBrief = false): Section {
   const isSeparate = isPortfolio(result);
-  const ranked = isSeparate ? rankApplications(result) : rankServices(result);
+  const ranked = listRankedServices(result);
   const shown = ranked.slice(0, max);
   const hasCosts = shown.some(([, { cost }]) => cost?.outage);
   const hasCopies = shown.some(([, { count }]) => count);

@@ -246,6 +246,10 @@ export const sumCostOfClusters = (clusters: number, scenario: Scenario, design: 
 export function annualizeItems(items: readonly Purchase[]): CostLine[] {
   return items.map((item) => ({
     what: item.quantity === 1 ? item.name : `${Number(item.quantity.toFixed(3)) || item.quantity} × ${item.name}`,
+    item: item.name,
+    quantity: item.quantity,
+    unitPrice: item.price.amount,
+    isBought: (item.lifetime ?? YEAR) !== YEAR,
     perYear: annualize(item),
     source: item.price.source,
     grade: item.price.grade,

@@ -120,7 +120,7 @@ export function judgeDrill(
     EFFORTS.find((effort) => TRIALS_BY_EFFORT[effort] * (1 - rule.compliance) >= MIN_TAIL_TRIALS) ?? "simulated";
   const judged = listDrillTargets(scenario, scope).map(({ name, target, threshold }) => {
     const { verdict, deciding, share } = judgeFailures(failures, name, target, rule);
-    const { expression, metric } = threshold;
+    const { expression, metric, limit } = threshold;
     const measure = deciding?.[FIGURE_BY_OBJECTIVE[name]];
     const first = measure?.shareWithin(target.seconds, "first") ?? UNKNOWN_FRACTION_INTERVAL;
     const needsMore = first.level < 1 && judgeAgainstLowerLimit(first, rule.compliance) === "undecided";
@@ -134,7 +134,7 @@ export function judgeDrill(
     const fits =
       verdict === "undecided" || (!Number.isNaN(shown) && meetsThreshold(shown, threshold) === (verdict === "met"));
     const value = fits ? shown : findValue(needsMore ? "simulated" : "first");
-    const check = { expression, metric, value, passed: verdict === "met", verdict };
+    const check = { expression, metric, limit, value, passed: verdict === "met", verdict };
     const usual = getRecoveryShare(scenario);
     const passesInRun =
       verdict !== "met" &&

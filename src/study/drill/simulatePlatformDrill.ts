@@ -298,10 +298,10 @@ const nanToInfinity = (seconds: number): number => (Number.isNaN(seconds) ? Numb
 type DrillTimes = Pick<PlatformDrillResult["trials"], "ttd" | "ttr" | "ttrClients">;
 
 function judgeThreshold(threshold: DrillThreshold, times: DrillTimes): DrillThresholdCheck {
-  const { expression, metric, statistic = "max" } = threshold;
+  const { expression, metric, limit, statistic = "max" } = threshold;
   const observed = times[metric as keyof DrillTimes][statistic];
   const value = (typeof observed === "number" ? observed : observed.mean) ?? Number.POSITIVE_INFINITY;
-  return { expression, metric, value, passed: meetsThreshold(value, threshold) };
+  return { expression, metric, limit, value, passed: meetsThreshold(value, threshold) };
 }
 
 /** Describes the first trial with the median recovery time. */

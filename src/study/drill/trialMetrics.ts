@@ -180,7 +180,7 @@ export function checkThresholdAcrossTrials(
   trials: readonly ExperimentTrialMetrics[],
   preset?: "missed" | "undecided",
 ): DrillThresholdCheck {
-  const { expression, metric, statistic } = threshold;
+  const { expression, metric, limit, statistic } = threshold;
   const values = collectValues(threshold, trials);
   const value =
     threshold.share !== undefined
@@ -188,15 +188,15 @@ export function checkThresholdAcrossTrials(
       : statistic === undefined || metric === "latency"
         ? findWorst(values, threshold)
         : computeStatistic(values, statistic);
-  if (preset) return { expression, metric, value, passed: false, verdict: preset };
+  if (preset) return { expression, metric, limit, value, passed: false, verdict: preset };
   const passed = values.length === 0 || meetsThreshold(value, threshold);
   if (passed && metric === "ttr" && isUpperLimitThreshold(threshold)) {
     // A service whose requests go on failing has not recovered, whatever its nodes do.
     const perFault = findTypicalOverload(trials);
     if (!meetsThreshold(perFault, threshold))
-      return { expression, metric, value: perFault, passed: false, verdict: "missed" };
+      return { expression, metric, limit, value: perFault, passed: false, verdict: "missed" };
   }
-  return { expression, metric, value, passed, verdict: passed ? "met" : "missed" };
+  return { expression, metric, limit, value, passed, verdict: passed ? "met" : "missed" };
 }
 
 function collectValues({ metric, statistic }: DrillThreshold, trials: readonly ExperimentTrialMetrics[]): number[] {

@@ -12,8 +12,9 @@ import {
   type ForecastableResult,
   formatForecastRange,
 } from "../../report/forecast/phrases.js";
+import { summarizeOutcome } from "../../report/shortAnswer/summarizeOutcome.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
-import { createJsonFormatter } from "../../results/json.js";
+import { formatJson, toPublicJson } from "../../results/json.js";
 import { type RunResult, runResultSchema } from "../../results/runResult.js";
 import { type StackResult, stackResultSchema } from "../../results/serviceStackResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -96,7 +97,10 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
         command: ["run", "scenario.yaml"],
         files: [{ name: "scenario.yaml", text }],
       },
-      json: createJsonFormatter(kind === "stack" ? stackResultSchema : runResultSchema)(result),
+      json: formatJson({
+        answer: summarizeOutcome(outcome),
+        ...toPublicJson(kind === "stack" ? stackResultSchema : runResultSchema, result),
+      }),
     },
   };
 }

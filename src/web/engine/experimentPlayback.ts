@@ -15,8 +15,9 @@ import { getPlatform } from "../../platforms/registry.js";
 import { formatEventKind } from "../../report/drill/drillLabels.js";
 import { describeCollapse } from "../../report/drill/overloadText.js";
 import { capitalize } from "../../report/format/labels.js";
+import { summarizeOutcome } from "../../report/shortAnswer/summarizeOutcome.js";
 import { type ChaosExperimentResult, type DrillTimelineEvent, drillResultSchema } from "../../results/drillResult.js";
-import { createJsonFormatter } from "../../results/json.js";
+import { formatJson, toPublicJson } from "../../results/json.js";
 import { USUAL_SAFEGUARDS_CODE } from "../../results/safeguardWarningCodes.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
@@ -138,7 +139,10 @@ export function simulateExperimentPlayback(
     hasCluster: clusters[0] !== PLACEHOLDER_CLUSTER,
     services: clusters.flatMap((entry) => entry.service ?? []),
     drill,
-    json: createJsonFormatter(drillResultSchema)(result),
+    json: formatJson({
+      answer: summarizeOutcome({ kind: "drill", result, areTargetsMet: result.passed }),
+      ...toPublicJson(drillResultSchema, result),
+    }),
     result,
     events: result.timeline.map((event) => ({
       ...event,

@@ -12,6 +12,7 @@ import { checkCloseCall, checkRelaxations, checkSeed, checkSharedSearch, checkTi
 import { checkForcedPurchase, checkPricedPurchase } from "./purchaseSearch.js";
 import { checkContainedDesigns, checkDeadServer, checkIdleStandbys, checkSiteLoss } from "./recovery.js";
 import { checkExportedPurchase, checkSavedQuestion } from "./reopenedAnswer.js";
+import { checkAnswerAlone, checkShortAnswer } from "./shortAnswer.js";
 import { checkStatedChoice } from "./statedChoice.js";
 import { checkTickedFigures } from "./tickedFigures.js";
 import { checkUnusedInputs } from "./unusedInput.js";
@@ -20,6 +21,8 @@ import { checkUnusedInputs } from "./unusedInput.js";
 export const LAWS: Readonly<Record<string, Law>> = {
   "a laxer target never costs more": checkLaxerTarget,
   "a total is the sum of its bill": checkBillTotal,
+  "each figure in `answer` equals the one on the screen": checkShortAnswer,
+  "--format answer prints the `answer` of --json": checkAnswerAlone,
   "run confirms an exported plan": checkExportedPlan,
   "exported hosts get the same size, verdicts and downtime again": checkExportedPurchase,
   "a saved question gives the answer that wrote it": checkSavedQuestion,

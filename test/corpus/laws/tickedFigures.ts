@@ -1,46 +1,18 @@
 // The figures beside a ✓, as a reader sees them on the default screen.
 
-import { identifyResult } from "../../../src/api/identifyResult.js";
 import { formatDuration, parseDuration } from "../../../src/input/units/duration.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
-import { buildComparisonAnswer } from "../../../src/report/answer/comparisonAnswer.js";
-import { buildDrillAnswer } from "../../../src/report/answer/drillAnswer.js";
-import { stagePlanAnswer } from "../../../src/report/answer/planAnswer.js";
-import { buildPurchaseAnswer } from "../../../src/report/answer/purchaseAnswer.js";
-import { buildRecoveryAnswer } from "../../../src/report/answer/recoveryAnswer.js";
-import { buildRunAnswer } from "../../../src/report/answer/runAnswer.js";
-import { buildStackAnswer } from "../../../src/report/answer/stackAnswer.js";
-import { buildStackPlanAnswer } from "../../../src/report/answer/stackPlanAnswer.js";
-import { buildSurvivalAnswer } from "../../../src/report/answer/survivalAnswer.js";
-import { type Section, toPlainText } from "../../../src/report/format/document.js";
+import { toPlainText } from "../../../src/report/format/document.js";
 import type { Answer } from "../answerSystem.js";
 import type { Targets } from "../questions.js";
 import type { Law } from "./law.js";
-
-const SCREENS = {
-  result: buildRunAnswer,
-  stack: buildStackAnswer,
-  comparison: buildComparisonAnswer,
-  drill: buildDrillAnswer,
-  stackPlan: buildStackPlanAnswer,
-  recoveryPlan: buildRecoveryAnswer,
-  capacity: buildPurchaseAnswer,
-  poolCapacity: buildPurchaseAnswer,
-  inventoryCapacity: buildPurchaseAnswer,
-};
-
-/** Returns the tables of an answer's default screen. The plan for a cluster has them only if it has a screen. */
-function buildTables({ result }: Answer): readonly Section[] {
-  if (result.outcome) return result.screen ? stagePlanAnswer(result.screen).opening.tables : [];
-  if (result.experiment) return buildDrillAnswer(result).tables;
-  return (result.otherFailures ? buildSurvivalAnswer : SCREENS[identifyResult(result)!])(result).tables;
-}
+import { buildScreen } from "./screen.js";
 
 /** A row of a table, as its cells by their headers. A table of facts has the headers "0" and "1". */
 type Row = Readonly<Record<string, string>>;
 
 const listRows = (answer: Answer): Row[] =>
-  buildTables(answer)
+  (buildScreen(answer)?.tables ?? [])
     .flat()
     .flatMap((block) =>
       block.kind === "table"

@@ -148,7 +148,7 @@ export async function handler(flags: Flags, tables: QuestionTables): Promise<num
       csv && (() => writeOutputFile(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: history ? [] : [file] }),
     ],
-    () => formatCapacityOutput(flags, result),
+    () => formatCapacityOutput(flags, outcome),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);

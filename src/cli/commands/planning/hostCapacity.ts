@@ -46,7 +46,7 @@ export async function printInventoryCapacity(
       csv && (() => writeOutputFile(csv, formatBillOfMaterialsCsv(result.purchase!))),
       () => writeChartAndReportFiles(visuals, kind, result, { scenarios: [] }),
     ],
-    () => formatCapacityOutput(flags, result),
+    () => formatCapacityOutput(flags, outcome),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);
@@ -70,7 +70,7 @@ export async function printPoolCapacity(
       csv && (() => writeOutputFile(csv, formatPoolBillsCsv(result.pools))),
       () => writeChartAndReportFiles(visuals, kind, result, origin),
     ],
-    () => formatCapacityOutput(flags, result),
+    () => formatCapacityOutput(flags, outcome),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);

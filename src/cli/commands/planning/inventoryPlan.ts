@@ -1,6 +1,6 @@
 // The part of `hasim plan` for an inventory. Without --survive, its JSON, its saved file and some charts are those of a stack.
 
-import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
+import { escapeControlCharsDeep, escapeJsonControlChars } from "../../../input/diagnostics/escapeControlChars.js";
 import { catchInputProblems, createInputError, InputError } from "../../../input/diagnostics/inputError.js";
 import { formatInteger } from "../../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
@@ -19,11 +19,11 @@ import type { QuestionTables } from "../../../jobs/question/questionTables.js";
 import { sumBy } from "../../../kernel/collections.js";
 import { lazily } from "../../../kernel/memoize.js";
 import { formatPurchaseAnswer } from "../../../report/answer/purchaseAnswer.js";
-import { formatRecoveryAnswer } from "../../../report/answer/recoveryAnswer.js";
 import { formatPurchaseDetails } from "../../../report/capacity/purchaseDetails.js";
 import { buildTotalDiff } from "../../../report/capacity/totalText.js";
 import { renderDocument } from "../../../report/format/renderDocument.js";
 import { formatTotalPurchases } from "../../../report/recoveryPlan/recoveryPlanText.js";
+import { summarizeOutcome } from "../../../report/shortAnswer/summarizeOutcome.js";
 import { formatStackPlanDiff } from "../../../report/stackPlan/stackPlanText.js";
 import { addPlannedHosts } from "../../../results/convertPlanFormats.js";
 import { listHostPurchases } from "../../../results/hostPurchases.js";
@@ -33,14 +33,10 @@ import type { StackPlanResult } from "../../../results/stackPlanResultSchema.js"
 import { type ChartAndReportRequest, writeChartAndReportFiles } from "../../chartAndReportFiles.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
 import { importInventoryAsScenario } from "../../inventoryImport.js";
+import { formatJobOutput, isWholeJsonWanted } from "../../outputs/jobOutput.js";
 import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
-import {
-  formatCommandOutput,
-  isJsonWanted,
-  printExplanation,
-  writeFilesAndPrint,
-} from "../../outputs/writeFilesAndPrint.js";
+import { formatCommandOutput, printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { printDiagnostic } from "../../terminal/printDiagnostic.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
@@ -127,7 +123,7 @@ async function printOutcome(
   const drawsStack = STACK_CHARTS.includes(visuals.chart?.name);
   await writeFilesAndPrint(
     [
-      save && (() => writeOutputFile(save, serializePlan(getStack()))),
+      save && (() => writeOutputFile(save, serializePlan({ answer: summarizeOutcome(outcome), ...getStack() }))),
       out && (() => writeHosts(out, flags, outcome)),
       kind === "recoveryPlan" && writeRunbook(result.disasterRecovery),
       drawsStack &&
@@ -145,23 +141,18 @@ async function printOutcome(
         flags,
         flags.buy ? formatTotalPurchases : flags.details ? formatPurchaseDetails : formatPurchaseAnswer,
       );
-      const stack = isJsonWanted(flags) && hasStackFormat(flags, kind) && catchInputProblems(getStack);
+      const stack = isWholeJsonWanted(flags) && hasStackFormat(flags, kind) && catchInputProblems(getStack);
       if (stack && !("problems" in stack))
-        return formatCommandOutput(
-          flags,
-          result,
-          () => formatJson(stack),
-          (escaped, style) =>
-            "disasterRecovery" in escaped ? formatRecoveryAnswer(escaped, style) : formatText(escaped, style),
-        );
+        return escapeJsonControlChars(formatJson({ answer: summarizeOutcome(outcome), ...stack }));
       if (before)
         return formatCommandOutput(flags, before, formatJson, (old, style) =>
           old.total
             ? renderDocument(buildTotalDiff(old.total, escapeControlCharsDeep(result.total!)), style)
             : formatStackPlanDiff(old, escapeControlCharsDeep(getStack()), style),
         );
-      if (kind === "recoveryPlan") return formatRecoveryPlan(flags, result);
-      return formatCommandOutput(flags, result, formatJson, formatText);
+      return outcome.kind === "recoveryPlan"
+        ? formatRecoveryPlan(flags, outcome)
+        : formatJobOutput(flags, outcome, formatText);
     },
   );
   await printExplanation(flags, outcome);

@@ -6,6 +6,7 @@ import {
   runStepsCollectingProblemsAsync,
   unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
+import type { JobOutcome } from "../../../jobs/jobOutcome.js";
 import { addPurchaseToPlan } from "../../../jobs/orderJobServers.js";
 import { type AnyPlanResult, isStackPlan, serializePlan } from "../../../jobs/plan/savedPlan.js";
 import { planJob, summarizePlanJob } from "../../../jobs/plan.js";
@@ -20,6 +21,9 @@ import { formatBillOfMaterials } from "../../../report/plan/billOfMaterialsText.
 import { formatPlanDetails } from "../../../report/plan/planDetailsText.js";
 import { formatPlanDiff } from "../../../report/plan/planDiffText.js";
 import { formatRecommendedScenario } from "../../../report/plan/recommendedScenario.js";
+import { completeAnswer } from "../../../report/shortAnswer/figures.js";
+import { toAnsweredResult } from "../../../report/shortAnswer/summarizeOutcome.js";
+import { summarizeClusterPlan } from "../../../report/shortAnswer/summarizePlan.js";
 import {
   formatRecommendedStack,
   formatStackPlanDetails,
@@ -44,11 +48,11 @@ import { withRecoveryFlags } from "../../flags/recoveryFlags.js";
 import { withScenarioFlags } from "../../flags/scenarioFlags.js";
 import { parseStartDateFlag, withStartDateFlag } from "../../flags/startDateFlag.js";
 import { warnOfUnusedFlags } from "../../flags/unusedFlags.js";
+import { formatJobOutput, isWholeJsonWanted } from "../../outputs/jobOutput.js";
 import { attemptAllFileWrites, writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
 import {
   formatCommandOutput,
-  isJsonWanted,
   printExplanation,
   printStagedAnswer,
   writeFilesAndPrint,
@@ -172,28 +176,31 @@ async function printScenarioPlan(
       `holds a plan for ${isStack ? "a single cluster, but this is a stack" : "a stack, but this is a single cluster"}; save one for this scenario with --save`,
     );
   const mapFile = visuals.chart?.name === "map" ? visuals.chart : undefined;
-  const needsAll = isJsonWanted(flags) || RESULT_FLAGS.some((name) => flags[name]) || visuals.chart !== mapFile;
+  const needsAll = isWholeJsonWanted(flags) || RESULT_FLAGS.some((name) => flags[name]) || visuals.chart !== mapFile;
   if (!isStack && !needsAll) return printPlanAnswer(flags, scenario, out, mapFile);
   const formats: PlanFormats<AnyPlanResult> = isStack ? STACK_FORMATS : CLUSTER_FORMATS;
   const map = mapFile ? "required" : visuals.report ? "ifPossible" : undefined;
   const outcome = planJob({ ...request, kind }, { progress: createProgressLine("candidates"), map });
   clearProgressLine();
   const plan = isStackPlan(outcome.result) ? outcome.result : withOrder(flags, outcome.result, scenario);
+  const ordered = { ...outcome, result: plan } as PlannedOutcome;
   const listsWarnings = !flags.buy && !before && (isStack || plan.recommendation !== null);
   if (!listsWarnings) printScenarioInputWarnings(scenario.text, scenario.fileName, scenario.overrides);
   if (flags.buy || before) for (const warning of plan.warnings ?? []) if (warning.field) printWarning(warning);
   await writeFilesAndPrint(
     [
-      save && (() => writeOutputFile(save, serializePlan(plan))),
+      save && (() => writeOutputFile(save, serializePlan(toAnsweredResult(ordered)))),
       out && (() => writeRecommendedScenario(out, formats.formatScenario(plan))),
       isStackPlan(plan) && writeRunbook?.(plan.disasterRecovery),
       () => writeChartAndReportFiles(visuals, kind, plan, { scenarios: [file] }),
     ],
-    () => format(formats, plan),
+    () => format(formats, ordered),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);
 }
+
+type PlannedOutcome = JobOutcome<"plan", PlanResult> | JobOutcome<"stackPlan", StackPlanResult>;
 
 /** Adds the order for a training job's servers, if `capacity` has passed the question on. */
 const withOrder = <Plan extends PlanSummary>(flags: Flags, plan: Plan, { catalog }: PlanRequest): Plan =>
@@ -210,7 +217,8 @@ async function printPlanAnswer(
   mapFile: ChartFileRequest | undefined,
 ): Promise<number> {
   const plan = summarizePlanJob(scenario, { progress: createProgressLine("candidates"), map: mapFile && "required" });
-  const answer = stagePlanAnswer({ ...plan, summary: withOrder(flags, plan.summary, scenario) });
+  const ordered = { ...plan, summary: withOrder(flags, plan.summary, scenario) };
+  const answer = stagePlanAnswer(ordered);
   clearProgressLine();
   if (!plan.summary.recommendation) printScenarioInputWarnings(scenario.text, scenario.fileName, scenario.overrides);
   try {
@@ -219,7 +227,11 @@ async function printPlanAnswer(
       mapFile && (() => writeMap(mapFile, plan.map!, plan.summary)),
     ]);
   } finally {
-    printStagedAnswer(flags, answer);
+    const toJson = (): string => formatJson(completeAnswer(summarizeClusterPlan(ordered), plan.areTargetsMet));
+    // The text comes part by part.
+    const json = formatCommandOutput(flags, null, toJson, () => "");
+    if (flags.json) process.stdout.write(json);
+    else printStagedAnswer(flags, answer);
   }
   await printExplanation(flags, { kind: "plan", result: plan.summary });
   return toExitCode(plan);
@@ -241,12 +253,12 @@ function rejectSeveralOutputModes(flags: Flags): void {
 function createPlanFormatter(
   flags: Flags,
   before: AnyPlanResult | undefined,
-): (formats: PlanFormats<AnyPlanResult>, plan: AnyPlanResult) => string {
+): (formats: PlanFormats<AnyPlanResult>, outcome: PlannedOutcome) => Promise<string> {
   const dateAfter = flags.json || before ? undefined : parseStartDateFlag(flags);
   if (flags.json || before) warnOfUnusedFlags(["--from"], "only --buy prints dates");
   if (dateAfter && !flags.buy) throw createInputError("--from", "says when to buy: nothing else has a date", "--buy");
-  return (formats, result) =>
-    formatCommandOutput(flags, result, formatJson, (plan, style) => {
+  return (formats, outcome) =>
+    formatJobOutput(flags, outcome, (plan, style) => {
       if (before) return formats.formatDiff(escapeControlCharsDeep(before), plan, style);
       if (flags.buy) return formats.formatPurchases(plan, style, dateAfter);
       return flags.details ? formats.formatDetails(plan, style) : formats.formatSummary(plan, style);

@@ -1,6 +1,7 @@
 // The part of `hasim plan` that plans for the loss of a whole site: that of an inventory, or of a stack.
 
 import { createInputError } from "../../../input/diagnostics/inputError.js";
+import type { JobOutcome } from "../../../jobs/jobOutcome.js";
 import type { PlanInputs } from "../../../jobs/plan/siteRecovery.js";
 import { planJob } from "../../../jobs/plan.js";
 import type { Flags } from "../../../jobs/question/flagValues.js";
@@ -17,13 +18,13 @@ import {
   formatStackPurchases,
 } from "../../../report/stackPlan/stackPlanText.js";
 import { toStackPlan } from "../../../results/convertPlanFormats.js";
-import { formatJson } from "../../../results/json.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../../results/recoveryPlanResultSchema.js";
 import type { ChartAndReportRequest } from "../../chartAndReportFiles.js";
 import { writeChartAndReportFiles } from "../../chartAndReportFiles.js";
+import { formatJobOutput } from "../../outputs/jobOutput.js";
 import { writeOutputFile } from "../../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../../outputs/outputPathValidation.js";
-import { formatCommandOutput, printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
+import { printExplanation, writeFilesAndPrint } from "../../outputs/writeFilesAndPrint.js";
 import { toExitCode } from "../../terminal/exitCodes.js";
 import { clearProgressLine, createProgressLine } from "../../terminal/progressLine.js";
 import { withColumns } from "./columnDetails.js";
@@ -65,18 +66,20 @@ export async function printRecoveryPlan(
       out && (() => writeRecommendedScenario(out, changed)),
       () => writeChartAndReportFiles(visuals, kind, result, origin),
     ],
-    () => formatRecoveryPlan(flags, result),
+    () => formatRecoveryPlan(flags, outcome),
   );
   await printExplanation(flags, outcome);
   return toExitCode(outcome);
 }
 
 /** Formats a plan with a recovery in the way that the flags select. */
-export const formatRecoveryPlan = (flags: Flags, result: RecoveryPlanResult): string =>
-  formatCommandOutput(
+export const formatRecoveryPlan = (
+  flags: Flags,
+  outcome: JobOutcome<"recoveryPlan", RecoveryPlanResult>,
+): Promise<string> =>
+  formatJobOutput(
     flags,
-    result,
-    formatJson,
+    outcome,
     withColumns(flags, (plan: RecoveryPlanResult, style) => {
       const stack = toStackPlan(plan);
       if (flags.buy)

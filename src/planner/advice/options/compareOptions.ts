@@ -66,6 +66,7 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
       label: labelTarget(objective, requirements),
     })),
     ...describeAllowedDowntime(requirements.objectives),
+    ...(requirements.objectives.budget !== undefined && { budget: requirements.objectives.budget }),
     recoveryTargets: describeRecoveryTargets(requirements),
     ...(isService && { choices: choices.map(({ choice, best }) => ({ choice, id: best.candidate.id })) }),
     ...(chosen &&

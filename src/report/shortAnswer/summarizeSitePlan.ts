@@ -1,0 +1,134 @@
+// The answers of `plan` for several services: the changes to a stack, the hosts of an inventory, and the recovery of their site.
+
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
+import { judgeLocalChanges } from "../../planner/recovery/planBothHalves.js";
+import { selectHosts, toStackPlan } from "../../results/convertPlanFormats.js";
+import { listHostPurchases } from "../../results/hostPurchases.js";
+import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
+import type { RecoveredTier, RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
+import type { AnswerTarget, ShortAnswer } from "../../results/shortAnswerSchema.js";
+import type { StackPlanResult } from "../../results/stackPlanResultSchema.js";
+import { describeRecoveryObligations } from "../recoveryPlan/obligationSentences.js";
+import { describeProtection } from "../recoveryPlan/recoverySentences.js";
+import { labelRecoveryItem } from "../recoveryPlan/recoveryTables.js";
+import { covers, getCoveredRansomware } from "../recoveryPlan/recoveryWords.js";
+import { listChangeNames } from "../stackPlan/stackPlanSentences.js";
+import { type PricedLine, toPricedLine, totalBill } from "./bill.js";
+import { type AnswerParts, selectDowntime, toCosts, toRecovery } from "./figures.js";
+import { listFirstOrder, summarizePurchase } from "./summarizePurchase.js";
+import { listTargets } from "./targets.js";
+
+export function summarizeStackPlan(plan: StackPlanResult): AnswerParts {
+  // The plan for an inventory has this format too. Its screen shows the hosts, and not the changes.
+  if (plan.hosts) {
+    const { hosts, purchase, total, disasterRecovery, warnings } = plan;
+    return summarizeInventoryPlan(
+      { ...hosts, ...(purchase && { purchase }), total: total!, warnings },
+      disasterRecovery,
+      warnings,
+    );
+  }
+  const { recommendation: best, assessment, disasterRecovery: recovery, overall, currency } = plan;
+  const getFailures = (service: string | undefined) =>
+    plan.failureTable?.filter(({ subject }) => service === undefined || subject === service);
+  const lines = (best?.purchases ?? []).map(({ what, quantity, each, every, perYear }) =>
+    toPricedLine({ item: what, quantity, unitPrice: each, costPerYear: perYear, isBought: every !== YEAR }),
+  );
+  const hasTargets = plan.today.targets.length > 0 || plan.budget !== null;
+  const local: AnswerParts = {
+    verdict: hasTargets ? judgeLocalChanges(plan) : null,
+    currency,
+    ...(best && {
+      design: joinWithAnd(listChangeNames(plan, best)) || "no change",
+      ...toCosts(best.extraCost, best.loss),
+      ...totalBill(lines, best.extraCost),
+    }),
+    ...(assessment && { ...selectDowntime(assessment), targets: listTargets(assessment, { getFailures }) }),
+    warnings: plan.warnings,
+    rows: plan.changes.map(({ name, extraCost }) => ({ name, costPerYear: extraCost })),
+  };
+  if (!recovery || !overall) return local;
+  return { ...addRecovery(local, lines, recovery, overall.costPerYear), verdict: overall.verdict };
+}
+
+export function summarizeRecoveryPlan(result: RecoveryPlanResult): AnswerParts {
+  const stack = toStackPlan(result);
+  if (stack) return summarizeStackPlan(stack);
+  return summarizeInventoryPlan(selectHosts(result), result.disasterRecovery, result.warnings);
+}
+
+function summarizeInventoryPlan(
+  hosts: InventoryCapacityResult | undefined,
+  recovery: SiteRecovery | undefined,
+  warnings: ShortAnswer["warnings"],
+): AnswerParts {
+  const local = hosts ? summarizePurchase(hosts) : {};
+  if (!recovery) return local;
+  const lines = hosts ? listHostPurchases(hosts).flatMap(listFirstOrder) : [];
+  const both = addRecovery(local, lines, recovery, (local.costPerYear ?? 0) + recovery.costPerYear);
+  // In a cloud, the hosts are rented only on the day.
+  const servers = (local.servers ?? 0) + (recovery.place === "cloud" ? 0 : recovery.hosts);
+  return { ...both, verdict: (hosts?.total ?? recovery).verdict, servers, warnings };
+}
+
+/** Adds the recovery of a site to the half of a plan for a failed server. The tiers become its rows. */
+function addRecovery(
+  local: AnswerParts,
+  lines: readonly PricedLine[],
+  recovery: SiteRecovery,
+  costPerYear: number,
+): AnswerParts {
+  const tiers = covers(recovery, "site") ? recovery.tiers : [];
+  const purchases = recovery.purchases.map(({ item, quantity, price, costPerYear: yearly }) =>
+    toPricedLine(
+      {
+        item,
+        quantity,
+        unitPrice: quantity && (price ?? yearly) / quantity,
+        costPerYear: yearly,
+        isBought: price !== null,
+      },
+      `recovery: ${labelRecoveryItem(item)}`,
+    ),
+  );
+  const attacked = getCoveredRansomware(recovery)?.tiers ?? [];
+  return {
+    ...local,
+    design: flattenAndDropFalsy(local.design, describeProtection(recovery)).join("; ") || "no change",
+    siteIsLost: toRecovery(...tiers),
+    currency: recovery.currency,
+    ...toCosts(costPerYear, local.expectedLossPerYear ?? null),
+    ...totalBill([...lines, ...purchases], costPerYear),
+    targets: [...(local.targets ?? []), ...tiers.flatMap(listTierTargets)],
+    obligations: [...(local.obligations ?? []), ...describeRecoveryObligations(recovery)],
+    rows: recovery.tiers.map((tier) => {
+      const isCovered = tiers.includes(tier);
+      const ofAttack = attacked.find(({ name }) => name === tier.name)?.verdict;
+      return {
+        name: tier.name,
+        verdict: findWorstRowVerdict([isCovered ? tier.verdict : null, ofAttack]),
+        siteIsLost: isCovered ? toRecovery(tier) : null,
+        costPerYear: tier.costPerYear,
+      };
+    }),
+  };
+}
+
+/** A tier has one verdict on its RTO and its RPO. A limit that holds beside a missed one is met. */
+function listTierTargets({ name, rto, rpo, recoveryTime, dataLoss, verdict }: RecoveredTier): AnswerTarget[] {
+  const stated = [
+    { name: "rto site", limit: rto, value: recoveryTime },
+    { name: "rpo site", limit: rpo, value: dataLoss },
+  ].filter(({ limit }) => limit !== null);
+  const holds = ({ limit, value }: (typeof stated)[number]): boolean => value !== null && value <= limit!;
+  const isOtherMissed = verdict === "missed" && !stated.every(holds);
+  return stated.map((target) => ({
+    name: target.name,
+    service: name,
+    limit: target.limit,
+    value: target.value,
+    verdict: isOtherMissed && holds(target) ? "met" : (verdict ?? "inconclusive"),
+  }));
+}
