@@ -1,5 +1,5 @@
 // Runs `hasim check --base` in GitHub Actions or GitLab CI, keeps one comment on the pull request up to date, and then
-// exits as hasim did. Its settings are the HASIM_* variables that docs/reference/pull-requests.md lists.
+// exits as hasim did. Its settings are the HASIM_* variables that docs/guides/pull-requests.md lists.
 import { spawnSync } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";

@@ -2,42 +2,21 @@
 
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { posix, sep } from "node:path";
 import { parse } from "csv-parse/sync";
 import { loadPresetCatalog } from "../dist/api/presetCatalog.js";
 import { ARCHITECTURES } from "../dist/architectures/registry.js";
-import { FLAG_SYNONYMS } from "../dist/cli/flags/flagSynonyms.js";
-import { INJECTED_FAULT_KINDS } from "../dist/cluster/faultInjection/injectedFault.js";
-import { expandPresetPlaceholders } from "../dist/input/presets/catalog.js";
-import { formatDuration } from "../dist/input/units/duration.js";
-import { OPTIONAL_METRIC_DEFINITIONS } from "../dist/metrics/designSpecificMetrics.js";
-import { METRIC_DEFINITIONS } from "../dist/metrics/metricRegistry.js";
-import { DESIGN_VARIABLE_DOC_ROWS } from "../dist/planner/designs/designVariableDocs.js";
 import { fitSettingsToCluster } from "../dist/platforms/clusterRules/clusterSize.js";
-import { getCoordinatorRules } from "../dist/platforms/clusterRules/coordinators.js";
-import { getDataRules } from "../dist/platforms/clusterRules/dataModes.js";
-import { describeFailoverLimits, getFailoverLimits } from "../dist/platforms/clusterRules/failoverLimits.js";
-import { getFullStopRules } from "../dist/platforms/clusterRules/fullStop.js";
 import { findNodeRequirement } from "../dist/platforms/clusterRules/nodesNeeded.js";
-import { getUnflushedWriteRule } from "../dist/platforms/clusterRules/unflushedWrites.js";
 import { getVotingRules } from "../dist/platforms/clusterRules/voting.js";
-import { PRODUCTS } from "../dist/platforms/products.js";
-import { getPlatform, PLATFORM_REGISTRY } from "../dist/platforms/registry.js";
+import { PLATFORM_REGISTRY } from "../dist/platforms/registry.js";
 import { getPlatformDefaults, resolvePlatformSettings } from "../dist/platforms/shared/settings/platformDefaults.js";
-import { getMaxRoundTrip } from "../dist/platforms/siteAbilities.js";
-import { USUAL_DESIGNS } from "../dist/platforms/usualDesigns.js";
 import { IMPORTERS } from "../dist/review/formats/registry.js";
 import { RULES } from "../dist/review/model/rules.js";
-import { getReactionCoverage } from "../dist/study/drill/unmodeledReactions.js";
 
 const here = new URL(".", import.meta.url);
-/** The text of each page, by its path from this folder. */
-const pages = new Map(
-  readdirSync(here, { recursive: true })
-    .filter((file) => file.endsWith(".md"))
-    .map((file) => file.replaceAll(sep, "/"))
-    .map((page) => [page, readFileSync(new URL(page, here), "utf8")]),
-);
+const isCheck = process.argv.includes("--check");
+/** The pages to fill, by their paths from this folder. */
+const pages = readdirSync(here, { recursive: true }).filter((file) => file.endsWith(".md"));
 const hasim = (...args) =>
   execFileSync(process.execPath, [new URL("../dist/bin/hasim.js", here).pathname, ...args], {
     encoding: "utf8",
@@ -51,7 +30,7 @@ const PLATFORMS = Object.fromEntries(
   ]),
 );
 
-/** The scenario schema without the older names of keys, which the pages list separately. */
+/** The scenario schema without the older names of keys. */
 const schema = JSON.parse(hasim("schema"), (_, value) =>
   value?.$comment?.startsWith("older name of ") ? undefined : value,
 );
@@ -68,13 +47,6 @@ for (const name of ["failovers", "loopback", "standbys", "voters"]) {
     trialsByPlatform.set(platform, cases.set(key, (cases.get(key) ?? 0) + trials));
   }
 }
-
-/** The faults of an experiment, each with its heading in the table of modeled reactions. */
-const REACTION_COLUMNS = [
-  ...INJECTED_FAULT_KINDS.map((kind) => [`\`${kind}\``, { kind }]),
-  ...["one-way", "bridge", "ring"].map((shape) => [shape, { kind: "partition", shape }]),
-];
-const COVERAGE_LABELS = { full: "yes", timing: "timing", none: "no" };
 
 /** Formats a Markdown table row, escaping the pipes in its cells. */
 const row = (...cells) => `| ${cells.map((cell) => String(cell).replaceAll("|", "\\|")).join(" | ")} |`;
@@ -129,112 +101,102 @@ function describeField(subschema) {
   return [getDescription(subschema), values.length > 1 && `Values: ${values.join(", ")}.`].filter(Boolean).join(" ");
 }
 
+/** Lists the fields of all variants of a schema. A field that several variants have is taken from the first. */
+function listFields(subschema) {
+  const fields = listObjects(subschema).flatMap((block) => Object.entries(block.properties));
+  return fields.filter(([name], index) => fields.findIndex(([other]) => other === name) === index);
+}
+
 const joinKeys = (subschema) =>
-  listObjects(subschema)
-    .flatMap((block) => Object.keys(block.properties))
+  listFields(subschema)
+    .map(([name]) => name)
     .join();
 
 /** Returns the schema of the values of a mapping with free names, such as `node.failures`. */
 const getEntrySchema = (subschema) => resolveRef(subschema).additionalProperties || {};
 
-/** Whether a top-level key has fields of its own, and therefore a heading in the scenario reference. */
-const isSection = (name) =>
-  name in schema.properties &&
-  [schema.properties[name], getEntrySchema(schema.properties[name])].some((form) => listObjects(form).length > 0);
+/** Returns the schema that has a field's keys: that of the field itself, or that of its entries. */
+const getBlockSchema = (subschema) => (joinKeys(subschema) === "" ? getEntrySchema(subschema) : subschema);
 
-/** Finds the page that describes a section, which is the one that asks for the table of its fields. */
-function findSectionPage(name) {
-  const marker = new RegExp(`<!-- table: (fields|platformFields) ${name}(\\.\\*)? -->`);
-  const found = [...pages.keys()].filter((page) => marker.test(pages.get(page)));
-  if (found.length !== 1)
-    throw new Error(
-      `one page in docs/reference/scenario/ must have <!-- table: fields ${name} -->, not ${found.length}`,
-    );
-  return found[0];
-}
-
-const formatTopLevelKey = (name) =>
-  isSection(name) ? `[${formatCode(name)}](/${findSectionPage(name)}#${name.toLowerCase()})` : formatCode(name);
-
-/** Tables link to pages from the top of this folder, as in `/reference/platforms.md#faults`. This makes such links relative to a page. */
-const makeLinksRelative = (text, page) =>
-  text.replace(/(?<=\]\()\/[^)#]+/g, (target) =>
-    target === `/${page}` ? "" : posix.relative(posix.dirname(`/${page}`), target),
-  );
-
-/** Returns the schema at a dotted path. `*` stands for a free name, as in `stack.services.*`. */
-const findSchema = (path) =>
-  path
-    .split(".")
-    .reduce(
-      (parent, name) => (name === "*" ? getEntrySchema(parent) : listObjects(parent)[0].properties[name]),
-      schema,
-    );
+const isSection = (name) => joinKeys(getBlockSchema(schema.properties[name])) !== "";
 
 /**
- * Returns a table row for each field of a schema, with dotted paths for nested fields. `ancestors` holds the keys of
- * the enclosing objects, so that a recursive field is not expanded again.
+ * The headings of the list of keys, as pairs of a path and its schema: each section, and each mapping with free names
+ * in a section, such as `stack.services`. A mapping whose entries have the keys of an earlier one gets no heading.
  */
-function listFieldRows(subschema, path = "", ancestors = [joinKeys(subschema)]) {
-  const fields = Object.entries(Object.assign({}, ...listObjects(subschema).map((block) => block.properties)));
+const HEADINGS = Object.entries(schema.properties)
+  .filter(([name]) => isSection(name))
+  .flatMap(([name, section]) => [
+    [name, section],
+    ...listFields(section)
+      .filter(([, field]) => joinKeys(getEntrySchema(field)) !== "")
+      .map(([key, field]) => [`${name}.${key}`, field]),
+  ])
+  .filter(([path, field], _, all) => !path.includes(".") || findHeading(path, field, all) === path);
+
+/** Finds the heading under which the keys of a field are listed, if there is one. */
+function findHeading(name, field, headings = HEADINGS) {
+  const isMapping = joinKeys(field) === "";
+  const keys = joinKeys(getBlockSchema(field));
+  return headings.find(
+    ([path, other]) => (isMapping || path === name) && joinKeys(getBlockSchema(other)) === keys,
+  )?.[0];
+}
+
+const linkToHeading = (path) => `[${formatCode(path)}](#${path.replace(".", "").toLowerCase()})`;
+
+/** The descriptions of the fields whose schema differs between platforms. */
+const PLATFORM_SPECIFIC_FIELDS = {
+  "platform.name": "The name of a [supported platform](platforms.md).",
+  "platform.settings": "The [platform's settings](platforms.md) that differ from its defaults. Optional.",
+  "drill.platform":
+    "The name of a [supported platform](platforms.md). Default: the drill is of the design that the scenario describes.",
+  "drill.settings": "The [platform's settings](platforms.md) that differ from its defaults. Optional.",
+  "drill.fault":
+    "The fault to inject into the primary (the leader or active node). Without `platform`, any values of --fault.",
+};
+
+/**
+ * Returns a table row for each field under a heading, with dotted paths for nested fields. `ancestors` holds the keys
+ * of the enclosing objects, so that a recursive field is not expanded again.
+ */
+function listFieldRows(heading, subschema, path = "", ancestors = [joinKeys(subschema)]) {
+  const fields = listFields(subschema);
   const isInherited = ([name, value]) =>
     name in schema.properties && getDescription(value) === getDescription(schema.properties[name]);
-  const inherited = fields.filter(isInherited).map(([name]) => formatTopLevelKey(name));
+  const inherited = fields.filter(isInherited).map(([name]) => formatCode(path + name));
   const rows = fields
     .filter((field) => !isInherited(field))
     .flatMap(([name, value]) => {
       const key = formatCode(path + name);
+      const specific = PLATFORM_SPECIFIC_FIELDS[`${heading}.${path}${name}`];
+      if (specific) return [[key, specific]];
       const description = describeField(value);
       const keys = joinKeys(value);
-      if (keys === "") return [[key, description]];
       if (ancestors.includes(keys)) return [[key, `${description} They have the keys in this table.`]];
-      if (isSection(name) && keys === joinKeys(schema.properties[name]))
-        return [[key, `${description} See ${formatTopLevelKey(name)}.`]];
-      return [[key, description], ...listFieldRows(value, `${path}${name}.`, [...ancestors, keys])];
+      const elsewhere = findHeading(name, value);
+      if (elsewhere) return [[key, `${description} See ${linkToHeading(elsewhere)}.`]];
+      return [[key, description], ...listFieldRows(heading, value, `${path}${name}.`, [...ancestors, keys])];
     });
   return inherited.length === 0 ? rows : [...rows, [inherited.join(", "), "Same as at the top level."]];
 }
 
-/** The fields of `platform` and `drill` whose schema differs between platforms. The platform reference lists them. */
-const PLATFORM_SPECIFIC_FIELDS = {
-  name: "The name of a [supported platform](/reference/platforms.md#faults-and-settings).",
-  platform: "The name of a [supported platform](/reference/platforms.md#faults-and-settings).",
-  settings:
-    "The [platform's settings](/reference/platforms.md#faults-and-settings) that differ from its defaults. Optional.",
-  fault: "The [fault](/reference/platforms.md#faults) to inject into the primary (the leader or active node).",
-};
-
-/** Returns the table rows of a section that has one variant for each platform. */
-function listPlatformFieldRows(name) {
-  const fields = Object.entries(listObjects(schema.properties[name])[0].properties).map(([key, value]) => [
-    key,
-    key in PLATFORM_SPECIFIC_FIELDS ? {} : value,
-  ]);
-  return listFieldRows({ properties: Object.fromEntries(fields) }).map(([key, description]) => [
-    key,
-    PLATFORM_SPECIFIC_FIELDS[key.slice(1, -1)] ?? description,
-  ]);
-}
-
-/** Returns the table of the top-level keys that are sections, or of those that are not. */
-const tabulateTopLevelKeys = (sections) =>
-  table(
-    ["Key", "Description"],
-    Object.entries(schema.properties)
-      .filter(([name]) => isSection(name) === sections)
-      .map(([name, subschema]) => [formatTopLevelKey(name), (sections ? getDescription : describeField)(subschema)]),
-  );
-
-const tabulateMetrics = (definitions) =>
-  table(
-    ["JSON key", "Description"],
-    Object.entries(definitions).map(([key, { description }]) => [formatCode(key), description]),
-  );
-
-/** Says whether a disk fault on the primary leads to a failover. */
-function describeDiskOutcome({ as, steps = [], source }) {
-  const moves = as !== undefined || steps.some(({ ends, keeps }) => ["restored", "both"].includes(ends) && !keeps);
-  return `${moves ? "failover" : "no failover"}${source ? "" : " (assumed)"}`;
+/** Lists all keys of a scenario: the plain ones at the top level, and then those under each heading. */
+function listScenarioKeys() {
+  const headings = HEADINGS.toSorted(([a], [b]) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1));
+  const plainKeys = Object.entries(schema.properties)
+    .filter(([name]) => !isSection(name))
+    .map(([name, field]) => [formatCode(name), describeField(field)]);
+  return [
+    `Sections: ${headings.map(([path]) => linkToHeading(path)).join(", ")}.`,
+    "## Top-level keys",
+    table(["Key", "Description"], plainKeys),
+    ...headings.flatMap(([path, field]) => [
+      `## ${path}`,
+      getDescription(field),
+      table(["Key", "Description"], listFieldRows(path, getBlockSchema(field))),
+    ]),
+  ].join("\n\n");
 }
 
 /** Builds a table with one row for all platforms that have the same cells. Platforms without cells are left out. */
@@ -248,68 +210,6 @@ function tableByPlatform(heads, getCells) {
     ["`platform`", ...heads],
     [...groups].map(([cells, names]) => [names.join(", "), ...JSON.parse(cells)]),
   );
-}
-
-const COORDINATOR_PLACES = {
-  everyNode: "every node",
-  besideNodes: "one on each node",
-  shards: "the masters",
-  elsewhere: "other machines",
-};
-
-function describeUsualDesign(name, defaults) {
-  const {
-    architecture,
-    nodes,
-    zones,
-    members,
-    coordinators = "elsewhere",
-    hasTwoLayouts,
-    holdsNoData,
-    source,
-  } = USUAL_DESIGNS[name];
-  const { whenLost = "votes" } = getCoordinatorRules(name, defaults, nodes) ?? {};
-  const second = hasTwoLayouts ? `, or ${coordinators === "elsewhere" ? "the nodes" : "other machines"}` : "";
-  const unflushed = getUnflushedWriteRule(name, defaults);
-  const loss = ["sync", "async"].includes(getDataRules(name).modes[0]?.kind) ? "nothing" : "depends on the application";
-  return [
-    `${formatCode(architecture)}, ${nodes} nodes${zones ? " in separate zones" : ""}`,
-    members.standby ? `${members.active}, ${members.standby}` : `${members.active}; none is idle`,
-    whenLost === "votes" ? "" : COORDINATOR_PLACES[coordinators] + second,
-    holdsNoData ? "holds no data" : unflushed ? `up to ${formatDuration(unflushed.every)}` : loss,
-    source,
-  ];
-}
-
-const FAILOVER_TARGETS = { sync: "a sync replica", async: "an async replica", either: "either", none: "any node" };
-
-function describeSiteAbilities(name) {
-  const { acrossSites } = getPlatform(name);
-  const { stretchesOver, maxRoundTrip, replication, remoteReplica = "", source, isAssumed } = acrossSites;
-  const limit = `sites within ${1000 * getMaxRoundTrip(acrossSites)} ms${maxRoundTrip ? "" : " (assumed)"}`;
-  return [
-    stretchesOver === "nearby sites" ? limit : stretchesOver,
-    FAILOVER_TARGETS[replication],
-    remoteReplica,
-    isAssumed ? `Assumed: ${source}` : source,
-  ];
-}
-
-const DATA_MODES = { sync: "sync", async: "async", array: "on an array", nodes: "on the nodes" };
-
-function describeDataModes(name) {
-  const { modes, source } = getDataRules(name);
-  const [usual, ...others] = modes.map((mode) => `${mode.name} (${DATA_MODES[mode.kind]}, ${mode.fewestNodes})`);
-  return usual ? [usual, others.join("; "), source] : ["left to the application", "", ""];
-}
-
-const RESTART_RULES = { quorum: "its usual nodes", all: "all nodes, or an operator", operator: "an operator" };
-
-function describeFullStop(name, defaults) {
-  const rules = getFullStopRules(name, defaults);
-  return rules
-    ? [RESTART_RULES[rules.afterCleanStop], RESTART_RULES[rules.afterPowerCut], rules.source]
-    : ["unknown", "unknown", ""];
 }
 
 function describeVotes(name, defaults) {
@@ -326,12 +226,25 @@ function describeVotes(name, defaults) {
   ];
 }
 
-/** The tables by name. A page asks for one with `<!-- table: NAME -->` or `<!-- table: NAME ARGUMENT -->`. */
+/** Lists the keys of `answer`. Those of the objects in a list or under a key follow it. */
+function listAnswerKeys() {
+  const { properties } = JSON.parse(hasim("schema", "result")).$defs.Answer;
+  const describe = (field) => [field, ...(field.anyOf ?? [])].find(({ description }) => description).description;
+  const rows = Object.entries(properties).flatMap(([name, field]) => {
+    const inner = name === "rows" || name === "siteIsLost" ? undefined : (field.items ?? field.anyOf?.[0])?.properties;
+    const prefix = field.items ? `${name}[]` : name;
+    return [[name, field], ...Object.entries(inner ?? {}).map(([key, one]) => [`${prefix}.${key}`, one])];
+  });
+  return table(
+    ["Key", "Meaning"],
+    rows.map(([path, field]) => [formatCode(path), describe(field)]),
+  );
+}
+
+/** The tables by name. A page asks for one with `<!-- table: NAME -->`. */
 const tables = {
-  keys: () => tabulateTopLevelKeys(false),
-  sections: () => tabulateTopLevelKeys(true),
-  fields: (path) => table(["Key", "Description"], listFieldRows(findSchema(path))),
-  platformFields: (name) => table(["Key", "Description"], listPlatformFieldRows(name)),
+  keys: listScenarioKeys,
+  answer: listAnswerKeys,
   distributions: () =>
     table(
       ["Distribution", "Description"],
@@ -344,39 +257,6 @@ const tables = {
     table(
       ["`--arch`", "Description", "Default nodes"],
       ARCHITECTURES.map(({ name, summary, defaultNodes }) => [formatCode(name), summary, defaultNodes]),
-    ),
-  usualDesigns: () =>
-    tableByPlatform(["Design", "Members", "Coordinators", "A power cut loses", "Source"], describeUsualDesign),
-  acrossSites: () =>
-    tableByPlatform(
-      ["One cluster spans", "Fails over to", "Replica in another cluster", "Source"],
-      describeSiteAbilities,
-    ),
-  dataModes: () => tableByPlatform(["Default", "Other modes", "Source"], describeDataModes),
-  fullStop: () => tableByPlatform(["After a clean stop", "After a power cut", "Source"], describeFullStop),
-  products: () =>
-    table(
-      ["Product", "Platform"],
-      PRODUCTS.map(([names, [platform]]) => [names.map(formatCode).join(", "), formatCode(platform)]),
-    ),
-  flagSynonyms: () =>
-    table(
-      ["Flag", "Also accepted"],
-      Object.entries(FLAG_SYNONYMS).map(([flag, words]) => [
-        formatCode(`--${flag}`),
-        words.map((word) => formatCode(`--${word}`)).join(", "),
-      ]),
-    ),
-  metrics: () => tabulateMetrics(METRIC_DEFINITIONS),
-  designMetrics: () => tabulateMetrics(OPTIONAL_METRIC_DEFINITIONS),
-  varied: () =>
-    table(
-      ["Choice", "Prices that apply", "To restrict it"],
-      DESIGN_VARIABLE_DOC_ROWS.map(({ varies, costs, fixedBy }) => [
-        varies,
-        expandPresetPlaceholders(costs, loadPresetCatalog()),
-        fixedBy,
-      ]),
     ),
   files: () =>
     table(
@@ -402,28 +282,7 @@ const tables = {
         return [formatCode(name), release.value, ...trials, release.source];
       }),
     ),
-  reactions: () =>
-    tableByPlatform(
-      REACTION_COLUMNS.map(([head]) => head),
-      (name, defaults) =>
-        REACTION_COLUMNS.map(([, fault]) => COVERAGE_LABELS[getReactionCoverage(name, defaults, 3, fault)]),
-    ),
   votes: () => tableByPlatform(["Who decides", "The quorum shrinks after", "Losses survived"], describeVotes),
-  failoverLimits: () =>
-    tableByPlatform(["Limit with three nodes, at the defaults", "Source"], (name, defaults) => {
-      const limits = getFailoverLimits(name, defaults, 3);
-      return (limits.failovers ?? limits.restarts)
-        ? [describeFailoverLimits(limits), limits.source ?? "assumed"]
-        : undefined;
-    }),
-  disks: () =>
-    table(
-      ["`--platform`", "`diskFull`", "`diskSlow`", "`diskLoss`"],
-      Object.entries(PLATFORMS).map(([name, { disk, defaults }]) => {
-        const { diskFull, diskSlow, diskLoss } = disk(defaults);
-        return [formatCode(name), ...[diskFull, diskSlow, diskLoss].map(describeDiskOutcome)];
-      }),
-    ),
   platforms: () =>
     table(
       ["`--platform`", "`--fault`", "`--set`"],
@@ -438,16 +297,17 @@ const tables = {
 };
 
 const stale = [];
-for (const [page, text] of pages) {
+for (const page of pages) {
+  const text = readFileSync(new URL(page, here), "utf8");
   const fresh = text.replace(
-    /(<!-- table: (\w+)(?: (\S+))? -->\n)[\s\S]*?(<!-- end -->)/g,
-    (_, begin, tableName, argument, end) => `${begin}${makeLinksRelative(tables[tableName](argument), page)}\n${end}`,
+    /(<!-- table: (\w+) -->\n)[\s\S]*?(<!-- end -->)/g,
+    (_, begin, tableName, end) => `${begin}${tables[tableName]()}\n${end}`,
   );
   if (fresh === text) continue;
   stale.push(page);
-  if (!process.argv.includes("--check")) writeFileSync(new URL(page, here), fresh);
+  if (!isCheck) writeFileSync(new URL(page, here), fresh);
 }
-if (process.argv.includes("--check") && stale.length > 0) {
+if (isCheck && stale.length > 0) {
   console.error(`out of date, run npm run docs: ${stale.join(", ")}`);
   process.exit(1);
 }

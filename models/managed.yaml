@@ -1,6 +1,7 @@
 # Managed services, for {managed: NAME} in a stack. src/scenario/managed/managedServices.ts says what each one is, and
-# docs/background/managed-services.md how these values become its downtime.
-# sla is the monthly uptime below which the provider owes a credit. It is not a failure rate.
+# resolveManagedService.ts beside it how these values become its downtime.
+# sla is the monthly uptime below which the provider owes a credit. It is not a failure rate: charging a managed
+# service its whole SLA, and a self-run cluster only its modeled failures, would make every plan recommend the latter.
 # singleInstanceSla replaces it if a redundant service has only one instance.
 # failover is how long a service is down when its active instance or zone fails.
 # price is what a service costs apart from its instances, which are in sizes.yaml.
@@ -8,6 +9,13 @@
 managed:
   # Incidents of one service in which running resources failed, apart from outages of a whole zone or region. There are
   # too few to tell services or providers apart, and providers differ in what they post, so they are pooled.
+  # Sources: the status pages of AWS (May 2018 to December 2022, 15 regions) and Google Cloud (2022 to 2024), as
+  # archived in the repositories outages/aws-outages and outages/gcp-outages. The archive has gaps in early 2023.
+  # An incident counts if running resources failed or returned errors, and at Google Cloud only if it is rated an
+  # outage. Failures of consoles and management APIs do not count. The selection is model-labelled and unchecked.
+  # instances: RDS, Aurora, ElastiCache, Cloud SQL and Memorystore.
+  # shared: ELB, API Gateway, S3, SQS, DynamoDB, ECS, Lambda, Cloud Load Balancing, Cloud Storage, Pub/Sub, Cloud Run,
+  # Firestore and Spanner.
   incidents:
     instances:
       every: {value: 60y, low: 150y, high: 10y, grade: derived, source: "AWS (2018-22) and Google Cloud (2022-24) status pages: 7 incidents in 422 region-years of five database and cache services (selection model-labelled)", note: "All five at AWS concerned Aurora. Most hit only some instances, and incidents that were never posted are missing. Azure is assumed to be alike."}

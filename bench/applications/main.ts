@@ -8,7 +8,7 @@ import type { EndToEndReview } from "../../src/results/systemReviewSchemas.js";
 /*
  * `npm run bench -- applications FOLDER [SCOPE]` compares `hasim check` with the true dependencies of public applications.
  * FOLDER holds a checkout of each repository in labels.json, at its commit. One of them needs `helm`.
- * docs/background/validation.md has the method and the results.
+ * README.md has the method and the results.
  */
 
 /** An application, and what its source code says about its main user journey. */

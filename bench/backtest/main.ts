@@ -12,7 +12,7 @@ import {
 
 /*
  * Scores hasim's forecasts against the outage records of real services: `npm run bench -- backtest FOLDER [HELD_OUT_FOLDER]`.
- * README.md describes the tables, and docs/background/validation.md the method and the results.
+ * README.md has the tables, the method and the results.
  */
 const hasim = (await import(
   resolve(import.meta.dirname, "../../../../dist/index.js")

@@ -77,7 +77,8 @@ const toOverrides = (changes: PlanChanges): ScenarioOverrides =>
 /**
  * Evaluates the designs for the `needs:` of a single cluster, so that they can be judged again under other targets and
  * prices in milliseconds. A design that no earlier answer depended on is evaluated when one first does. For a single
- * answer, use `plan`.
+ * answer, use `plan`. Other `prices`, a target for another failure class or a downtime cost that is not flat take
+ * longer: the designs are built again, and only their solved failure episodes are reused.
  * @param overrides scenario fields by path, as text. Default: none.
  * @throws ScenarioError listing every problem.
  * @example

@@ -35,7 +35,7 @@ export interface DerivedMetricInputs {
 
 /** How a metric is documented and displayed. */
 export interface MetricDisplaySpec<Value = never, Form extends z.ZodType = z.ZodType> {
-  /** The metric's description in the schema and the glossary. */
+  /** The metric's description in the schema. */
   readonly description: string;
   /** The schema of its JSON value. */
   readonly schema: Form;

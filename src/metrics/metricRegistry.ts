@@ -23,8 +23,8 @@ import {
 import type { SolverResultReader } from "./solverResultReader.js";
 
 /**
- * Every metric of a result by its key in `--json`, in display order. The schema, the details view, CSV, reports and the
- * glossary are generated from this list. Metrics that only some designs have are in `designSpecificMetrics.ts`.
+ * Every metric of a result by its key in `--json`, in display order. The schema, the details view, CSV and reports are
+ * generated from this list. Metrics that only some designs have are in `designSpecificMetrics.ts`.
  */
 export const METRIC_DEFINITIONS = {
   availability: defineDerivedMetric({

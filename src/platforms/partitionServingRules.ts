@@ -64,6 +64,11 @@ const ONLY_MEMBERSHIP = "only tracks membership and does not determine whether a
 /**
  * Partition rules by platform, derived from what each platform's file says about its old primary unless a comment names
  * a source. Unlike the timing, they are not validated against real daemons.
+ *
+ * Three simplifications overstate downtime, and give no warning:
+ * - pg_auto_failover and CloudNativePG stop waiting for an old primary that returns. The cluster model waits in full.
+ * - If a platform never fails over, no operator does either, so the outage lasts until the network is repaired.
+ * - An isolated instance behind an ALB stays out until then too, although Auto Scaling would replace it.
  */
 const RULES_BY_PLATFORM: {
   readonly [Name in PlatformName]: (settings: PlatformSettings<Name>) => WriterRules;

@@ -10,7 +10,7 @@ export interface Product {
 }
 
 /** The names of products that are no platform themselves. */
-export const PRODUCTS: readonly (readonly [names: readonly string[], platforms: Product["platforms"]])[] = [
+const PRODUCTS: readonly (readonly [names: readonly string[], platforms: Product["platforms"]])[] = [
   [
     ["postgres", "postgresql", "pg", "pgsql", "timescaledb"],
     ["patroni", "repmgr", "cloudnativepg", "rds"],

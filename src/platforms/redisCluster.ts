@@ -86,6 +86,7 @@ const VOTES = uniform({ from: 0, to: CRON_PERIOD });
  * process is detected no sooner than an unresponsive one.
  * If several masters are lost at once, none is declared failed unless a majority survives. Masters vote once per epoch,
  * so if two replicas ask at the same moment, one must retry four node timeouts later (redis issues 1868, 3770, 5857).
+ * With only a bare majority of the masters left, both replicas can lose that election, which is not modeled.
  * Service is restored with the last promotion.
  * Source: redis 8 cluster_legacy.c (clusterCron, clusterSendPing, markNodeAsFailingIfNeeded,
  * clusterHandleSlaveFailover).

@@ -20,7 +20,9 @@ const recovery = z.object({
 
 const billLine = z.object({
   item: stringSchema.describe("Its name, for people."),
-  kind: z.enum(["hardware", "licenses", "support", "power", "staff", "other"]).describe("The kind of cost."),
+  kind: z
+    .enum(["hardware", "licenses", "support", "power", "staff", "other"])
+    .describe("hardware, licenses, support, power, staff or other."),
   quantity: numberSchema.describe("How many. Negative if a change makes do with fewer."),
   unitPrice: numberSchema.describe("What one costs: once if it is bought, and otherwise for a year."),
   costPerYear: numberSchema.describe("What all of them cost a year. A purchase is spread over its lifetime."),
@@ -29,7 +31,9 @@ const billLine = z.object({
 const target = z.object({
   name: stringSchema.describe("Such as availability, rto, rpo or budget, or the threshold of a drill."),
   service: stringSchema.nullable().describe("The service or tier whose target it is. Null for the whole system."),
-  limit: figure.describe("A fraction, seconds or money. Null for a target that is not one such number."),
+  limit: figure.describe(
+    "A fraction, seconds or money. Given for availability, rto, rpo, budget and thresholds, and otherwise null.",
+  ),
   value: figure.describe("The worst figure that the target covers, in the same unit. Null if there is none."),
   verdict: verdict.describe("met, missed or inconclusive."),
 });
@@ -48,8 +52,12 @@ const figures = z.object({
   ),
   availability: figure.describe("The same as a fraction, such as 0.9999."),
   nines: figure.describe("The same as a number of nines. Null without any downtime."),
-  serverFails: recovery.nullable().describe("What a failed server does. run has it only with an RTO."),
-  siteIsLost: recovery.nullable().describe("What the loss of the site does."),
+  serverFails: recovery
+    .nullable()
+    .describe(
+      "What a failed server does, usually at the 90th percentile. run has it only with an RTO. In a row of a drill, it is about that fault.",
+    ),
+  siteIsLost: recovery.nullable().describe("The same two figures for the loss of the site."),
   currency: stringSchema.nullable().describe("The currency of all amounts, such as USD."),
   priceNow: figure.describe("What is paid once, now."),
   costPerYear: figure.describe(

@@ -30,7 +30,7 @@ describe("notebooks", () => {
       expect(code.flatMap(({ outputs = [] }) => outputs.flatMap(({ data = {} }) => Object.keys(data)))).toContain(
         "image/png",
       );
-      expect(readFileSync(`${root}docs/guides/library.md`, "utf8")).toContain(`(../../notebooks/${name})`);
+      expect(readFileSync(`${root}docs/reference/library.md`, "utf8")).toContain(`(../../notebooks/${name})`);
     },
   );
 

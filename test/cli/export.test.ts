@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { formatPrismProperties } from "../../src/exporters/prism/prismModel.js";
@@ -45,23 +44,20 @@ describe("hasim export", () => {
     expect(spec.takeover).toEqual({ ...takeover, stated: takeover.law, waitsForPerson: true });
   });
 
-  it.concurrent("shows in its help and in the PRISM docs how to check every metric, at a precision that PRISM accepts", async () => {
+  it.concurrent("shows in its help how to check every metric, at a precision that PRISM accepts", async () => {
     const { stdout } = await runHasim(["export", "--help"]);
-    const page = readFileSync(scenario("../docs/guides/prism.md"), "utf8");
     const properties = [...parsePrismProperties(formatPrismProperties("x", 1), []).values()];
-    for (const text of [stdout, page]) {
-      const solved = new Set<number>();
-      for (const [line] of text.replace(/ \\\n +/g, " ").matchAll(/^ *prism .*/gm)) {
-        const epsilon = Number(/-epsilon (\S+)/.exec(line)![1]);
-        for (const number of /-prop (\S+)/.exec(line)![1].split(",").map(Number)) {
-          solved.add(number);
-          // PRISM computes Fox-Glynn weights to an eighth of epsilon, and fails below 1e-10.
-          if (properties[number - 1].bound !== null) expect(epsilon / 8, line).toBeGreaterThanOrEqual(1e-10);
-        }
+    const solved = new Set<number>();
+    for (const [line] of stdout.replace(/ \\\n +/g, " ").matchAll(/^ *prism .*/gm)) {
+      const epsilon = Number(/-epsilon (\S+)/.exec(line)![1]);
+      for (const number of /-prop (\S+)/.exec(line)![1].split(",").map(Number)) {
+        solved.add(number);
+        // PRISM computes Fox-Glynn weights to an eighth of epsilon, and fails below 1e-10.
+        if (properties[number - 1].bound !== null) expect(epsilon / 8, line).toBeGreaterThanOrEqual(1e-10);
       }
-      expect(solved.size).toBe(properties.length);
-      expect(text).toContain("--to prism --out");
-      expect(text).toMatch(/prism -ctmc -importmodel \w+\.all/);
     }
+    expect(solved.size).toBe(properties.length);
+    expect(stdout).toContain("--to prism --out");
+    expect(stdout).toMatch(/prism -ctmc -importmodel \w+\.all/);
   });
 });

@@ -13,6 +13,7 @@ const OFFICE_HOURS = Array.from({ length: 24 }, (_, hour) => (hour >= 9 && hour 
 /*
  * PostgreSQL 15 with an async standby was measured behind a link that was 46% full on average, in days of 72 s that are
  * scaled to real days here. The writes were either steady, or the same amount in eight office hours.
+ * hasim gives 2h 15m for the writes lost at closing time, and 2h 26m for the p90 of the lag.
  */
 describe("the lag that was measured behind a link that is 46% full", () => {
   const MEASURED = { p90: 2 * HOUR + 26 * MINUTE, shareOverFiveMinutes: 0.45, lostAtClosing: 2 * HOUR + 18 * MINUTE };

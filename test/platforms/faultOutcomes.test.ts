@@ -16,7 +16,7 @@ const AFTERMATH = 10;
 /** Gaps in service of about this many seconds were also measured where the fault had no effect. */
 const RESOLUTION = 1;
 
-/** The durations that the model is known to get wrong. docs/background/validation.md lists them for users. */
+/** The durations that the model is known to get wrong. bench/daemons/README.md lists them. */
 const KNOWN_MISMATCHES: Readonly<Record<string, readonly (keyof Outcome)[]>> = {
   // Without pre-vote, these elections took about twice as long as modeled.
   "etcd,3,election=2s preVote=false,mute,2 3,15": ["down"],

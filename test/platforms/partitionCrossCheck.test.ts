@@ -1,5 +1,10 @@
 // @module-tag deep
 
+// A partition is simulated in two ways: in the long run of a cluster, and step by step in the drill of a platform. For
+// long faults, these tests compare the detection time. For faults of random length, they also compare the failovers,
+// the duration of the outage and split brain. Both ways use the same rules for each platform, so their agreement does
+// not show that real daemons follow those rules.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
@@ -91,7 +96,7 @@ function expectSameMean(actual, expected, resolution, what) {
 
 /**
  * These platforms stop waiting for the old primary as soon as it is back and reports that it has stopped. The cluster model always waits
- * the full time, which docs/background/partitions.md lists as a limit.
+ * the full time, which platforms/partitionServingRules.ts lists as a limit.
  */
 const CUT_WAIT_SHORT = ["pg-auto-failover", "cloudnativepg"];
 

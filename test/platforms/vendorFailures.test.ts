@@ -2,6 +2,8 @@
 // What vendors say that their clusters survive. The outcomes are model-labelled, from these documents:
 // Microsoft, Understanding cluster and pool quorum; Percona XtraDB Cluster, Crash recovery;
 // VMware, vSAN Monitoring and Troubleshooting (seen as an excerpt); Ceph, Stretch Clusters.
+// Microsoft's page is WindowsServerDocs/storage/storage-spaces/quorum.md in MicrosoftDocs/windowsserverdocs, at commit
+// 00769866e7fbcab34905970bd165f4f12c5e9626. The rules were written with these outcomes in view.
 import { describe, expect, it } from "vitest";
 import { fault, inSites, playFaults, shareSurviving } from "../study/drill/playFaults.js";
 

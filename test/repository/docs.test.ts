@@ -10,7 +10,7 @@ const pages = [
   "ARCHITECTURE.md",
   "CONTRIBUTING.md",
   "CHANGELOG.md",
-  ...["docs", "scenarios", "src"].flatMap((folder) =>
+  ...["bench", "docs", "scenarios", "src"].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`),
   ),
 ].filter((file) => file.endsWith(".md"));
@@ -54,7 +54,7 @@ describe("the docs", () => {
     expect([...sections].map(([, name]) => name).sort()).toEqual(layers.toSorted());
   });
 
-  it.each(pages.filter((page) => /^(ARCH|src|docs.extending)/.test(page)))(
+  it.each(pages.filter((page) => /^(ARCH|src|docs.background.extending)/.test(page)))(
     "%s names only sources that exist",
     (page) => {
       const paths = readProse(join(root, page)).matchAll(/`((\w+)\/(?:[\w/.]+(?:\.tsx?|\/))?)`/g);
@@ -66,24 +66,19 @@ describe("the docs", () => {
     },
   );
 
-  it("keep the pages that the messages and presets of released versions name", () => {
-    const named = [
-      "background/managed-services.md",
-      "background/validation.md",
-      "guides/history.md",
-      "guides/pull-requests.md",
-      "reference/hasim-yaml.md",
-      "reference/inventories.md",
-      "reference/rules.md",
-    ];
-    expect(named.filter((page) => !pages.includes(`docs/${page}`))).toEqual([]);
+  it("have every page that the program, its presets or its templates name", () => {
+    const texts = ["src", "models", "deploy"]
+      .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
+      .filter((file) => /\.(tsx?|mjs|ya?ml|md)$/.test(file))
+      .map((file) => readFileSync(join(root, file), "utf8"));
+    const named = texts.flatMap((text) => text.match(/docs\/(guides|reference|background)\/[\w-]+\.md/g) ?? []);
+    expect(named).toContain("docs/reference/rules.md");
+    expect(named.filter((page) => !pages.includes(page))).toEqual([]);
   });
 
-  it("list every page in the index of the manual, of the review or of the scenario reference", () => {
-    const indexes = ["docs/README.md", "docs/review.md", "docs/reference/scenario.md"];
-    const listed = indexes.flatMap((index) =>
-      [...readProse(join(root, index)).matchAll(/\]\(([^)#]+\.md)/g)].map(([, link]) => join(dirname(index), link!)),
-    );
+  it("list every page in the index of the manual", () => {
+    const links = readProse(join(root, "docs/README.md")).matchAll(/\]\(([^)#]+\.md)/g);
+    const listed = ["docs/README.md", ...[...links].map(([, link]) => join("docs", link!))];
     expect(pages.filter((page) => page.startsWith("docs/") && !listed.includes(page))).toEqual([]);
   });
 

@@ -20,7 +20,7 @@ interface Walkthrough {
   readonly tested?: readonly string[];
 }
 
-/** The start of each row of the recovery guide's table of RTOs and RPOs, and the recovery that it describes. */
+/** The start of each row of the plan guide's table of RTOs and RPOs, and the recovery that it describes. */
 export const RECOVERY_STRATEGY_ROWS: [string, object][] = [
   ["12h or more | 15m or more | Restore a backup in a cloud", { strategy: "restore", place: "cloud" }],
   ["4h | 1m | Pilot light", { strategy: "pilot-light" }],
@@ -51,54 +51,35 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
     writes: { "decision.html": "Remaining risks", "shop.yaml": "downtimeCost: $6000/h\nprices:\n  server: $14k" },
     constants: ["In about 15 minutes", "90th percentile", "costs you $6,000, and a server $14,000"],
   },
-  "docs/guides/ai-clusters.md": { codes: [0, 0] },
-  "docs/guides/inference-pool.md": { codes: [0, 0] },
-  "docs/guides/stream.md": { codes: [1] },
-  "docs/guides/application.md": {
-    codes: [0],
-    constants: ["120 VMs", "60 storage groups", "after 3 hours, its dependents after 14"],
-  },
-  "docs/guides/application-budget.md": { codes: [0], constants: ["$25k a year to spend"] },
-  "docs/guides/capacity.md": { codes: [0], pictures: ["purchase"] },
-  "docs/guides/spares.md": { codes: [0, 0, 0] },
-  "docs/guides/order.md": { codes: [0], writes: { "bill.csv": "2027-01-15", "purchase.html": "Buy " } },
-  "docs/guides/request-load.md": { codes: [0] },
-  "docs/guides/compare.md": { codes: [0, 0], pictures: ["compare", "failures"] },
-  "docs/guides/sweep.md": { codes: [0] },
-  "docs/guides/drill.md": { codes: [0], constants: ["1,000 trials", "40 seconds in 99% of trials"] },
-  "docs/guides/all-faults.md": { codes: [0] },
-  "docs/guides/experiment.md": { codes: [0] },
-  "docs/guides/site-drill.md": { codes: [0, 0] },
-  "docs/guides/measured-drill.md": { constants: ["95% of single simulated"] },
   "docs/guides/simulate.md": { codes: [0, 0], constants: ["90th percentile"] },
-  "docs/guides/witness.md": { codes: [0, 0, 0, 0] },
-  "docs/guides/files.md": { codes: [1] },
-  "docs/guides/history.md": { codes: [0] },
-  "docs/guides/calibrate.md": { codes: [1] },
-  "docs/guides/library.md": { constants: ["16,384 GPUs"] },
-  "docs/reference/library.md": {},
-  "docs/guides/storage.md": { codes: [0, 0] },
-  "docs/guides/hosts-and-recovery.md": { codes: [0] },
-  "docs/guides/lost-site.md": { codes: [0], pictures: ["recovery"], constants: ["90% of losses"] },
-  "docs/guides/ransomware-recovery.md": { codes: [1] },
-  "docs/guides/one-file.md": { codes: [0, 0, 0], writes: { "company.yaml": "purchase:\n  growth: 10%" } },
+  "docs/guides/drill.md": { codes: [0, 0, 0], constants: ["the RTO in 95% of trials"] },
   "docs/guides/overload.md": { codes: [1] },
-  "docs/guides/plan.md": { codes: [0, 0, 0] },
-  "docs/guides/decision-map.md": { codes: [0], pictures: ["map"] },
-  "docs/guides/decision-paper.md": { codes: [0], writes: { "plan.html": "Billing" } },
-  "docs/guides/recovery-strategies.md": {
+  "docs/guides/application.md": { codes: [0] },
+  "docs/guides/slo.md": { codes: [0], constants: ["up to 25% too low", "is not 30 days"] },
+  "docs/guides/history.md": {
+    codes: [0, 1],
+    constants: ["which are 0 or 1, or ratios from 0 to 1", "at most 11,000 points"],
+  },
+  "docs/guides/compare.md": { codes: [0, 0, 0], pictures: ["compare", "failures"] },
+  "docs/guides/plan.md": {
     codes: [0, 0],
-    constants: ["Default: 1 TB and 5%"],
     tested: RECOVERY_STRATEGY_ROWS.map(([row]) => row),
   },
-  "docs/guides/prism.md": { constants: ["/ 8766", "/ 3600", ...[..."123456789"].map((property) => `| ${property} |`)] },
-  "docs/guides/pull-requests.md": { codes: [0] },
-  "docs/guides/questions.md": {
-    constants: ["over 30 days"],
-    cites: [["22 pitfalls", "scenarios/gotchas.md", "these 22 effects"]],
+  "docs/guides/decision-paper.md": { codes: [0, 0], pictures: ["map"], writes: { "plan.html": "Billing" } },
+  "docs/guides/lost-site.md": { codes: [0, 1], pictures: ["recovery"] },
+  "docs/guides/capacity.md": {
+    codes: [0, 0, 0],
+    pictures: ["purchase"],
+    writes: { "bill.csv": "2027-01-15", "purchase.html": "Buy " },
   },
-  "docs/guides/repository.md": { codes: [1] },
-  "docs/guides/slo.md": { codes: [0], constants: ["to 10 years", "30.44 days", "95% of windows"] },
+  "docs/guides/storage.md": { codes: [0, 0, 0], constants: ["RAID 5"] },
+  "docs/guides/request-load.md": { codes: [0, 0, 1] },
+  "docs/guides/ai-clusters.md": { codes: [0, 0], constants: ["only 400 servers", "more than 640 GPUs"] },
+  "docs/guides/check.md": { codes: [1, 0, 1], constants: ["up to about 10%"] },
+  "docs/guides/pull-requests.md": { codes: [0] },
+  "docs/guides/one-file.md": { codes: [0, 0], writes: { "company.yaml": "purchase:\n  growth: 10%" } },
+  "docs/guides/automate.md": { constants: ["Redis 6.2 or later", "PostgreSQL 13 or later"] },
+  "docs/reference/library.md": { constants: ["16,384 GPUs"] },
 };
 
 const guides = readdirSync(join(ROOT, "docs/guides")).map((name) => `docs/guides/${name}`);

@@ -11,7 +11,7 @@ import { formatCommandOutput } from "./writeFilesAndPrint.js";
 export const isWholeJsonWanted = ({ json, format }: Flags): boolean => json === true && format !== "answer";
 
 /** Whether the answer is needed as data: for `--json`, for `--format answer`, or beside the text for `hasim mcp`. */
-export const isAnswerWanted = ({ json }: Flags): boolean => Boolean(json || process.env.HASIM_JSON_FD);
+const isAnswerWanted = ({ json }: Flags): boolean => Boolean(json || process.env.HASIM_JSON_FD);
 
 /**
  * Formats the outcome of a job as the flags ask.

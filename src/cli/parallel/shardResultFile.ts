@@ -35,7 +35,10 @@ const shardFileSchema = z.object({
   ),
 });
 
-/** The contents of a shard file: one shard's results and the complete query, so that merging needs nothing else. */
+/**
+ * The contents of a shard file: one shard's results and the complete query, so that merging needs nothing else.
+ * Its checksum detects corruption, but not forgery, so nothing in it may make `merge` read or write another file.
+ */
 export type ShardResultFile = z.output<typeof shardFileSchema>;
 
 /** Serializes data as JSON with sorted keys, so that it is the same however a tool has ordered them. */

@@ -5,7 +5,10 @@ import type { BadWeeksSpec, ClusterSpec, FailureModeSpec } from "../clusterSpec.
 import type { NodeId } from "../ids.js";
 import { getNodeAgingRate } from "./nodeStates.js";
 
-/** Returns the failure rates in calm and in bad weeks, as multiples of the mean rate. */
+/**
+ * Returns the failure rates in calm and in bad weeks, as multiples of the mean rate. A bad period is assumed to affect the
+ * whole cluster at any size, although it was observed on only 400 servers.
+ */
 export function listRateFactors({ share, factor }: BadWeeksSpec): [calm: number, bad: number] {
   const calm = 1 / (1 + share * (factor - 1));
   return [calm, calm * factor];

@@ -8,7 +8,10 @@ import { immediate } from "../../kernel/distributions/immediate.js";
 export interface StatedTimes {
   /** The failover time without the application's start. It replaces a platform's time after detection. */
   readonly stated?: Distribution | undefined;
-  /** The time that the application takes to start on a node. */
+  /**
+   * The time that the application takes to start on a node. It is not added to `manualRecovery`, `maintenance.moves`,
+   * `recovery.failback` or `recovery.comeBack`, because each of those is already a whole time.
+   */
   readonly start?: Distribution | undefined;
 }
 

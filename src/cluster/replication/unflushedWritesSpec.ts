@@ -1,4 +1,7 @@
-/** Writes that are acknowledged while they are only in memory. */
+/**
+ * Writes that are acknowledged while they are only in memory. A failure is taken to be uniform between two saves. A
+ * drill counts every such loss, whereas a long run leaves out those that take two independent failures of servers.
+ */
 export interface UnflushedWritesSpec {
   /** The seconds between two saves to disk. */
   readonly every: number;

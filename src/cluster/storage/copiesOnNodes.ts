@@ -35,7 +35,10 @@ interface Copies {
  * Ceph also rebuilds the copies of a node that is down on the other nodes of its zone, after which that node no longer counts
  * as a lost copy. Its monitor is not replaced. A rebuild runs only while the storage accepts writes and the zone has enough
  * working nodes, and starts anew after an interruption. A node that returns has its copies back at once, because the
- * others keep theirs until it has caught up.
+ * others keep theirs until it has caught up. A node that is only cut off is not rebuilt.
+ *
+ * The remaining disks are assumed to have room for the copies. An operator is assumed to mark a node out if Ceph does
+ * not, as when a quarter of the disks are out already (mon_osd_min_in_ratio).
  */
 export const copiesOnNodesMechanism: ClusterMechanism = {
   name: "copies",

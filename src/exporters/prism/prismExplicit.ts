@@ -16,6 +16,7 @@ export interface PrismExplicitFile {
  * Exports a Markov chain in PRISM's explicit format (manual, appendix "Explicit model files"): transitions with rates
  * per hour, states, labels (init is state 0), and a state reward file each for down, served, outages (per hour) and
  * time. Reward files are numbered from 1 and named in their first line, without the colon that PRISM's importer does not accept.
+ * The states are hasim's own, so PRISM's result checks hasim's solver, but not its model.
  */
 export function exportPrismExplicit(chain: MarkovChain): PrismExplicitFile[] {
   const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);

@@ -199,6 +199,9 @@ function formatRewards({ hosting }: ClusterConfig, commands: readonly PrismGuard
 /**
  * Formats the PRISM properties that correspond to hasim's metrics, for a model with the exported labels and rewards.
  * No property may share a name with a part of the model: PRISM refuses one that is named like a label.
+ * In order, they match `unavailability`, `degraded`, `served`, `outagesPerYear`, `mission.downtime`, `mission.outages`,
+ * `mission.unreliability` and `mttf` of `hasim solve`, in hours. If outages are very rare, PRISM's iteration for `mttf`
+ * may not converge; `-exact -prop 8` computes it in rational numbers.
  * @param notes additional comment lines about the model.
  */
 export function formatPrismProperties(title: string, horizon: number, notes: readonly string[] = []): string {

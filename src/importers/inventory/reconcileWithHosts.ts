@@ -1,4 +1,5 @@
-// Holds the VMs of a cluster against what its hosts report.
+// Holds the VMs of a cluster against what its hosts report, because an export can miss VMs.
+// Without hosts, the peaks of the VMs are added up, which errs toward more hosts.
 
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
 import { advice, flag, type Message, say } from "../../input/format/messages/message.js";

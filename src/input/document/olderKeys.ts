@@ -1,4 +1,7 @@
-/** The names that earlier releases gave to keys of a scenario, by their current names. Input may still use them. */
+/**
+ * The names that earlier releases gave to keys of a scenario, by their current names. Input may still use them. The
+ * scenarios that hasim writes have the current names, but the ids of presets keep the older ones: `failures.os.life`.
+ */
 export const OLDER_KEYS: ReadonlyMap<string, string> = new Map([
   ["mtbf", "life"],
   ["mttr", "repair"],

@@ -1,4 +1,4 @@
-// The one judge of every RTO and RPO. docs/reference/objectives.md states its rule.
+// The one judge of every RTO and RPO. docs/reference/targets.md states its rule.
 
 import { YEAR } from "../../input/units/timeConstants.js";
 import { maxBy, minBy, sumBy } from "../../kernel/collections.js";

@@ -25,6 +25,7 @@ export const getQueueName = (): string => `hasim-${getBuildId().replace("+", "-"
 /** The options of BullMQ's Queue, Worker and QueueEvents. */
 export const BULLMQ_OPTIONS = {
   defaultJobOptions: { attempts: 2 },
+  // On PostgreSQL, BullMQ times locks with each machine's clock. If clocks differ by over a second, jobs run twice.
   lockDuration: 3000,
   stalledInterval: 500,
   maxStalledCount: 1,

@@ -14,7 +14,11 @@ export const formatMemberName = ({ id, build, threads }: QueueMember): string =>
 /** Returns the id of the client that added a job. */
 export const getJobOwner = (jobId: string): string => jobId.split("-")[0]!;
 
-/** Lists the members that use the same database as `ownId`. Returns undefined if the server does not list them. */
+/**
+ * Lists the members that use the same database as `ownId`. Returns undefined if the server does not list them, as when
+ * a Redis ACL forbids `CLIENT LIST`. Work is then still shared, but hasim cannot report missing workers, delete the
+ * queue or remove the jobs of a killed client.
+ */
 export async function listMembers(queue: Queue, ownId: string): Promise<QueueMember[] | undefined> {
   const lists = await queue
     .getBackend()

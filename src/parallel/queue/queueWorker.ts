@@ -12,7 +12,10 @@ type Thread = ReturnType<typeof startWorkerThread> & {
   job?: { readonly client: string; finish(reply?: WorkerJobReply): void } | undefined;
 };
 
-/** A BullMQ worker. It computes in threads, so that its main thread is free to renew the locks of their jobs. */
+/**
+ * A BullMQ worker. It computes in threads, so that its main thread is free to renew the locks of their jobs.
+ * Jobs hold data, never code. Clients cannot verify a result, so everyone with access to the server must be trusted.
+ */
 export class JobQueueWorker {
   /** Number of results stored. */
   done = 0;

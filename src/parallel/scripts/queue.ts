@@ -16,7 +16,10 @@ const { address, capacity, port } = workerData as {
   port: MessagePort;
 };
 
-/** Jobs on the queue per worker thread: one is active while the other waits. */
+/**
+ * Jobs on the queue per worker thread: one is active while the other waits. To an autoscaler, waiting jobs therefore
+ * mean that more workers would help, but their number is not the size of the remaining work.
+ */
 const JOBS_PER_THREAD = 2;
 /** A job takes several requests, and about 20 ms on a PostgreSQL server, so up to this many blocks share one. */
 const MAX_TASKS_PER_JOB = 4;

@@ -5,7 +5,11 @@ import type { PlatformSettings } from "../shared/settings/platformDefaults.js";
 import { type CoordinatorLayout, USUAL_DESIGNS } from "../usualDesigns.js";
 import { getVotingRules } from "./voting.js";
 
-/** The servers besides a cluster's nodes that vote or decide a failover, such as Sentinels or Patroni's etcd. */
+/**
+ * The servers besides a cluster's nodes that vote or decide a failover, such as Sentinels or Patroni's etcd. They have
+ * no failure rate of their own, and fail only with their places. A platform that stops without them stops at once,
+ * whereas a real Patroni primary went on for 11 to 16 s (bench/daemons/README.md).
+ */
 export interface CoordinatorRules {
   /** Their name within a sentence, such as "the Sentinels". */
   readonly name: string;
@@ -70,7 +74,7 @@ const RULES_BY_PLATFORM: { readonly [Name in PlatformName]?: CoordinatorRule<Pla
     // Fewer nodes are those of one shard.
     ...(nodes < 2 * masters && { assumed: "elsewhere" }),
   }),
-  // patroni docs/dcs_failsafe_mode.rst
+  // patroni docs/dcs_failsafe_mode.rst. In that mode, the primary is assumed to reach every other member that is up.
   patroni: ({ store, dcsMembers, failsafeMode }) => ({
     name: "the members of the DCS",
     member: `${STORE_NAMES[store]} member`,

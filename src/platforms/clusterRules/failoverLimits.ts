@@ -102,7 +102,7 @@ const FAILOVER_LIMITS: {
     const setting = `migrationThreshold and ${failureTimeout ? "failureTimeout" : "an assumed cleanup after a day"}`;
     return {
       restarts: { allowed: migrationThreshold - 1, window, isRenewed: true, beyond: "failover", delays: [0], setting },
-      // Each move bans the node that the resource leaves.
+      // Each move bans the node that the resource leaves. The bans are counted, and not tracked by node.
       failovers: { allowed: nodes - 1, window, counts: "crashes", setting },
       source,
     };

@@ -3,7 +3,11 @@ import { effectiveToken } from "../corosync.js";
 import type { PlatformName } from "../registry.js";
 import type { PlatformSettings } from "../shared/settings/platformDefaults.js";
 
-/** How a platform reacts to a node that is slow, late, lossy or cut off in one direction. Times are in seconds. */
+/**
+ * How a platform reacts to a node that is slow, late, lossy or cut off in one direction. Times are in seconds.
+ * If `timeout` spans k heartbeats, a loss rate of p cuts a node off every 1 / ((1 − p) pᵏ) heartbeats. Retransmission
+ * by TCP is not modeled.
+ */
 export interface GrayFailureRules {
   /** The interval between the messages that show that a node is alive. */
   readonly heartbeat: number;

@@ -89,6 +89,7 @@ function formatResults(alerts: readonly Alert[], { readLines, hash }: SarifToolI
       // In a SARIF message, brackets denote a link and braces a placeholder, so both are escaped.
       message: { text: text.replace(/[[\]\\]/g, "\\$&").replace(/[{}]/g, "$&$&") },
       locations: [{ physicalLocation: { artifactLocation: { uri }, region } }],
+      // It does not depend on the line, so an alert survives when lines move.
       partialFingerprints: { primaryLocationLineHash: `${identity}:${occurrences.get(identity)}` },
     };
   });

@@ -45,6 +45,7 @@ export function findSplitBrainRisk({ spec, state, platform, architecture }: Scen
       ? inherent("it ignores quorum, so both sides of a network partition accept writes")
       : undefined;
   if (design.placesPods || quorum?.commits) return undefined;
+  // Several writers on shared storage would need a lock manager, which is not modeled.
   if (design.sharesLoad) return { why: EVERY_NODE_WRITES, isPreventable: !spec.storage && !ignoresQuorum };
   if (fencing || (quorum && stopsAtOnce(quorum))) return undefined;
   return { why: "a partitioned node can still accept writes after a failover", isPreventable: true };

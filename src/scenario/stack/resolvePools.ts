@@ -80,7 +80,10 @@ function listTenants(stack: RawServiceStack, pool: string) {
     .map(([name, service]) => ({ name, service, workload: toWorkload(service, needed.has(name)) }));
 }
 
-/** Lists the size of each host of a pool that has a list of them, from the smallest up. */
+/**
+ * Lists the size of each host of a pool that has a list of them, from the smallest up. N counts them in this order, so
+ * that N+1 survives the loss of the largest host.
+ */
 export function listHostSizes({ hosts, cores, memory }: RawPool): Resources[] | undefined {
   if (!Array.isArray(hosts)) return undefined;
   return hosts

@@ -183,6 +183,7 @@ function listItems(scenario: Scenario, design: PricedDesign, secondSite?: Second
   result.push(toRepairItem(support, defaultQuantity(support.price)));
   if (shelf) result.push(toRepairItem(shelf, countShelfSpares(shelf, spec.nodes)));
   const server = result.find(({ name }) => name === "server");
+  // One spare serves all copies of the design, and is taken to be free whenever a server dies.
   if (buys.needsSpareServer && server && !shelf) result.push({ ...server, name: SPARE_SERVER, quantity: 1 });
   return result.filter(({ quantity, price }) => quantity * price.amount > 0);
 }

@@ -22,7 +22,7 @@ interface FaultKindAndShape {
 }
 
 /** Returns how much of a platform's reaction to an injected fault is modeled. */
-export function getReactionCoverage(
+function getReactionCoverage(
   name: PlatformName,
   settings: object,
   nodes: number,

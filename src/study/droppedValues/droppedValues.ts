@@ -22,7 +22,10 @@ const STRUCTURAL =
 /** The keys that a file may hold for the sake of another command: a platform's settings also describe its drills. */
 const FOR_OTHER_COMMANDS = /^(drill|experiment|expect)\.|(^|\.)platform\./;
 
-/** Selects the values whose use is examined: whatever a flag sets, and the numbers in a file. */
+/**
+ * Selects the values whose use is examined: whatever a flag sets, and the numbers in a file. A word or a platform's
+ * setting in a file can therefore go unused without a warning, unless a handwritten reason suspects it.
+ */
 export const selectExaminedValues = (values: readonly StatedValue[]): StatedValue[] =>
   values.filter(({ path, value, isFlag }) => {
     if (STRUCTURAL.test(path.join("."))) return false;

@@ -74,7 +74,8 @@ function describeOutlook(
 
 /**
  * Checks whether the model could have produced this history, allowing for drift and parameter uncertainty, and lists
- * the history's causes that the model lacks.
+ * the history's causes that the model lacks. The chance of a period like the history's is accurate to a factor of about
+ * two, and less so for a solved model, whose outage durations are taken to be exponential.
  */
 function compareWithHistory(
   result: RunResult | StackResult,

@@ -82,7 +82,10 @@ export const describeLinkLoad = (scenario: Scenario, design: StoredDesign): Link
 /** Counts the links between sites that exist already, and so are not bought. */
 export const countOwnedLinks = (scenario: Scenario): number => Number(readStatedLinkSpeed(scenario) !== undefined);
 
-/** Returns the newest backup that outlives a place, as it is beyond the link; undefined if none does. */
+/**
+ * Returns the newest backup that outlives a place, as it is beyond the link; undefined if none does.
+ * An older copy is never preferred for being nearer.
+ */
 export const findBackupAfterLoss = (
   scenario: Scenario,
   design: StoredDesign,

@@ -6,7 +6,10 @@ import type { IsolatedServiceResult } from "./isolatedServiceResult.js";
 
 /** What the services of a stack stand to lose. */
 interface StackDataLoss {
-  /** Returns the keys that a service's result gains if it faces ransomware or silent corruption. */
+  /**
+   * Returns the keys that a service's result gains if it faces ransomware or silent corruption. Each cluster is
+   * attacked independently. One attack on all would lose as much data, but cause less downtime, since outages overlap.
+   */
   ofService(name: string): { readonly dataThreats?: DataThreatsResult };
   /** The expected annual cost of lost data over all services and their copies, if any has a price for it. */
   readonly cost: { readonly dataLoss?: number };

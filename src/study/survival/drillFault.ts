@@ -29,7 +29,10 @@ import { type ObservedOutcome, observeBriefCut, observeOutcome } from "./observe
 import type { ClusterInLayout } from "./otherLayouts.js";
 import { allowForLostSyncStandbys } from "./syncStandbyRows.js";
 
-/** With 1,000 trials, the share behind a 90th percentile has a standard error of 0.9%. */
+/**
+ * With 1,000 trials, the share behind a 90th percentile has a standard error of 0.9%. Repair times vary widely, so the
+ * time of a stop has a sampling error of about 15% with 1,000 trials, and 30% with 200.
+ */
 const TRIALS = { usual: 1000, few: 200 };
 /** A larger cluster gets few trials for all faults but a failed server. */
 const MAX_SMALL_CLUSTER = 10;

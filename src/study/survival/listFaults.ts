@@ -148,6 +148,8 @@ function listNetworkCases(scenario: Scenario): FaultCase[] {
     whom: range(site!.end - site!.first, site!.first),
     cutDomains: [spec.sites!.indexOf(site!)],
   };
+  // Without a platform, a witness that both sides reach votes for the first node, which is active at the start. So the
+  // row of a server's network also stands for a cut heartbeat link in which the active server loses the witness.
   return [
     {
       fault: "heartbeat",

@@ -1,3 +1,8 @@
+// Corosync 3.1.7 went through 65 sequences of starts, failures and partitions, with each node in its own network
+// namespace. They cover two_node, wait_for_all, auto_tie_breaker, last_man_standing, allow_downscale, a quorum device,
+// and combinations of options. After each step, the study recorded which nodes had quorum, and how they counted the
+// votes. These tests replay the 643 observations, from votequorum.csv and votequorumPairs.csv in test/fixtures.
+
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -1,5 +1,18 @@
 // @module-tag deep
 
+// The hardware faults of StepFun's InfiniteHBD trace (400 servers, 348 days), replayed and compared with the model. Bad
+// weeks were fitted to the variance of the number of servers in repair, so this is not an independent test.
+//
+// Faults                             In repair: mean, variance   Job waits, with 14 spares   Best number of spares
+// Whole trace                        6.7, 26                     10.6%                       24
+// First half                         8.4, 39                     21%                         24
+// Second half                        5.1, 7.4                    0%                          11
+// hasim run --gpus 3088 --spares 14  6.6, 26                     9.9%                        25
+// Independent faults                 6.6, 6.5                    0.3%                        14
+//
+// hasim assumes that a restart ends every fault that is not attributed to hardware. The operator kept many servers with
+// such faults out of service for longer. If those count too, the job waits 17% of the time, and 32 spares are best.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

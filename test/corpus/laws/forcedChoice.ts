@@ -26,7 +26,7 @@ const listForcedChoices = (isStateless: boolean): string[] => [
 /** CI forces one choice in this many, since each builds its designs anew. */
 const STEP = 64;
 
-/** The exceptions are those of "The rule" in docs/reference/planner.md. */
+/** The exceptions are those of "Risks that need your consent" in docs/background/planner.md. */
 function needsConsent(candidate: PlanCandidate, requirements: PlanRequirements): boolean {
   const { nodes, features, scenario } = candidate;
   const { sites = [], recovery } = scenario.spec;

@@ -1,5 +1,24 @@
 // @module-tag deep
 
+// The episode solver gives each figure a range that estimates its error. The tests in this folder check that range, and
+// `npm run test:release -- test/solvers/episodes` runs them. The results of the study:
+//
+// - All 46 known values of the reference cases lie in the range.
+// - The method accepts 129 of 134 shipped clusters. All of those agree with simulations of 4 million events.
+// - The exact queue for one technician lies in the range for all of 1,000 generated clusters of 2 to 5 nodes, with
+//   repairs of up to months. The median error is 0.05%, and the largest 2.4%.
+// - Of 400 of those clusters with parallel repairs, the method refuses 17. Of 100 with frequent crashes, it refuses 5.
+//   The others lie in the range.
+// - Of 200 generated clusters, 199 agree with their Markov chains. One downtime is 2% too high.
+// - Of 100 generated clusters with other distributions, 99 agree with simulations. One chance of a year without a late
+//   outage is 61% instead of 70%.
+// - Overlapping failures count in RTO compliance. For an async pair in two zones, with a cloud witness and repairs on
+//   the next business day, episodes find that 88.3% (87.9% to 88.8%) of node failures meet an RTO of 30s. Two million
+//   simulated years give 88.25%, with a standard error of 0.13 points. Without overlapping failures, it is 90.6%.
+//
+// "Agree" means that the ranges of downtime, outages, late outages, years without a late outage, data losses and split
+// brains all overlap those of the reference. For a simulation, those are 99.99% confidence intervals.
+
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

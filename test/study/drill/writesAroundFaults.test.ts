@@ -1,5 +1,17 @@
 // @module-tag deep
 // @module-tag release
+
+// These cases were measured on Redis 7.0 and MongoDB 8.3. The rules were written afterwards, so the tests guard against
+// regressions and are not an independent validation.
+//
+// Case                                                          Experiment            Measured
+// Sentinel (downAfter: 6s), primary frozen for 20 s             10–11 s lost          10 s
+// Sentinel, primary cut off for 30 s                            40–41 s lost          40–41 s
+// The same with minReplicas: 1                                  two writers for 3 s   about 2 s
+// Sentinel with minReplicas: 1, both replicas paused for 5 s    no gap                no gap
+// MongoDB with writeConcern: 1, both secondaries paused for 4 s no gap                no gap
+// MongoDB pair with majority writes, secondary lost             stops at once         stops at once
+
 import { describe, expect, it } from "vitest";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { buildDesign } from "../../platforms/networkCutHelpers.js";

@@ -1,4 +1,13 @@
 // @module-tag deep
+
+// The simulator of requests agrees within sampling error with the M/M/c, M/M/1/K and Erlang B formulas, and with ten
+// cases from an independent simulator (overload.deep.test.ts). In each of those a node is lost under load, from 0% to
+// 90% of the requests fail, and the service collapses in four.
+//
+// In the cases compared, batches give an error rate within about two percentage points of that of single requests,
+// except where chance decides whether the service collapses. Their p99 latency is within 15%, or up to 30% higher at
+// 90% utilization.
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { resolveRequestPolicy } from "../../../src/cluster/workload/requestPolicy.js";

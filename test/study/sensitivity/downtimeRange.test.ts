@@ -1,5 +1,18 @@
 // @module-tag deep
 // @module-tag release
+
+// The range of the downtime follows from the effect of each default, without drawing the defaults. A study made 300
+// real draws for each of six designs, and solved or simulated each draw in full. These tests repeat it on a smaller
+// scale. It checks the computation of the range, and not whether the ranges of the defaults are right.
+//
+// Design                            Range (seconds a year)   p5 to p95 of the draws   Draws inside
+// n+1, 6 nodes                      43 to 404                42 to 381                90%
+// single                            823 to 2,590             869 to 2,460             92%
+// active-passive                    42 to 402                42 to 381                90%
+// active-passive, production scope  17,800 to 78,200         17,800 to 74,500         92%
+// active-active, 3 nodes            7.0 to 277               6.4 to 312               89%
+// Patroni                           72 to 390                71 to 384                90%
+
 import { describe, expect, it } from "vitest";
 import { parseScenarioInput } from "../../../src/api/argumentValidation.js";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";

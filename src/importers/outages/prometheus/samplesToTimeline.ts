@@ -31,6 +31,9 @@ export function findSampleInterval({ times }: MetricSeries): number | undefined 
 /**
  * Converts samples to time spans. A state of 0 or 1 holds for one step from its timestamp. A ratio describes the step
  * that ends at its timestamp, which counts as down for the fraction 1 − ratio. Steps without a number are unknown.
+ *
+ * If a target stops without a staleness marker, a range query repeats its last sample for five minutes. Those repeats
+ * cannot be told from real samples, so they count as observed. Raw samples, as from `up[7d]`, have no such error.
  */
 export function buildSeriesUpDownTimeline(
   { labels, times, values }: MetricSeries,

@@ -15,18 +15,11 @@ import { getPlatform } from "../../../platforms/registry.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
-import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import { REPLICATION_MODES } from "./designFeature.js";
 import type { NodePlacement } from "./nodePlacement.js";
 import { allowsMultipleWriters, findRemoteReplicaRules, listNamedPlatforms, readStatedReplica } from "./platforms.js";
 import { computeRoundTrip, estimateSiteDistance } from "./siteDistance.js";
-
-export const REPLICATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies:
-    "how data reaches the standby: shared storage, storage on the nodes or a replica, as far as [the platform has them](platform-data.md)",
-  costs: "`dataStorage`, `crossZoneTraffic`, `crossRegionTraffic`",
-  fixedBy: "`sites.writeWithin`",
-};
 
 /**
  * Lists the ways in which data reaches a standby: shared storage if the nodes are close together, or synchronous or

@@ -17,13 +17,6 @@ export interface RepairContractChoice {
   readonly changes: ScenarioFields;
 }
 
-/** A row in the docs: something that a plan varies, the prices that it involves, and the need that fixes it. */
-export interface DesignVariableDocRow {
-  readonly varies: string;
-  readonly costs: string;
-  readonly fixedBy: string;
-}
-
 /** The design choice that leaves the scenario unchanged. */
 export const NO_CHANGE_DESIGN_CHOICE: DesignChoice = { features: [], changes: {} };
 

@@ -5,13 +5,7 @@ import { buildDesignFromScenario } from "../../../study/design/buildDesignFromSc
 import { resolveJobCheckpointsForModel } from "../../../study/workload/checkpoints/lostWork.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
 import { formatDurationForLabel } from "../settingLabels.js";
-import type { DesignChoice, DesignVariableDocRow } from "./designChoice.js";
-
-export const CHECKPOINT_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies: "checkpoint interval of a job",
-  costs: "none, but the job pauses for each checkpoint",
-  fixedBy: "`objectives.rpo`",
-};
+import type { DesignChoice } from "./designChoice.js";
 
 /**
  * Lists a job's checkpoint intervals to consider: the scenario's, and either the optimal one or a shorter one that the

@@ -19,16 +19,10 @@ import {
 } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { listCountedLosses, listPriceListNames } from "../../request/survivedPlace.js";
-import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import type { DesignFeature } from "./designFeature.js";
 import { countUsualZones } from "./platforms.js";
 import { findMaxAllowedSites } from "./siteLimit.js";
-
-export const PLACEMENT_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies: "placement of nodes in racks, zones, regions or sites, and which of two sites is the primary",
-  costs: "`siteLine`, `rack`",
-  fixedBy: "`sites.max`, `sites.distances`",
-};
 
 /** Spreading over this many failure domains tolerates the loss of one. More are considered only if they save nodes. */
 export const USUAL_SPREAD_DOMAIN_COUNT = 3;

@@ -6,13 +6,7 @@ import { chooseWitnessKind } from "../../../scenario/safeguards/unprotectedDesig
 import type { ScenarioFields, SectionFields } from "../../../scenario/scenarioFields.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { findRequiredDataSafeguards } from "../safeguards/requiredSafeguards.js";
-import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
-
-export const ARBITRATION_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies: "what decides in a network partition: a witness, a third site, fencing or an operator",
-  costs: "`witness`",
-  fixedBy: "`sites.third`, `constraints.automaticSiteFailover`",
-};
+import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 
 /**
  * Lists the ways to arbitrate between two partitioned nodes, if the scenario models a network.

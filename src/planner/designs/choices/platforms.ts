@@ -5,13 +5,7 @@ import { getPlatform, type PlatformName } from "../../../platforms/registry.js";
 import { USUAL_DESIGNS } from "../../../platforms/usualDesigns.js";
 import { PLATFORM_NAMES } from "../../../scenario/prices/planRequirementsSchema.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
-
-export const PLATFORM_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies: "platform, among those that you list",
-  costs: "`clusterLicence`",
-  fixedBy: "`constraints.platforms`",
-};
+import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 
 const supports = (name: PlatformName, design: ArchitectureTraits): boolean =>
   getPlatform(name).runs.some((trait) => design[trait]);

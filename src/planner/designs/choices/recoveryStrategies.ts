@@ -12,16 +12,9 @@ import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesig
 import { countRecoveryNodes } from "../../../study/siteLoss/recoveryNodes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { createPlanPresetReader } from "../settings/planPresetReader.js";
-import type { DesignChoice, DesignVariableDocRow } from "./designChoice.js";
+import type { DesignChoice } from "./designChoice.js";
 import type { DesignFeature, PreparedPlace } from "./designFeature.js";
 import { allowsDatabaseReplica, findRemoteReplicaRules } from "./platforms.js";
-
-export const RECOVERY_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies:
-    "recovery from a lost site, if the targets or the total count that: a restore, a pilot light, or a warm or hot standby, in a cloud or at a second site",
-  costs: "see [the cost of a place of recovery](recovery-costs.md)",
-  fixedBy: "`survive`, `constraints.cloud`; `recovery` at the top level",
-};
 
 type PreparedStrategy = Extract<DesignFeature, { kind: "recovery" }>["strategy"];
 

@@ -2,14 +2,8 @@ import type { ArchitectureTraits } from "../../../cluster/architectureTraits.js"
 import type { ClusterSpec, FailureModeSpec } from "../../../cluster/clusterSpec.js";
 import { resolveRepairInPlace } from "../../../cluster/node/statedTimes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { type DesignChoice, type DesignVariableDocRow, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
+import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import type { DesignFeature } from "./designFeature.js";
-
-export const RESTART_CHOICE_DOC_ROW: DesignVariableDocRow = {
-  varies: "which failures get a restart in place instead of a failover",
-  costs: "none",
-  fixedBy: "`constraints.platforms`",
-};
 
 /**
  * Offers restarting in place instead of failing over, for self-healing failure modes whose mean restart time is shorter

@@ -19,7 +19,8 @@ import { parseTeam, rebuildOutagesForTeam } from "./computeExternalOutages.js";
 
 /**
  * Lists what else would help in production: the practices that a plan in a narrower scope neither buys nor counts, each
- * with what it would cost and save by itself, the largest saving first.
+ * with what it would cost and save by itself, the largest saving first. Their effects are estimates, so they
+ * should not decide a purchase unless the user asks about production.
  * @param document the planned system, and `scenario` the same as parsed.
  */
 export function listPracticesForProduction(

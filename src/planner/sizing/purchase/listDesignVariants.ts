@@ -13,6 +13,7 @@ interface DesignVariant {
 
 /**
  * Lists the kinds of design, and on Proxmox its second product too.
+ * Erasure coding is tried only if the user names it, because hasim has no model of what it costs in performance.
  * @param countArray returns the downtime with the outages of an array, or undefined if that would be no different.
  */
 export function listDesignVariants(

@@ -1,4 +1,6 @@
-// What a host, or a node of a managed Kubernetes, keeps for itself. docs/reference/buildable-clusters.md cites the sources.
+// What a host, or a node of a managed Kubernetes, keeps for itself.
+// Sources: Google's "About GKE node sizing", the kubelet configuration in awslabs/amazon-eks-ami, and Microsoft's
+// "Node resource reservations in AKS".
 
 import type { InventoryHost, ManagedKubernetes, Resources } from "../../../importers/inventory/inventoryTypes.js";
 import { sumBy } from "../../../kernel/collections.js";
@@ -41,6 +43,7 @@ interface ReserveFormula {
   getMemory(bytes: number, maxPods: number): number;
 }
 
+/** The formula of AKS is that of version 1.29 and later. GKE's shared-core E2 machines reserve more CPU than this. */
 const FORMULAS: Readonly<Record<ManagedKubernetes, ReserveFormula>> = {
   gke: {
     cores: GKE_AND_EKS_CORES,

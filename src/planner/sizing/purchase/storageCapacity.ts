@@ -12,6 +12,7 @@ export const findNetShare = ({ profile }: StorageLayout, hosts: number): number 
 export function computeUsableStorage(capacities: readonly number[], { width, data }: StorageLayout): number {
   const sorted = capacities.toSorted((a, b) => b - a);
   // The j largest hosts hold at most one fragment of each stripe, and the others hold the rest.
+  // So three copies on hosts with 20, 10 and 10 TB hold min(40 / 3, 20 / 2, 10 / 1) = 10 TB.
   return data * Math.min(...range(width).map((j) => sum(sorted.slice(j)) / (width - j)));
 }
 

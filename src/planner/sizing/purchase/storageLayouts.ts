@@ -1,4 +1,6 @@
-// The layouts and witnesses that each storage product has. docs/reference/storage.md cites the sources.
+// The layouts and witnesses that each storage product has.
+// Sources: Ceph's documentation of stretch mode, Microsoft's "Fault tolerance and storage efficiency" and its guide to
+// pool quorum, Dell's planning guide for VxRail, and the table of strip sizes in the Nutanix Bible.
 
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";
 import { advice, type Message, say, setFlag, toTypedText } from "../../../input/format/messages/message.js";
@@ -27,6 +29,7 @@ interface ProductFeatures {
 
 const VSAN_PARITY = [...erasure(1, 2, 3, 4), ...erasure(2, 4)];
 
+/** The witness of vSAN or Nutanix is a virtual appliance, which counts as a node wherever it runs. */
 const FEATURES: Readonly<Record<StorageProduct, ProductFeatures>> = {
   vsan: {
     layouts: [...copies(2, 3, 4), ...VSAN_PARITY],

@@ -1,4 +1,6 @@
-// What a storage product asks of the hosts that hold its data. docs/reference/storage.md cites the sources.
+// What a storage product asks of the hosts that hold its data.
+// Sources: Broadcom's KB 428941 and its vSAN planning guide, Red Hat's and Canonical's guides to Ceph pools (min_size),
+// Microsoft's guide to pool quorum, and Nutanix's requirements for its redundancy factors and erasure coding strips.
 
 import { majoritySize } from "../../../cluster/quorum/majority.js";
 import type { ScenarioWarning } from "../../../cluster/scenarioSection.js";

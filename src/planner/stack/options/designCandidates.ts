@@ -122,7 +122,7 @@ function createResizingRequest(service: ServiceAlone): ParsedPlanRequest | undef
 
 /**
  * Returns the request for new designs. They keep the service's platform, and get the safeguards that the cluster
- * planner would add.
+ * planner would add. Their backup is billed, but the disks of their replica are not.
  */
 function createRedesignRequest({ stack, today }: ServiceAlone, resized: ParsedPlanRequest): ParsedPlanRequest {
   const { required = stack.document.environment !== "none", waive = [] } = stack.needs.safeguards ?? {};

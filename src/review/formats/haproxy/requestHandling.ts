@@ -7,7 +7,10 @@ import type { HaproxyServerPool } from "./serverPool.js";
 
 const DEFAULT_RETRIES = 3;
 
-/** Reads how a backend queues and retries requests, as the configuration manual of HAProxy 2.6 defines it. */
+/**
+ * Reads how a backend queues and retries requests, as the configuration manual of HAProxy 2.6 defines it. All requests
+ * count as idempotent, and servers finish those whose client has left, whatever `option abortonclose` says.
+ */
 export function readHaproxyRequestHandling(
   { proxy, servers }: HaproxyServerPool,
   notes: ImportDiagnostics,

@@ -39,7 +39,7 @@ export interface RecoveryTiming extends RecoveryLimits {
   readonly usualRestore?: Distribution | undefined;
   /** That assumed rate, before any link limits it. */
   readonly usualRate?: number;
-  /** The bits per second of the link that all restores cross, if they cross one. */
+  /** The bits per second of the link that all restores cross, if they cross one. If one tier does, all tiers do. */
   readonly linkSpeed?: number | undefined;
   /** The factor by which the transfers of a recovery take longer than at that rate. Default: 1. */
   readonly slowdown?: Distribution;

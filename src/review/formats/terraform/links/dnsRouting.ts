@@ -27,7 +27,8 @@ interface DnsRouting {
 
 /**
  * Adds Route 53 as a service for each set of services that the records of a name choose among, which are then
- * interchangeable. A record with one target makes no decision, and is not modeled.
+ * interchangeable. The switch between them is taken to be immediate. A record with one target makes no decision, and is
+ * not modeled.
  */
 export function addDnsRouting(graph: ServiceGraph, edges: Dependencies): DnsRouting {
   const records = graph.links.resources.filter(

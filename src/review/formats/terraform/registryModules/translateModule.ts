@@ -63,7 +63,10 @@ function findModule(source: string): { definition: ModuleDefinition | undefined 
 
 export const isKnownRegistryModule = (source: string): boolean => findModule(source) !== undefined;
 
-/** Translates a call of a well-known registry module into its resources. Returns undefined for any other module. */
+/**
+ * Translates a call of a well-known registry module into its resources. Returns undefined for any other module.
+ * The argument names of older versions are accepted, but the defaults are the same whatever `version` says.
+ */
 export function translateRegistryModule(call: RegistryModuleCall): TranslatedModule | undefined {
   const module = findModule(call.source);
   if (!module) return undefined;
