@@ -48,7 +48,7 @@ describe("hasim mcp, called by the official MCP client", () => {
     });
     const args = ["drill", "etcd", "--fault", "kill", "--threshold", "ttr p95 < 1s"];
     expect(content[0].text).toBe((await runHasim(args)).stdout);
-    expect(JSON.parse((await runHasim([...args, "--json"])).stdout).trials).toMatchObject(structuredContent.trials);
+    expect(JSON.parse((await runHasim([...args, "--json"])).stdout).answer).toEqual(structuredContent.answer);
     expect(structuredContent.passed).toBe(false);
     expect(JSON.parse(content[1].text)).toEqual(structuredContent);
   });
@@ -80,29 +80,37 @@ describe("hasim mcp, called by the official MCP client", () => {
   }
 
   it.for([
-    ["run", { files: [join(root, "scenarios/stack/web-and-database-tiers.yaml")] }, "downtimePerYear.mean"],
-    ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99.9%" }, "steps.0.nodes"],
+    ["run", { files: [join(root, "scenarios/stack/web-and-database-tiers.yaml")] }, "answer.downtimeSecondsPerYear"],
+    ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99.9%" }, "answer.servers"],
     ["trace", { arch: "active-passive" }, "story.0"],
-    ["plan", { rto: "48h" }, "recommendation.candidate.architecture"],
-    ["plan", { text: "stack: {services: {db: {architecture: single}}}", budget: "$9k/y" }, "today.downtimePerYear"],
-    ["capacity", { text: "stack: {pools: {p: {hosts: 2}}, services: {vm: {pool: p}}}" }, "pools.0.recommendation"],
-    ["drill", { files: [join(root, "scenarios/drills/keepalived-crash.yaml")] }, "trials.ttr.p95"],
+    ["plan", { rto: "48h" }, "answer.choice"],
+    ["plan", { text: "stack: {services: {db: {architecture: single}}}", budget: "$9k/y" }, "answer.rows.0.costPerYear"],
+    ["capacity", { text: "stack: {pools: {p: {hosts: 2}}, services: {vm: {pool: p}}}" }, "answer.servers"],
+    ["drill", { files: [join(root, "scenarios/drills/keepalived-crash.yaml")] }, "answer.serverFails.recoverySeconds"],
     ["import", { text: readExampleFile("patroni.yml") }, "scenario"],
   ])("returns a short result for %s", { tags: "deep" }, async ([name, args, path]) => {
     expectShortResult(await call(name, args), path);
   });
 
   it.for([
-    ["run", { arch: "n+1", nodes: 6 }, "assessment", "downtimePerYear.mean"],
-    ["compare", { arch: "single,active-passive" }, "results.1.assessment", "differences.0.downtimePerYear"],
+    ["run", { arch: "n+1", nodes: 6 }],
+    ["compare", { arch: "single,active-passive" }, "answer.rows.1"],
+    ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99%" }],
+    ["plan", { text: "stack: {services: {db: {availability: 99.9%}}}", availability: "99%" }],
+  ])("returns the answer of %s in the scope that is asked for", async ([name, args, path = "answer"]) => {
+    const result = await call(name, { ...args, scope: "production" });
+    expectShortResult(result, path);
+    expect(result).toHaveProperty(`structuredContent.${path}.scope`, "production");
+    expect(result).toHaveProperty(`structuredContent.${path}.downtimeSecondsPerYear`, expect.any(Number));
+  });
+
+  it.for([
     [
       "sweep",
       { arch: "active-active", vary: ["nodes=2,3"] },
       "points.0.result.assessment",
       "points.1.result.downtimePerYear.mean",
     ],
-    ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99%" }, "assessment"],
-    ["plan", { text: "stack: {services: {db: {availability: 99.9%}}}", availability: "99%" }, "assessment"],
     ["check", { text: readExampleFile("patroni.yml") }, "assessment", "review.findings.0.effect"],
   ])(
     "returns a short result of %s, assessed in the scope that is asked for",
@@ -121,8 +129,8 @@ describe("hasim mcp, called by the official MCP client", () => {
   });
 
   it.for([
-    ["capacity", "purchase.hosts"],
-    ["plan", "total.verdict"],
+    ["capacity", "answer.servers"],
+    ["plan", "answer.priceNow"],
   ])("takes the rest of a question to %s as text, beside its tables", async ([name, path]) => {
     const files = ["office.csv", "storage-quotes.csv"].map((file) => join(root, "scenarios/inventory", file));
     const result = await call(name, { files, text: "purchase: {arrayPrice: $9k, overcommit: 2}" });
@@ -139,8 +147,10 @@ describe("hasim mcp, called by the official MCP client", () => {
 
   it("returns the table of all faults", async () => {
     const { structuredContent } = await call("drill", { arch: "active-passive", fault: "all", rto: "1m" });
-    expect(structuredContent).toMatchObject({ verdict: "missed", passed: false });
-    expect(structuredContent.failureTable).toContainEqual(expect.objectContaining({ outcome: "split-brain" }));
+    expect(structuredContent).toMatchObject({ answer: { verdict: "missed" }, passed: false });
+    expect(structuredContent.answer.rows).toContainEqual(
+      expect.objectContaining({ name: "The heartbeat link", verdict: "missed" }),
+    );
   });
 
   it("has no argument that writes a file or opens a connection", async () => {
@@ -165,7 +175,7 @@ describe("hasim mcp, called by the official MCP client", () => {
     });
     expect(structuredContent).toMatchObject({
       passed: true,
-      warnings: [{ code: "target-left-to-plan", field: "needs.survive" }],
+      answer: { warnings: [{ code: "target-left-to-plan", text: expect.stringContaining("survive") }] },
     });
   });
 

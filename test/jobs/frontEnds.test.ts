@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { toAnsweredResult } from "../../src/report/shortAnswer/summarizeOutcome.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { selectCount } from "../releaseRun.js";
 import { type Answers, QUESTIONS } from "./frontEnds.js";
@@ -19,7 +20,7 @@ async function expectAgreement({ page, library, command = page.command, files }:
   expect(code, stderr).toBeLessThan(2);
   const printed = toJson(JSON.parse(stdout));
   if (page) {
-    expect(toJson(page.source.result)).toEqual(printed);
+    expect(toJson(toAnsweredResult(page.source))).toEqual(printed);
     expect(page.source.areTargetsMet).toBe(code === 0);
   }
   // The library is given parsed tables, so it cannot say which columns were read.

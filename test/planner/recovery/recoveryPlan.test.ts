@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { charts, plan, planSiteRecovery, planStack, simulate } from "../../../src/index.js";
 import { range } from "../../../src/kernel/collections.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";
+import { withAnswerKey } from "../../../src/results/shortAnswerSchema.js";
 import { byName, HOUR, listVms, planSite } from "./recoveryHelpers.js";
 
 const RATE = "needs.data.restoreRate";
@@ -15,7 +16,7 @@ describe("closed forms", () => {
     const { restoreOnly, tiers } = result.disasterRecovery;
     expect([inHours(restoreOnly.tiers[0].transferEnd), restoreOnly.tiers[0].verdict]).toEqual([44.4, "missed"]);
     expect([restoreOnly.bottleneck, tiers[0].strategy, tiers[0].verdict]).toEqual(["restore", "pilot-light", "met"]);
-    expect(recoveryPlanResultSchema.parse(result)).toEqual(result);
+    expect(withAnswerKey(recoveryPlanResultSchema).parse(result)).toEqual(result);
   });
 
   it("ends the transfers of 1, 5 and 30 TB after 1.1, 6.7 and 40 hours, whatever the order of the file", async () => {
