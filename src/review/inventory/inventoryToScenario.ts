@@ -1,10 +1,10 @@
 // Describes an inventory as a stack: a pool for each cluster, and a service for each size of VM and set of anti-affinity groups.
 
+import { countMembers } from "../../cluster/stack/pools/vectorPacking.js";
 import { sumResources } from "../../importers/inventory/inventoryTotals.js";
 import type { Inventory, InventoryCluster, Resources } from "../../importers/inventory/inventoryTypes.js";
 import { formatCountWithNoun } from "../../input/format/wordingHelpers.js";
 import { groupBy, maxBy, minBy, range, sumBy, unique } from "../../kernel/collections.js";
-import { countMembers } from "../../planner/sizing/purchase/keptApart.js";
 import {
   buildPlatformScenarioFields,
   createAssumedValue,

@@ -191,3 +191,11 @@ function searchPackings(groups: readonly PackingGroup[], bins: readonly Resource
 /** Returns the sum of a vector's amounts as shares of the totals, by which items and bins are sorted. */
 export const weighVector = (vector: ResourceVector, totals: ResourceVector): number =>
   sum(vector.map((amount, d) => (totals[d]! > 0 ? amount / totals[d]! : 0)));
+
+/** Counts the members of each group of anti-affinity. */
+export function countMembers(items: readonly Pick<PackingGroup, "count" | "antiAffinity">[]): Map<string, number> {
+  const members = new Map<string, number>();
+  for (const { count, antiAffinity = [] } of items)
+    for (const group of antiAffinity) members.set(group, (members.get(group) ?? 0) + count);
+  return members;
+}

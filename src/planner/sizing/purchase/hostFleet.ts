@@ -1,6 +1,6 @@
 import { countHostsForQuorum, type HostPool } from "../../../cluster/stack/pools/hostPool.js";
 import type { PackingGroup, ResourceVector } from "../../../cluster/stack/pools/vectorPacking.js";
-import { packGroups, weighVector } from "../../../cluster/stack/pools/vectorPacking.js";
+import { countMembers, packGroups, weighVector } from "../../../cluster/stack/pools/vectorPacking.js";
 import { sumResources } from "../../../importers/inventory/inventoryTotals.js";
 import type { InventoryWorkload, Resources } from "../../../importers/inventory/inventoryTypes.js";
 import { groupBy, maxBy, minBy, range, sumBy, unique } from "../../../kernel/collections.js";
@@ -8,7 +8,7 @@ import { bisectFirstTrueInteger } from "../../../kernel/math/bisection.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { MAX_POOL_HOSTS } from "../../../scenario/stack/poolSchema.js";
 import type { Redundancy } from "./chooseSize.js";
-import { countMembers, dropCrowdedMembers, listWithAntiAffinity } from "./keptApart.js";
+import { dropCrowdedMembers, listWithAntiAffinity } from "./keptApart.js";
 import type { StorageLayout } from "./purchaseRequest.js";
 import { findStorageAfterLoss, fitsWholeCopies } from "./storageCapacity.js";
 import type { StorageRules } from "./storageRules.js";

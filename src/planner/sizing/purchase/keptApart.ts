@@ -1,15 +1,7 @@
 // Workloads with anti-affinity, as the packing of a fleet sees them.
 
-import type { PackingGroup } from "../../../cluster/stack/pools/vectorPacking.js";
+import { countMembers, type PackingGroup } from "../../../cluster/stack/pools/vectorPacking.js";
 import { sumBy } from "../../../kernel/collections.js";
-
-/** Counts the members of each group of anti-affinity. */
-export function countMembers(items: readonly Pick<PackingGroup, "count" | "antiAffinity">[]): Map<string, number> {
-  const members = new Map<string, number>();
-  for (const { count, antiAffinity = [] } of items)
-    for (const group of antiAffinity) members.set(group, (members.get(group) ?? 0) + count);
-  return members;
-}
 
 /**
  * Lists a number of items of one size: those that stay apart, and then the others. Growth adds to the others, so a group
