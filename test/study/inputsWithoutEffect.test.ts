@@ -41,17 +41,16 @@ it.each([
   expect(stated.result.warnings.map(({ code }) => code).join()).toMatch(/setting-(without-effect|not-as-given)/);
 });
 
-it.each([
-  "run --arch active-passive --safeguards --waive storage",
-  "run --arch quorum --safeguards --waive storage",
-  "run --arch active-passive --set needs.safeguards.required=false",
-])("%s pays for the disks, and not for their redundancy", async (command) => {
-  const bill = listBill(await runCommand(command)).join();
-  expect(bill).toContain("dataStorage");
-  expect(bill).not.toContain("sharedStorage");
-});
+it.each(["run --arch active-passive --safeguards --waive storage", "run --arch quorum --safeguards --waive storage"])(
+  "%s pays for the disks, and not for their redundancy",
+  async (command) => {
+    const bill = listBill(await runCommand(command)).join();
+    expect(bill).toContain("dataStorage");
+    expect(bill).not.toContain("sharedStorage");
+  },
+);
 
-it.each(["--waive storage", "--waive storage,backup,fencing", "--safeguards false"])(
+it.each(["--waive storage", "--waive storage,backup"])(
   "a plan with %s buys the disks",
   { tags: "deep" },
   async (waiver) => {
@@ -60,3 +59,8 @@ it.each(["--waive storage", "--waive storage,backup,fencing", "--safeguards fals
     expect(stdout).not.toContain("Shared storage");
   },
 );
+
+it("a design without safeguards has one bill, whether or not the scenario says so", async () => {
+  const stated = await runCommand("run --arch active-passive --set needs.safeguards.required=false");
+  expect(listBill(stated)).toEqual(listBill(await runCommand("run --arch active-passive")));
+});

@@ -40,13 +40,13 @@ export function countDataSafeguardPurchases(
   const { storage } = spec;
   const isStateful = state === "stateful";
   const copies = platform && getPlatform(platform.name).writtenEverywhere ? spec.nodes : buys.dataCopies;
-  const isWaived = needs?.safeguards?.required === false || needs?.safeguards?.waive?.includes("storage");
+  const isWaived = needs?.safeguards?.waive?.includes("storage");
   const paysForStorage = usesSharedStorage(scenario, { recoveryPoint }) && (storage !== undefined || !isWaived);
   return {
     fencing:
       isStateful && requiresDataSafeguard(needs?.safeguards, "fencing") && hasFenceDevices(scenario) ? spec.nodes : 0,
     sharedStorage: paysForStorage ? (spec.storage?.count ?? 1) : 0,
-    ...(isStateful && needs?.safeguards?.required !== undefined && { dataStorage: terabytes * copies }),
+    ...(isStateful && needs?.safeguards?.required === true && { dataStorage: terabytes * copies }),
     ...(isStateful &&
       storage?.isOnNodes && { dataStorage: (terabytes * copies * storage.units) / (storage.units - storage.survives) }),
   };

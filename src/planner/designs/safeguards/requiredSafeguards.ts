@@ -7,14 +7,15 @@ import type { ParsedPlanRequest } from "../../request/planRequest.js";
 
 /**
  * Returns the safeguards that a plan requires or waives, as its scenarios state them under `needs.safeguards`. Returns
- * undefined if they do not apply: to a stateless service, or by default with an explicit `environment: none`.
+ * undefined if it requires none: for a stateless service, if all are waived, or by default with an explicit
+ * `environment: none`. A design is then the bare one of `run`, with the same bill.
  */
 export function findRequiredDataSafeguards(context: ParsedPlanRequest): DataSafeguardRequirements | undefined {
   const { required = context.document.environment !== "none", waive = [] } = context.needs.safeguards ?? {};
   const waived = DATA_SAFEGUARD_KINDS.filter((safeguard) => waive.includes(safeguard));
-  const isOutOfScope = !required && context.document.environment === "none";
-  if (isOutOfScope || context.addsNoSafeguards || context.base.state === "stateless") return undefined;
-  return { required, ...(required && waived.length > 0 && { waive: waived }) };
+  const requiresAny = required && waived.length < DATA_SAFEGUARD_KINDS.length;
+  if (!requiresAny || context.addsNoSafeguards || context.base.state === "stateless") return undefined;
+  return { required, ...(waived.length > 0 && { waive: waived }) };
 }
 
 /** Adds the required safeguards that a candidate lacks to its scenario changes, and reports which were added. */
