@@ -1,6 +1,6 @@
 import { toText } from "../input/format/messages/message.js";
 import { unique } from "../kernel/collections.js";
-import { memoize } from "../kernel/memoize.js";
+import { lazily, memoize } from "../kernel/memoize.js";
 import { meanOrUpperBound } from "../kernel/statistics/estimateArithmetic.js";
 import { currentTaskPool } from "../kernel/tasks/taskPool.js";
 import { describeDefaultCounts, reportDefaults } from "../results/assumptionSchemas.js";
@@ -95,7 +95,7 @@ export function createPlanLookups(basis: PlanBasis, progress: ProgressCallback):
   return {
     findNextStep: () => searches?.findNextStep(),
     findSiteLossTurn: () => searches?.findSiteLossTurn(),
-    findPriceRanges: () => searches?.findPriceRanges(),
+    findPriceRanges: lazily(() => searches?.findPriceRanges()),
     findPurchaseSchedule: () => searches?.findPurchaseSchedule() ?? undefined,
     findNearMissMeasure: () => searches?.findNearMissMeasure(),
     findFirstDecisiveDefault: () => searches?.robustness.findFirstDecisive(),

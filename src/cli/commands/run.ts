@@ -109,8 +109,9 @@ export async function handler(flags: Record<string, unknown>): Promise<number> {
   const preview = (early: RunResult): void => {
     printed = printOpening(flags, buildRunAnswer(escapeControlCharsDeep(early)));
   };
+  const isAnswerAlone = flags.format === "answer" && !(csv || visuals.chart || visuals.report);
   const outcome = runJob(request, options, {
-    varyDefaults: RUN_JOB_OPTIONS.varyDefaults && flags.format !== "answer",
+    varyDefaults: RUN_JOB_OPTIONS.varyDefaults && !isAnswerAlone,
     isForText,
     ...(showsTableFirst && { preview }),
   });

@@ -37,8 +37,8 @@ type Figure = readonly [
   error: number,
 ];
 
-// A time has two digits, and may be rounded up. A price has three, and an expected loss two.
-const time = (select: Figure[0]): Figure => [select, readTime, 0.1];
+// A time may be rounded up, at most from just over 1h to 1h 10m. A price has three, and an expected loss two.
+const time = (select: Figure[0]): Figure => [select, readTime, 1 / 7];
 const money = (select: Figure[0], error = 0.006): Figure => [select, readMoney, error];
 
 const SERVER = time((row) => row.serverFails?.recoverySeconds);
