@@ -98,16 +98,32 @@ export function composeQuestion(
   );
 }
 
-/** The drill of a platform ignores most flags of a design. They are saved for other jobs, unless they make the file invalid. */
+/**
+ * The drill of a platform ignores most flags of a design. They are saved for other jobs, except those that would make the
+ * drill of the file invalid, or give it another cluster.
+ */
 function keepValidDrillFlags(saved: Flags, flags: Flags, text = ""): Flags {
+  if (drillsAllFaults(flags)) return saved;
   const scenario = openScenario(flags.scenario as string | undefined);
-  const question = { scenario, flags, readOverrides: () => readOverridesWithHost(saved) };
-  if (drillsAllFaults(flags) || createDrillRequest(question).onCluster) return saved;
-  const unused = listFlagsUnusedOnPlatform(saved);
-  const used = Object.fromEntries(Object.entries(saved).filter(([flag]) => !unused.includes(flag)));
-  const isValid = (some: Flags): boolean =>
-    !("problems" in parseScenario(text, "", loadPresetCatalog(), readOverridesWithHost(some)));
-  return !isValid(saved) && isValid(used) ? used : saved;
+  const request = createDrillRequest({ scenario, flags, readOverrides: () => readOverridesWithHost(saved) });
+  if (request.onCluster) return saved;
+  const omit = (names: readonly string[]): Flags =>
+    Object.fromEntries(Object.entries(saved).filter(([flag]) => !names.includes(flag)));
+  const describeCluster = (some: Flags): string | undefined => {
+    const parsed = parseScenario(text, "", loadPresetCatalog(), {
+      ...readOverridesWithHost(some),
+      ...request.overrides,
+    });
+    return "problems" in parsed ? undefined : `${parsed.scenario.architecture}/${parsed.scenario.spec.nodes}`;
+  };
+  const ignored = listFlagsUnusedOnPlatform(saved);
+  const drilled = describeCluster(omit(ignored));
+  if (drilled === undefined || describeCluster(saved) === drilled) return saved;
+  const keepIfHarmless = (left: string[], flag: string): string[] => {
+    const others = left.filter((other) => other !== flag);
+    return describeCluster(omit(others)) === drilled ? others : left;
+  };
+  return omit(ignored.reduce(keepIfHarmless, ignored));
 }
 
 /** Returns the flags that the user gave, with those that files of SLOs stand for. */

@@ -52,8 +52,10 @@ const isPlanning = (job: Job): boolean => job === "plan" || job === "capacity";
 /** The platforms that run VMs or pods. */
 const HOST_PLATFORMS: readonly string[] = ["vsphere", "proxmox", "windows", "kubernetes", "nomad"];
 
-const isPlatformOfService = ({ flag, yaml }: StatedKey): boolean =>
-  flag === "platform" && findProduct(yaml)?.platforms.some((name) => HOST_PLATFORMS.includes(name)) === false;
+const isPlatformOfService = ({ path, flag, yaml }: StatedKey): boolean =>
+  flag === "platform" &&
+  !isWithin(path, "purchase") &&
+  findProduct(yaml)?.platforms.some((name) => HOST_PLATFORMS.includes(name)) === false;
 
 /** Chooses the subject. A plan and a purchase prefer a table, and a simulation prefers a design. */
 export function chooseSubject(stated: readonly StatedKey[], { job, flags, table }: Request): Subject {

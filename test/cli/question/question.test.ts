@@ -76,6 +76,17 @@ describe("--save", () => {
     expect(await hasim("drill q.yaml")).toMatchObject({ code: 0, stdout: `q.yaml\n${typed.stdout}` });
   });
 
+  it.each(["--platform etcd --partitions 4/y", "--platform patroni --arch active-passive"])(
+    "leaves out only the ignored flag that would change the drill: %s",
+    async (flags) => {
+      const { hasim, read } = createFolder();
+      const typed = await hasim(`drill ${flags} --backup-every 24h --trials 50 --json --save q.yaml`);
+      const again = await hasim("drill q.yaml --json");
+      expect(JSON.parse(again.stdout).answer).toEqual(JSON.parse(typed.stdout).answer);
+      expect(parse(read("q.yaml")).backup).toEqual({ every: "24h" });
+    },
+  );
+
   it("keeps a table that is for another job", async () => {
     const { hasim, read } = createFolder();
     await hasim("capacity vms.csv quotes.csv tiers.csv --save q.yaml");
