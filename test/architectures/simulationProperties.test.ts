@@ -5,6 +5,7 @@ import type { Architecture } from "../../src/architectures/architecture.js";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import type { ClusterModel } from "../../src/cluster/clusterModel.js";
 import { withInvariantChecks } from "../../src/cluster/invariants.js";
+import { LONGEST_REBOOT } from "../../src/cluster/siteRecovery/servingSites.js";
 import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
 import type { Model } from "../../src/kernel/stochasticModel.js";
 import {
@@ -15,7 +16,16 @@ import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulat
 import { selectCount } from "../releaseRun.js";
 import { columnRange } from "../solvers/simulation/columnRange.js";
 import { createReplicationRunner } from "../solvers/simulation/createRunner.js";
-import { anyDraft, buildDraftModel, HOUR, isCluster, runOptions, withModes, withoutShocks } from "./specArbitraries.js";
+import {
+  anyDraft,
+  buildDraftModel,
+  HOUR,
+  isCluster,
+  runOptions,
+  type SpecDraft,
+  withModes,
+  withoutShocks,
+} from "./specArbitraries.js";
 import { countByScanning } from "./worldInvariants.js";
 
 const createObservation = (scale = 1): SimulationMeasurementSpec => ({
@@ -30,6 +40,13 @@ function runRows(model: Model, numbers: readonly number[], scale = 1, seed = "la
   const runner = createReplicationRunner(model, seed, createObservation(scale));
   return numbers.map((number) => [...runner.replicate(number)]);
 }
+
+/** A site waits for a reboot but not for a repair, and a fixed time tells the two apart. */
+const hasRebootThatDoublesIntoRepair = ({ classes, commonCause }: SpecDraft): boolean =>
+  [...classes.flatMap(({ modes }) => modes), ...(commonCause ? [commonCause] : [])].some(
+    ({ needsCrew, repair: { mean } }) =>
+      !needsCrew && mean * HOUR < LONGEST_REBOOT && 2 * mean * HOUR >= LONGEST_REBOOT,
+  );
 
 const getReward = (model: Model, row: readonly number[], name: string): number =>
   row[ReplicationResultColumn.REWARDS + model.levels.indexOf(name)];
@@ -123,6 +140,7 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
     ]);
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
+        fc.pre(!(draft.recovery && hasRebootThatDoublesIntoRepair(draft)));
         const once = runRows(buildDraftModel(architecture, draft), [0, 1]);
         const twice = runRows(buildDraftModel(architecture, draft, 2), [0, 1], 2);
         const scaled = (x: number, column: number) => x * (COUNTS.has(column) ? 1 : SQUARED.has(column) ? 4 : 2);

@@ -10,7 +10,7 @@ const { LOST, LATENT } = NodeRole;
 const SERVER_CAUSES = (["application", "node", "storage", "network"] as const).map(failureCauseIndex);
 
 /** A repair that needs no technician, and takes less than this on average, is a restart or a reboot. */
-const LONGEST_REBOOT = HOUR;
+export const LONGEST_REBOOT = HOUR;
 
 /** Returns whether downtime of this origin comes from a server or its software, and not from its surroundings. */
 export const isServerFailure = ({ cluster }: SiteRecoveryContext, origin: DowntimeOriginId): boolean =>

@@ -124,7 +124,7 @@ describe("a server half of whose restores fail", () => {
 });
 
 it("never gives a better verdict for a lower chance of success", { tags: ["deep", "release"] }, () => {
-  const RANK = { missed: 0, undecided: 1, met: 2 };
+  const RANK = { missed: 0, inconclusive: 1, met: 2 };
   const cases = fc.record({
     chances: fc.shuffledSubarray([20, 50, 80, 90, 97, 100], { minLength: 2, maxLength: 2 }),
     backup: fc.record({
