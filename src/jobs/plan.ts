@@ -177,7 +177,7 @@ export function summarizePlanJob(
 
 const meetsTargets = (plan: PlanSummary): boolean =>
   plan.recommendation !== null &&
-  plan.recommendation.closeCall?.verdict !== "undecided" &&
+  plan.recommendation.closeCall?.verdict !== "inconclusive" &&
   !cannotAdvance(plan.candidates.find(({ id }) => id === plan.recommendation?.candidate.id)?.gpuJob) &&
   listUncheckedRequirements(plan).length === 0;
 

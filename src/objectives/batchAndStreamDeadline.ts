@@ -25,9 +25,12 @@ export const workloadDeadlineObjective = {
     const late = rows
       .filter(({ verdict }) => verdict !== "met")
       .map((rows) => createObjectiveShortfall(describe(rows), rows.verdict));
-    const untracked = createObjectiveShortfall("deadlines are not tracked for services that share spares", "undecided");
+    const untracked = createObjectiveShortfall(
+      "deadlines are not tracked for services that share spares",
+      "inconclusive",
+    );
     return {
-      verdict: rows.length === 0 ? "undecided" : combineVerdicts(rows.map(({ verdict }) => verdict)),
+      verdict: rows.length === 0 ? "inconclusive" : combineVerdicts(rows.map(({ verdict }) => verdict)),
       misses: rows.length === 0 ? [untracked] : late,
       rows: () => rows,
       reasons: () => rows.map(describe),

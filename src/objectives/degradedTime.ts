@@ -36,7 +36,7 @@ const formatPerMonth = (share: number): string => `${formatMonthlyDuration(share
 /** Formats an estimated fraction of time per month, with its confidence interval if the verdict is inconclusive. */
 function formatMonthlyResult({ mean, low, high, level }: ConfidenceInterval, verdict: ObjectiveVerdict): string {
   if (mean === null) return `at most ${formatPerMonth(high)}`;
-  if (verdict !== "undecided") return formatPerMonth(mean);
+  if (verdict !== "inconclusive") return formatPerMonth(mean);
   const range = `${formatMonthlyDuration(Math.max(0, low))} to ${formatMonthlyDuration(high)}`;
   return `${formatPerMonth(mean)} (${formatIntervalLabel(level)} ${range})`;
 }

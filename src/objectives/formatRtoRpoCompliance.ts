@@ -98,6 +98,6 @@ export const formatRtoRpoObjective = (objective: RtoRpoObjective, compliance: Rt
 export const explainUnmodeledDisruption = (of: TargetKey): string =>
   `the scenario has no ${INCIDENT_LABELS[of]} (add ${SETTINGS_BY_TARGET[of]})`;
 
-/** Whether a share is known so precisely that, if it is still undecided, it is too close to its target to tell. */
+/** Whether a share is known so precisely that, if it is still inconclusive, it is too close to its target to tell. */
 export const isSharePrecise = ({ low, high }: ConfidenceInterval, required: number): boolean =>
   high - low < Math.min(0.03, (1 - required) / 2);

@@ -52,17 +52,17 @@ export const p99LatencyObjective = {
   rows(max, { figures, isLatencyUnknown: isUnknown }, _, spec): ObjectiveRow[] {
     const row = { name: P99_ROW_NAME, asked: formatDuration(max) };
     const seconds = figures.latencyP99?.mean ?? undefined;
-    if (seconds === undefined) return [{ ...row, got: "not modeled for this design", verdict: "undecided" }];
+    if (seconds === undefined) return [{ ...row, got: "not modeled for this design", verdict: "inconclusive" }];
     const got = formatP99Latency({ latencyP99: Number.isFinite(seconds) ? seconds : null });
     if (seconds > max) return [{ ...row, got, verdict: "missed" }];
-    return [{ ...row, got: withAssumedTime(got, spec, isUnknown), verdict: isUnknown ? "undecided" : "met" }];
+    return [{ ...row, got: withAssumedTime(got, spec, isUnknown), verdict: isUnknown ? "inconclusive" : "met" }];
   },
 
   basis: "purchase",
   judge(max, { underLoad, scenario }) {
     const isMet = !underLoad || (underLoad.latencyP99 !== null && underLoad.latencyP99 <= max);
     const isUnknown = isLatencyUnknown(scenario);
-    return buildSingleMetricAssessment(P99_ROW_NAME, !isMet ? "missed" : isUnknown ? "undecided" : "met", () => {
+    return buildSingleMetricAssessment(P99_ROW_NAME, !isMet ? "missed" : isUnknown ? "inconclusive" : "met", () => {
       const got = formatP99Latency(underLoad);
       const asked = formatDuration(max);
       const assumed = withAssumedTime(got, scenario.spec, isUnknown);

@@ -12,7 +12,7 @@ import {
 import { statedPartitionSchema } from "./failures/statedPartition.js";
 import { TARGET_KEYS } from "./rtoRpoTargets.js";
 
-export const verdictSchema = z.enum(["met", "missed", "undecided"]).meta({ id: "Verdict" });
+export const verdictSchema = z.enum(["met", "missed", "inconclusive"]).meta({ id: "Verdict" });
 
 /** An objective with its target, the estimated value and the verdict. */
 export const objectiveRowSchema = z.object({

@@ -146,7 +146,7 @@ function explainShortfall(
 ): ObjectiveShortfall {
   const { target: time, share: kept, verdict, fewObservations, deciding } = judgment;
   if (findLack(judgment, "rto", { compliance }))
-    return { text: explainNoStandbyReplica(evidence)!.text, ...(verdict === "undecided" && { unclear: true }) };
+    return { text: explainNoStandbyReplica(evidence)!.text, ...(verdict === "inconclusive" && { unclear: true }) };
   if (!deciding)
     return {
       text: `the ${time.of} RTO cannot be evaluated, because ${explainUnmodeledDisruption(time.of!)}`,
@@ -154,12 +154,12 @@ function explainShortfall(
     };
   const target = `the RTO of ${formatRtoRpoTarget(time)}`;
   const required = getRequiredComplianceShare(compliance);
-  if (verdict === "undecided" && !fewObservations)
+  if (verdict === "inconclusive" && !fewObservations)
     return {
       ...createObjectiveShortfall(explainUnconfirmedTarget(target, kept, compliance), verdict),
       isProbablyMet: (kept.mean ?? 0) >= required && isSharePrecise(kept, required),
     };
-  const shown = verdict === "undecided" ? { ...kept, mean: null } : kept;
+  const shown = verdict === "inconclusive" ? { ...kept, mean: null } : kept;
   const text = `${target} is met ${formatAchievedCompliance(shown, compliance, nameDecidingRow(evidence.listFailures(compliance), judgment))}`;
   if (fewObservations) return createSmallSampleShortfall(text, fewObservations);
   return createObjectiveShortfall(text + compareWithMinimum(verdict, required), verdict);

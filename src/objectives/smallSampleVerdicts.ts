@@ -110,11 +110,11 @@ function judgeWithUncertainty(
     low: Math.min(computed.low, measured.low),
     high: Math.max(computed.high, measured.high),
   };
-  if (judge(measured) !== "undecided") return { estimate, verdict: judge(estimate) };
+  if (judge(measured) !== "inconclusive") return { estimate, verdict: judge(estimate) };
   const count = Math.min(...observations.map(({ sample }) => sample.values.length));
-  const isSettled = (minCount: number) => judge(widen(minCount)) !== "undecided";
+  const isSettled = (minCount: number) => judge(widen(minCount)) !== "inconclusive";
   const enough = bisectFirstTrueInteger(count, MAX_OBSERVATIONS, isSettled);
-  return { estimate, verdict: "undecided", fewObservations: { count, needed: isSettled(enough) ? enough : null } };
+  return { estimate, verdict: "inconclusive", fewObservations: { count, needed: isSettled(enough) ? enough : null } };
 }
 
 type TaggedObservations = MeasuredDurationSample & { readonly isTimeToFailure: boolean };

@@ -3,23 +3,23 @@ import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval
 import type { ObjectiveVerdict } from "./objectiveResultSchemas.js";
 
 /**
- * Judges an estimate against an upper limit. The verdict is undecided if its confidence interval contains the limit.
+ * Judges an estimate against an upper limit. The verdict is inconclusive if its confidence interval contains the limit.
  */
 export function judgeAgainstUpperLimit(estimate: ConfidenceInterval, max: number): ObjectiveVerdict {
   if (estimate.high <= max) return "met";
-  return estimate.low > max ? "missed" : "undecided";
+  return estimate.low > max ? "missed" : "inconclusive";
 }
 
-/** Judges an estimate against a lower limit. The verdict is undecided if its confidence interval contains the limit. */
+/** Judges an estimate against a lower limit. The verdict is inconclusive if its confidence interval contains the limit. */
 export function judgeAgainstLowerLimit(estimate: ConfidenceInterval, min: number): ObjectiveVerdict {
   if (estimate.low >= min) return "met";
-  return estimate.high < min ? "missed" : "undecided";
+  return estimate.high < min ? "missed" : "inconclusive";
 }
 
-/** Combines verdicts: missed if any is missed, met if all are met, and undecided otherwise. */
+/** Combines verdicts: missed if any is missed, met if all are met, and inconclusive otherwise. */
 export function combineVerdicts(verdicts: readonly ObjectiveVerdict[]): ObjectiveVerdict {
   if (verdicts.includes("missed")) return "missed";
-  return verdicts.includes("undecided") ? "undecided" : "met";
+  return verdicts.includes("inconclusive") ? "inconclusive" : "met";
 }
 
 /**

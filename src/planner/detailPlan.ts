@@ -92,10 +92,11 @@ function prepareSearches(basis: PlanBasis, chosen: CandidateAssessment, progress
 /** Creates the lookups of a plan. Each computes only the one detail that it returns. */
 export function createPlanLookups(basis: PlanBasis, progress: ProgressCallback): PlanLookups {
   const searches = basis.chosen && prepareSearches(basis, basis.chosen, progress);
+  const getPriceRanges = lazily(() => ({ found: searches?.findPriceRanges() }));
   return {
     findNextStep: () => searches?.findNextStep(),
     findSiteLossTurn: () => searches?.findSiteLossTurn(),
-    findPriceRanges: lazily(() => searches?.findPriceRanges()),
+    findPriceRanges: () => getPriceRanges().found,
     findPurchaseSchedule: () => searches?.findPurchaseSchedule() ?? undefined,
     findNearMissMeasure: () => searches?.findNearMissMeasure(),
     findFirstDecisiveDefault: () => searches?.robustness.findFirstDecisive(),

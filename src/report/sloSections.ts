@@ -113,7 +113,7 @@ function summarizeOne(slo: SloResult, scope: DowntimeScope): SloSummary {
 const SLO_VERDICTS = {
   met: { label: "Safe to promise", tone: pass },
   missed: { label: "Not safe to promise", tone: fail },
-  undecided: { label: "Borderline", tone: warning },
+  inconclusive: { label: "Borderline", tone: warning },
 } as const;
 
 /** Judges whether an SLO is safe to promise, by the same 95% rule as the achievable SLO. Undefined without a target. */

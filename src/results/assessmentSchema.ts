@@ -3,18 +3,17 @@ import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
 import { exactEstimate, shiftEstimate, sumDependentEstimates } from "../kernel/statistics/estimateArithmetic.js";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import type { ObjectiveVerdict } from "../objectives/objectiveResultSchemas.js";
-import { objectiveRowSchema } from "../objectives/objectiveResultSchemas.js";
+import { objectiveRowSchema, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { HOSTING_ENVIRONMENT_NAMES } from "../scenario/environment/environmentSchema.js";
 import { mapScopes, SCOPES } from "../scenario/environment/scope.js";
 
 const scope = z.enum(SCOPES);
 const byScope = <Value extends z.ZodType>(value: Value) => z.object(mapScopes(() => value));
-const verdict = z.enum(["met", "missed", "inconclusive"]);
 
 const target = objectiveRowSchema.extend({
   service: stringSchema.exactOptional().describe("The service of a stack whose own target this is."),
-  verdict: verdict.describe("The verdict in the scope that decides."),
-  verdicts: byScope(verdict),
+  verdict: verdictSchema.describe("The verdict in the scope that decides."),
+  verdicts: byScope(verdictSchema),
   clusterOnlyIn: z
     .array(scope)
     .exactOptional()
@@ -55,7 +54,6 @@ export const assessmentSchema = z
 /** A system's downtime and the verdict on each target in each scope, with its annual cost. */
 export interface Assessment extends InferReadonlySchemaType<typeof assessmentSchema> {}
 export type AssessedTarget = Assessment["targets"][number];
-export type TargetVerdict = AssessedTarget["verdict"];
 
 /** The key `assessment` of a sizing. One from before 0.4.0 lacks it, and holds too little for a migration to derive it. */
 export const sizingAssessmentField = assessmentSchema.exactOptional() as unknown as typeof assessmentSchema;
@@ -64,7 +62,7 @@ export const sizingAssessmentField = assessmentSchema.exactOptional() as unknown
 export const findWorstVerdict = (
   targets: readonly AssessedTarget[],
   of: Assessment["scope"],
-): TargetVerdict | undefined =>
+): ObjectiveVerdict | undefined =>
   (["missed", "inconclusive", "met"] as const).find((worst) => targets.some(({ verdicts }) => verdicts[of] === worst));
 
 /** Whether every target is met in the scope that decides. An inconclusive one is not. */
@@ -99,15 +97,9 @@ export const planAssessmentFields = {
   assessment: assessmentSchema.nullable().describe("Of the recommendation. Null if there is none."),
 };
 
-/** Converts between an assessment's verdicts and those of the released keys, which say "undecided". */
-export const toTargetVerdict = (verdict: ObjectiveVerdict): TargetVerdict =>
-  verdict === "undecided" ? "inconclusive" : verdict;
-export const toObjectiveVerdict = (verdict: TargetVerdict): ObjectiveVerdict =>
-  verdict === "inconclusive" ? "undecided" : verdict;
-
 /** Makes the targets that are met inconclusive, for a system of which a needed part is unknown. */
 export function withoutMetTargets(assessment: Assessment): Assessment {
-  const doubt = (verdict: TargetVerdict): TargetVerdict => (verdict === "met" ? "inconclusive" : verdict);
+  const doubt = (verdict: ObjectiveVerdict): ObjectiveVerdict => (verdict === "met" ? "inconclusive" : verdict);
   const targets = assessment.targets.map((target) => ({
     ...target,
     verdict: doubt(target.verdict),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
+import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 
 const budgetSchema = z.object({
   limits: z.enum(["firstOrder", "annualCost"]),
@@ -9,7 +10,7 @@ const budgetSchema = z.object({
   unpriced: z
     .array(z.enum(["rent", "gpus", "power", "support", "array"]))
     .describe("What that cost leaves out. With any, the budget is not met."),
-  verdict: z.enum(["met", "missed", "inconclusive"]),
+  verdict: verdictSchema,
 });
 
 /** The key `budget` in the results of `hasim capacity`. */

@@ -22,7 +22,7 @@ const { assumptions, settingChanges, warnings } = runResultSchema.shape;
 const verdict = verdictSchema
   .exactOptional()
   .describe(
-    "It is undecided (inconclusive) if hasim does not model the platform's reaction to a fault, or if an RTO or RPO lies within the sampling error. Absent for an explicit threshold on a platform.",
+    "It is inconclusive if hasim does not model the platform's reaction to a fault, or if an RTO or RPO lies within the sampling error. Absent for an explicit threshold on a platform.",
   );
 const threshold = z.object({
   expression: stringSchema,

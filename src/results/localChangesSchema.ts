@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { LOST_PLACES } from "../cluster/siteRecovery/recoveryStrategy.js";
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
-import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
+import { STACK_OBJECTIVE_NAMES, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { planAssessmentFields } from "./assessmentSchema.js";
 import { changedSettingSchema } from "./changesFromTodaySchema.js";
 import { downtimeReductionTableSchema } from "./planEnvironmentSchemas.js";
@@ -154,7 +154,7 @@ export const localChangesSchema = z.object({
 /** The schema of `overall` in a plan that has both local changes and the recovery from a lost site. */
 export const overallSchema = z
   .object({
-    verdict: z.enum(["met", "missed", "inconclusive"]).describe("On the targets of both, and on the budget."),
+    verdict: verdictSchema.describe("On the targets of both, and on the budget."),
     costPerYear: numberSchema.describe(
       "What both add to today's cost. Without a recommendation, the local changes are those that only exceed the budget, or else the closest.",
     ),

@@ -115,7 +115,7 @@ const listObjectivesByVerdict = ({ objectives }: Pick<RunResult, "objectives">, 
 
 /** Returns the combined verdict of all objectives; "none" if there are none. */
 export const getOverallVerdict = (output: Pick<RunResult, "objectives">): ObjectiveVerdict | "none" =>
-  (["missed", "undecided", "met"] as const).find((verdict) => listObjectivesByVerdict(output, verdict).length > 0) ??
+  (["missed", "inconclusive", "met"] as const).find((verdict) => listObjectivesByVerdict(output, verdict).length > 0) ??
   "none";
 
 /** Lists each distinct warning with the rows that it applies to. */

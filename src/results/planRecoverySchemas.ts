@@ -8,7 +8,7 @@ const verdict = verdictSchema.nullable().describe("On the RTO and RPO together; 
 
 /** The key `verdict` of an option. */
 export const optionVerdictField = verdictSchema.describe(
-  "On all targets together. It is undecided for a close call, and if a requirement was not checked.",
+  "On all targets together. It is inconclusive for a close call, and if a requirement was not checked.",
 );
 
 const missReason = stringSchema.exactOptional().describe("Why the verdict is missed, as a clause.");

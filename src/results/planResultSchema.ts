@@ -102,8 +102,8 @@ const decidingFactor = z.object({
 
 const closeCallSchema = z.object({
   verdict: z
-    .enum(["met", "undecided"])
-    .describe("Undecided if only its estimate meets the target, and no option is sure to."),
+    .enum(["met", "inconclusive"])
+    .describe("Inconclusive if only its estimate meets the target, and no option is sure to."),
   text: stringSchema,
 });
 

@@ -5,6 +5,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { budgetField } from "./budgetSchema.js";
 
 const money = {
@@ -14,9 +15,7 @@ const money = {
 
 const planTotalSchema = z
   .object({
-    verdict: z
-      .enum(["met", "missed", "inconclusive"])
-      .describe("On all targets and the budget. The exit code follows it."),
+    verdict: verdictSchema.describe("On all targets and the budget. The exit code follows it."),
     currency: stringSchema,
     ...money,
     bill: z

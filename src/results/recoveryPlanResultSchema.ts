@@ -5,6 +5,7 @@ import type { InferReadonlySchemaType } from "../kernel/statistics/estimateSchem
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { messagesField } from "../metrics/messageSchemas.js";
 import { failureTableSchema } from "../objectives/failures/failureTable.js";
+import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { meanStepsField } from "./arithmeticSchemas.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
@@ -17,7 +18,6 @@ import { columnsField, purchaseSchema } from "./purchaseSchema.js";
 import { runResultSchema } from "./runResult.js";
 
 const seconds = numberSchema;
-const verdict = z.enum(["met", "missed", "inconclusive"]);
 
 const outcome = z.object({
   name: stringSchema,
@@ -27,7 +27,7 @@ const outcome = z.object({
   dataLoss: seconds
     .nullable()
     .describe("Seconds of writes that are lost. Null if the link cannot keep up, or no copy survives."),
-  verdict: verdict.nullable().describe("On its RTO and RPO together. Null if it has neither."),
+  verdict: verdictSchema.nullable().describe("On its RTO and RPO together. Null if it has neither."),
   chanceOfRto: numberSchema.nullable().describe("The share of losses in which it is back within its RTO."),
   transferEnd: seconds
     .nullable()
@@ -176,7 +176,9 @@ export const siteRecoverySchema = z
     place: z.enum(RECOVERY_PLACES),
     systemKind: z.enum(["VM", "service"]),
     share: numberSchema.describe("The share of losses that the times cover, unless a service states its own."),
-    verdict: verdict.describe("On the targets for what must be survived, and on the budget, less any local changes."),
+    verdict: verdictSchema.describe(
+      "On the targets for what must be survived, and on the budget, less any local changes.",
+    ),
     tiers: z.array(tier).describe("With the recommended protection, in the order in which they are back."),
     staffCostPerYear: numberSchema.exactOptional().describe("The part of costPerYear that is staff time."),
     ifRunTwice: z

@@ -7,10 +7,10 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
+import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { SCOPES } from "../scenario/environment/scope.js";
 import { HA_DR_CHOICES } from "./planChoiceSchemas.js";
 
-const verdict = z.enum(["met", "missed", "inconclusive"]);
 const figure = numberSchema.nullable();
 
 const recovery = z.object({
@@ -35,11 +35,13 @@ const target = z.object({
     "A fraction, seconds or money. Given for availability, rto, rpo, budget and thresholds, and otherwise null.",
   ),
   value: figure.describe("The worst figure that the target covers, in the same unit. Null if there is none."),
-  verdict: verdict.describe("met, missed or inconclusive."),
+  verdict: verdictSchema.describe("met, missed or inconclusive."),
 });
 
 const figures = z.object({
-  verdict: verdict.nullable().describe("met, missed or inconclusive, on all targets together. Null without a target."),
+  verdict: verdictSchema
+    .nullable()
+    .describe("met, missed or inconclusive, on all targets together. Null without a target."),
   design: stringSchema.nullable().describe("The name of the design, purchase or plan. Null if none is recommended."),
   choice: z.enum(HA_DR_CHOICES).nullable().describe("In a plan for one service: neither, dr, ha or both."),
   servers: figure.describe("The servers or hosts that it has, with the spares and those that you own."),

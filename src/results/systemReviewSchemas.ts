@@ -7,7 +7,7 @@ import {
   stringListSchema,
   stringSchema,
 } from "../kernel/statistics/estimateSchemas.js";
-import { STACK_OBJECTIVE_NAMES } from "../objectives/objectiveResultSchemas.js";
+import { STACK_OBJECTIVE_NAMES, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { failureDomainResultSchema } from "./failureDomainResult.js";
 
 const location = { file: stringSchema, line: numberSchema };
@@ -76,7 +76,7 @@ export const targetCheckSchema = z.object({
   result: numberSchema.describe("The availability, or the share of incidents in which the RTO or RPO is met."),
   required: numberSchema.describe("The lowest result that meets the target."),
   isMet: z.boolean().describe("False if it is missed or inconclusive."),
-  verdict: z.enum(["met", "missed", "inconclusive"]).exactOptional(),
+  verdict: verdictSchema.exactOptional(),
   reason: stringSchema.exactOptional().describe("Why it is not met, if `result` does not decide that."),
   questions: stringListSchema.exactOptional().describe("The services whose open questions keep it inconclusive."),
 });

@@ -69,10 +69,10 @@ it("warns of errors that start elsewhere, and moves the log only when told", asy
 
 it("does not pass what the log does not show", async () => {
   const gap = createLog().replace(/^[67]\d\b.*\n/gm, "");
-  expect(await drill(createLog(), ["--threshold", "ttd < 5s"])).toMatchObject({ code: 1, verdict: "undecided" });
+  expect(await drill(createLog(), ["--threshold", "ttd < 5s"])).toMatchObject({ code: 1, verdict: "inconclusive" });
   for (const log of [createLog({ end: 90 }), gap])
     expect(await drill(log, ["--threshold", "errorRate < 50%"])).toMatchObject({
-      verdict: "undecided",
+      verdict: "inconclusive",
       codes: ["log-incomplete"],
     });
 });

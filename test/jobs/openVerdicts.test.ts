@@ -14,7 +14,7 @@ describe("the RTO of a single server, which a repair would meet", () => {
     ["--rto 3d", "missed", "copy"],
     ["--rto node=3d", "missed", "copy"],
     ["--rto 3d --scope infrastructure", "missed", "copy"],
-    ["--rto 3d --set backup.every=1d", "undecided", "restore"],
+    ["--rto 3d --set backup.every=1d", "inconclusive", "restore"],
     ["--rto application=3d", "met", undefined],
     ["--rto 3d --state stateless", "met", undefined],
   ])("with %s is %s in run and compare", async (flags, verdict, lacks) => {

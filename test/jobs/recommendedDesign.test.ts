@@ -43,7 +43,7 @@ describe("the recommended design", () => {
   it("is a cheapest one that meets its targets, or null", () => {
     const design = fc.record({
       price: fc.constantFrom(1000, 2000, 3000),
-      verdict: fc.constantFrom("met", "missed", "undecided"),
+      verdict: fc.constantFrom("met", "missed", "inconclusive"),
     });
     const holds = fc.property(fc.tuple(design, design, design), (designs) => {
       const comparison = withRecommendation({

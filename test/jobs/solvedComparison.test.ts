@@ -161,7 +161,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     const { results } = await readJson(DESIGNS);
     const target = (100 * (1 - results[0].unavailability.mean * 1.001)).toFixed(8);
     const judged = await readJson(`${DESIGNS} --availability ${target}%`);
-    expect(judged.results[0].objectives[0].verdict).toBe("undecided");
+    expect(judged.results[0].objectives[0].verdict).toBe("inconclusive");
   });
 
   it("does not present a few percent of downtime as a gain", async () => {

@@ -21,14 +21,14 @@ needs:
 
 const CLOSE_CALL = 0.9015;
 
-it("a close call is feasible, and every verdict on it is undecided", () => {
+it("a close call is feasible, and every verdict on it is inconclusive", () => {
   const { summary, areTargetsMet } = summarizePlanJob(askForShare(CLOSE_CALL));
   const isChosen = ({ id }) => id === summary.recommendation.candidate.id;
-  expect(summary.candidates.find(isChosen)).toMatchObject({ verdict: "undecided", feasible: true, unclear: false });
+  expect(summary.candidates.find(isChosen)).toMatchObject({ verdict: "inconclusive", feasible: true, unclear: false });
   expect(summary.comparison.rows.find(isChosen)).toMatchObject({
-    verdict: "undecided",
-    verdicts: { rto: "undecided" },
-    serverFailure: { verdict: "undecided" },
+    verdict: "inconclusive",
+    verdicts: { rto: "inconclusive" },
+    serverFailure: { verdict: "inconclusive" },
   });
   expect(areTargetsMet).toBe(false);
 });
@@ -50,6 +50,6 @@ it("a plan that was stored without verdicts gets them, and its close call is no 
         { feasible: false, unclear: false },
       ],
     }).candidates.map(({ verdict }) => verdict);
-  expect(restore(stored.recommendation)).toEqual(["met", "undecided", "missed"]);
-  expect(restore({ closeCall: { verdict: "undecided" } })).toEqual(["undecided", "undecided", "missed"]);
+  expect(restore(stored.recommendation)).toEqual(["met", "inconclusive", "missed"]);
+  expect(restore({ closeCall: { verdict: "inconclusive" } })).toEqual(["inconclusive", "inconclusive", "missed"]);
 });

@@ -30,7 +30,7 @@ it.each([
   ["etcd", "met", false],
   ["innodb-cluster", "missed", true],
   ["mongodb", "met", false],
-  ["sql-server", "undecided", true],
+  ["sql-server", "inconclusive", true],
 ])("after a power cut, a threshold on %s is %s", (platform, verdict, isExplained) => {
   const result = playFaults(`platform: ${platform}\nmanualRecovery: 30m`, [fault("shutdown", "all", { lasts: "2m" })], {
     thresholds: "ttr < 10m",

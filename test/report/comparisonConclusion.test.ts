@@ -131,9 +131,12 @@ describe("the conclusion of a comparison on targets", () => {
     [["missed", "met", "met"], "Take b: it is the cheapest design that meets the target. c cuts"],
     [["missed", "missed", "met"], "Take c: it is the only design that meets the target."],
     [["missed", "missed", "missed"], "No design meets the target. c has"],
-    [["missed", "undecided", "missed"], "No design clearly meets the target: the result is inconclusive for b. c has"],
     [
-      ["undecided", "met", "undecided"],
+      ["missed", "inconclusive", "missed"],
+      "No design clearly meets the target: the result is inconclusive for b. c has",
+    ],
+    [
+      ["inconclusive", "met", "inconclusive"],
       "Take b: it is the cheapest design that meets the target. a may be enough, but the result is inconclusive.",
     ],
   ])("comes first: %j", (verdicts, opening) => {
@@ -166,7 +169,7 @@ it.each<[RunResult[], string]>([
   ],
   [[design("", 90, 1000, { verdict: "missed" })], "No combination meets the targets."],
   [
-    [design("", 90, 1000, { verdict: "missed" }), design("", 30, 2000, { verdict: "undecided" })],
+    [design("", 90, 1000, { verdict: "missed" }), design("", 30, 2000, { verdict: "inconclusive" })],
     "No combination clearly meets the targets: the result is inconclusive for 1 of 2.",
   ],
 ])("a sweep opens with its conclusion: %#", (results, sentence) => {

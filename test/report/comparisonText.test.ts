@@ -136,7 +136,7 @@ describe("targets in a comparison", () => {
   const style = { color: false, width: 100 };
   const availability = missedObjectivesResult.objectives[0]!;
   const rto = missedObjectivesResult.objectives[1]!;
-  const objectives = [[availability], [availability, rto], [{ ...availability, verdict: "undecided" as const }]];
+  const objectives = [[availability], [availability, rto], [{ ...availability, verdict: "inconclusive" as const }]];
   const withObjectives = withRecommendation({
     ...comparison,
     results: results.map((result, i) => ({ ...result, objectives: objectives[i]! })),

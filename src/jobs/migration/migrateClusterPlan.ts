@@ -52,11 +52,11 @@ const getVerdictOfFeasible = ({ recommendation }: PlanResult): ObjectiveVerdict 
 
 function judgeCandidate<Option extends CandidateResult>(option: Option, plan: PlanResult): Option {
   if (option.feasible) return addVerdict(option, getVerdictOfFeasible(plan), plan);
-  return addVerdict(option, option.unclear ? "undecided" : "missed", plan);
+  return addVerdict(option, option.unclear ? "inconclusive" : "missed", plan);
 }
 
 function judgeRow<Row extends Pick<ComparedOption, "verdict" | "verdicts">>(row: Row, plan: PlanResult): Row {
-  const verdicts = Object.values(row.verdicts).map((verdict) => verdict ?? "undecided");
+  const verdicts = Object.values(row.verdicts).map((verdict) => verdict ?? "inconclusive");
   return addVerdict(row, combineVerdicts(verdicts), plan);
 }
 
@@ -100,7 +100,7 @@ function describeCurrentSetup(today: OfferedPlanOption): CurrentSetup {
   const { verdict, safeguards, infrastructure, outageCost, total, siteLossCost = 0 } = today;
   const assumedSafeguards = (safeguards?.included ?? []).flatMap(({ added, text }) => (added ? text : []));
   return {
-    verdict: verdict === "met" && assumedSafeguards.length > 0 ? "undecided" : verdict,
+    verdict: verdict === "met" && assumedSafeguards.length > 0 ? "inconclusive" : verdict,
     why: verdict === "met" ? [] : today.why,
     assumedSafeguards,
     isContractAssumed: false,

@@ -1,4 +1,5 @@
 import type { ResultKind } from "../../report/chartAndReportBuilders.js";
+import { renameOlderVerdicts } from "../../results/olderVerdicts.js";
 import { migrateInventoryCapacity, migrateLoadCapacity, migratePoolCapacity } from "./migrateCapacity.js";
 import { migrateClusterPlan } from "./migrateClusterPlan.js";
 import { migrateComparison, migrateSweep } from "./migrateComparison.js";
@@ -33,4 +34,4 @@ const MIGRATIONS: Readonly<Record<StoredKind, (stored: never) => object>> = {
  * names of their keys, because `--diff` compares them. No stored value changes, and a current result comes back equal.
  */
 export const migrateResult = <Result extends object>(kind: StoredKind, stored: Result): Result =>
-  MIGRATIONS[kind](stored as never) as Result;
+  MIGRATIONS[kind](renameOlderVerdicts(stored) as never) as Result;

@@ -1,7 +1,7 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
-import { sumAnnualCost, toTargetVerdict } from "../../results/assessmentSchema.js";
+import { sumAnnualCost } from "../../results/assessmentSchema.js";
 import type { ClusterOrStackResult } from "../../results/comparableResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
@@ -52,14 +52,13 @@ function restoreAssessment(result: ClusterOrStackResult): Assessment {
     infrastructureCost: cost.infrastructure,
     currency: cost.currency,
     targets: objectives.map((row) => {
-      const verdict = toTargetVerdict(row.verdict);
+      const { verdict } = row;
       const service = "service" in row ? row.service : undefined;
       const isAtRisk = forecast?.atRisk.some((risk) => risk.name === row.name && risk.service === service) ?? false;
       const isKnown = (of: DowntimeScope): boolean =>
         !forecast || of === scope || (verdict === "met" ? !isAtRisk : isWithinScope(scope, of));
       return {
         ...row,
-        verdict,
         verdicts: mapScopes((of) =>
           isKnown(of) ? verdict : isAtRisk && of === "production" ? "missed" : "inconclusive",
         ),

@@ -26,7 +26,12 @@ export function computeRpoResult(
   if (rpo === undefined) {
     const figures = losses.summarize(undefined, true);
     return (
-      figures.lossPerIncident && { objective: null, ...figures, kept: UNKNOWN_FRACTION_INTERVAL, verdict: "undecided" }
+      figures.lossPerIncident && {
+        objective: null,
+        ...figures,
+        kept: UNKNOWN_FRACTION_INTERVAL,
+        verdict: "inconclusive",
+      }
     );
   }
   const failures = listClusterFailures(cluster, {

@@ -5,6 +5,7 @@ import { DISRUPTION_CLASSES } from "../../cluster/disruption/disruptionClass.js"
 import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, maxBy, sumBy, unique } from "../../kernel/collections.js";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../../kernel/statistics/estimateSchemas.js";
+import { type ObjectiveVerdict, verdictSchema } from "../objectiveResultSchemas.js";
 import { findCoveringTarget, listRtoRpoTargets, type RecoveryObjectives } from "../rtoRpoTargets.js";
 import { getIncidentShare } from "../verdict.js";
 import {
@@ -19,10 +20,7 @@ import {
 import { findShortestTarget, type JudgingRule, judgeAndTimeFailures } from "./judgeFailures.js";
 import { statedPartitionSchema } from "./statedPartition.js";
 
-const rowVerdictSchema = z.enum(["met", "missed", "inconclusive"]);
-const judgedSchema = z
-  .object({ target: numberSchema.describe("In seconds."), verdict: rowVerdictSchema })
-  .exactOptional();
+const judgedSchema = z.object({ target: numberSchema.describe("In seconds."), verdict: verdictSchema }).exactOptional();
 
 export const failureRowSchema = z
   .object({
@@ -52,7 +50,7 @@ export const failureRowSchema = z
       .array(z.enum(RECOVERY_OBJECTIVES))
       .exactOptional()
       .describe("The objectives that do not cover it, and whose longest time it exceeds."),
-    verdict: rowVerdictSchema.nullable().describe("The worse of its verdicts. Null if no target covers it."),
+    verdict: verdictSchema.nullable().describe("The worse of its verdicts. Null if no target covers it."),
   })
   .meta({ id: "FailureRow" });
 
@@ -65,9 +63,9 @@ export const failureTableSchema = z
 
 export interface FailureTableRow extends InferReadonlySchemaType<typeof failureRowSchema> {}
 
-type RowVerdict = z.output<typeof rowVerdictSchema>;
-
-export const findWorstRowVerdict = (verdicts: readonly (RowVerdict | null | undefined)[]): RowVerdict | null =>
+export const findWorstRowVerdict = (
+  verdicts: readonly (ObjectiveVerdict | null | undefined)[],
+): ObjectiveVerdict | null =>
   (["missed", "inconclusive", "met"] as const).find((worst) => verdicts.includes(worst)) ?? null;
 
 /**
@@ -113,8 +111,7 @@ export function tabulateRow(
       return { name, time, isUnknown, wouldMiss };
     }
     const { verdict, deciding } = judgment;
-    const own: RowVerdict =
-      deciding !== row && time <= target.seconds ? "met" : verdict === "undecided" ? "inconclusive" : verdict;
+    const own: ObjectiveVerdict = deciding !== row && time <= target.seconds ? "met" : verdict;
     return { name, time, isUnknown, judged: { target: target.seconds, verdict: own } };
   });
   const unknown = [rto, rpo].flatMap(({ name, isUnknown }) => (isUnknown ? FIGURE_BY_OBJECTIVE[name] : []));

@@ -62,14 +62,14 @@ export function judgeFailures(
   rule: JudgingRule,
 ): TargetJudgment {
   const trials = listTrials(failures, objective, target, rule.compliance);
-  if (trials.length === 0) return { target, verdict: "undecided", share: UNKNOWN_FRACTION_INTERVAL };
+  if (trials.length === 0) return { target, verdict: "inconclusive", share: UNKNOWN_FRACTION_INTERVAL };
   const required = getRequiredComplianceShare(rule.compliance);
   const [first = "first", ...further] = rule.efforts ?? [];
   const judge = (trial: Trial, share: Estimate) => ({ target, ...judgeShare(trial, share, target.seconds, required) });
   const shares = trials.map((trial) => trial.estimate(first));
   const judgments = trials.map((trial, i) => judge(trial, shares[i]));
   for (const [i, trial] of trials.entries()) {
-    if (judgments[i].verdict !== "undecided") continue;
+    if (judgments[i].verdict !== "inconclusive") continue;
     if (judgments.some(({ verdict }) => verdict === "missed")) break;
     const { share, ...finer } = narrowShare(trial, shares[i], further, rule);
     judgments[i] = { ...judge(trial, share), ...finer };
@@ -152,7 +152,7 @@ type NarrowedShare = Pick<TargetJudgment, "share" | "effort">;
 
 function narrowShare(trial: Trial, first: Estimate, efforts: readonly Effort[], rule: JudgingRule): NarrowedShare {
   const required = getRequiredComplianceShare(rule.compliance);
-  const isOpen = (share: Estimate): boolean => judgeAgainstLowerLimit(share, required) === "undecided";
+  const isOpen = (share: Estimate): boolean => judgeAgainstLowerLimit(share, required) === "inconclusive";
   return efforts.reduce(
     (best: NarrowedShare, effort) => {
       const { share } = best;
@@ -180,7 +180,7 @@ function judgeShare(
   const evidence = samples.length === 1 ? samples[0] : { observations: samples.flatMap((one) => one.observations) };
   const { estimate, ...judged } = judgeShareWithSampleError(share, required, evidence, incidentsPerYear);
   const isInDoubt = judged.verdict === "met" && measures.some((measure) => measure.isInDoubt?.(seconds));
-  return { ...judged, ...(isInDoubt && { verdict: "undecided" }), share: estimate, deciding: row };
+  return { ...judged, ...(isInDoubt && { verdict: "inconclusive" }), share: estimate, deciding: row };
 }
 
 /** The resolution of a time that is searched for. */

@@ -96,7 +96,7 @@ export function findLack(
   { compliance }: JudgingRule,
 ): FailureMeasure["lacks"] {
   const lacks = verdict === "met" ? undefined : deciding?.[FIGURE_BY_OBJECTIVE[name]]?.lacks;
-  if (lacks === "restore") return verdict === "undecided" ? lacks : undefined;
+  if (lacks === "restore") return verdict === "inconclusive" ? lacks : undefined;
   return typeof compliance === "number" && share.high < compliance && deciding?.subject === undefined
     ? undefined
     : lacks;

@@ -35,7 +35,7 @@ export interface MissedObjective extends ObjectiveShortfall {
 export interface CandidateAssessment {
   readonly candidate: PlanCandidate;
   readonly metrics: CandidateMetrics;
-  /** The worst verdict on any objective. That of a close call is undecided, even if the search accepts it. */
+  /** The worst verdict on any objective. That of a close call is inconclusive, even if the search accepts it. */
   readonly verdict: ObjectiveVerdict;
   /** Whether the search may choose it, because it has no `misses`. This is no verdict: it includes accepted close calls. */
   readonly feasible: boolean;
@@ -95,9 +95,9 @@ function judgeObjective(
 /** Makes a verdict that is not missed inconclusive, as a run of the same design does. */
 const doubtAssessedObjective = (judged: ObjectiveAssessment, { warning }: DesignDoubt): ObjectiveAssessment => ({
   ...judged,
-  verdict: "undecided",
-  misses: [createObjectiveShortfall(warning.text, "undecided")],
-  rows: () => judged.rows().map((row) => (row.verdict === "met" ? { ...row, verdict: "undecided" } : row)),
+  verdict: "inconclusive",
+  misses: [createObjectiveShortfall(warning.text, "inconclusive")],
+  rows: () => judged.rows().map((row) => (row.verdict === "met" ? { ...row, verdict: "inconclusive" } : row)),
   reasons: () => [],
   kept: null,
 });
@@ -127,7 +127,7 @@ export function assessCandidate(
     candidate,
     metrics: evaluator.measure(candidate),
     verdict: combineVerdicts([
-      ...misses.map(({ unclear }) => (unclear ? "undecided" : "missed")),
+      ...misses.map(({ unclear }) => (unclear ? "inconclusive" : "missed")),
       ...Object.values(byObjective).flatMap(({ verdict }) => verdict ?? []),
     ]),
     feasible: misses.length === 0,

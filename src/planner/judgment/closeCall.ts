@@ -38,7 +38,7 @@ export function describeCloseCall(
       ? `The recommendation meets ${target} only narrowly. ${figures}`
       : `The recommendation probably meets ${target}, and no option is sure to. ${figures}`,
   );
-  return { verdict: calls.every(({ isMet }) => isMet) ? "met" : "undecided", text: sentences.join(" ") };
+  return { verdict: calls.every(({ isMet }) => isMet) ? "met" : "inconclusive", text: sentences.join(" ") };
 }
 
 /** A target that a design meets, or probably meets, by less than the error of its figures. */

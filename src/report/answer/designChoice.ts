@@ -43,7 +43,7 @@ export function describeChoice(comparison: StackComparisonResult, choice: Compar
   const getCost = createCostGetter(designs);
   const others = designs.filter(({ purchase }) => purchase !== choice.purchase);
   const open = others.filter(
-    (design) => getOverallVerdict(design) === "undecided" && (!getCost || getCost(design) < getCost(choice)),
+    (design) => getOverallVerdict(design) === "inconclusive" && (!getCost || getCost(design) < getCost(choice)),
   );
   const { services } = comparison.unit;
   const passedOver = others.find(({ purchase }) => purchase.name === (comparison.passedOver ?? null));

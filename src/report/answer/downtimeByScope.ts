@@ -9,7 +9,6 @@ import {
   type Assessment,
   findWorstVerdict,
   meetsTargets,
-  toObjectiveVerdict,
 } from "../../results/assessmentSchema.js";
 import { type DowntimeScope, isWithinScope, SCOPES } from "../../scenario/environment/scope.js";
 import {
@@ -137,7 +136,7 @@ export function buildCausesTable(assessment: Assessment, own: string, placement 
   const remarks = { cluster: "", infrastructure: placement, production: "rough guess" };
   const formatVerdictOrRemark = (scope: DowntimeScope): Inline => {
     if (!target) return muted(remarks[scope]);
-    const mark = markVerdict(toObjectiveVerdict(target.verdicts[scope]));
+    const mark = markVerdict(target.verdicts[scope]);
     return scope === "production" && target.verdicts[scope] === "met" ? [mark, muted(` ${remarks[scope]}`)] : mark;
   };
   const rows = scopes.map((scope): Inline[] => [

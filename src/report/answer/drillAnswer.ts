@@ -38,7 +38,7 @@ function labelThresholds(result: DrillResult): Span | undefined {
   if (verdicts.length === 0) return undefined;
   return verdicts.includes("missed")
     ? fail("FAIL")
-    : verdicts.includes("undecided")
+    : verdicts.includes("inconclusive")
       ? warning("INCONCLUSIVE")
       : pass("PASS");
 }

@@ -154,7 +154,7 @@ export function buildOptionsTable(plan: PlanSummary): Section {
   const legend = flattenAndDropFalsy(
     describeChoices(plan),
     explainTie(rows),
-    rows.some(({ verdicts }) => verdicts.includes("undecided")) && "? is inconclusive.",
+    rows.some(({ verdicts }) => verdicts.includes("inconclusive")) && "? is inconclusive.",
     explainOtherMisses(plan, rows, unquantified),
     describeTimes(plan, rows),
     costs.length > 1 && "Losses are per year.",

@@ -181,7 +181,7 @@ function describeOutageLengths(result: RunResult): string | undefined {
 
 const isServerRtoOpen = ({ rto, failureTable }: RunResult): boolean =>
   failureTable?.some((row) => ["application", "node"].includes(row.cause) && row.rto?.verdict === "inconclusive") ??
-  rto?.verdict === "undecided";
+  rto?.verdict === "inconclusive";
 
 function listFactRows(result: RunResult): FactRow[] {
   const { assessment, planned, disasterRecovery: recovery } = result;

@@ -4,7 +4,6 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { formatPercentile } from "../../input/units/fraction.js";
 import { groupBy } from "../../kernel/collections.js";
 import { nameIncidents } from "../../objectives/formatRtoRpoCompliance.js";
-import { toObjectiveVerdict } from "../../results/assessmentSchema.js";
 import {
   isSurvived,
   type Layout,
@@ -197,7 +196,7 @@ export function buildSurvivalAnswer(result: SurvivalResult): Answer {
 
 function buildTable(rows: readonly SurvivalRow[]): Block {
   const mark = (verdict: SurvivalRow["verdict"] | undefined, text: string): Inline =>
-    verdict ? [markVerdict(toObjectiveVerdict(verdict)), text && ` ${text}`] : text;
+    verdict ? [markVerdict(verdict), text && ` ${text}`] : text;
   const lines = rows.flatMap((row): (FaultEffect & { readonly name: string })[] => [
     row,
     ...(row.otherLayouts ?? []).map((other) => ({ ...other, name: `↳ ${other.layout.name}` })),

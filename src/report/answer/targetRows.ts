@@ -1,6 +1,5 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
-import { toObjectiveVerdict } from "../../results/assessmentSchema.js";
 import type { Inline } from "../format/document.js";
 import { describeCostSplit } from "../format/recoveryPhrases.js";
 import { formatServiceTargetLabel, markVerdict, nameByLostPlace } from "../format/verdictBlocks.js";
@@ -12,7 +11,7 @@ export type FactRow = readonly [label: Inline, value: Inline];
 export const listTargetRows = (targets: Assessment["targets"]): FactRow[] =>
   targets.map(({ name, asked, got, limit, share, verdict, service, lostPlace }) => [
     [
-      markVerdict(toObjectiveVerdict(verdict)),
+      markVerdict(verdict),
       ` ${formatServiceTargetLabel(nameByLostPlace({ name, lostPlace }), service)}${limit ? ` ${limit}` : ""}`,
     ],
     limit && !share ? got : `${got}; target ${share ?? asked}`,

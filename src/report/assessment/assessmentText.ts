@@ -3,8 +3,9 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
 import { log } from "../../kernel/math/deterministicMath.js";
-import type { AssessedTarget, Assessment, TargetVerdict } from "../../results/assessmentSchema.js";
-import { findWorstVerdict, toObjectiveVerdict } from "../../results/assessmentSchema.js";
+import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
+import type { AssessedTarget, Assessment } from "../../results/assessmentSchema.js";
+import { findWorstVerdict } from "../../results/assessmentSchema.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { isWithinScope, SCOPES } from "../../scenario/environment/scope.js";
 import { formatSmallDowntime } from "../forecast/phrases.js";
@@ -30,7 +31,7 @@ export const findWiderScopeAtRisk = ({
 export function summarizeAssessment(assessment: Assessment): Span {
   const { scope, targets } = assessment;
   if (targets.length === 0) return muted("No targets set");
-  const count = (wanted: TargetVerdict) => targets.filter(({ verdict }) => verdict === wanted).length;
+  const count = (wanted: ObjectiveVerdict) => targets.filter(({ verdict }) => verdict === wanted).length;
   const all = formatCountWithNoun(targets.length, "target");
   if (count("missed") > 0) return fail(`FAIL: ${count("missed")} of ${all} missed (${scope} scope)`);
   if (count("inconclusive") > 0) return warning(`INCONCLUSIVE: ${count("inconclusive")} of ${all} (${scope} scope)`);
@@ -58,7 +59,7 @@ export function describeTargetVerdict(
 ): string | undefined {
   const { targets } = assessment;
   if (targets.length === 0) return undefined;
-  const select = (wanted: TargetVerdict, of = assessment.scope) =>
+  const select = (wanted: ObjectiveVerdict, of = assessment.scope) =>
     targets.filter(({ verdicts }) => verdicts[of] === wanted);
   const missed = select("missed");
   const inconclusive = select("inconclusive");
@@ -241,11 +242,10 @@ function formatVerdictCell(targets: readonly AssessedTarget[], scope: DowntimeSc
   const met = targets.filter(({ verdicts }) => verdicts[scope] === "met").length;
   const footnote = targets.some(({ clusterOnlyIn }) => clusterOnlyIn?.includes(scope)) ? "*" : "";
   return [
-    markVerdict(toObjectiveVerdict(findWorstVerdict(targets, scope)!)),
+    markVerdict(findWorstVerdict(targets, scope)!),
     `${targets.length > 1 ? ` ${met} of ${targets.length}` : ""}${footnote}`,
   ];
 }
 
 /** Builds one row per target with its verdict in the deciding scope, such as "✓ RTO 1m", "met in 96%", "target 90%". */
-export const buildAssessedTargetTable = (targets: readonly AssessedTarget[]): Block =>
-  buildTargetTable(targets.map((row) => ({ ...row, verdict: toObjectiveVerdict(row.verdict) })));
+export const buildAssessedTargetTable = (targets: readonly AssessedTarget[]): Block => buildTargetTable(targets);

@@ -149,10 +149,10 @@ function judgeSize(size: PurchaseSize): { mark: Span; reasons: string[] } {
   const reasons = flattenAndDropFalsy(
     lacksHeadroom && "headroom",
     missesLatency && "latency",
-    meetsTarget === false && verdict !== undefined && verdict !== "undecided" && "downtime",
+    meetsTarget === false && verdict !== undefined && verdict !== "inconclusive" && "downtime",
   );
   if (reasons.length > 0) return { mark: verdictMark(false), reasons };
-  if (meetsTarget === false && verdict === "undecided")
+  if (meetsTarget === false && verdict === "inconclusive")
     return { mark: markVerdict(verdict), reasons: ["downtime uncertain"] };
   return { mark: verdictMark(meetsTarget), reasons };
 }

@@ -38,7 +38,7 @@ export const CANDIDATE_KINDS = ["Recommended", "Meets the requirements", "Inconc
 
 /** Returns the index of an option in `CANDIDATE_KINDS`. */
 export const classifyOption = ({ id, verdict }: EvaluatedOption, chosen: string | undefined): number =>
-  id === chosen ? 0 : verdict === "met" ? 1 : verdict === "undecided" ? 2 : 3;
+  id === chosen ? 0 : verdict === "met" ? 1 : verdict === "inconclusive" ? 2 : 3;
 export const CANDIDATE_COLORS = [CHART_COLORS[9], CHART_COLORS[0], CHART_COLORS[4], CHART_COLORS[2]];
 /** A diagonal cross, as an SVG path. */
 export const X_SHAPE = "M-1-.6L-.6-1L0-.4L.6-1L1-.6L.4 0L1 .6L.6 1L0 .4L-.6 1L-1 .6L-.4 0Z";
@@ -153,7 +153,7 @@ function describeChoice(
     return `The ${rank} of ${formatCountWithNoun(candidates.length, "option")}: ${outline}, at about ${formatRoughMoney(infrastructure, currency)} a year`;
   }
   const met = candidates.filter(({ verdict }) => verdict === "met").length;
-  const inconclusive = candidates.filter(({ verdict }) => verdict === "undecided").length;
+  const inconclusive = candidates.filter(({ verdict }) => verdict === "inconclusive").length;
   const count = `${met} of ${formatCountWithNoun(candidates.length, "option")} ${met === 1 ? "meets" : "meet"}`;
   const rest = inconclusive === 0 ? "" : `, and ${inconclusive} ${inconclusive === 1 ? "is" : "are"} inconclusive`;
   return `${count} the requirements${rest}`;

@@ -33,7 +33,7 @@ export function describeTargets(designs: readonly ComparedDesign[]): string[] {
   const atRisk = met.find(({ assessment }) => findWiderScopeAtRisk(assessment));
   const plural = designs.some(({ objectives }) => objectives.length > 1) ? "s" : "";
   const targets = `the target${plural}${atRisk ? qualifyPass(atRisk.assessment, nameOwnFailures([atRisk.source])) : ""}`;
-  const open = designs.filter((design) => getOverallVerdict(design) === "undecided");
+  const open = designs.filter((design) => getOverallVerdict(design) === "inconclusive");
   // If only some designs have targets, the sentence on the failing ones says all.
   if (met.length === 0 && open.length === 0 && designs.some(({ objectives }) => objectives.length === 0)) return [];
   if (met.length === 0 && open.length === 0) return [`No design meets ${targets}.`];

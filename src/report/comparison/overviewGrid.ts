@@ -53,7 +53,7 @@ export interface OverviewGroup {
 
 const VERDICT_TONES: Readonly<Record<ObjectiveVerdict, OverviewCell["tone"]>> = {
   met: "good",
-  undecided: "doubt",
+  inconclusive: "doubt",
   missed: "bad",
 };
 
@@ -79,7 +79,7 @@ function buildColumn(
     const verdict = getOverallVerdict({ objectives: design.objectives.filter((target) => isJudged(target, design)) });
     limits.add(verdict === "none" ? null : limit);
     if (verdict === "none" || limit === null) return cell;
-    if (verdict !== "undecided" && showsMiss(seconds, limit) !== (verdict === "missed"))
+    if (verdict !== "inconclusive" && showsMiss(seconds, limit) !== (verdict === "missed"))
       return { ...cell, tone: undefined };
     return { ...cell, text: `${markVerdict(verdict).text} ${cell.text}`, tone: VERDICT_TONES[verdict] };
   });

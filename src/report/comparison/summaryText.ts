@@ -25,7 +25,7 @@ import {
   formatAbridgedList,
   POINT_P95_OUTAGE_COLUMN,
 } from "../format/tableColumns.js";
-import { markVerdict, VERDICT_LABELS } from "../format/verdictBlocks.js";
+import { markVerdict } from "../format/verdictBlocks.js";
 import { buildApplicationsSection, describePortfolioDowntime } from "./applicationsTable.js";
 import { describeCostScope, describeWorkload, formatPurchaseName, listLeadingColumns } from "./comparedDesigns.js";
 import { DOWNTIME_TITLE, describeHiddenDowntime, formatDecidingDowntime } from "./downtimeColumns.js";
@@ -64,7 +64,7 @@ export function buildDesignTable(comparison: StackComparisonResult): Block {
 /** Builds one line each for the designs that meet every target, miss one, are inconclusive or are at risk. */
 export function buildDesignVerdictsSection(comparison: StackComparisonResult): Section {
   const designs = listShownDesigns(comparison);
-  const verdicts = (["met", "missed", "undecided"] as const).flatMap((verdict) => {
+  const verdicts = (["met", "missed", "inconclusive"] as const).flatMap((verdict) => {
     const describe = (design: NamedRunResult): string[] => {
       if (verdict === "met") return getOverallVerdict(design) === "met" ? [design.name] : [];
       const targets = design.objectives
@@ -73,7 +73,7 @@ export function buildDesignVerdictsSection(comparison: StackComparisonResult): S
       return targets.length > 0 ? [`${design.name} (${formatAbridgedList(targets)})`] : [];
     };
     const names = collectDistinctTexts(designs, describe).join(", ");
-    const label = verdict === "met" ? "All targets met" : capitalize(VERDICT_LABELS[verdict]);
+    const label = verdict === "met" ? "All targets met" : capitalize(verdict);
     return names === "" ? [] : [paragraph([markVerdict(verdict), ` ${label}: ${names}`], { indent: 2, hang: 2 })];
   });
   return [

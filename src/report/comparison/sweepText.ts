@@ -33,7 +33,7 @@ import {
   P95_OUTAGE_COLUMN,
   type TableColumn,
 } from "../format/tableColumns.js";
-import { buildWarningsSection, markVerdict, VERDICT_LABELS } from "../format/verdictBlocks.js";
+import { buildWarningsSection, markVerdict } from "../format/verdictBlocks.js";
 import { formatTotalCost, getMeanTotalCost } from "../run/costText.js";
 import { buildSloSections } from "../sloSections.js";
 import { buildApplicationsSection, isPortfolioRow } from "./applicationsTable.js";
@@ -85,9 +85,9 @@ export function describeSweepConclusion(sweep: SweepResult): string[] {
   if (!cheapest)
     return flattenAndDropFalsy(
       rows.some(hasObjectives) &&
-        (count("undecided") === 0
+        (count("inconclusive") === 0
           ? "No combination meets the targets."
-          : `No combination clearly meets the targets: the result is inconclusive for ${formatInteger(count("undecided"))} of ${formatInteger(rows.length)}.`),
+          : `No combination clearly meets the targets: the result is inconclusive for ${formatInteger(count("inconclusive"))} of ${formatInteger(rows.length)}.`),
       (!isPortfolio || (!rows.some(hasObjectives) && lowestCost.length === 0)) && describeDowntimeRange(rows),
       shape,
       services,
@@ -258,7 +258,7 @@ function formatVerdict(row: NamedRunResult): Inline {
   const verdict = getOverallVerdict(row);
   if (verdict === "none") return "–";
   const isAtRisk = verdict === "met" && describeRisk(row) !== undefined;
-  return [markVerdict(verdict), ` ${VERDICT_LABELS[verdict]}${isAtRisk ? ", at risk" : ""}`];
+  return [markVerdict(verdict), ` ${verdict}${isAtRisk ? ", at risk" : ""}`];
 }
 
 /** Builds the sections that `--details` adds: downtime, cost and outages with their confidence intervals. */

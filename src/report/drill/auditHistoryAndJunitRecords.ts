@@ -11,6 +11,7 @@ import {
 import { findUnreadableVersion, getVersionedFormatName } from "../../results/formatVersions.js";
 import { toPublicJson } from "../../results/json.js";
 import type { MeasuredComparison } from "../../results/measuredDrillSchema.js";
+import { renameOlderVerdicts } from "../../results/olderVerdicts.js";
 import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
 import { escapeXml } from "../format/escapeXml.js";
 import { THRESHOLD_METRIC_LABELS } from "./drillLabels.js";
@@ -142,7 +143,7 @@ export function parseDrillHistory(text: string): DrillHistory {
     if (line.trim() === "") continue;
     const document = anyObject.safeParse(undefinedIfThrows(() => JSON.parse(line))).data ?? {};
     const newer = findUnreadableVersion("history", document);
-    const entry = newer ? undefined : historyEntrySchema.safeParse(document).data;
+    const entry = newer ? undefined : historyEntrySchema.safeParse(renameOlderVerdicts(document)).data;
     if (entry) entries.push(entry);
     else invalid ??= { line: i + 1, ...(newer && { newer }) };
   }
@@ -166,7 +167,7 @@ export function formatJunitXml(result: ChaosExperimentResult | PlatformDrillResu
     const openTag = `    <testcase classname="${escapeXml(className)}" name="${escapeXml(expression)}"`;
     if (passed) return [`${openTag}/>`];
     const [type, outcome] =
-      verdict === "undecided" ? ["inconclusive", `is inconclusive, because ${reason}`] : ["threshold", "was missed"];
+      verdict === "inconclusive" ? ["inconclusive", `is inconclusive, because ${reason}`] : ["threshold", "was missed"];
     const message = escapeXml(
       `Threshold ${expression} ${outcome}. Result (${THRESHOLD_METRIC_LABELS[metric]}): ${formatThresholdValue(metric, value)}.`,
     );

@@ -84,7 +84,7 @@ function describeUserImpact(result: ChaosExperimentResult): string[] {
     : flattenAndDropFalsy(collapse, main, side);
   if (notRecovered > 0)
     sentences.push(`the service ${trials ? "did not always recover fully" : "never fully recovered"}`);
-  if (result.thresholds.some(({ verdict }) => verdict === "undecided"))
+  if (result.thresholds.some(({ verdict }) => verdict === "inconclusive"))
     sentences.push(
       result.warnings?.some(({ code }) => code === COARSE_BATCHES_WARNING_CODE)
         ? "this is inconclusive, because there are too many requests to simulate"

@@ -3,7 +3,6 @@
 import { toText } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { RECOVERY_OBJECTIVES } from "../../objectives/failures/failureRow.js";
-import { toObjectiveVerdict } from "../../results/assessmentSchema.js";
 import type { SurvivalResult } from "../../results/survivalResult.js";
 import { buildSurvivalAnswer } from "../answer/survivalAnswer.js";
 import type { SurvivalCell, SurvivalGrid } from "../comparison/survivalGrid.js";
@@ -19,7 +18,7 @@ const VERDICT_TONES = { met: "good", missed: "bad", inconclusive: "doubt" } as c
 /** With targets, the tint shows the verdict and not the outcome: a failover may miss the RTO, and a stop may meet it. */
 function toJudgedCell(row: FaultEffect): Cell {
   const mark = (verdict: FaultEffect["verdict"] | undefined, text: string): string =>
-    verdict ? `${markVerdict(toObjectiveVerdict(verdict)).text} ${text}` : text;
+    verdict ? `${markVerdict(verdict).text} ${text}` : text;
   const { outcome, figures } = describeFaultEffect(row);
   const unmet = RECOVERY_OBJECTIVES.flatMap((name) => {
     const verdict = row[name]?.verdict ?? "met";

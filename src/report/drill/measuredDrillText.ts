@@ -14,7 +14,7 @@ const LABELS: Readonly<Record<MeasuredComparison["metric"], string>> = {
   latencyP99: "p99 latency",
 };
 const SOURCES: Readonly<Record<MeasuredDrill["format"], string>> = { k6: " (k6)", vegeta: " (vegeta)", table: "" };
-const VERDICTS = { met: "passes", missed: "fails", undecided: "is inconclusive" } as const;
+const VERDICTS = { met: "passes", missed: "fails", inconclusive: "is inconclusive" } as const;
 
 const formatValue = (metric: MeasuredComparison["metric"], value: number): string =>
   metric === "errorRate" ? formatPercent(value) : formatDuration(value);

@@ -19,7 +19,7 @@ export function summarizeThresholds(result: ChaosExperimentResult | PlatformDril
   const count = (verdict: ObjectiveVerdict) => thresholds.filter((check) => getDrillVerdict(check) === verdict).length;
   const all = formatCountWithNoun(thresholds.length, "threshold");
   if (count("missed") > 0) return fail(`FAIL: ${count("missed")} of ${all} missed`);
-  if (count("undecided") > 0) return warning(`INCONCLUSIVE: ${count("undecided")} of ${all}`);
+  if (count("inconclusive") > 0) return warning(`INCONCLUSIVE: ${count("inconclusive")} of ${all}`);
   return pass(`PASS: ${thresholds.length} of ${all} met`);
 }
 
@@ -37,7 +37,7 @@ export function buildThresholdTable(result: ChaosExperimentResult | PlatformDril
     .map((check) => [
       [markVerdict(getDrillVerdict(check)), ` ${check.expression}`],
       `${THRESHOLD_METRIC_LABELS[check.metric]}${describeScope(check)}`,
-      `${formatThresholdValue(check.metric, check.value)}${check.verdict === "undecided" ? " (inconclusive)" : ""}`,
+      `${formatThresholdValue(check.metric, check.value)}${check.verdict === "inconclusive" ? " (inconclusive)" : ""}`,
     ]);
   return table(rows, { header: ["Threshold", "Metric", "Result"] });
 }

@@ -11,7 +11,7 @@ const MAX_ENTRIES = 12;
 const VERDICT_CHANGES = {
   met: "the thresholds are met again",
   missed: "a threshold is now missed",
-  undecided: "a threshold is now inconclusive",
+  inconclusive: "a threshold is now inconclusive",
 } as const;
 
 /** Formats the drill history of a scenario, latest last, and how the latest drill differs from the previous one. */

@@ -17,16 +17,9 @@ export const nameByLostPlace = ({
   readonly lostPlace?: string | undefined;
 }): string => (lostPlace ? name.replace(/ (zone|region)$/, ` ${lostPlace}`) : name);
 
-/** The word for each verdict. JSON keeps "undecided". */
-export const VERDICT_LABELS: Readonly<Record<ObjectiveVerdict, string>> = {
-  met: "met",
-  missed: "missed",
-  undecided: "inconclusive",
-};
-
 /** Returns ✓, ✗ or ? for the verdict of a target. */
 export const markVerdict = (verdict: ObjectiveVerdict): Span =>
-  verdictMark(verdict === "undecided" ? null : verdict === "met");
+  verdictMark(verdict === "inconclusive" ? null : verdict === "met");
 
 /** Builds one row per target, such as "✓ RTO 1m", "met in 96% of node failures", "target 90%". */
 export const buildTargetTable = (objectives: readonly (ObjectiveRow & { readonly service?: string })[]): Block =>

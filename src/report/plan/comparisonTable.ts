@@ -186,7 +186,7 @@ export function buildComparisonSection(plan: PlanResult): Section {
   const costs = listCostColumns(rows, plan.currency);
   const verdicts = rows.flatMap((row) => row.verdicts);
   const legend = [
-    ...(verdicts.includes("undecided") ? ["? inconclusive"] : []),
+    ...(verdicts.includes("inconclusive") ? ["? inconclusive"] : []),
     ...(verdicts.includes(null) ? [`${NOT_EVALUATED} not evaluated`] : []),
   ];
   const columns = listVerdictColumns(plan);

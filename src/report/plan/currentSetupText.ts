@@ -11,7 +11,7 @@ export const findToday = ({ options }: PlanSummary): OfferedOptionSummary | unde
 const VERBS: Readonly<Record<ObjectiveVerdict, string>> = {
   met: "meets",
   missed: "does not meet",
-  undecided: "may not meet",
+  inconclusive: "may not meet",
 };
 
 /**

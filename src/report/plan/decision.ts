@@ -23,7 +23,7 @@ export const describeExcludingConstraint = ({ obstacle }: PlanSummary): Message 
 
 /** States the decision of a plan without a recommendation. */
 export const describeNoOption = ({ candidates }: PlanSummary): string =>
-  `No option ${candidates.some(({ verdict }) => verdict === "undecided") ? "is known to meet" : "meets"} the requirements.`;
+  `No option ${candidates.some(({ verdict }) => verdict === "inconclusive") ? "is known to meet" : "meets"} the requirements.`;
 
 /** Names an option that is as good as the recommendation, and what would break the tie; empty if there is none. */
 export function describeTies(plan: PlanSummary): string[] {

@@ -100,7 +100,7 @@ export function listEvaluatedOptions(plan: PlanResult): EvaluatedOption[] {
   const others = rows
     .filter((row) => !candidates.some(({ id }) => id === row.id))
     .map((row): EvaluatedOption => {
-      const open = [...listTargets(row, "undecided"), ...listTargets(row, null)];
+      const open = [...listTargets(row, "inconclusive"), ...listTargets(row, null)];
       const why = flattenAndDropFalsy(
         row.verdict === "met" && "it meets the requirements, and is shown for comparison",
         nameMisses(row),

@@ -60,6 +60,6 @@ export function adviseThorough(plan: PlanSummary): Message[] {
   const open = findCheaperInconclusive(plan);
   const isThorough = (plan.asked.needs as { thorough?: boolean } | undefined)?.thorough;
   const isSampled =
-    open && !open.fewObservations && (open.rto === "undecided" ? open.kept?.mean != null : open.method !== "exact");
+    open && !open.fewObservations && (open.rto === "inconclusive" ? open.kept?.mean != null : open.method !== "exact");
   return flattenAndDropFalsy(isSampled && !isThorough && advice`Use ${flag("--thorough")} to simulate it at length.`);
 }

@@ -94,7 +94,7 @@ function listObjections(plan: PlanResult, option: JudgedOption, own: JudgedOptio
     ),
   ];
   if (misses.length > 0) return misses;
-  if (Object.values(verdicts).includes("undecided")) return ["may miss a target"];
+  if (Object.values(verdicts).includes("inconclusive")) return ["may miss a target"];
   if (option.id === findTodayId(plan) && computeBusinessCase(plan)?.isLowerBound)
     return ["would cost more with the contract and the safeguards that are assumed for it"];
   const extra = roundCostParts(option).total - roundCostParts(own).total;

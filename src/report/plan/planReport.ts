@@ -243,7 +243,7 @@ function describeChartFinding(plan: PlanResult, rows: readonly StrategyRow[]): s
   const chosen = rows.findIndex(({ isRecommended }) => isRecommended);
   if (plan.recommendation)
     return `${chosen < 0 ? "The diamond" : toOptionLetter(chosen)} is the ${plan.comparison?.dependsOnPrice ? "cheapest" : "best"} of ${count}`;
-  return `Of ${count}, none ${options.some(({ verdict }) => verdict === "undecided") ? "clearly " : ""}meets every target`;
+  return `Of ${count}, none ${options.some(({ verdict }) => verdict === "inconclusive") ? "clearly " : ""}meets every target`;
 }
 
 const DOUBTS_TITLE = "What could make this wrong";

@@ -101,7 +101,7 @@ const describeRow = (row: StrategyRow, i: number, remark = ""): Inline => [
 
 const arePriced = (rows: readonly StrategyRow[]): boolean => rows.some(({ option }) => isDowntimePriced(option));
 
-const VERDICT_REMARKS = { met: "", missed: " (misses a target)", undecided: " (may miss a target)" } as const;
+const VERDICT_REMARKS = { met: "", missed: " (misses a target)", inconclusive: " (may miss a target)" } as const;
 
 /** Builds the table of the loss that each choice avoids, and of the costs that add up to its total. Empty if downtime has no price. */
 export function buildAvoidedLossSection(plan: PlanResult, rows: readonly StrategyRow[]): Section {
@@ -218,7 +218,7 @@ function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
   const marks = flattenAndDropFalsy(
     "✓ target met",
     "✗ missed",
-    verdicts.includes("undecided") && "? inconclusive",
+    verdicts.includes("inconclusive") && "? inconclusive",
     verdicts.includes(null) && "– not evaluated",
     explainOtherMisses(plan, rows).map((text) => text.slice(0, -1)),
   );

@@ -3,7 +3,6 @@ import { groupBy } from "../../kernel/collections.js";
 import { FIGURE_BY_OBJECTIVE, RECOVERY_OBJECTIVES } from "../../objectives/failures/failureRow.js";
 import { type FailureTableRow, findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
-import { toTargetVerdict } from "../../results/assessmentSchema.js";
 import { type ChaosExperimentResult, getDrillVerdict, type PlatformDrillResult } from "../../results/drillResult.js";
 import { formatDesignName } from "../../results/namedRunResults.js";
 import type { AnswerRow } from "../../results/shortAnswerSchema.js";
@@ -19,7 +18,7 @@ export function summarizeDrill(result: ChaosExperimentResult | PlatformDrillResu
     service: null,
     limit: threshold.limit ?? null,
     value: Number.isFinite(threshold.value) ? threshold.value : null,
-    verdict: toTargetVerdict(getDrillVerdict(threshold)),
+    verdict: getDrillVerdict(threshold),
   }));
   const failures = result.failureTable ?? [];
   const cluster = "experiment" in result ? result.experiment : undefined;

@@ -1,7 +1,6 @@
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
-import { toTargetVerdict } from "../../results/assessmentSchema.js";
 import type { PriceRange } from "../../results/planChoiceSchemas.js";
 import type { OptionRecoveries } from "../../results/planRecoverySchemas.js";
 import type { CandidateIdentity } from "../../results/planResultSchema.js";
@@ -27,7 +26,7 @@ export function summarizeClusterPlan({ summary: plan, lookups }: SummarizedPlan)
   const rows = selectRows(plan).map(
     ({ name, option }): AnswerRow => ({
       name,
-      verdict: isJudged ? toTargetVerdict(option.verdict) : null,
+      verdict: isJudged ? option.verdict : null,
       choice: getChoice(option),
       ...identifyDesign(
         plan,
@@ -39,7 +38,7 @@ export function summarizeClusterPlan({ summary: plan, lookups }: SummarizedPlan)
     }),
   );
   if (!recommendation) {
-    const isOpen = plan.candidates.some(({ verdict }) => verdict === "undecided");
+    const isOpen = plan.candidates.some(({ verdict }) => verdict === "inconclusive");
     return { ...common, verdict: isOpen ? "inconclusive" : "missed", rows };
   }
   const { candidate, purchases } = recommendation;

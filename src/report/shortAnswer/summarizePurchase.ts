@@ -112,7 +112,7 @@ function listRows(result: PurchaseResult): AnswerRow[] {
 
 function toSizeRow(size: PurchaseSize): AnswerRow {
   const { meetsTarget, verdict, lacksHeadroom, missesLatency } = size;
-  const isOpen = verdict === "undecided" && !lacksHeadroom && !missesLatency;
+  const isOpen = verdict === "inconclusive" && !lacksHeadroom && !missesLatency;
   const isMissed = meetsTarget === false || lacksHeadroom || missesLatency;
   return {
     name: `N+${size.spares}`,

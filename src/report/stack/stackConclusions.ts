@@ -39,7 +39,7 @@ export function describeServiceVerdicts({ objectives, assessment }: StackResult)
       ({ service }) => service!,
     );
   const missed = select("missed");
-  const inconclusive = select("undecided");
+  const inconclusive = select("inconclusive");
   const nameTargets = (own: readonly { name: string }[]): string =>
     `${joinWithAnd(own.map(({ name }) => formatTargetName(name)))} target${own.length > 1 ? "s" : ""}`;
   const all = unique(rows.map(({ service }) => service!));

@@ -2,7 +2,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { scaleEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { describeAllowedDowntime } from "../../objectives/availability.js";
 import type { AssessedTarget, Assessment } from "../../results/assessmentSchema.js";
-import { sumAnnualCost, toTargetVerdict } from "../../results/assessmentSchema.js";
+import { sumAnnualCost } from "../../results/assessmentSchema.js";
 import type { HostingEnvironment } from "../../scenario/environment/hostingEnvironment.js";
 import { coversEnvironment, mapScopes, SCOPES } from "../../scenario/environment/scope.js";
 import { listEnvironmentOutages } from "../environment/environmentOutages.js";
@@ -49,8 +49,7 @@ function assessTargets(environment: HostingEnvironment, evaluated: EvaluatedServ
     return {
       ...row,
       ...(service !== undefined && { service }),
-      verdict: toTargetVerdict(row.verdict),
-      verdicts: mapScopes((scope) => toTargetVerdict(judgeInScope(environment, evaluated, row, scope).verdict)),
+      verdicts: mapScopes((scope) => judgeInScope(environment, evaluated, row, scope).verdict),
       ...(clusterOnlyIn.length > 0 && { clusterOnlyIn }),
     };
   });

@@ -11,7 +11,7 @@ export type JudgedResult = Pick<RunResult, "rto" | "objectives"> &
   Partial<Pick<RunResult, "rpo" | "assessment" | "failureTable">>;
 
 const doubt = <Judged extends { readonly verdict: string | null }>(judged: Judged): Judged =>
-  judged.verdict === "met" ? { ...judged, verdict: "undecided" } : judged;
+  judged.verdict === "met" ? { ...judged, verdict: "inconclusive" } : judged;
 
 const doubtWithClasses = <Judged extends NonNullable<RunResult["rto" | "rpo"]>>(judged: Judged): Judged => ({
   ...doubt(judged),

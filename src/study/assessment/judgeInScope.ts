@@ -119,14 +119,14 @@ export function judgeInScope(
     if (row.verdict === (isNarrower ? "met" : "missed")) return row;
     if (objective === "availability") return judgeAvailability(environment, service, scope);
     const isAlike = moveToScope(environment, service, scope) === service.unavailability;
-    return isAlike ? row : { verdict: "undecided" };
+    return isAlike ? row : { verdict: "inconclusive" };
   }
   const isCovered = (end: DowntimeScope): boolean => end !== "cluster" && coversEnvironment(objectives, end);
   if (!isCovered(scope) && !isCovered(environment.scope)) return row;
   if (isNarrower) {
     if (row.verdict === "met") return row;
     const alone = service.judgeClusterAlone?.().find(({ name }) => name === row.name);
-    if (!alone || !isCovered(scope)) return alone ?? { verdict: "undecided" };
+    if (!alone || !isCovered(scope)) return alone ?? { verdict: "inconclusive" };
     return judgeInScope({ ...environment, scope: "cluster" }, { ...service, rto: null }, alone, scope);
   }
   if (row.verdict === "missed") return row;
@@ -172,7 +172,9 @@ function doubtRpoInPartitions(
   const isCovered =
     findCoveringTarget(rpo, identifyCause("network"))?.of === of &&
     getRecoveryTargetForDisruption(rpo, "network") !== undefined;
-  return isCovered && simulatedCauses.some(({ cause }) => cause === "partition") ? { verdict: "undecided" } : undefined;
+  return isCovered && simulatedCauses.some(({ cause }) => cause === "partition")
+    ? { verdict: "inconclusive" }
+    : undefined;
 }
 
 /** Judges a target for the lost place, which it covers once a standby ends outages that it covers. Undefined if it is met. */
@@ -182,7 +184,7 @@ function judgeMove(
   of: TargetKey | undefined,
 ): VerdictInScope | undefined {
   if ((cluster?.scenario.objectives ?? objectives).lostPlaces?.length) return undefined;
-  if (!cluster) return { verdict: "undecided" };
+  if (!cluster) return { verdict: "inconclusive" };
   const coverage = coverLostPlace(cluster.scenario).objectives;
   const missed = judgeSiteLoss(name, objectives[name], coverage, (place) => assessSiteLoss(cluster, place)).find(
     ({ target, isMet }) => target.of === of && !isMet,

@@ -72,7 +72,8 @@ function isConclusive({ objectives, perService, cost, rto }: RunResult, precisio
   const staysOpen = (name: string): boolean =>
     name === "availability" ? isWithin(precision) : rto?.lacks !== undefined && NODE_RTO_ROWS.includes(name);
   return (
-    isWithin(MAX_RELATIVE_ERROR) && objectives.every(({ name, verdict }) => verdict !== "undecided" || staysOpen(name))
+    isWithin(MAX_RELATIVE_ERROR) &&
+    objectives.every(({ name, verdict }) => verdict !== "inconclusive" || staysOpen(name))
   );
 }
 

@@ -12,7 +12,7 @@ import type { ExperimentTrialMetrics } from "./trialMetrics.js";
 import type { RequestRunMetrics } from "./trialRequests.js";
 
 export const combineChecks = (checks: readonly DrillThresholdCheck[]): ObjectiveVerdict =>
-  (["missed", "undecided"] as const).find((worst) => checks.some(({ verdict }) => verdict === worst)) ?? "met";
+  (["missed", "inconclusive"] as const).find((worst) => checks.some(({ verdict }) => verdict === worst)) ?? "met";
 
 /** Whether an experiment destroys a place whose loss the targets cover. */
 export const testsSiteLoss = ({ objectives }: Scenario, { faults }: Pick<ChaosExperimentSpec, "faults">): boolean =>

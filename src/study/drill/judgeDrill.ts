@@ -123,16 +123,16 @@ export function judgeDrill(
     const { expression, metric, limit } = threshold;
     const measure = deciding?.[FIGURE_BY_OBJECTIVE[name]];
     const first = measure?.shareWithin(target.seconds, "first") ?? UNKNOWN_FRACTION_INTERVAL;
-    const needsMore = first.level < 1 && judgeAgainstLowerLimit(first, rule.compliance) === "undecided";
+    const needsMore = first.level < 1 && judgeAgainstLowerLimit(first, rule.compliance) === "inconclusive";
     const findValue = (effort: Effort): number =>
       Math.max(
         measure?.worstCase ?? 0,
         findShortestTarget(scope, name, target, { ...rule, effort, isSure: false }) ?? Number.POSITIVE_INFINITY,
       );
-    const shown = needsMore ? findValue(verdict === "undecided" ? "simulated" : timing) : observe(threshold);
+    const shown = needsMore ? findValue(verdict === "inconclusive" ? "simulated" : timing) : observe(threshold);
     // One fault among several may decide otherwise than all together, and further trials than the first.
     const fits =
-      verdict === "undecided" || (!Number.isNaN(shown) && meetsThreshold(shown, threshold) === (verdict === "met"));
+      verdict === "inconclusive" || (!Number.isNaN(shown) && meetsThreshold(shown, threshold) === (verdict === "met"));
     const value = fits ? shown : findValue(needsMore ? "simulated" : "first");
     const check = { expression, metric, limit, value, passed: verdict === "met", verdict };
     const usual = getRecoveryShare(scenario);
@@ -140,7 +140,7 @@ export function judgeDrill(
       verdict !== "met" &&
       scope.share === undefined &&
       judgeFailures(scope, name, target, { ...rule, compliance: usual }).verdict === "met";
-    const isClose = verdict === "undecided" && share.level < 1 && share.low < rule.compliance;
+    const isClose = verdict === "inconclusive" && share.level < 1 && share.low < rule.compliance;
     const warning = flattenAndDropFalsy<ScenarioWarning>(
       measure?.lacks && {
         code: "disk-loss",

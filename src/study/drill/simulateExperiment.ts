@@ -124,8 +124,8 @@ export function runChaosExperiment(
   const findPresetVerdict = ({ metric }: DrillThreshold) => {
     // A service that never works has nothing to recover, which must not count as recovering at once.
     if (scenario.spec.neverWorks !== undefined) return "missed";
-    if (coarse.length > 0 && (metric === "errorRate" || metric === "latency")) return "undecided";
-    return isMetricModeled(metric, unmodeled) ? undefined : "undecided";
+    if (coarse.length > 0 && (metric === "errorRate" || metric === "latency")) return "inconclusive";
+    return isMetricModeled(metric, unmodeled) ? undefined : "inconclusive";
   };
   const nodesDown = metrics.reduce((most, { mostNodesDown = 0 }) => Math.max(most, mostNodesDown), 0);
   const stopsAll =
@@ -155,12 +155,12 @@ export function runChaosExperiment(
     ...judgment.checks,
     ...experiment.thresholds.map((threshold): DrillThresholdCheck => {
       const check = checkThresholdAcrossTrials(threshold, runs, findPresetVerdict(threshold));
-      return check.passed && isInDoubt(threshold) ? { ...check, passed: false, verdict: "undecided" } : check;
+      return check.passed && isInDoubt(threshold) ? { ...check, passed: false, verdict: "inconclusive" } : check;
     }),
   ];
   const doubts = ofFaults.filter(({ concerns }) =>
     given.some(
-      (threshold, i) => stated[i]!.verdict === "undecided" && !findPresetVerdict(threshold) && concerns(threshold),
+      (threshold, i) => stated[i]!.verdict === "inconclusive" && !findPresetVerdict(threshold) && concerns(threshold),
     ),
   );
   const thresholds = [

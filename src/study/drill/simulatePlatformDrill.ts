@@ -97,7 +97,7 @@ export function simulatePlatformDrill(
   const stated = drill.thresholds.map((threshold): DrillThresholdCheck => {
     const check = judgeThreshold(threshold, times);
     const isInDoubt = check.passed && doubts.some(({ concerns }) => concerns(threshold));
-    return isInDoubt ? { ...check, passed: false, verdict: "undecided" } : check;
+    return isInDoubt ? { ...check, passed: false, verdict: "inconclusive" } : check;
   });
   const thresholds = [...judgment.checks, ...stated];
   const { rtoAt } = scenario.objectives;

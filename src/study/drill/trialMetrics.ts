@@ -178,7 +178,7 @@ function sumNonzeroTime(
 export function checkThresholdAcrossTrials(
   threshold: DrillThreshold,
   trials: readonly ExperimentTrialMetrics[],
-  preset?: "missed" | "undecided",
+  preset?: "missed" | "inconclusive",
 ): DrillThresholdCheck {
   const { expression, metric, limit, statistic } = threshold;
   const values = collectValues(threshold, trials);

@@ -85,7 +85,7 @@ export function checkThresholdAgainstLog(
   };
   const value = shown[metric] ?? Number.NaN;
   const isMet = meetsThreshold(value, threshold);
-  const verdict = Number.isNaN(value) || (isMet && !isComplete) ? "undecided" : isMet ? "met" : "missed";
+  const verdict = Number.isNaN(value) || (isMet && !isComplete) ? "inconclusive" : isMet ? "met" : "missed";
   return { expression, metric, value, passed: verdict === "met", verdict };
 }
 

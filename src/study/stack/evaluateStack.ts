@@ -117,7 +117,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, given: SolverRunOp
     objectives: [
       ...whole.rows,
       ...system.services.flatMap(({ service, rows }) => rows.map((row) => ({ ...row, service }))),
-    ].map((row) => (stack.unmodeled && row.verdict === "met" ? { ...row, verdict: "undecided" } : row)),
+    ].map((row) => (stack.unmodeled && row.verdict === "met" ? { ...row, verdict: "inconclusive" } : row)),
     ceiling: stack.members.some(({ own }) => own?.kind === "external")
       ? 1 - diagram.shareIfPerfect(diagram.whole.down, isOwn)
       : null,

@@ -65,7 +65,7 @@ export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives
     const worst = own.find(({ verdict }) => verdict === "missed") ?? own.find(({ verdict }) => verdict !== "met");
     const loss = objective === "rto" ? rtoLoss : objective === "rpo" ? stored.siteLoss : undefined;
     const place = loss && loss.verdict === worst?.verdict && { lostPlace: loss.place };
-    const unmet = worst && { unmet: { isInconclusive: worst.verdict === "undecided", got: worst.got, ...place } };
+    const unmet = worst && { unmet: { isInconclusive: worst.verdict === "inconclusive", got: worst.got, ...place } };
     return own.length === 0 ? [] : [{ objective, target, result, required: least, isMet: !worst, ...unmet }];
   };
   const shortestRpo = Math.min(...listRtoRpoTargets(objectives.rpo).map(({ seconds }) => seconds));

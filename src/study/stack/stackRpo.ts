@@ -97,7 +97,7 @@ export function judgeStackRpo(
   return judgeEachClass(objectives, () =>
     isStateless
       ? { got: NO_DATA_TO_LOSE, verdict: "met" }
-      : { got: "no service is known to store data; give each one that does a backup", verdict: "undecided" },
+      : { got: "no service is known to store data; give each one that does a backup", verdict: "inconclusive" },
   );
 }
 
@@ -120,12 +120,12 @@ function addSiteLoss(
   if ([...losses.values()].every((loss) => !loss)) return local;
   const rows = local.rows.map((row) => {
     const loss = losses.get(row.name);
-    return loss && row.name !== "rpo" && row.verdict === "undecided"
+    return loss && row.name !== "rpo" && row.verdict === "inconclusive"
       ? replaceVerdict(row, loss)
       : withSiteLossVerdict(row, loss);
   });
   const find = (worst: SiteLossVerdict["verdict"]) => [...losses.values()].find((loss) => loss?.verdict === worst);
-  const siteLoss = find("missed") ?? find("undecided");
+  const siteLoss = find("missed") ?? find("inconclusive");
   return { ...local, rows, siteLoss, compliance: siteLoss?.verdict === "missed" ? 0 : local.compliance };
 }
 

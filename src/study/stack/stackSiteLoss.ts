@@ -135,7 +135,7 @@ export function judgeRtoAfterSiteLoss(
   const time = isAlone ? findTime(0) : boundRecoveryTime(query, member, place, findTime);
   const recoveryTime = isAlone || time > seconds ? measureFixedTime(time) : UNMEASURED;
   const verdict = judgeCertainFailure(recoveryTime, seconds);
-  if (verdict === "undecided" && !findPlaceToSurvive(query)) return undefined;
+  if (verdict === "inconclusive" && !findPlaceToSurvive(query)) return undefined;
   const got = Number.isFinite(time)
     ? `recovery from a lost ${place} takes ${isAlone ? "" : "at least "}${formatJudgedDuration(time, seconds)}`
     : `not back after a lost ${place}`;
@@ -143,7 +143,7 @@ export function judgeRtoAfterSiteLoss(
     place,
     row: { ...identifyLostPlace(place), recoveryTime },
     verdict,
-    got: verdict === "undecided" ? `recovery from a lost ${place} is not modeled` : got,
+    got: verdict === "inconclusive" ? `recovery from a lost ${place} is not modeled` : got,
   };
 }
 

@@ -95,8 +95,7 @@ function judgeByTrials(scenario: Scenario, one: DrilledFault, name: RecoveryObje
   const { verdict, effort } = judgeFailures(failures, name, target, rule);
   // Further trials give a better figure than the first ones.
   const finer = effort && { [figure]: findShortestTarget(failures, name, {}, { ...rule, effort, isSure: false }) };
-  const own = verdict === "undecided" ? "inconclusive" : verdict;
-  return withVerdict({ ...one, row: { ...row, ...finer } }, name, target.seconds, own);
+  return withVerdict({ ...one, row: { ...row, ...finer } }, name, target.seconds, verdict);
 }
 
 /** Judges a fault against the targets that cover it, if it is a single fault that has been timed. */

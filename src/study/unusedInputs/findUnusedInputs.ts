@@ -125,7 +125,7 @@ export const warnOfUnusedInputs = (unused: readonly UnusedInput[]): ScenarioWarn
 /** Returns an inconclusive target for each unused input that is a requirement. */
 const listUncheckedTargets = (unused: readonly UnusedInput[]): ObjectiveRow[] =>
   unused.flatMap(({ target, value }) =>
-    target ? { name: target, asked: value || "as stated", got: "not checked", verdict: "undecided" } : [],
+    target ? { name: target, asked: value || "as stated", got: "not checked", verdict: "inconclusive" } : [],
   );
 
 /** Adds those targets to an assessment, which then no longer passes. */

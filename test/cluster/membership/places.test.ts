@@ -88,7 +88,9 @@ describe("votes and copies", () => {
 
   it("pass no partition of the storage's site that they cannot model", () => {
     const cluster = `architecture: orchestrated\nplatform: kubernetes\n${inSites(2, 2)}\nstorage: {kind: san, in: a}`;
-    expect(playFaults(cluster, [fault("partition", "zone:a")], { thresholds: "ttr < 30m" }).verdict).toBe("undecided");
+    expect(playFaults(cluster, [fault("partition", "zone:a")], { thresholds: "ttr < 30m" }).verdict).toBe(
+      "inconclusive",
+    );
   });
 
   it("let no rare double failure decide the RTO of nodes that share a load", async () => {

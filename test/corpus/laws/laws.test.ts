@@ -71,7 +71,7 @@ it("a ✓ beside a time over the RTO of a plan is found, and so is a close call 
 
   const rows = comparison.rows.map((row) => ({ ...row, serverFailure: { ...row.serverFailure, recoveryTime: 120.5 } }));
   expect((await check(checkTickedFigures, alterPlan({ comparison: { ...comparison, rows } })))[0]).toContain("✓ 2m 1s");
-  const closeCall = { verdict: "undecided", text: "" };
+  const closeCall = { verdict: "inconclusive", text: "" };
   expect(await check(checkCloseCall, alterPlan({ recommendation: { ...recommendation, closeCall } }))).toHaveLength(1);
 });
 

@@ -95,7 +95,7 @@ export const checkTicks = forEachScreen(({ comparison }, { command, result: { ou
 /** A plan recommends a close call only if none of the options that it lists is sure to meet the targets. */
 export const checkCloseCall = forEachScreen(({ recommendation, candidates, comparison }, { command }) => {
   const sure = [...candidates, ...comparison!.rows].find(({ verdict }) => verdict === "met");
-  return recommendation?.closeCall?.verdict === "undecided" && sure
+  return recommendation?.closeCall?.verdict === "inconclusive" && sure
     ? [{ problem: `${recommendation.candidate.id} is a close call, and ${sure.id} is not.`, commands: [command] }]
     : [];
 });

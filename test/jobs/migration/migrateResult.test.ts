@@ -116,7 +116,7 @@ describe("a migration invents no pass", () => {
     };
     const added = [{ added: true, text: "fencing" }];
     expect(migrateToday([], true)).toMatchObject({ verdict: "met", assumedSafeguards: [] });
-    expect(migrateToday(added, true)).toMatchObject({ verdict: "undecided", assumedSafeguards: ["fencing"] });
+    expect(migrateToday(added, true)).toMatchObject({ verdict: "inconclusive", assumedSafeguards: ["fencing"] });
     expect(migrateToday([], false)).toMatchObject({ verdict: "missed" });
   });
 

@@ -25,8 +25,8 @@ test("a design at the availability target is recommended on the right side of it
   expect(planFor(2 * high).recommendation).not.toHaveProperty("closeCall");
   expect(planFor(mean + 1.2 * margin).recommendation.closeCall.verdict).toBe("met");
   const probable = planFor(mean + 0.5 * margin);
-  expect(probable.recommendation.closeCall.verdict).toBe("undecided");
-  expect(probable.comparison.rows[0].verdicts.availability).toBe("undecided");
+  expect(probable.recommendation.closeCall.verdict).toBe("inconclusive");
+  expect(probable.comparison.rows[0].verdicts.availability).toBe("inconclusive");
   expect(planFor(mean - 0.5 * margin).recommendation).toBeNull();
 });
 
@@ -46,7 +46,7 @@ const recommendForShare = (share: number) =>
 test("a design at the RTO is recommended on the right side of it, and the plan says how close it is", () => {
   expect(recommendForShare(0.97)).not.toHaveProperty("closeCall");
   expect(recommendForShare(0.9015).closeCall).toEqual({
-    verdict: "undecided",
+    verdict: "inconclusive",
     text: expect.stringMatching(/^The recommendation probably meets the RTO.* in 89\.\d+% to /),
   });
   expect(recommendForShare(0.89)).toBeNull();

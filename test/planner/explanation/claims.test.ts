@@ -34,7 +34,7 @@ describe("statements about the candidates that lost", () => {
     ] as const) {
       const { candidates, recommendation } = at(rto, nodes, more);
       for (const { unclear, feasible, why, rto: verdict } of candidates) {
-        expect(unclear).toBe(!feasible && verdict === "undecided");
+        expect(unclear).toBe(!feasible && verdict === "inconclusive");
         expect(why.some((text) => text.includes("inconclusive"))).toBe(unclear);
       }
       const unclear = candidates.filter((one) => one.unclear).length;

@@ -61,5 +61,5 @@ it("never calls it doing nothing in the paper if safeguards must be added", asyn
 
 it("is inconclusive if a requirement was not checked", async () => {
   const { stdout } = await run(`${PLAN} --today active-passive/2 --rto 2m --max-utilization 50% --json`);
-  expect(JSON.parse(stdout).currentSetup.verdict).toBe("undecided");
+  expect(JSON.parse(stdout).currentSetup.verdict).toBe("inconclusive");
 });

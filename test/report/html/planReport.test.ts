@@ -178,7 +178,7 @@ it("the chart of a plan tells options that miss a target from inconclusive ones"
   const [missed, open] = plan.candidates.filter(({ feasible }) => !feasible);
   const changed: PlanResult = {
     ...plan,
-    candidates: [missed!, { ...open!, verdict: "undecided" }],
+    candidates: [missed!, { ...open!, verdict: "inconclusive" }],
     recommendation: null,
     comparison: undefined,
     notCovered: [],

@@ -18,7 +18,7 @@ platform: {name: patroni, ${platform}}`;
 const hitZone = (kind) => `{at: 1m, kind: ${kind}, target: "zone:a", for: 20m}`;
 
 it.each([
-  [[2, 1, 0], "undecided"],
+  [[2, 1, 0], "inconclusive"],
   [[1, 1, 1], "met"],
 ])("knows when Patroni's synchronous standby may be lost with the primary (%j)", async (counts, verdict) => {
   const cluster = inZones(counts, "settings: {synchronousMode: true}, coordinatorsIn: [a, b, c]");
@@ -26,8 +26,8 @@ it.each([
 });
 
 it.each([
-  ["patroni", ["undecided", "met"]],
-  ["cloudnativepg", ["met", "undecided"]],
+  ["patroni", ["inconclusive", "met"]],
+  ["cloudnativepg", ["met", "inconclusive"]],
 ])("knows what %s does if its synchronous standby is lost with the primary", async (platform, verdicts) => {
   const cluster = `architecture: active-passive\nnodes: 4\nplatform: ${platform}\nreplication: {mode: sync}`;
   const faults = ["primary", "one"].map((target) => `{at: 1m, kind: shutdown, target: ${target}, for: 20m}`);
@@ -35,7 +35,7 @@ it.each([
 });
 
 it.each([
-  ["shutdown", "a, a, b", "undecided"],
+  ["shutdown", "a, a, b", "inconclusive"],
   ["zoneDown", "a, a, b", "missed"],
   ["shutdown", "a, b, b", "met"],
 ])("does not let a %s of a zone spare the coordinators in %s", async (kind, places, verdict) => {
@@ -46,7 +46,7 @@ it.each([
 
 it.each(
   sampleCases(2, [
-    ["40s", "undecided"],
+    ["40s", "inconclusive"],
     ["10s", "met"],
   ]),
 )(

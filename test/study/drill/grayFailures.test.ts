@@ -123,7 +123,7 @@ it("does not fail over if only the clients are cut off", () => {
 describe("a reaction that is not modeled", () => {
   it("makes thresholds inconclusive in every format", () => {
     const result = drill(pair("repmgr"), { kind: "slow", speed: "50%" }, { thresholds: ["ttr < 1h"] });
-    expect(result).toMatchObject({ passed: false, verdict: "undecided", thresholds: [{ passed: false }] });
+    expect(result).toMatchObject({ passed: false, verdict: "inconclusive", thresholds: [{ passed: false }] });
     expect(summarizeThresholds(result).text).toBe("INCONCLUSIVE: 1 of 1 threshold");
     expect(formatJunitXml(result)).toContain('type="inconclusive"');
   });
@@ -134,7 +134,7 @@ describe("a reaction that is not modeled", () => {
       { kind: "partition", target: "spare" },
       { thresholds: ["ttd < 1h", "dataLoss < 1h"] },
     );
-    expect(thresholds.map(({ verdict }) => verdict)).toEqual(["met", "undecided"]);
+    expect(thresholds.map(({ verdict }) => verdict)).toEqual(["met", "inconclusive"]);
   });
 });
 

@@ -83,7 +83,7 @@ describe("an old primary that returns", () => {
 
   it.each(["patroni", "cloudnativepg"])("from a freeze leaves the data loss open on %s", (name) => {
     const { thresholds } = drill(cluster(name), fault("freeze", "primary", 120), ["dataLoss < 1s", "ttr < 5min"]);
-    expect(thresholds.map(({ verdict }) => verdict)).toEqual(["undecided", "met"]);
+    expect(thresholds.map(({ verdict }) => verdict)).toEqual(["inconclusive", "met"]);
   });
 });
 

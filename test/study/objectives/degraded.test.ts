@@ -45,7 +45,7 @@ describe("the degraded-time objective", () => {
     const { scenario, design: model } = design(3, hours(oneUp(3)));
     const few = evaluateDesign(scenario, model, { ...DEFAULT_RUN_OPTIONS, method: "crude", replications: 5 });
     expect(few.degraded.low).toBeLessThan(oneUp(3));
-    expect(few.objectives).toMatchObject([{ name: "degraded", verdict: "undecided" }]);
+    expect(few.objectives).toMatchObject([{ name: "degraded", verdict: "inconclusive" }]);
   });
 
   test("a comparison judges each design", () => {

@@ -39,7 +39,7 @@ it("a cause that is too rare for the simulation is timed all the same", () =>
   expect(run(ARRAY.replace("50y", "1000000y"), "{rto: 2m}").rto.verdict).toBe("missed"));
 
 it("a target for storage that the design lacks is inconclusive", () =>
-  expect(run("", "{rto: {node: 2m, storage: 1h}}").rto.verdict).toBe("undecided"));
+  expect(run("", "{rto: {node: 2m, storage: 1h}}").rto.verdict).toBe("inconclusive"));
 
 it("the second disk of a mirror counts with the servers", () =>
   expect(listVerdicts(run("storage: {kind: raid, mtbf: 1y, rebuild: 2d}", "{rto: 2m}"))).toEqual({

@@ -36,18 +36,18 @@ describe("an RTO judged from drill results", () => {
     // The success-run theorem: n passes support a share of 0.05^(1/n) at 95% confidence.
     expect(rto!.kept.low).toBeCloseTo(0.05 ** (1 / 3), 6);
     const needed = Math.ceil(Math.log(0.05) / Math.log(0.9));
-    expect(rto).toMatchObject({ verdict: "undecided", fewObservations: { count: 3, needed } });
+    expect(rto).toMatchObject({ verdict: "inconclusive", fewObservations: { count: 3, needed } });
     expect(objectives[0]!.got).toContain("based on only 3 drills; 29 would settle it");
     expect(warnings.find(({ code }) => code === "few-observations")!.text).toContain("the next 26");
   });
 
   it("is met after 29 passes, and not after 28", () => {
-    expect([28, 29].map((count) => run(twoRegions(repeatDrills(count))).rto!.verdict)).toEqual(["undecided", "met"]);
+    expect([28, 29].map((count) => run(twoRegions(repeatDrills(count))).rto!.verdict)).toEqual(["inconclusive", "met"]);
   });
 
   it("is not missed for one slow drill in three, but is for three", { tags: "deep" }, () => {
     const verdicts = ["115min", "90min"].map((rto) => run(twoRegions(DRILLS, `{rto: {region: ${rto}}}`)).rto!.verdict);
-    expect(verdicts).toEqual(["undecided", "missed"]);
+    expect(verdicts).toEqual(["inconclusive", "missed"]);
   });
 
   it("is missed if the step fails too often, whatever further drills would show", () => {
@@ -69,7 +69,7 @@ describe("an RTO judged from drill results", () => {
     const { rto } = run(twoRegions(DRILLS, "{rto: {region: 2h}, compliance: {years: 90%}}"));
     // Of 0.5 region losses a year, up to 63% may be late.
     expect(rto!.yearWithout.low).toBeCloseTo(Math.exp(-0.5 * (1 - 0.05 ** (1 / 3))), 1);
-    expect(rto!.verdict).toBe("undecided");
+    expect(rto!.verdict).toBe("inconclusive");
   });
 });
 
@@ -83,12 +83,12 @@ ${fields}`;
   it("measured failover times leave a node RTO inconclusive; measured repair times, which nobody waits for, do not", () => {
     const failovers = run(pair("failover: {empirical: [20s, 25s, 30s]}\nobjectives: {rto: 60s}"));
     const repairs = run(pair("failover: 30s\nobjectives: {rto: 60s}", "{empirical: [2h, 5h, 9h]}"));
-    expect([failovers.rto!.verdict, repairs.rto!.verdict]).toEqual(["undecided", "met"]);
+    expect([failovers.rto!.verdict, repairs.rto!.verdict]).toEqual(["inconclusive", "met"]);
   });
 
   it("three measurements of replication lag do not establish an RPO", () => {
     const { rpo } = run(pair("replication: {mode: async, lag: {empirical: [1s, 2s, 4s]}}\nobjectives: {rpo: 5s}"));
-    expect(rpo).toMatchObject({ verdict: "undecided", fewObservations: { count: 3 } });
+    expect(rpo).toMatchObject({ verdict: "inconclusive", fewObservations: { count: 3 } });
   });
 
   it("three repair times establish an availability only with a margin for the error of their mean", () => {
@@ -98,7 +98,7 @@ node: {failures: {hardware: {mtbf: 1y, mttr: {empirical: [2h, 6h, 10h]}}}}
 horizon: 100y
 objectives: {availability: ${target}}`).objectives[0]!;
     // 6 h a year is 99.93%; Student's t allows a mean of 6 + 2.92 × 4 / √3 = 12.7 h, or 99.855%.
-    expect(server("99.9%")).toMatchObject({ verdict: "undecided", got: expect.stringContaining("3 measurements") });
+    expect(server("99.9%")).toMatchObject({ verdict: "inconclusive", got: expect.stringContaining("3 measurements") });
     expect(server("99.8%").verdict).toBe("met");
   });
 });

@@ -62,8 +62,8 @@ it("a target without a measured row is inconclusive, unless another row misses i
   const [quick, slow] = [1, 1000].map((mean) => toRow({ cause: "node", perYear: 1, mean }));
   const unknown = { ...quick, recoveryTime: UNMEASURED };
   expect([[], [quick, unknown], [unknown, slow]].map((rows) => judge(rows, 60).verdict)).toEqual([
-    "undecided",
-    "undecided",
+    "inconclusive",
+    "inconclusive",
     "missed",
   ]);
 });

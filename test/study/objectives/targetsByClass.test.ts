@@ -63,8 +63,8 @@ describe("an RTO per disruption class", () => {
 
   it("is inconclusive, never met, for a class that the model lacks", () => {
     const { rto, rpo, objectives } = runScenario(server("{rto: {application: 20h, zone: 1y}, rpo: {corruption: 1y}}"));
-    expect(rto!.byClass!.zone).toMatchObject({ inModel: false, verdict: "undecided" });
-    expect([rto!.verdict, rpo!.verdict]).toEqual(["undecided", "undecided"]);
+    expect(rto!.byClass!.zone).toMatchObject({ inModel: false, verdict: "inconclusive" });
+    expect([rto!.verdict, rpo!.verdict]).toEqual(["inconclusive", "inconclusive"]);
     expect(objectives[1]!.got).toMatch(/the scenario has no zone outages.*sites:/);
   });
 

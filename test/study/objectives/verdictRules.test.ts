@@ -26,10 +26,10 @@ const interval = (low: number, mean: number, high: number) => ({ low, mean, high
 
 it.each([
   [1, "missed", "met"],
-  [2, "undecided", "met"],
-  [3, "undecided", "undecided"],
-  [5, "undecided", "undecided"],
-  [6, "met", "undecided"],
+  [2, "inconclusive", "met"],
+  [3, "inconclusive", "inconclusive"],
+  [5, "inconclusive", "inconclusive"],
+  [6, "met", "inconclusive"],
   [7, "met", "missed"],
 ])("4 ± 2 is judged by its bounds: a limit of %d is %s as a maximum, and %s as a minimum", (limit, upper, lower) => {
   const estimate = interval(2, 4, 6);
@@ -38,8 +38,8 @@ it.each([
 
 it("the worst verdict decides, and an inconclusive one is no pass", () => {
   expect(combineVerdicts(["met", "met"])).toBe("met");
-  expect(combineVerdicts(["met", "undecided"])).toBe("undecided");
-  expect(combineVerdicts(["undecided", "missed", "met"])).toBe("missed");
+  expect(combineVerdicts(["met", "inconclusive"])).toBe("inconclusive");
+  expect(combineVerdicts(["inconclusive", "missed", "met"])).toBe("missed");
   const passes = (verdict: string) => meetsTargets({ targets: [{ verdict: "met" }, { verdict }] });
   expect(["met", "inconclusive", "missed"].filter(passes)).toEqual(["met"]);
 });
@@ -68,7 +68,7 @@ objectives: ${objectives}`,
     ["{application: 1h, node: 1h}", "missed"],
     ["{application: 1s, node: 30d}", "missed"],
     ["{application: 1h}", "met"],
-    ["{application: 1h, zone: 1h}", "undecided"],
+    ["{application: 1h, zone: 1h}", "inconclusive"],
   ])("the worst class decides: an RTO of %s is %s", (rto, verdict) =>
     expect(judge(`{rto: ${rto}}`).rto.verdict).toBe(verdict),
   );

@@ -52,7 +52,7 @@ describe("the RPO", () => {
     const result = judgeRpo(pairWithRpo("1h"), "shared", twiceAYear)!;
     expect(result.violationsPerYear).toMatchObject({ mean: null, low: 0, high: 2.6 });
     expect(result.yearWithout).toMatchObject({ mean: null, high: 1 });
-    expect(result.verdict).toBe("undecided");
+    expect(result.verdict).toBe("inconclusive");
     const rare = { ...twiceAYear, splitBrains: { mean: 0.01, low: 0.005, high: 0.02, level: 0.95 } };
     expect(judgeRpo(pairWithRpo("1h"), "shared", rare)!.verdict).toBe("met");
   });
@@ -82,7 +82,7 @@ describe("the RPO", () => {
     for (const point of ["shared", "replicas", "none"] as const) expect(judgeRpo(withoutRpo, point, never)).toBeNull();
     expect(judgeRpo(withoutRpo, "backup", never)).toMatchObject({
       objective: null,
-      verdict: "undecided",
+      verdict: "inconclusive",
     });
     expect(judgeRpo(withoutRpo, "backup", never)!.lossPerIncident!.max).toBeGreaterThan(0);
   });
@@ -96,7 +96,7 @@ describe("compliance is never reported as exactly 100% or 0%", () => {
   const { objectives } = pairWithRpo("1h, compliance: {years: 90%}");
   const got = (yearWithout: Estimate) => {
     const result = { objective: 60, from: "disruption" as const, at: null, violationsPerYear: UNKNOWN_ESTIMATE };
-    const outcome = { ...result, withinShare: null, kept: yearWithout, yearWithout, verdict: "undecided" as const };
+    const outcome = { ...result, withinShare: null, kept: yearWithout, yearWithout, verdict: "inconclusive" as const };
     return rtoObjective.rows(60, { rto: outcome } as MetricsWithRtoRpoResults, objectives)[0]!.got;
   };
   it.each([

@@ -64,7 +64,7 @@ objectives: {rto: 1h, compliance: {years: 90%}}
   // One failure per hundred years: e^(−1/100) of the years have none, and the bound is 1/20000 below that.
   expect(rare.yearWithout.low).toBeLessThan(Math.exp(-0.01));
   expect(rare.yearWithout.low).toBeCloseTo(Math.exp(-0.01), 3);
-  expect(solved("5y", "stateless").verdict).toBe("undecided");
+  expect(solved("5y", "stateless").verdict).toBe("inconclusive");
   // The only copy of the data may be lost in too many years.
   expect(solved("5y").verdict).toBe("missed");
 });

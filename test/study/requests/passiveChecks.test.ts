@@ -130,7 +130,7 @@ it("warns of retries of a proxy that is not there", async () => {
 
 it("meets no threshold on requests with a setting that is not modeled, and still misses one", async () => {
   const { thresholds } = await drill("unmodeled: [ip_hash]", "", "errorRate < 10%, latency p99 < 1s, ttr < 1min");
-  expect(thresholds.map(({ verdict }) => verdict)).toEqual(["undecided", "missed", "met"]);
+  expect(thresholds.map(({ verdict }) => verdict)).toEqual(["inconclusive", "missed", "met"]);
 });
 
 it("counts the time in which too many requests fail as unavailable", async () => {

@@ -46,8 +46,8 @@ describe("a corosync.conf on another platform", () => {
 
   it.each([
     ["token: 20000", 2.2 * 21.95, "met"],
-    ["token: 21000", 2.2 * 22.95, "undecided"],
-    ["token: 10000\nconsensus: 45000", 11.95 + 45, "undecided"],
+    ["token: 21000", 2.2 * 22.95, "inconclusive"],
+    ["token: 10000\nconsensus: 45000", 11.95 + 45, "inconclusive"],
   ])("checks %j against the watchdog of Proxmox VE", async (totem, membership, verdict) => {
     const result = await drill("corosync.conf --platform pve --rto 10m", describeRing(totem));
     expect(result.settings).toMatchObject({ nodes: 5, membership: expect.closeTo(membership, 3) });

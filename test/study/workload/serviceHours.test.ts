@@ -66,7 +66,7 @@ objectives: {availability: 99%, hours: 08:00-16:00, days: 5}`);
       { method: "exact" },
     );
     expect(figures.availabilityInHours!.mean).toBeNull();
-    expect(objectives[0]!.verdict).toBe("undecided");
+    expect(objectives[0]!.verdict).toBe("inconclusive");
   });
 
   it.each(["20 o'clock", "25:00-26:00", "08:00-08:00"])("rejects %s", (hours) => {

@@ -34,7 +34,7 @@ export function assessCurrentSetup(
   const isSlower =
     next && next.repairContract !== shown.repairContract && findLongestMeanRepair(next) > findLongestMeanRepair(shown);
   return {
-    verdict: assessment?.verdict ?? "undecided",
+    verdict: assessment?.verdict ?? "inconclusive",
     why: assessment?.misses.map(({ text }) => text) ?? [],
     assumedSafeguards: shown.safeguards.included.flatMap(({ text }) => (stated.includes(text) ? [] : text)),
     isContractAssumed: onOtherContracts !== undefined,

@@ -81,7 +81,7 @@ export function summarizeCandidate(
     strategy: candidate.strategy,
     verdict,
     feasible,
-    unclear: verdict === "undecided" && !feasible,
+    unclear: verdict === "inconclusive" && !feasible,
     why: [...misses.map(({ text }) => text), ...lost],
     ...(unmeasured && { fewObservations: unmeasured.text }),
     infrastructure,

@@ -45,7 +45,7 @@ function explainCost(
   // The search skips more expensive candidates whether or not they are feasible.
   const scope = candidateSet.isShortlist ? "shortlisted " : "";
   const among = others.every(({ verdict }) => verdict !== "met")
-    ? `No other ${scope}option ${[chosen, ...others].some(({ verdict }) => verdict === "undecided") ? "is known to meet" : "meets"} the requirements.`
+    ? `No other ${scope}option ${[chosen, ...others].some(({ verdict }) => verdict === "inconclusive") ? "is known to meet" : "meets"} the requirements.`
     : "It is the cheapest option that meets the requirements.";
   const down = formatOrBound(scaleEstimate(metrics.unavailability, YEAR), formatRoughDuration);
   const formatPaid = (estimate: Estimate) => formatOrBound(estimate, (amount) => formatRoughMoney(amount, currency));
@@ -72,7 +72,7 @@ function explainInconclusive(
   requirements: PlanRequirements,
 ): string[] {
   const own = estimateTotalAnnualCost(candidateSet, candidate, requirements);
-  const unclear = others.filter(({ verdict }) => verdict === "undecided");
+  const unclear = others.filter(({ verdict }) => verdict === "inconclusive");
   const cheaper = unclear.filter((other) => estimateTotalAnnualCost(candidateSet, other.candidate, requirements) < own);
   const costlier = unclear.length - cheaper.length;
   const names = cheaper.map((other) => describeAlternative(other.candidate, candidate)).join("; ");

@@ -60,7 +60,7 @@ export function describeNearMiss(
   const { objective } = misses[0]!;
   const savingPerYear = subtractRoundedTotals(space, chosen.candidate, candidate, requirements);
   const saving = formatRoughMoney(savingPerYear, candidate.scenario.prices.currency);
-  const why = toSentence(`${verdict === "undecided" ? "" : "it falls just short: "}${joinShortfalls(misses)}`);
+  const why = toSentence(`${verdict === "inconclusive" ? "" : "it falls just short: "}${joinShortfalls(misses)}`);
   return {
     id: candidate.id,
     objective,

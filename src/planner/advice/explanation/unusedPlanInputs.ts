@@ -205,7 +205,7 @@ export function selectDistinctDesigns(
 /** Takes the marks of success from the options of a plan, for each objective that an unused time would miss. */
 export function doubtComparedOptions(comparison: Comparison, unused: readonly UnusedInput[]): Comparison {
   const doubt = (verdict: ObjectiveVerdict | null, ...objectives: string[]): ObjectiveVerdict | null =>
-    verdict === "met" && objectives.some((objective) => isInDoubt(objective, unused)) ? "undecided" : verdict;
+    verdict === "met" && objectives.some((objective) => isInDoubt(objective, unused)) ? "inconclusive" : verdict;
   const rows = comparison.rows.map((row) => {
     const { verdicts, serverFailure: server, disasterRecovery: site } = row;
     return {
@@ -223,4 +223,6 @@ export const doubtOption = <Option extends Pick<CandidateSummary, "verdict">>(
   option: Option,
   plan: Pick<PlanSummary, "warnings">,
 ): Option =>
-  option.verdict === "met" && listUncheckedRequirements(plan).length > 0 ? { ...option, verdict: "undecided" } : option;
+  option.verdict === "met" && listUncheckedRequirements(plan).length > 0
+    ? { ...option, verdict: "inconclusive" }
+    : option;

@@ -44,7 +44,7 @@ export const hasSameShape = (candidate: PlanCandidate, other: PlanCandidate): bo
   candidate.architecture === other.architecture && candidate.nodes === other.nodes;
 
 const countMissedObjectives = ({ misses, verdict }: CandidateAssessment): number =>
-  verdict === "undecided" ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
+  verdict === "inconclusive" ? 0.5 : new Set(misses.map(({ objective }) => objective)).size;
 
 /** An architecture with a standby site stands for no choice without DR, even if both its sites would be lost together. */
 const isOptionFor =

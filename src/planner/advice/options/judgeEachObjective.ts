@@ -17,7 +17,7 @@ export function judgeEachObjective(
 ): Pick<ComparedOption, "verdicts" | "missReasons"> {
   const judge = (objective: ObjectiveName, { misses, byObjective }: CandidateAssessment): ObjectiveVerdict | null => {
     const own = misses.filter((miss) => miss.objective === objective);
-    if (own.length > 0) return own.every(({ unclear }) => unclear) ? "undecided" : "missed";
+    if (own.length > 0) return own.every(({ unclear }) => unclear) ? "inconclusive" : "missed";
     if (getObjectiveDefinition(objective).basis === "purchase") return "met";
     const result = byObjective[objective];
     return result ? (result.verdict ?? result.rows()[0]?.verdict ?? "met") : null;

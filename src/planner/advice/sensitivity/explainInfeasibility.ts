@@ -228,7 +228,7 @@ function countExcluded(
     .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
     .map((candidate) => assessCandidate(evaluator, candidate, alone))
     .filter(({ feasible }) => !feasible);
-  const unclear = excluded.filter(({ verdict }) => verdict === "undecided").length;
+  const unclear = excluded.filter(({ verdict }) => verdict === "inconclusive").length;
   return { objective, candidates: others.length - open.length + excluded.length - unclear, unclear };
 }
 

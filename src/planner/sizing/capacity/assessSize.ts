@@ -13,7 +13,6 @@ import type { ObjectiveName } from "../../../objectives/registry.js";
 import { getObjectiveDefinition } from "../../../objectives/registry.js";
 import { judgeDowntimeWithFewMeasurements } from "../../../objectives/smallSampleVerdicts.js";
 import type { Assessment } from "../../../results/assessmentSchema.js";
-import { toObjectiveVerdict } from "../../../results/assessmentSchema.js";
 import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
 import type { RunResult } from "../../../results/runResult.js";
 import { changeScope } from "../../../scenario/environment/hostingEnvironment.js";
@@ -167,11 +166,11 @@ export function assessSize(
     }
     const rows = result.objectives.flatMap((row, i): ObjectiveRow[] => {
       const verdict = result.assessment.targets[i]!.verdicts[scope];
-      return row.name.split(" ")[0] === name ? [{ ...row, verdict: toObjectiveVerdict(verdict) }] : [];
+      return row.name.split(" ")[0] === name ? [{ ...row, verdict }] : [];
     });
     return rows.length > 0
       ? rows
-      : [{ name, asked: "as stated", got: "not evaluated; use hasim plan", verdict: "undecided" }];
+      : [{ name, asked: "as stated", got: "not evaluated; use hasim plan", verdict: "inconclusive" }];
   };
   const environment = changeScope(scenario.environment, scope);
   const added = getKnownShare(size, scope) - (result.perService.unavailability.mean ?? size.patching ?? 0);

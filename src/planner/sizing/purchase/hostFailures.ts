@@ -195,8 +195,7 @@ function judgeWithRoom(context: SizingContext, design: UnsizedHosts, room: Redun
   const { scope } = context.downtime.parsed.today.scenario.environment;
   const targets = RECOVERY_OBJECTIVES.flatMap((name) =>
     listRtoRpoTargets({ rto, rpo }[name]).map((target): Assessment["targets"][number] => {
-      const { verdict: judged, deciding, share } = judgeFailures(failures, name, target, objectives);
-      const verdict = judged === "undecided" ? "inconclusive" : judged;
+      const { verdict, deciding, share } = judgeFailures(failures, name, target, objectives);
       const limit = `${formatDuration(target.seconds)}${target.of ? ` (${target.of})` : ""}`;
       const cases = deciding && (typeof objectives.compliance === "number" ? nameIncidents(deciding) : "years");
       const got = !cases
