@@ -56,7 +56,7 @@ function listEntries(sheet: Sheet, header: SheetRow): Entries {
   );
   const rows = filled.filter((row) => !isRemark(row));
   const unitColumns = findUnitColumns(header, rows);
-  return { rows: joinUnitColumns(unitColumns, rows), remarks: filled.length - rows.length, unitColumns };
+  return { rows: joinUnitColumns(header, unitColumns, rows), remarks: filled.length - rows.length, unitColumns };
 }
 
 type Entries = Pick<Table<string>, "rows" | "remarks"> & { readonly unitColumns?: readonly number[] };
@@ -71,7 +71,7 @@ export class Table<Role extends string> {
   readonly explained = new Set<number>();
   /** By index, those that the line on unused columns leaves out: they are read without a role, a warning names them, or the user has chosen their rival. */
   readonly accountedFor = new Set<number>();
-  /** The indexes of the columns whose units were moved to the numbers before them. */
+  /** The indexes of the columns whose units were moved to their numbers. */
   readonly unitColumns: readonly number[];
   /** The rows that are not empty, remarks or repeated headers. They may include totals. */
   readonly rows: readonly SheetRow[];

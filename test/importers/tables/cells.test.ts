@@ -87,6 +87,14 @@ describe("a cell", () => {
     expect(sumUp(vms)).toMatchObject({ memoryBytes: 8.5 * GIB, storageBytes: 2098 * GIB });
     expect(listWarnings(vms)).toBe("");
   });
+
+  it.each([
+    "VM,vCPUs,RAM (GB),Disk unit,Disk\na,2,8,TB,2",
+    "Unit of disk,VM,Disk,vCPUs,RAM (GB)\nTB,a,2,2,8",
+    "VM,vCPUs,RAM,Disk,RAM unit,Disk unit\na,2,8192,2,MB,TB",
+  ])("gives a unit to the column that its header names: %j", async (table) => {
+    expect(sumUp(await read(table))).toMatchObject({ memoryBytes: 8 * GIB, storageBytes: 2048 * GIB });
+  });
 });
 
 describe("a quote", () => {
