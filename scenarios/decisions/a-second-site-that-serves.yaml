@@ -9,6 +9,6 @@ needs:
   objectives: {rto: {region: 5min}}
   constraints: {architectures: [pilot-light, multi-site], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha+dr}
+  - {figure: recommendation.choice, equals: both}
   - {figure: recommendation.candidate.architecture, equals: multi-site}
   - {figure: options.0.infrastructure, value: 38732}

@@ -10,6 +10,6 @@ needs:
   objectives: {rto: {node: 5min}, rpo: {corruption: 1h}}
   constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.settings, equals: a snapshot every 1 h}

@@ -9,6 +9,6 @@ needs:
   objectives: {rto: {node: 5min}, rpo: {corruption: 26h}}
   constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.id, equals: active-passive/2/four-hour}

@@ -9,6 +9,6 @@ needs:
   backup: {every: 24h, takes: 2h}
   constraints: {repairContracts: [next-business-day]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: rto}

@@ -15,7 +15,7 @@ needs:
   services: [{kind: batch}]
   constraints: {architectures: [single, active-passive], repairContracts: [next-business-day], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: deadline}
   - {figure: recommendation.because.0.instead, equals: single/1/next-business-day}

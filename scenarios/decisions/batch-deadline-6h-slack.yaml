@@ -13,5 +13,5 @@ needs:
   services: [{kind: batch}]
   constraints: {architectures: [single, active-passive], repairContracts: [next-business-day], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}

@@ -15,7 +15,7 @@ needs:
   budget: $10k/y
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: options.0.is.1, equals: bestForBudget}
   - {figure: options.0.unavailability, value: 0.00273038, within: 1e-5, source: "24 h/8790 h"}

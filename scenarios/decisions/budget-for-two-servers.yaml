@@ -17,7 +17,7 @@ needs:
   budget: $20k/y
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: options.1.is.0, equals: bestForBudget}
   - {figure: options.1.architecture, equals: active-passive}

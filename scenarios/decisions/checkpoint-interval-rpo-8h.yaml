@@ -16,7 +16,7 @@ needs:
   downtimeCost: $100/h
   constraints: {repairContracts: [four-hour], maxNodes: 17}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: training}
   - {figure: recommendation.candidate.nodes, value: 17}
   - figure: recommendation.checkpointEvery

@@ -14,7 +14,7 @@ needs:
   constraints: {architectures: [active-passive], maxNodes: 2}
   safeguards: {required: true}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.repairContract, equals: cloud-replace}
   - figure: recommendation.wouldChangeIf.2.value

@@ -11,6 +11,6 @@ needs:
   data: {size: 500GB}
   backup: {every: 24h, takes: 2h}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: recommendation.candidate.nodes, value: 1}

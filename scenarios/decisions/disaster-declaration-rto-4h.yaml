@@ -8,6 +8,6 @@ needs:
   objectives: {rto: {region: 4h}, rpo: {region: 0s}}
   constraints: {architectures: [hot-standby], automaticSiteFailover: false, repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: dr}
+  - {figure: recommendation.choice, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: hot-standby}
   - {figure: recommendation.candidate.settings, equals: "in 2 sites, synchronous copy"}

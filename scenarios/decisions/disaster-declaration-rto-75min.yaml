@@ -10,6 +10,6 @@ needs:
   objectives: {rto: {region: 75min}, rpo: {region: 0s}}
   constraints: {architectures: [hot-standby], automaticSiteFailover: false, repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: dr}
+  - {figure: recommendation.choice, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: hot-standby}
   - {figure: recommendation.candidate.settings, equals: "in 2 sites, synchronous copy, declared within 15 min by a written rule"}

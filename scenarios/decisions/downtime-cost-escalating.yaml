@@ -17,7 +17,7 @@ needs:
   downtimeCost: {flat: $300/h, after: {8h: $1200/h}}
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: downtimeCost}
   - {figure: candidates.1.architecture, equals: single}

@@ -14,7 +14,7 @@ needs:
   downtimeCost: $300/h
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}
   - figure: candidates.0.outageCost
     value: $7180.34

@@ -15,7 +15,7 @@ needs:
   constraints: {repairContracts: [four-hour]}
   safeguards: {required: true}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 2}
   - {figure: options.0.infrastructure, value: 16920}

@@ -10,6 +10,6 @@ needs:
   objectives: {rto: 10min, compliance: 95%}
   constraints: {architectures: [active-passive], repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.id, equals: active-passive/2/four-hour}

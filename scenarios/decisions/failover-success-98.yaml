@@ -12,7 +12,7 @@ needs:
   objectives: {rto: 10min, compliance: 98%}
   constraints: {architectures: [active-passive], repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.nodes, value: 2}
   - {figure: recommendation.candidate.settings, equals: 4 drills a year}

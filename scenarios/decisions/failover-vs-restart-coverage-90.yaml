@@ -17,7 +17,7 @@ needs:
   downtimeCost: $20k/min
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: recommendation.because.2.decides, equals: manualRecovery}
   - {figure: recommendation.wouldChangeIf.2.input, equals: takeoversThatFail}

@@ -13,7 +13,7 @@ needs:
   downtimeCost: $20k/min
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: settings}
   - {figure: recommendation.because.1.decides, equals: downtimeCost}

@@ -15,7 +15,7 @@ needs:
   objectives: {availability: 99.9%}
   constraints: {repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 36}
   - {figure: recommendation.wouldChangeIf.1.input, equals: availability}

@@ -14,7 +14,7 @@ needs:
   objectives: {availability: 99.9%}
   constraints: {repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 32}
   - {figure: recommendation.wouldChangeIf.1.input, equals: availability}

@@ -27,7 +27,7 @@ needs:
   immutableCopy: {price: $12000/y, retention: 90d}
   constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.settings, equals: an immutable copy kept 90 d}
   - {figure: backupProtection.options.0.noCleanCopy, value: 52.618%, within: 1e-4}

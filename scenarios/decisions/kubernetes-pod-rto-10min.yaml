@@ -10,6 +10,6 @@ needs:
   objectives: {rto: 10min}
   constraints: {architectures: [active-passive], repairContracts: [four-hour], platforms: [kubernetes]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.settings, equals: on kubernetes}

@@ -12,7 +12,7 @@ needs:
   objectives: {rto: 2min}
   constraints: {architectures: [active-passive], repairContracts: [four-hour], platforms: [kubernetes]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.nodes, value: 2}
   - {figure: recommendation.candidate.settings, equals: "on kubernetes, short timeouts of kubernetes"}

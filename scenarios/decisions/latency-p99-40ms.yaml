@@ -10,7 +10,7 @@ needs:
   services: [{demand: 900/s, capacityPerNode: 1000/s, maxUtilization: 100%, latencyP99: 40ms}]
   constraints: {architectures: [single, active-active]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 2}
   - {figure: recommendation.because.0.decides, equals: latencyP99}

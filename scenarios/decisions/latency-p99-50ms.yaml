@@ -12,7 +12,7 @@ needs:
   services: [{demand: 900/s, capacityPerNode: 1000/s, maxUtilization: 100%, latencyP99: 50ms}]
   constraints: {architectures: [single, active-active]}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: options.0.underLoad.utilisation, value: 0.9}
   - {figure: options.0.underLoad.latencyP99, value: 0.0460517019, within: 1e-8, source: M/M/1}

@@ -14,6 +14,6 @@ needs:
   downtimeCost: $380/h
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.ties.0, equals: single/1}

@@ -16,7 +16,7 @@ needs:
   downtimeCost: $750/h
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: downtimeCost}
   - {figure: recommendation.wouldChangeIf.0.input, equals: downtimeCost}

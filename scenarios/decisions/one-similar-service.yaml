@@ -10,6 +10,6 @@ needs:
   objectives: {rto: 2min}
   downtimeCost: $50/min
 expect:
-  - {figure: recommendation.strategy, equals: ha+dr}
+  - {figure: recommendation.choice, equals: both}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.nodes, value: 2}

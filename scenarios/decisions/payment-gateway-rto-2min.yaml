@@ -8,6 +8,6 @@ needs:
   objectives: {rto: 2min, rpo: 0s}
   constraints: {architectures: [backup-and-restore, active-passive, active-active], platforms: [sql-server, galera], repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: rpo}

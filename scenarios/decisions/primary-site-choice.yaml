@@ -14,6 +14,6 @@ needs:
   downtimeCost: $10k/h
   constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}
 expect:
-  - {figure: recommendation.strategy, equals: ha+dr}
+  - {figure: recommendation.choice, equals: both}
   - {figure: recommendation.candidate.architecture, equals: hot-standby}
   - {figure: recommendation.scenario.sites.0.name, equals: new}

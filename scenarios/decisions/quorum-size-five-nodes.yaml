@@ -15,6 +15,6 @@ needs:
   objectives: {availability: 99.8%}
   constraints: {architectures: [quorum]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: quorum}
   - {figure: recommendation.candidate.nodes, value: 5}

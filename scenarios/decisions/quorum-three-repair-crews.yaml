@@ -13,6 +13,6 @@ needs:
   objectives: {availability: 99.95%}
   constraints: {architectures: [quorum]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: quorum}
   - {figure: recommendation.candidate.nodes, value: 7}

@@ -18,7 +18,7 @@ needs:
   objectives: {availability: 99.99%}
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.settings, equals: in 2 racks}
   - {figure: recommendation.because.0.decides, equals: availability}

@@ -11,6 +11,6 @@ needs:
   data: {size: 200GB}
   backup: {every: 24h, takes: 2h}
 expect:
-  - {figure: recommendation.strategy, equals: ha+dr}
+  - {figure: recommendation.choice, equals: both}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.nodes, value: 2}

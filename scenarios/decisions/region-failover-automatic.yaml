@@ -8,7 +8,7 @@ needs:
   objectives: {rto: {region: 15min}, rpo: {region: 1min}}
   constraints: {repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: dr}
+  - {figure: recommendation.choice, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: recommendation.scenario.recovery.strategy, equals: warm-standby}
   - {figure: recommendation.scenario.recovery.declare, equals: automatic}

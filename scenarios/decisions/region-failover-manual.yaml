@@ -10,6 +10,6 @@ needs:
   objectives: {rto: {region: 6h}, rpo: {region: 1min}}
   constraints: {repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: dr}
+  - {figure: recommendation.choice, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: recommendation.scenario.recovery.strategy, equals: pilot-light}

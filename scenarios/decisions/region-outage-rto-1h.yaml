@@ -10,7 +10,7 @@ needs:
   objectives: {rto: {region: 1h}}
   constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: dr}
+  - {figure: recommendation.choice, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: recommendation.disasterRecovery.strategy, equals: warm-standby}
   - {figure: recommendation.because.0.decides, equals: settings}

@@ -15,7 +15,7 @@ needs:
   downtimeCost: $500/min
   constraints: {architectures: [active-passive], repairContracts: [next-business-day], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha+dr}
+  - {figure: recommendation.choice, equals: both}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.scenario.replication.mode, equals: sync}
   - {figure: recommendation.because.0.decides, equals: rpo}

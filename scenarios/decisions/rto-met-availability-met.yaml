@@ -15,4 +15,4 @@ needs:
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
   - {figure: recommendation.candidate.architecture, equals: single}
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}

@@ -17,7 +17,7 @@ needs:
   objectives: {rto: 48h, availability: 99.98%}
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: availability}
   - {figure: recommendation.because.0.instead, equals: single/1}

@@ -17,7 +17,7 @@ needs:
   slaCredit: {fee: $40k/month, below: {99.99%: 10%, 99%: 30%, 95%: 100%}}
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.because.0.decides, equals: slaCredit}
   - {figure: candidates.1.architecture, equals: single}

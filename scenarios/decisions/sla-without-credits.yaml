@@ -13,6 +13,6 @@ crews: unlimited
 needs:
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: single}
   - {figure: recommendation.because.0.decides, equals: cost}

@@ -16,7 +16,7 @@ needs:
   objectives: {availability: 99.99%}
   constraints: {architectures: [n+1, n+m]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: n+m}
   - {figure: recommendation.candidate.nodes, value: 7}
   - {figure: recommendation.because.0.decides, equals: availability}

@@ -14,6 +14,6 @@ needs:
   objectives: {availability: 99.99%}
   constraints: {architectures: [n+1, n+m]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: n+1}
   - {figure: recommendation.candidate.nodes, value: 6}

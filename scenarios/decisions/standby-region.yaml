@@ -11,6 +11,6 @@ needs:
   objectives: {rto: {region: 4h}}
   constraints: {architectures: [pilot-light, multi-site], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: dr}
+  - {figure: recommendation.choice, equals: dr}
   - {figure: recommendation.candidate.architecture, equals: pilot-light}
   - {figure: options.0.infrastructure, value: 14460}

@@ -16,7 +16,7 @@ needs:
   constraints: {architectures: [active-passive, backup-and-restore], maxNodes: 2}
   safeguards: {required: true}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - figure: candidates.0.infrastructure
     value: $8192

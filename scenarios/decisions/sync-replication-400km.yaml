@@ -12,5 +12,5 @@ needs:
   constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
   - {figure: recommendation.candidate.architecture, equals: active-passive}
-  - {figure: recommendation.strategy, equals: ha+dr}
+  - {figure: recommendation.choice, equals: both}
   - {figure: recommendation.candidate.settings, equals: "in 2 regions, synchronous copy"}

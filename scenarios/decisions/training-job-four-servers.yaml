@@ -11,6 +11,6 @@ needs:
   downtimeCost: $100/h
   constraints: {repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: training}
   - {figure: recommendation.candidate.nodes, value: 4}

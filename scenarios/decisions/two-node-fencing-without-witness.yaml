@@ -12,7 +12,7 @@ needs:
   sites: {third: false}
   constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.settings, equals: fencing}
   - {figure: recommendation.safeguards.included.0.text, equals: fencing}

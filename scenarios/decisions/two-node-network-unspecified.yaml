@@ -12,6 +12,6 @@ needs:
   objectives: {rto: 5min, rpo: 0s}
   constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.safeguards.included.0.text, equals: a witness}

@@ -13,6 +13,6 @@ needs:
   objectives: {availability: 99%}
   constraints: {architectures: [active-passive]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.nodes, value: 3}

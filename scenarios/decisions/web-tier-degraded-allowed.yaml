@@ -10,6 +10,6 @@ needs:
   objectives: {availability: 99.5%}
   constraints: {repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: none}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 2}

@@ -12,7 +12,7 @@ needs:
   objectives: {availability: 99.5%, degraded: 1h/month}
   constraints: {repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.strategy, equals: ha}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 3}
   - {figure: recommendation.because.0.decides, equals: degraded}

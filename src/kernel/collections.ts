@@ -50,6 +50,12 @@ export const isObject = (value: unknown): value is object => typeof value === "o
 /** The entries of an object or array; none for any other value. */
 export const listEntries = (value: unknown): [string, unknown][] => (isObject(value) ? Object.entries(value) : []);
 
+/** A copy of a record with each value transformed. */
+export const mapValues = <From, To>(
+  record: Readonly<Record<string, From>>,
+  transform: (value: From) => To,
+): Record<string, To> => Object.fromEntries(Object.entries(record).map(([key, value]) => [key, transform(value)]));
+
 type DefinedFields<Fields> = { [Key in keyof Fields]?: Exclude<Fields[Key], undefined> };
 
 /** A copy of an object without the keys whose value is undefined. */

@@ -51,13 +51,11 @@ export const markovSensitivitySchema = z.object({
 export type YearlyDowntimeDistribution = InferReadonlySchemaType<typeof yearlyDowntimeDistributionSchema>;
 export type MarkovSensitivityAnalysis = InferReadonlySchemaType<typeof markovSensitivitySchema>;
 
-/** How a result was computed: the method, the sample size, and any notes and warnings. */
+/** How a result was computed: the solver, the sample size, and any notes and warnings. */
 export const solverProvenanceSchema = z.object({
-  method: z.enum(["crude", "exact", "accelerated"]),
   solver: z
     .enum(["monte-carlo", "rare-event", "markov", "episodes"])
-    .exactOptional()
-    .describe("The solver. The method of both that do not sample, markov and episodes, is exact."),
+    .describe("monte-carlo and rare-event simulate, markov solves a Markov chain, and episodes is an estimate."),
   isClosedForm: z
     .literal(true)
     .exactOptional()

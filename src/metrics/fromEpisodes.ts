@@ -51,7 +51,6 @@ export function computeEpisodeMetrics(model: Model, solution: EpisodeSolution): 
   return {
     ...metrics,
     ...NULL_PER_OUTAGE_METRICS,
-    method: "exact",
     solver: "episodes",
     replications: 0,
     simulatedYears: 0,

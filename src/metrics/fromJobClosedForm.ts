@@ -112,7 +112,6 @@ export function computeJobMetrics(spec: ClusterSpec): ModelMetrics {
       frequency: (event) => (event === "outages" || event === "serviceOutages" ? countPerYear() : exactEstimate(0)),
     }),
     ...NULL_PER_OUTAGE_METRICS,
-    method: "exact",
     solver: "markov",
     isClosedForm: true,
     replications: 0,

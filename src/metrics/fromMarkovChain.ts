@@ -75,7 +75,6 @@ export function computeExactMetrics(model: Model, horizon: number, options: Exac
       ...metrics.figures,
       ...serviceOutageRates(model, (at) => exactEstimate(riseRate(chain, pi, at) * YEAR)),
     },
-    method: "exact",
     solver: "markov",
     ...(chain.approximated.length > 0 && {
       approximation: {

@@ -84,7 +84,6 @@ export function computeMonteCarloMetrics(
   );
   return {
     ...metrics,
-    method: "crude",
     solver: "monte-carlo",
     replications: sample.replications,
     simulatedYears: (sample.replications * horizon) / YEAR,

@@ -83,7 +83,6 @@ export function computeRareEventMetrics(
   return {
     ...metrics,
     ...NULL_PER_OUTAGE_METRICS,
-    method: "accelerated",
     solver: "rare-event",
     replications: sample.replications,
     simulatedYears: (sample.replications * horizon) / YEAR,

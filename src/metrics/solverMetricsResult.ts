@@ -13,7 +13,10 @@ import type {
 import type { MeasuredMetricValues } from "./metricRegistry.js";
 import type { SampledRecoveries } from "./sampledRecoveries.js";
 
-export type SolverMethod = InferReadonlySchemaType<typeof solverProvenanceSchema>["method"];
+export type Solver = InferReadonlySchemaType<typeof solverProvenanceSchema>["solver"];
+
+/** Whether a solver's figures have a sampling error. Those of a stack are "combined" if some of its services are simulated. */
+export const usesSimulation = (solver: Solver | "combined"): boolean => solver !== "markov" && solver !== "episodes";
 
 /**
  * Everything a solver reports about a model, before costs and objectives are applied. Units are seconds, events per

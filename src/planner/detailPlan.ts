@@ -27,7 +27,6 @@ import {
 import { doubtOption } from "./advice/explanation/unusedPlanInputs.js";
 import { buildOfferedOptionDetails } from "./advice/options/selectOfferedOptions.js";
 import { scheduleNodePurchases } from "./advice/purchaseSchedule.js";
-import { findChoiceIfLossIsRarer } from "./advice/recovery/assumedLossRate.js";
 import { findDataSizeBreakEvens } from "./advice/recovery/dataSizeBreakEvens.js";
 import { tabulateCandidateFailures } from "./advice/recovery/describeRecoveries.js";
 import { findFasterRecoveries } from "./advice/recovery/fasterRecoveries.js";
@@ -118,7 +117,7 @@ export function detailPlan(basis: PlanBasis, progress: ProgressCallback): PlanRe
   const findBadYear = memoize((candidate: PlanCandidate) => estimateBadYear(candidateSet, candidate, requirements));
   const addBadYear = <Summary extends CandidateSummary>(one: Summary, candidate: PlanCandidate) => ({
     ...one,
-    badYear: one.feasible && displayed.has(one.id) ? findBadYear(candidate) : null,
+    badYear: displayed.has(one.id) && ranking.assess(candidate).feasible ? findBadYear(candidate) : null,
   });
   const skipped = considered.filter((cluster) => !candidateSet.candidates.includes(cluster)).length;
   const subject = chosen?.candidate ?? considered[0];
@@ -197,7 +196,6 @@ function detailRecommendation(
   const considered = unique([...basis.considered, ...basis.space.candidates]);
   const faster = findFasterRecoveries(toSizedPlan({ ...basis, considered }, candidate), row);
   const tunedTimeouts = listTunedTimeouts(candidate);
-  const ifRarer = findChoiceIfLossIsRarer(toSizedPlan(basis, candidate));
   const nextStep = searches.findNextStep();
   const siteLossTurn = searches.findSiteLossTurn();
   const priceRanges = searches.findPriceRanges();
@@ -216,7 +214,6 @@ function detailRecommendation(
     ...(insight ? { insight } : { insight: analyzeClusterAloneSensitivity(candidate), insightCovers: "cluster" }),
     disasterRecovery: {
       ...disasterRecovery!,
-      ...(ifRarer && { ifRarer }),
       ...(dataSizeBreakEvens && { dataSizeBreakEvens }),
       ...(breakEven && { breakEven }),
       ...(faster.length > 0 && { faster }),

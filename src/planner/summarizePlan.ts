@@ -65,6 +65,7 @@ import { findConstraintRelaxations } from "./advice/sensitivity/relaxConstraints
 import { readStatedReplica } from "./designs/choices/platforms.js";
 import { exportCandidateScenario, parseExportedScenario } from "./designs/exportScenario.js";
 import { findClosestExcludedDesign } from "./designs/generateCandidates.js";
+import { findDeliveredChoice } from "./designs/haDrChoice.js";
 import { findJobCheckpointSchedule } from "./designs/jobCheckpointSchedule.js";
 import type { PlanCandidate } from "./designs/planCandidate.js";
 import { warnOfNodesForZoneLoss } from "./designs/spreadInCloud.js";
@@ -273,7 +274,7 @@ function summarizeRecommendation(
     ...(coordinators && { coordinators }),
     ...(serverSteps && { serverSteps }),
     purchases: listBillOfMaterials(candidate, countOwnedServers(context)),
-    strategy: candidate.strategy,
+    choice: findDeliveredChoice(candidate),
     checkpointEvery: findJobCheckpointSchedule(candidate)?.every ?? null,
     ...(candidate.scenario.gpus !== undefined && {
       checkpoints: buildCheckpointEfficiencyCurve(candidate.scenario.spec.checkpoints, candidate.design.model),

@@ -187,16 +187,17 @@ function describeService({ own, unavailability, outagesPerYear, ceiling }: Stack
   ).join(" ");
 }
 
-const METHOD_LABELS: Readonly<Record<StackResult["method"], string>> = {
-  exact: "Exact solver",
+const SOLVER_LABELS: Readonly<Record<StackResult["solver"], string>> = {
+  markov: "Exact solver",
+  episodes: "Failure episodes",
   combined: "Services evaluated separately and combined analytically",
-  crude: "Monte Carlo simulation of the whole stack",
-  accelerated: "Rare-event sampling of the whole stack",
+  "monte-carlo": "Monte Carlo simulation of the whole stack",
+  "rare-event": "Rare-event sampling of the whole stack",
 };
 
 function describeMethod(result: StackResult): string {
-  const { method, simulatedYears } = result;
-  if (simulatedYears === 0) return METHOD_LABELS[method];
-  const purpose = method === "exact" || method === "combined" ? ". Outage durations from" : ":";
-  return `${METHOD_LABELS[method]}${purpose} ${describeSimulationEffort(result)}`;
+  const { solver, simulatedYears } = result;
+  if (simulatedYears === 0) return SOLVER_LABELS[solver];
+  const purpose = solver === "markov" || solver === "combined" ? ". Outage durations from" : ":";
+  return `${SOLVER_LABELS[solver]}${purpose} ${describeSimulationEffort(result)}`;
 }

@@ -32,9 +32,9 @@ export const capacityPlanResultSchema = z.object({
     "At the last step and in the scope that decides, simulated or solved, without patching.",
   ),
   assessment: sizingAssessmentField.describe("Of purchase.hosts nodes at today's load, with patching."),
-  solver: runResultSchema.shape.solver.describe(
-    "The solver that gave the downtime in assessment. The queue of a fleet counts as markov.",
-  ),
+  solver: runResultSchema.shape.solver
+    .exactOptional()
+    .describe("The solver that gave the downtime in assessment. The queue of a fleet counts as markov."),
   nodesWithoutSpare: numberSchema
     .exactOptional()
     .describe(

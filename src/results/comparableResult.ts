@@ -26,12 +26,12 @@ export interface ComparedStackResult extends InferReadonlySchemaType<typeof comp
 /** The result of a single cluster or of a stack. Only a stack's has the key `services`. */
 export type ClusterOrStackResult = RunResult | ComparedStackResult;
 
-type SharedKey = Exclude<keyof RunResult & keyof ComparedStackResult, "method" | "cost" | "objectives">;
+type SharedKey = Exclude<keyof RunResult & keyof ComparedStackResult, "solver" | "cost" | "objectives">;
 
 /** The figures that clusters and stacks both have, under the keys of a cluster. A cluster's result is one as it is. */
 export interface ComparableResult extends Pick<RunResult, SharedKey | "architecture" | "perService"> {
   readonly objectives: ComparedStackResult["objectives"];
-  readonly method: ClusterOrStackResult["method"];
+  readonly solver: ClusterOrStackResult["solver"];
   readonly cost: Pick<RunResult["cost"], "infrastructure" | "outage" | "total" | "currency" | "yearsBetweenSiteLosses">;
   /** Present only for a cluster. */
   readonly downtimeByPhase?: RunResult["downtimeByPhase"];

@@ -10,9 +10,9 @@ export const releaseSchema = z
 
 /**
  * The current version of every format that users store or parse.
- * - New keys make a minor version (1.1). Readers of 1.0 accept such a document, so it keeps the `formatVersion` "1.0"
- * that their published schema requires; stored files give their exact version in `format`.
- * - Any other change that could break an earlier reader makes a major version (2.0), in `formatVersion` too.
+ * - New keys make a minor version (1.1), and so does a change to the detail that the docs do not promise. Such a document
+ * keeps the `formatVersion` "1.0"; stored files give their exact version in `format`.
+ * - A change that breaks a reader of the promised keys makes a major version (2.0), in `formatVersion` too.
  * - If a stored result lacks a key that the current version requires, `jobs/migration/` adds it.
  */
 const FORMAT_VERSIONS = {
@@ -46,7 +46,7 @@ type Document = Readonly<Record<string, unknown>>;
 /** Returns a format's name and current version, as stored files state them: "plan 1.1". */
 export const getVersionedFormatName = (format: Format): string => `${format} ${FORMAT_VERSIONS[format]}`;
 
-/** Returns the version of a stored document if it is too new to read. A later minor version only adds keys, so it is not. */
+/** Returns the version of a stored document if it is too new to read. A later minor version is not. */
 export function findUnreadableVersion(format: Format, document: Document): string | undefined {
   const stored = readVersion(document);
   return parseMajor(stored) > parseMajor(FORMAT_VERSIONS[format]) ? stored : undefined;

@@ -3,6 +3,7 @@ import { LOST_PLACES } from "../cluster/siteRecovery/recoveryStrategy.js";
 import { numberSchema, stringListSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { STACK_OBJECTIVE_NAMES, verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { planAssessmentFields } from "./assessmentSchema.js";
+import { billLineSchema } from "./billLine.js";
 import { changedSettingSchema } from "./changesFromTodaySchema.js";
 import { downtimeReductionTableSchema } from "./planEnvironmentSchemas.js";
 import { runResultSchema } from "./runResult.js";
@@ -74,13 +75,9 @@ const change = z.object({
     .describe("The old and new values, if it changes a setting or a repair contract."),
 });
 
-export const stackPurchaseSchema = z.object({
+export const stackPurchaseSchema = billLineSchema.extend({
   for: stringSchema.nullable().describe("The service or pool. Null if it concerns several."),
-  what: stringSchema.describe("An item of the price list, or the name of a change with a stated price."),
-  quantity: numberSchema.describe("How many more are needed than today. Negative if fewer are."),
-  each: numberSchema,
   every: numberSchema.describe("Seconds until it has to be paid for again."),
-  perYear: numberSchema,
 });
 
 export const breakEvenPointSchema = z.object({

@@ -6,9 +6,6 @@ import { candidateName } from "./candidateNameSchema.js";
 export const HA_DR_CHOICES = ["neither", "dr", "ha", "both"] as const;
 export type HaDrChoice = (typeof HA_DR_CHOICES)[number];
 
-/** The choice that each strategy stands for, where nothing says what a lost site does. */
-export const CHOICE_OF_STRATEGY = { none: "neither", dr: "dr", ha: "ha", "ha+dr": "both" } as const;
-
 export const haDrChoiceSchema = z
   .enum(HA_DR_CHOICES)
   .describe("HA is a node that takes over by itself. DR is a second place, where the service outlives its site.");

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
 import { messagesField } from "../metrics/messageSchemas.js";
 import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
+import { haDrChoiceSchema } from "./planChoiceSchemas.js";
 import { optionRecoveryFields, optionVerdictField } from "./planRecoverySchemas.js";
 
 /** The environment that a plan assumed, or what a typical one would add. */
@@ -57,7 +58,6 @@ export const uncoveredDisruptionSchema = z.object({
   extraCostPerYear: numberSchema
     .nullable()
     .describe("Extra annual infrastructure cost of covering it. Null if no option considered covers it."),
-  plusTraffic: z.boolean().describe("True if the cost excludes replication traffic. Always false since 0.5.0."),
   coveredBy: stringSchema.nullable().describe("The cheapest design or practice that would cover it."),
   isEstimate: z
     .boolean()
@@ -73,7 +73,7 @@ export const uncoveredDisruptionSchema = z.object({
       total: numberSchema.describe("Its total annual cost, with downtime and data loss if they have a price."),
       rto: numberSchema.nullable().describe("The RTO that it meets, in seconds. Null without an RTO."),
       title: stringSchema.describe("Its name in a table of options."),
-      strategy: z.enum(["none", "dr", "ha", "ha+dr"]),
+      choice: haDrChoiceSchema,
       ...optionRecoveryFields,
       verdict: optionVerdictField,
       verdicts: z.record(stringSchema, verdictSchema.nullable()).describe("By objective, with that loss."),

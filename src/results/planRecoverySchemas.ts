@@ -81,14 +81,6 @@ export const recommendedRecoverySchema = z
       .array(dataSizeBreakEven)
       .exactOptional()
       .describe("Present if the size of the data is assumed, and there is an RTO or a loss to survive."),
-    ifRarer: z
-      .object({
-        id: stringSchema.describe("The option that wins if the loss costs nothing."),
-        yearsBetweenLosses: numberSchema.describe("It costs less than the recommendation if losses are rarer."),
-        text: stringSchema,
-      })
-      .exactOptional()
-      .describe("Present if the assumed rate of losses decides the recommendation."),
     faster: z
       .array(fasterRecovery)
       .exactOptional()

@@ -17,6 +17,7 @@ import { DATA_SAFEGUARD_KINDS } from "../scenario/prices/dataSafeguardsSchema.js
 import { serverStepsField } from "./arithmeticSchemas.js";
 import { allowedDowntimeField, planAssessmentFields } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
+import { billLineSchema } from "./billLine.js";
 import { candidateName, candidateSummary } from "./candidateNameSchema.js";
 import { changedSettingSchema, changesFromTodaySchema } from "./changesFromTodaySchema.js";
 import { coordinatorLayoutSchema } from "./coordinatorLayoutSchema.js";
@@ -44,7 +45,6 @@ import { runResultSchema } from "./runResult.js";
 import { survivalRowSchema } from "./survivalResult.js";
 import { unusedInputWarningsField } from "./unusedInputWarnings.js";
 
-const strategy = z.enum(["none", "dr", "ha", "ha+dr"]);
 const objective = z.enum(OBJECTIVE_NAMES);
 
 const designRisk = z
@@ -53,7 +53,6 @@ const designRisk = z
 
 const winningDesign = z.object({
   ...candidateSummary,
-  strategy,
   choice: haDrChoiceSchema,
   recovery: disasterRecoverySchema.shape.strategy
     .exactOptional()
@@ -230,11 +229,8 @@ const relaxation: z.ZodType<RequirementRelaxation> = z
 
 const document = z.record(stringSchema, z.unknown());
 
-const purchase = z.object({
-  what: stringSchema,
-  quantity: numberSchema,
+const purchase = billLineSchema.extend({
   size: z.string().optional().describe("For a machine of a known size, its cores and memory."),
-  each: numberSchema.describe("The unit price."),
   every: numberSchema.describe("Seconds until it is due again; one year for running costs."),
   perNode: z.boolean().describe("True if there is one per node, so that it can wait until the node is needed."),
   owned: numberSchema
@@ -258,10 +254,7 @@ const loadMetrics = z.object({
 
 const candidateResult = z.object({
   ...candidateSummary,
-  strategy,
   verdict: optionVerdictField,
-  feasible: z.boolean().describe("True if it can be recommended: it meets the targets, or is an accepted close call."),
-  unclear: z.boolean().describe("True if it is not feasible only because a verdict is inconclusive."),
   why: stringListSchema.describe("Why it was rejected; empty for the recommendation."),
   fewObservations: stringSchema.exactOptional().describe("The reason in `why` that only more measurements can settle."),
   infrastructure: numberSchema,
@@ -272,7 +265,6 @@ const candidateResult = z.object({
   total: estimateSchema,
   unavailability: estimateSchema.describe("Per service."),
   downtimePerYear: estimateSchema,
-  method: z.enum(["exact", "crude", "accelerated"]),
   solver: solverProvenanceSchema.shape.solver,
   fallback: stringSchema
     .exactOptional()
@@ -300,7 +292,7 @@ const candidateResult = z.object({
     })
     .nullable()
     .describe(
-      "The p95 of simulated years: one year in 20 is worse. Null unless the option is feasible and in the comparison.",
+      "The p95 of simulated years: one year in 20 is worse. Null unless the option is in the comparison, and no target rules it out.",
     ),
   safeguards: dataSafeguardSummarySchema.exactOptional(),
   warnings: runResultSchema.shape.warnings,
@@ -319,7 +311,6 @@ const option = candidateResult.extend({
 
 const comparedOption = candidateResult
   .pick({
-    strategy: true,
     verdict: true,
     infrastructure: true,
     outageCost: true,
@@ -329,8 +320,8 @@ const comparedOption = candidateResult
   })
   .extend({
     ...candidateSummary,
-    choice: haDrChoiceSchema.exactOptional(),
-    isBestOfStrategy: z.boolean().describe("True for the one option that represents its strategy."),
+    choice: haDrChoiceSchema,
+    isBestOfStrategy: z.boolean().describe("True for the one option that represents its kind of protection."),
     isBaselineOnly: z
       .boolean()
       .describe("True if it is listed only as the cost of doing nothing: no redundancy and no new practices."),
@@ -359,16 +350,13 @@ const comparison = z.object({
     .boolean()
     .exactOptional()
     .describe("True if there are several choices, and neither a target nor a price to decide between them."),
-  rows: z.array(comparedOption).describe("Ordered by strategy, then by infrastructure cost."),
+  rows: z.array(comparedOption).describe("From the least protection to the most, and then by infrastructure cost."),
 });
 
 const search = z.object({
   candidates: numberSchema,
   excluded: numberSchema.describe("The number of options that were skipped, because they cannot be the best."),
-  untold: numberSchema.describe("Options that might be the best and were not evaluated. Always 0 since 0.5.0."),
   confidence: numberSchema.describe("The confidence level of each simulated verdict; 1 if every option was solved."),
-  replications: numberSchema.describe("Runs spent on screening. Always 0 since 0.5.0."),
-  years: numberSchema.describe("Years simulated for screening. Always 0 since 0.5.0."),
 });
 
 /** The schema of the `--json` output of `hasim plan`. */
@@ -409,7 +397,7 @@ export const planResultSchema = z
         growing: purchaseSchedule
           .nullable()
           .describe("When to add nodes as demand grows; null if the node count does not change."),
-        strategy,
+        choice: haDrChoiceSchema,
         disasterRecovery: recommendedRecoverySchema.exactOptional(),
         ...choiceTurnFields,
         checkpointEvery: numberSchema
@@ -477,7 +465,7 @@ export const planResultSchema = z
     options: z.array(option).describe("The options on offer: the recommendation first, and the current setup last."),
     comparison: comparison
       .exactOptional()
-      .describe("The recommendation and its main alternatives, including the best option of each strategy."),
+      .describe("The recommendation and its main alternatives, including the best option of each choice."),
     currentSetup: currentSetupSchema.exactOptional(),
     todayUnfit: stringSchema
       .nullable()
@@ -488,7 +476,7 @@ export const planResultSchema = z
           z.object({
             objective,
             candidates: numberSchema.describe("The number of options that this target alone rules out."),
-            unclear: numberSchema.describe("The number of options for which it is inconclusive."),
+            inconclusive: numberSchema.describe("The number of options for which it is inconclusive."),
           }),
         ),
         relaxations: z

@@ -34,7 +34,6 @@ export const planRobustnessSchema = z.object({
   decisive: z
     .array(decisiveAssumptionSchema)
     .describe("Defaults that overturn the advice within their plausible ranges, the nearest to doing so first."),
-  notVaried: stringListSchema.describe("Defaults that were not varied. Always empty since 0.5.0."),
   uncheckedTargets: z.array(objective).describe("Targets that were not judged again under other defaults."),
   text: stringSchema.describe("How sure the advice is, in a sentence or two."),
 });

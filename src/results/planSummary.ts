@@ -21,7 +21,7 @@ export type CandidateSummary = Omit<CandidateResult, "badYear">;
 export type OfferedOptionSummary = CandidateSummary & Pick<OfferedPlanOption, "is" | "changes">;
 
 /** How the recommendation comes back from a lost site, without what would change that. */
-export type RecoverySummary = Omit<RecommendedRecovery, "dataSizeBreakEvens" | "breakEven" | "faster" | "ifRarer">;
+export type RecoverySummary = Omit<RecommendedRecovery, "dataSizeBreakEvens" | "breakEven" | "faster">;
 
 export interface RecommendationSummary
   extends Omit<

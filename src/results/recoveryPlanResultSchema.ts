@@ -8,6 +8,7 @@ import { failureTableSchema } from "../objectives/failures/failureTable.js";
 import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { meanStepsField } from "./arithmeticSchemas.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
+import { billLineSchema } from "./billLine.js";
 import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
 import { releaseSchema } from "./formatVersions.js";
 import { inventoryCapacityResultSchema } from "./inventoryCapacityResultSchema.js";
@@ -221,11 +222,8 @@ export const siteRecoverySchema = z
     costPerYear: numberSchema,
     budget: numberSchema.nullable(),
     purchases: z.array(
-      z.object({
-        item: stringSchema,
-        quantity: numberSchema,
+      billLineSchema.extend({
         price: numberSchema.nullable().describe("What is paid once, for all of them. Null for a recurring cost."),
-        costPerYear: numberSchema,
       }),
     ),
     obligations: recoveryObligationsField,

@@ -2,6 +2,7 @@ import { YEAR } from "../input/units/timeConstants.js";
 import { minBy } from "../kernel/collections.js";
 import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
 import { complementEstimate, meanOrUpperBound, scaleEstimate } from "../kernel/statistics/estimateArithmetic.js";
+import { usesSimulation } from "../metrics/solverMetricsResult.js";
 import { toComparableResult } from "./comparableResult.js";
 import type { StackComparisonResult } from "./comparisonResultSchema.js";
 import type { ComparedDesign } from "./comparisonRows.js";
@@ -60,7 +61,7 @@ export function relateDowntime(
   return Math.max(-low, high) <= EQUIVALENCE_MARGIN * scale ? "matches" : "unclear";
 }
 
-const isSolvedCluster = ({ method, services }: ComparedDesign): boolean => method === "exact" && !services;
+const isSolvedCluster = ({ solver, services }: ComparedDesign): boolean => !usesSimulation(solver) && !services;
 
 /**
  * Returns one design's downtime minus another's. The result has paired differences only from the first design. Other

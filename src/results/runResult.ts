@@ -18,6 +18,7 @@ import { objectiveRowSchema, rpoResultSchema, rtoResultSchema } from "../objecti
 import { downtimeTermsField, serverStepsField } from "./arithmeticSchemas.js";
 import { assessmentSchema } from "./assessmentSchema.js";
 import { assumptionSchema, defaultCountsField } from "./assumptionSchemas.js";
+import { billLineSchema } from "./billLine.js";
 import { dataThreatsSchema } from "./dataThreatSchemas.js";
 import { disasterRecoverySchema, siteLossCostField } from "./disasterRecoverySchema.js";
 import { gpuJobSchema } from "./gpuJobSchema.js";
@@ -30,7 +31,6 @@ import { whatMattersMostSchema } from "./whatMattersMostSchema.js";
 
 export type { DurationQuantiles, Estimate } from "../kernel/statistics/estimateArithmetic.js";
 export type { MarkovSensitivityAnalysis, YearlyDowntimeDistribution } from "../metrics/analysisAndProvenanceSchemas.js";
-export type { SolverMethod } from "../metrics/solverMetricsResult.js";
 
 /** Settings that a platform adjusts instead of using them as given. */
 const settingChanges = z
@@ -69,15 +69,8 @@ const cost = z.object({
     .describe("Higher costs per minute that apply once an outage has lasted the given number of seconds."),
   currency: stringSchema,
   lines: z.array(
-    z.object({
-      what: stringSchema,
-      item: stringSchema
-        .exactOptional()
-        .describe("Its key in the price list. Absent before 0.9.0, as are the next three."),
-      quantity: numberSchema.exactOptional(),
-      unitPrice: numberSchema.exactOptional(),
-      isBought: z.boolean().exactOptional().describe("True if the price is paid once, and false if every year."),
-      perYear: numberSchema,
+    billLineSchema.extend({
+      isBought: z.boolean().describe("True if the price is paid once, and false if every year."),
       source: stringSchema,
       grade: stringSchema,
     }),
@@ -114,7 +107,7 @@ const checkpoints = z
   );
 
 const { splitBrain, figures, ...leadingMetrics } = METRIC_SCHEMAS;
-const { method, notes, warnings, ...solverInfo } = solverProvenanceSchema.shape;
+const { solver, notes, warnings, ...solverInfo } = solverProvenanceSchema.shape;
 
 /** The schema of the `--json` output of `hasim run` and `hasim solve`. Keys are printed in this order. */
 export const runResultSchema = z
@@ -125,7 +118,7 @@ export const runResultSchema = z
     nodes: numberSchema,
     understood: stringSchema.describe("A plain-language summary of the input."),
     seed: stringSchema,
-    method,
+    solver,
     choice: z.object({
       asked: z
         .enum(["auto", "crude", "exact", "accelerated", "episodes"])

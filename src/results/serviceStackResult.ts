@@ -58,7 +58,7 @@ const service = z.object({
     .describe(
       "Each dependency requires need of the services in of. If hard is false, the service is degraded without them instead of down.",
     ),
-  method: runFields.method.nullable().describe("The evaluation method. Null unless the service is a cluster."),
+  solver: runFields.solver.nullable().describe("Its solver. Null unless the service is a cluster."),
   own: z.object(outages).nullable().describe("The service's own metrics, as if its dependencies never failed."),
   ...outages,
   ceiling: numberSchema
@@ -113,10 +113,10 @@ export const stackResultSchema = z
     understood: runFields.understood,
     nodes: runFields.nodes,
     seed: runFields.seed,
-    method: z
-      .enum(["exact", "combined", "crude", "accelerated"])
+    solver: z
+      .enum([...runFields.solver.options, "combined"])
       .describe(
-        "The evaluation method. exact: the exact solver. combined: some services are simulated, and the results are combined analytically. crude (Monte Carlo) and accelerated (rare-event sampling): the whole stack is simulated as one model.",
+        "markov: every service is solved. combined: some services are simulated, and the results are combined analytically. monte-carlo and rare-event: the whole stack is simulated as one model.",
       ),
     replications: numberSchema.describe(
       "Number of simulation runs of the whole stack, in which individual outages were observed.",

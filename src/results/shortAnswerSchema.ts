@@ -9,6 +9,7 @@ import {
 } from "../kernel/statistics/estimateSchemas.js";
 import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 import { SCOPES } from "../scenario/environment/scope.js";
+import { billLineSchema } from "./billLine.js";
 import { HA_DR_CHOICES } from "./planChoiceSchemas.js";
 
 const figure = numberSchema.nullable();
@@ -18,15 +19,7 @@ const recovery = z.object({
   dataLossSeconds: figure.describe("The writes that are lost. Null if all data is lost, or the loss is unknown."),
 });
 
-const billLine = z.object({
-  item: stringSchema.describe("Its name, for people."),
-  kind: z
-    .enum(["hardware", "licenses", "support", "power", "staff", "other"])
-    .describe("hardware, licenses, support, power, staff or other."),
-  quantity: numberSchema.describe("How many. Negative if a change makes do with fewer."),
-  unitPrice: numberSchema.describe("What one costs: once if it is bought, and otherwise for a year."),
-  costPerYear: numberSchema.describe("What all of them cost a year. A purchase is spread over its lifetime."),
-});
+const billLine = billLineSchema.extend({ item: stringSchema.describe("Its name, for people.") });
 
 const target = z.object({
   name: stringSchema.describe("Such as availability, rto, rpo or budget, or the threshold of a drill."),
@@ -99,7 +92,6 @@ export interface ShortAnswer extends InferReadonlySchemaType<typeof shortAnswerS
 export type AnswerFigures = Partial<InferReadonlySchemaType<typeof figures>>;
 export type AnswerRow = AnswerFigures & { readonly name: string };
 export type AnswerTarget = ShortAnswer["targets"][number];
-export type BillLine = ShortAnswer["bill"][number];
 
 /** A result as users get it, from `--json` or from the library. */
 export type Answered<Result> = { readonly answer: ShortAnswer } & Result;

@@ -53,9 +53,8 @@ export function assembleRunResult(
       ? `${design.understood}, on ${formatPlatformName(scenario.platform.name)}`
       : design.understood,
     seed: scenario.seed,
-    method: metrics.method,
+    solver: metrics.solver,
     choice,
-    ...(metrics.solver && { solver: metrics.solver }),
     ...(metrics.isClosedForm && { isClosedForm: true }),
     ...(metrics.approximation && { approximation: metrics.approximation }),
     replications: metrics.replications,

@@ -61,7 +61,7 @@ function createEstimator(
     const share = isCounted ? own.kept : estimateSampledCompliance(getRecoveries!(), of!, seconds, options.level);
     // The interval of a weighted sample is too narrow if it rests on a few faults.
     const isSparse =
-      metrics.method === "accelerated" && canSolve && inferUnseenShare(model, of!, simulatedYears).low < 1;
+      metrics.solver === "rare-event" && canSolve && inferUnseenShare(model, of!, simulatedYears).low < 1;
     if (share && !isSparse) {
       const isChecked = isCounted && leavesEffortOpen(options) && isBorderline(share, compliance);
       return isChecked ? minBy([share, solve()], ({ low, high }) => high - low) : share;

@@ -251,7 +251,7 @@ function mergeWithExact(
   if (choice.isClosedForm) return mergeJobAndSampled(scenario, sampled);
   if (choice.episodes) return mergeEpisodesAndSampled(scenario, design.model, choice.episodes, sampled);
   const exact = solveChain(scenario, design, options.exact);
-  const simulation = sampled.method === "accelerated" ? "rare-event sampling" : "Monte Carlo simulation";
+  const simulation = sampled.solver === "rare-event" ? "rare-event sampling" : "Monte Carlo simulation";
   return {
     ...mergeExactAndSimulated(exact, sampled),
     notes: [...exact.notes, `Outage durations come from ${simulation}.`],

@@ -132,8 +132,8 @@ detection: {exponential: 10s}
 failover: {exponential: 2min}
 coverage: 100%`;
     const exact = evaluateLongRun(text, { method: "exact" }).unavailability.mean!;
-    const { method, unavailability } = evaluateLongRun(text, { method: "accelerated", level: 0.999 });
-    expect(method).toBe("crude");
+    const { solver, unavailability } = evaluateLongRun(text, { method: "accelerated", level: 0.999 });
+    expect(solver).toBe("monte-carlo");
     expect(unavailability.low).toBeLessThan(exact);
     expect(unavailability.high).toBeGreaterThan(exact);
   });

@@ -89,11 +89,11 @@ describe("the command line's contract", () => {
       "coverage: 100%",
     ].join("\n");
     const { stdout } = await runHasim(["run", "s.yaml", "--method", "rare-event", "--json"], { "s.yaml": text });
-    const { method, unavailability } = JSON.parse(stdout);
+    const { solver, unavailability } = JSON.parse(stdout);
     // With independent repair, only q = MTTR/(MTTF + MTTR) matters. U = Σ_{j>2} C(5, j) q^j (1 − q)^{5 − j}.
     const q = 1 / 8761;
     const exact = 10 * q ** 3 * (1 - q) ** 2 + 5 * q ** 4 * (1 - q) + q ** 5;
-    expect(method).toBe("accelerated");
+    expect(solver).toBe("rare-event");
     expect(unavailability.low).toBeLessThan(exact);
     expect(unavailability.high).toBeGreaterThan(exact);
     expect(unavailability.high / unavailability.low).toBeLessThan(1.12);

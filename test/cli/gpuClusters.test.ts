@@ -21,10 +21,10 @@ describe("training", () => {
   test("plans a job with a stated MTBF in closed form, and a simulation of its choice agrees", async () => {
     const { recommendation, candidates } = await ask("plan --gpus 2048 --mtbf 1y");
     const { id, nodes, repairContract } = recommendation.candidate;
-    const { downtimePerYear: solved, method } = candidates.find((one: CandidateResult) => one.id === id);
+    const { downtimePerYear: solved, solver } = candidates.find((one: CandidateResult) => one.id === id);
     const design = `--spares ${nodes - 256} --repair-contract ${repairContract}`;
     const { downtimePerYear: simulated } = await ask(`run --gpus 2048 --mtbf 1y ${design} --method monte-carlo`);
-    expect(method).toBe("exact");
+    expect(solver).toBe("markov");
     expect(solved.low).toBeLessThan(simulated.high);
     expect(solved.high).toBeGreaterThan(simulated.low);
   });

@@ -33,7 +33,7 @@ describe("the interview for a scenario", () => {
     const { aim, text } = await runScenarioWizard(prompter);
     expect([aim, validationErrors, check(text)]).toEqual(["plan", [], []]);
     expect(text).toMatch(/rto: 48h # .*RTO/);
-    expect(plan(text, { "needs.constraints.maxNodes": "2" }).recommendation?.strategy).toBe("none");
+    expect(plan(text, { "needs.constraints.maxNodes": "2" }).recommendation?.choice).toBe("neither");
   });
 
   it("asks about sites only if relevant, and asks for the platform", async () => {
@@ -151,7 +151,7 @@ describe("the interview for a scenario", () => {
     const { candidate, purchases } = plan(text).recommendation!;
     // The two pairs share their second site.
     expect(candidate).toMatchObject({ copies: 2, nodes: 2 });
-    expect(purchases.find(({ what }) => what === "siteNetwork")!.quantity).toBe(1);
+    expect(purchases.find(({ item }) => item === "siteNetwork")!.quantity).toBe(1);
   });
 
   it("rejects an impossible design during the interview", async () => {

@@ -1,5 +1,3 @@
-// Selects the figures that the corpus stores of an answer. It reads no sentence, so new wording changes none.
-import { YEAR } from "../../src/input/units/timeConstants.js";
 import type { Answer } from "./answerSystem.js";
 import { isClusterPlan, nameQuestion } from "./questions.js";
 import type { Figures, Store } from "./store.js";
@@ -68,8 +66,8 @@ const describeSiteLoss = (recovery) =>
 const describeRun = (result) => ({
   bill: tabulate(
     result.cost?.lines,
-    ({ what }) => what.replace(/^\S+ × /, ""),
-    ({ perYear }) => perYear,
+    ({ item }) => item,
+    ({ costPerYear }) => costPerYear,
   ),
   losses: pick(result.cost, "outage", "credits", "dataLoss", "siteLoss"),
   cluster: {
@@ -99,8 +97,8 @@ const describeClusterPlan = ({ outcome: { chosen, requirements }, cost, purchase
   choice: { design: chosen?.candidate.id ?? "nothing", isCloseCall: requirements.acceptsCloseCall || undefined },
   bill: tabulate(
     purchases,
-    ({ what }) => what,
-    ({ quantity, each, every }) => (quantity * each * YEAR) / every,
+    ({ item }) => item,
+    ({ costPerYear }) => costPerYear,
   ),
   losses: pick(cost, "outage", "credits", "dataLoss", "siteLoss"),
   ...describeSiteLoss(disasterRecovery),
@@ -124,7 +122,7 @@ function describeScreen({
       ...tabulate(
         options,
         ({ is }) => join(...is),
-        ({ id, feasible }) => join(id, feasible ? "feasible" : "infeasible"),
+        ({ id, verdict }) => join(id, verdict),
       ),
     },
     option: tabulate(

@@ -26,8 +26,8 @@ it("is the duration that outages exceed once in ten years", () => {
 
 it("is simulated alongside an exact result, which does not follow individual outages", () => {
   expect(simulate(SERVER, {}, { method: "exact" }).longestInTenYears).toBeNull();
-  const { method, longestInTenYears } = simulate(SERVER);
-  expect([method, longestInTenYears?.mean]).toEqual(["exact", expect.any(Number)]);
+  const { solver, longestInTenYears } = simulate(SERVER);
+  expect([solver, longestInTenYears?.mean]).toEqual(["markov", expect.any(Number)]);
 });
 
 it("is null if outages are rarer than once in ten years", () => {

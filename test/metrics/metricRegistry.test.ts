@@ -42,13 +42,14 @@ describe("a new metric", () => {
     expect(longestInTenYears?.mean).toBeCloseTo(1 - (1000 / 1010) ** 2, 12);
   });
 
-  it.each(["exact", "crude", "accelerated"] as const)(
-    "finds no time for a reward that the model does not have: %s",
-    (method) => {
-      mockMetric((source) => source.secondsPerYear("twoWriters"));
-      const rarelyDown = { ...server, architecture: "active-active", nodes: 3, service: { need: 1 } };
-      const result = simulate(rarelyDown, {}, { method, maxEvents: 50_000, mttfEvents: 1_000 });
-      expect([result.method, result.longestInTenYears?.mean]).toEqual([method, method === "exact" ? 0 : null]);
-    },
-  );
+  it.each([
+    ["exact", "markov"],
+    ["crude", "monte-carlo"],
+    ["accelerated", "rare-event"],
+  ] as const)("finds no time for a reward that the model does not have: %s", (method, solver) => {
+    mockMetric((source) => source.secondsPerYear("twoWriters"));
+    const rarelyDown = { ...server, architecture: "active-active", nodes: 3, service: { need: 1 } };
+    const result = simulate(rarelyDown, {}, { method, maxEvents: 50_000, mttfEvents: 1_000 });
+    expect([result.solver, result.longestInTenYears?.mean]).toEqual([solver, method === "exact" ? 0 : null]);
+  });
 });

@@ -75,7 +75,7 @@ describe("a plan that buys an immutable copy", { tags: "deep" }, () => {
 
   it("lists it among the purchases, and exports a scenario with the same cost", () => {
     const { purchases, scenario, candidate } = plan().recommendation!;
-    expect(purchases.map(({ what }) => what)).toEqual(expect.arrayContaining(["immutableVault", "immutableStorage"]));
+    expect(purchases.map(({ item }) => item)).toEqual(expect.arrayContaining(["immutableVault", "immutableStorage"]));
     const { cost, dataThreats } = evaluateLongRun(JSON.stringify(scenario), { method: "exact" });
     expect(dataThreats!.immutableRetention).toBe(60 * 86400);
     expect(cost.total!.mean).toBeCloseTo(plan().candidates.find(({ id }) => id === candidate.id)!.total.mean!, 3);

@@ -21,10 +21,10 @@ needs:
 
 const CLOSE_CALL = 0.9015;
 
-it("a close call is feasible, and every verdict on it is inconclusive", () => {
+it("a close call is recommended, and every verdict on it is inconclusive", () => {
   const { summary, areTargetsMet } = summarizePlanJob(askForShare(CLOSE_CALL));
   const isChosen = ({ id }) => id === summary.recommendation.candidate.id;
-  expect(summary.candidates.find(isChosen)).toMatchObject({ verdict: "inconclusive", feasible: true, unclear: false });
+  expect(summary.candidates.find(isChosen)).toMatchObject({ verdict: "inconclusive" });
   expect(summary.comparison.rows.find(isChosen)).toMatchObject({
     verdict: "inconclusive",
     verdicts: { rto: "inconclusive" },
@@ -51,5 +51,9 @@ it("a plan that was stored without verdicts gets them, and its close call is no 
       ],
     }).candidates.map(({ verdict }) => verdict);
   expect(restore(stored.recommendation)).toEqual(["met", "inconclusive", "missed"]);
-  expect(restore({ closeCall: { verdict: "inconclusive" } })).toEqual(["inconclusive", "inconclusive", "missed"]);
+  expect(restore({ ...stored.recommendation, closeCall: { verdict: "undecided" } })).toEqual([
+    "inconclusive",
+    "inconclusive",
+    "missed",
+  ]);
 });

@@ -20,7 +20,7 @@ const clusterPlans = readdirSync(folder).filter((name) => {
 });
 
 /** The figures that are known once the recommendation is chosen. The others need the whole plan, which takes longer. */
-const CHOICE_FIGURE = /^recommendation\.(candidate|strategy|scenario|safeguards)\b/;
+const CHOICE_FIGURE = /^recommendation\.(candidate|choice|scenario|safeguards)\b/;
 
 /** Computes as much of a plan as its expected values need, and checks them. */
 function verifyPlan(text: string): Recommended | null {

@@ -185,5 +185,5 @@ test("a plan does not meet an RPO of zero for its stated regions by moving to a 
 }, async () => {
   const question = "plan --regions 2 --rto region=4h --rpo region=0s --architectures single";
   expect((await runJson(question)).recommendation).toBeNull();
-  expect((await runJson(question.replace("0s", "1m"))).recommendation.strategy).toBe("dr");
+  expect((await runJson(question.replace("0s", "1m"))).recommendation.choice).toBe("dr");
 });

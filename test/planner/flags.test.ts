@@ -13,7 +13,7 @@ test("the budget and constraints can be given as flags alone", async () => {
     "single/1/four-hour",
     "active-passive/2/four-hour",
   ]);
-  expect(plan.obstacle.excludes).toEqual([{ objective: "budget", candidates: 2, unclear: 0 }]);
+  expect(plan.obstacle.excludes).toEqual([{ objective: "budget", candidates: 2, inconclusive: 0 }]);
 });
 
 test("reports all invalid needs at once, each under its flag", async () => {

@@ -76,7 +76,7 @@ needs:
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}`);
 
   test("recommends one server only up to the compliance that it achieves", { tags: "deep" }, () => {
-    expect(describeRecommendation(planFor(Number((inTime - 0.1).toFixed(2))))).toBe("none: single of 1");
+    expect(describeRecommendation(planFor(Number((inTime - 0.1).toFixed(2))))).toBe("neither: single of 1");
     const plan = planFor(Number((inTime + 0.1).toFixed(2)));
     expect(describeRecommendation(plan)).toBe("ha: active-passive of 2");
     expect(plan.recommendation?.because[0]).toMatchObject({ decides: "deadline" });

@@ -24,7 +24,7 @@ describe("the recommendations of the essay", () => {
     const result = cachedPlan(`failover: {lognormal: {mean: 20s, sigma: 0.4}}\n${needs("objectives: {rto: 60s}")}`);
     expect(describeRecommendation(result)).toBe("ha: active-passive of 2");
     expect(result.candidates.find(({ architecture }) => architecture === "backup-and-restore")).toMatchObject({
-      feasible: false,
+      verdict: "missed",
       rto: "missed",
     });
   });
@@ -48,7 +48,7 @@ describe("the recommendations of the essay", () => {
 
   test("without objectives, total cost decides: one server with no redundancy", () => {
     const result = cachedPlan(needs());
-    expect(describeRecommendation(result)).toBe("none: single of 1");
+    expect(describeRecommendation(result)).toBe("neither: single of 1");
     expect(result.recommendation?.wouldChangeIf).toContainEqual(
       expect.objectContaining({ input: "rto", value: null, to: "backup-and-restore/1/next-business-day" }),
     );
@@ -76,7 +76,9 @@ describe("infeasible plans", () => {
     const text = needs("objectives: {rto: 5s}");
     const result = cachedPlan(text);
     expect(result.recommendation).toBeNull();
-    expect(result.obstacle?.excludes).toEqual([{ objective: "rto", candidates: result.candidates.length, unclear: 0 }]);
+    expect(result.obstacle?.excludes).toEqual([
+      { objective: "rto", candidates: result.candidates.length, inconclusive: 0 },
+    ]);
     const [relaxation] = result.obstacle?.relaxations ?? [];
     expect(relaxation?.objective).toBe("rto");
     expect(chooseCandidate(text, { "objectives.rto": `${relaxation?.value}s` }).recommendation?.candidate.id).toBe(
@@ -239,7 +241,9 @@ describe("a question with a second site gets an answer", { tags: ["deep", "relea
     const result = plan({ needs: { objectives, sites: { max: 2 } } });
     expect(result.hazards.join()).toContain("cover the loss of a site");
     const chosen = result.candidates.find(({ id }) => id === result.recommendation.candidate.id);
-    expect(result.candidates.filter(({ unclear, total }) => unclear && total.mean < chosen.total.mean)).toEqual([]);
+    expect(
+      result.candidates.filter(({ verdict, total }) => verdict === "inconclusive" && total.mean < chosen.total.mean),
+    ).toEqual([]);
     expect(result.recommendation.disasterRecovery).toMatchObject({ strategy: "pilot-light", isRequired: true });
   });
 

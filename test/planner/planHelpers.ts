@@ -3,6 +3,7 @@ import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import { planJob } from "../../src/jobs/plan.js";
 import { extractCandidateIdentity } from "../../src/planner/advice/explanation/candidateResult.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
+import { findDeliveredChoice } from "../../src/planner/designs/haDrChoice.js";
 import type { PlanRequest } from "../../src/planner/request/planRequest.js";
 import type { PlanResult } from "../../src/results/planResultSchema.js";
 import type { ScenarioOverrides } from "../../src/scenario/commandLineOverrides.js";
@@ -36,7 +37,7 @@ export function freshPlan(text: string, overrides: ScenarioOverrides = {}): Plan
 
 /** The part of a plan that says which candidate is recommended. */
 export interface PlanChoice {
-  readonly recommendation: Pick<NonNullable<PlanResult["recommendation"]>, "candidate" | "strategy"> | null;
+  readonly recommendation: Pick<NonNullable<PlanResult["recommendation"]>, "candidate" | "choice"> | null;
 }
 
 /** Makes the same choice as a full plan, without the sensitivity analysis and the search for relaxations, which take most of the time. */
@@ -50,13 +51,15 @@ export function chooseCandidate(text: string, overrides: ScenarioOverrides = {})
   if ("problems" in choice) throw new Error(choice.problems.map(formatInputError).join("\n"));
   const candidate = choice.chosen?.candidate;
   return {
-    recommendation: candidate ? { candidate: extractCandidateIdentity(candidate), strategy: candidate.strategy } : null,
+    recommendation: candidate
+      ? { candidate: extractCandidateIdentity(candidate), choice: findDeliveredChoice(candidate) }
+      : null,
   };
 }
 
-/** Describes the recommendation as "strategy: architecture of nodes", or "nothing". */
+/** Describes the recommendation as "choice: architecture of nodes", or "nothing". */
 export function describeRecommendation({ recommendation }: PlanChoice): string {
   if (!recommendation) return "nothing";
   const { architecture, nodes, copies } = recommendation.candidate;
-  return `${recommendation.strategy}: ${copies > 1 ? `${copies} x ` : ""}${architecture} of ${nodes}`;
+  return `${recommendation.choice}: ${copies > 1 ? `${copies} x ` : ""}${architecture} of ${nodes}`;
 }

@@ -55,13 +55,13 @@ describe("the recommendation as a scenario", () => {
   it("the bill of materials adds up to the plan's infrastructure cost", { tags: "deep" }, () => {
     const planned = cachedPlan(WEB);
     const perYear = planned.recommendation!.purchases.map(
-      ({ quantity, each, every }) => (quantity * each * 8766 * 3600) / every,
+      ({ quantity, unitPrice, every }) => (quantity * unitPrice * 8766 * 3600) / every,
     );
     expect(perYear.reduce((sum, money) => sum + money, 0)).toBeCloseTo(chosen(planned).infrastructure, 6);
     expect(planned.recommendation!.purchases).toContainEqual({
       what: "server",
       quantity: chosen(planned).nodes,
-      each: 12_000,
+      unitPrice: 12_000,
       every: 5 * 8766 * 3600,
       perNode: true,
     });

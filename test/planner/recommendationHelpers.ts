@@ -9,6 +9,7 @@ import {
 } from "../../src/planner/advice/explanation/candidateResult.js";
 import { chooseRecommendation } from "../../src/planner/clusterPlan.js";
 import { exportCandidateScenario } from "../../src/planner/designs/exportScenario.js";
+import { findDeliveredChoice } from "../../src/planner/designs/haDrChoice.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import type { CandidateResult } from "../../src/results/planResultSchema.js";
 import type { Estimate, RunResult } from "../../src/results/runResult.js";
@@ -31,7 +32,7 @@ export function findRecommendation(text: string): Recommended | null {
   const { candidate } = chosen;
   const recommendation = {
     candidate: extractCandidateIdentity(candidate),
-    strategy: candidate.strategy,
+    choice: findDeliveredChoice(candidate),
     scenario: exportCandidateScenario(context, candidate),
     safeguards: candidate.safeguards,
     takesForGranted: [],
@@ -83,8 +84,8 @@ export function expectRunToMatchPlan(recommended: Recommended): RunResult {
   expectOverlap(recommended.downtimePerYear, perService.downtimePerYear, "downtime");
   expectOverlap(recommended.outageCost, cost.outage, "cost of outages");
   expectOverlap(recommended.credits, cost.credits, "SLA credits");
-  const forSites = cost.lines.filter(({ what }) => SHARED_SITE_PURCHASES.some((name) => what.endsWith(name)));
-  const shared = forSites.reduce((sum, { perYear }) => sum + perYear, 0);
+  const forSites = cost.lines.filter(({ item }) => SHARED_SITE_PURCHASES.some((name) => item.endsWith(name)));
+  const shared = forSites.reduce((sum, { costPerYear }) => sum + costPerYear, 0);
   expect(shared + recommended.copies * (cost.infrastructure - shared)).toBeCloseTo(recommended.infrastructure, 6);
   return result;
 }

@@ -31,7 +31,7 @@ export function listExportedCandidates(
 
 /** Asserts that a stateful candidate has all three safeguards in its scenario, and pays for them. */
 export function expectSafeguards({ id, scenario, design, safeguards, out }: ExportedCandidate): void {
-  const paid = listInfrastructureCosts(scenario, design).map(({ what }) => what.replace(/^.* × /, ""));
+  const paid = listInfrastructureCosts(scenario, design).map(({ item }) => item);
   expect(safeguards.waived, id).toEqual([]);
   expect(out.backup, id).toHaveProperty("success");
   expect(paid, id).toEqual(expect.arrayContaining(["dataStorage", "backupStorage"]));

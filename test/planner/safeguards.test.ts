@@ -150,7 +150,7 @@ describe("a waived safeguard", () => {
     expect(Object.keys(scenario).filter((key) => ["quorum", "replication", "backup"].includes(key))).toEqual([
       "replication",
     ]);
-    expect(purchases.filter(({ what }) => ["witness", "backupStorage"].includes(what))).toEqual([]);
+    expect(purchases.filter(({ item }) => ["witness", "backupStorage"].includes(item))).toEqual([]);
     expect(safeguards!.waived.map(({ name }) => name)).toEqual(["fencing", "backup"]);
     const outputs = [formatPlanDetails, formatPlanDetails, formatBillOfMaterials].map((format) =>
       format(result, style).replaceAll(/\s+/g, " "),

@@ -10,7 +10,7 @@ describe("CSV output", () => {
     expect(lines[0]).toBe("scenario,architecture,figure,mean,low,high,level");
     expect(lines).toContain("two-node database,active-passive,nodes,2,,,");
     expect(lines).toContain("two-node database,active-passive,outageDuration.p99,5400,4860,6480,0.95");
-    expect(lines).toContain("two-node database,active-passive,cost.lines[1].perYear,3960,,,");
+    expect(lines).toContain("two-node database,active-passive,cost.lines[1].costPerYear,3960,,,");
     expect(lines.filter((line) => line.includes("rto.withinShare"))).toHaveLength(1);
   });
   it("leaves unknown values empty", () => {

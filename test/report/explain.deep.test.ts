@@ -81,10 +81,9 @@ it("the bill of a plan adds up to its cost", { tags: "release" }, () =>
       async (node, site, terabytes) => {
         const plan = await ask(`plan --survive site --rto node=${node},site=${site} --data-size ${terabytes}TB`);
         const { purchases, disasterRecovery } = plan.recommendation;
-        expect(sumBy(purchases, ({ quantity, each, every }) => (quantity * each * 31557600) / every)).toBeCloseTo(
-          plan.assessment.infrastructureCost,
-          0,
-        );
+        expect(
+          sumBy(purchases, ({ quantity, unitPrice, every }) => (quantity * unitPrice * 31557600) / every),
+        ).toBeCloseTo(plan.assessment.infrastructureCost, 0);
         expect(addSteps(disasterRecovery.steps)).toBeLessThan(disasterRecovery.recoveryTime);
         expectShort("plan", plan);
       },

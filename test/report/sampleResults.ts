@@ -10,6 +10,8 @@ import { readMetricsFromSolver, withDerivedMetrics } from "../../src/metrics/met
 import { EMPTY_SOLVER_RESULT_READER } from "../../src/metrics/solverResultReader.js";
 import type { DurationQuantiles, Estimate, RunResult } from "../../src/results/runResult.js";
 
+const LINE = { quantity: 6, isBought: false, grade: "assumed" };
+
 const YEAR = 8766 * 3600;
 
 /** Gives a made-up result the assessment and the counts of defaults that follow from its figures, in place of any that it has. */
@@ -72,7 +74,7 @@ export const simulatedResult: RunResult = withAssessment({
   nodes: 6,
   understood: "5 active + 1 spare",
   seed: "hasim",
-  method: "crude",
+  solver: "monte-carlo",
   choice: { asked: "auto", why: "outages are frequent: about 2 million events show enough of them", fellBack: false },
   replications: 1840,
   simulatedYears: 18400,
@@ -151,9 +153,26 @@ export const simulatedResult: RunResult = withAssessment({
     credits: null,
     currency: "USD",
     lines: [
-      { what: "6 × server", perYear: 14_400, source: "two-socket server", grade: "assumed" },
-      { what: "6 × power", perYear: 3_960, source: "500 W", grade: "assumed" },
-      { what: "repair contract four-hour", perYear: 6_000, source: "list price", grade: "vendor" },
+      {
+        ...LINE,
+        item: "server",
+        kind: "hardware",
+        unitPrice: 12_000,
+        costPerYear: 14_400,
+        isBought: true,
+        source: "two-socket server",
+      },
+      { ...LINE, item: "power", kind: "power", unitPrice: 660, costPerYear: 3_960, source: "500 W" },
+      {
+        ...LINE,
+        item: "repair contract four-hour",
+        kind: "support",
+        quantity: 1,
+        unitPrice: 6_000,
+        costPerYear: 6_000,
+        source: "list price",
+        grade: "vendor",
+      },
     ],
   },
 });
@@ -212,7 +231,7 @@ export const missedObjectivesResult: RunResult = withAssessment({
 /** An exact result for five services and a spare, without confidence intervals or outage durations. */
 export const exactResult: RunResult = withAssessment({
   ...simulatedResult,
-  method: "exact",
+  solver: "markov",
   choice: { asked: "exact", why: "as asked", fellBack: false },
   effectiveSampleSize: null,
   replications: 0,

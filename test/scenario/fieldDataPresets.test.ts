@@ -67,13 +67,13 @@ it("rare-event sampling finds the downtime of a pair with the heavy-tailed repai
   }
   // Renewal-reward theorem, over a cycle from the start of one repair to the next, with one crew.
   const exact = (mean - (1 - survives) / rate) / (mean + survives / (2 * rate));
-  const { unavailability, method } = simulate(
+  const { unavailability, solver } = simulate(
     `architecture: active-active\nnodes: 2\nservice: {need: 1}\ndetection: immediate\nfailover: immediate\ncoverage: 100%
 node: {failures: {hardware: {mtbf: 1y}}}`,
     {},
     { method: "accelerated" },
   );
-  expect(method).toBe("accelerated");
+  expect(solver).toBe("rare-event");
   expect(countErrors(unavailability, exact)).toBeLessThan(3.5);
   expect(unavailability.high / unavailability.low).toBeLessThan(1.12);
 });

@@ -76,7 +76,7 @@ describe("a host", () => {
   test("can be a flag, but only once", { tags: "deep" }, async () => {
     const args = ["run", "--arch", "single", "--json", "--host", "cores=64,price=$50k"];
     const { cost } = JSON.parse((await runHasim(args)).stdout);
-    expect(cost.lines.find(({ what }) => what === "server").perYear).toBeCloseTo(10_000, 6);
+    expect(cost.lines.find(({ item }) => item === "server").costPerYear).toBeCloseTo(10_000, 6);
     expect((await runHasim([...args, "--host", "cores=8"])).stderr).toContain("only once");
   });
 });

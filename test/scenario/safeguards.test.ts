@@ -116,7 +116,7 @@ describe("safeguards: true", () => {
   it("bills a cluster in a stack as it does alone", { tags: "deep" }, () => {
     const db = { architecture: "n+1", nodes: 2 };
     const alone = simulate({ ...db, safeguards: true }).cost;
-    expect(alone.lines.map(({ what }) => what.split(" ").at(-1))).toEqual(
+    expect(alone.lines.map(({ item }) => item)).toEqual(
       expect.arrayContaining(["witness", "fencing", "backupStorage"]),
     );
     expect(stack({ safeguards: true, stack: { services: { db } } }).cost.infrastructure).toBeCloseTo(

@@ -127,7 +127,7 @@ describe("the reference scenarios", () => {
 describe("the decision scenarios", () => {
   it.each(inFolder("decisions").filter(isPlanned))("%s states the expected recommendation or obstacle", (file) => {
     const figures = loadScenario(file).expect.map(({ figure }) => figure);
-    const advice = ["recommendation.strategy", "recommendation.candidate.architecture"];
+    const advice = ["recommendation.choice", "recommendation.candidate.architecture"];
     const obstacle = ["obstacle.relaxations.0.objective"];
     if (loadScenario(file).stack) expect(figures).toContain("recommendation.changes.length");
     else expect(figures).toEqual(expect.arrayContaining(figures[0]?.startsWith("obstacle") ? obstacle : advice));

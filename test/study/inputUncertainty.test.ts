@@ -21,9 +21,9 @@ const server = (repair: string, nodes = 1) =>
   toQuery(
     `architecture: ${nodes === 1 ? "single" : "n+1"}\nnodes: ${nodes}\nnode: {failures: {hardware: {mtbf: 1000h, mttr: ${repair}}}}\ndetection: immediate\nfailover: immediate\ncoverage: 100%\n`,
   );
-const fakeResult = (mean: number | null, method: RunResult["method"] = "crude") => {
+const fakeResult = (mean: number | null, solver: RunResult["solver"] = "monte-carlo") => {
   const found = { mean, low: 0, high: 1 };
-  return { method, perService: { unavailability: found }, notes: [] as string[] } as unknown as RunResult;
+  return { solver, perService: { unavailability: found }, notes: [] as string[] } as unknown as RunResult;
 };
 const computeRange = (three: readonly ReturnType<typeof server>[], found: number | null) => {
   const [baseline, good, bad] = three as [

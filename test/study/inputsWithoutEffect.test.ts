@@ -27,7 +27,7 @@ it("a comparison names each design's platform, and has a single server once", { 
   ]);
 });
 
-const listBill = ({ result }) => result.cost.lines.map(({ what, perYear }) => `${what} ${perYear}`);
+const listBill = ({ result }) => result.cost.lines.map(({ item, costPerYear }) => `${item} ${costPerYear}`);
 
 it.each([
   ["--arch active-passive --sites 2", "--recovery-strategy pilot-light"],

@@ -1,6 +1,7 @@
 // The flags without effect that the warnings of a result do not cover.
 
 import type { Flags } from "../../jobs/question/flagValues.js";
+import { type Solver, usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -31,16 +32,16 @@ export function warnOfUnusedSetKeys(
  */
 export function warnOfUnusedMethodFlags(
   flags: Flags,
-  results: readonly { readonly method: string; readonly solver?: string }[],
+  results: readonly { readonly solver: Solver | "combined" }[],
 ): void {
   // The limit on states may be why the exact solver was not chosen.
   const isAllEpisodes = results.every(({ solver }) => solver === "episodes");
   const isChosen = flags.method === "auto" || (flags.method === "episodes" && !isAllEpisodes);
   const chainFlags = isChosen ? ["--phases"] : ["--phases", "--max-states"];
-  if (results.every(({ method }) => method === "crude" || method === "accelerated"))
+  if (results.every(({ solver }) => solver === "monte-carlo" || solver === "rare-event"))
     warnOfUnusedFlags(chainFlags, "the result was simulated (see --method exact)");
   if (isAllEpisodes) warnOfUnusedFlags(chainFlags, "failure episodes need no Markov chain (see --method exact)");
-  if (!isChosen && results.every(({ method }) => method === "exact"))
+  if (!isChosen && results.every(({ solver }) => !usesSimulation(solver)))
     warnOfUnusedFlags(["--runs", "--length", "--precision", "--max-events", "--warmup"], "nothing is simulated");
   else if (flags.runs !== "auto") warnOfUnusedFlags(["--precision"], "--runs sets the number of runs");
 }

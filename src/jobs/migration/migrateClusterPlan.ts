@@ -1,19 +1,30 @@
 import { formatDuration } from "../../input/units/duration.js";
+import { unique } from "../../kernel/collections.js";
 import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.js";
 import { combineVerdicts } from "../../objectives/verdict.js";
 import { doubtOption } from "../../planner/advice/explanation/unusedPlanInputs.js";
 import type { CurrentSetup } from "../../results/currentSetupSchema.js";
-import { CHOICE_OF_STRATEGY } from "../../results/planChoiceSchemas.js";
+import type { HaDrChoice } from "../../results/planChoiceSchemas.js";
 import type { UncoveredDisruption } from "../../results/planEnvironmentSchemas.js";
 import type {
   CandidateResult,
   ComparedOption,
-  DecisionMap,
+  InfeasibilityReport,
   OfferedPlanOption,
   PlanResult,
 } from "../../results/planResultSchema.js";
+import { migratePurchases } from "./migrateBills.js";
 import { renameOlderScenarioKeys } from "./renameOlderScenarioKeys.js";
-import { addDefaultCounts, fillIn } from "./storedKeys.js";
+import { addDefaultCounts, addSolver, fillIn } from "./storedKeys.js";
+
+/** What a design had before 0.9.0, in place of its choice and its verdict. */
+interface OlderKeys {
+  readonly strategy?: keyof typeof CHOICE_OF_STRATEGY;
+  readonly feasible?: boolean;
+  readonly unclear?: boolean;
+}
+
+const CHOICE_OF_STRATEGY = { none: "neither", dr: "dr", ha: "ha", "ha+dr": "both" } as const;
 
 /** Migrates the plan for a cluster. Before 0.8.0, its options had no verdict on all targets together, and no choice. */
 export function migrateClusterPlan(stored: PlanResult): PlanResult {
@@ -23,21 +34,38 @@ export function migrateClusterPlan(stored: PlanResult): PlanResult {
   const { recommendation, obstacle, comparison, notCovered, map } = plan;
   const options = plan.options.map((option) => judgeCandidate(option, plan));
   const today = options.find(({ is }) => is.includes("today"));
+  const rows = comparison?.rows.map((row) => addChoice(judgeRow(row, plan))) ?? [];
   return {
     ...plan,
     asked: renameOlderScenarioKeys(plan.asked),
-    recommendation: recommendation && fillIn(recommendation, { takesForGranted: [] }),
-    obstacle: obstacle && fillIn(obstacle, { searchEnd: null }),
+    recommendation: recommendation && migrateRecommendation(recommendation, rows),
+    obstacle: obstacle && migrateObstacle(obstacle),
     candidates: plan.candidates.map((candidate) => judgeCandidate(candidate, plan)),
     options,
     ...(today && { currentSetup: plan.currentSetup ?? describeCurrentSetup(today) }),
-    ...(comparison && {
-      comparison: { ...comparison, rows: comparison.rows.map((row) => addChoice(judgeRow(row, plan))) },
-    }),
+    ...(comparison && { comparison: { ...comparison, rows } }),
     ...(notCovered && { notCovered: notCovered.map((gap) => migrateGap(gap, plan)) }),
-    ...(map && { map: addMapChoices(map) }),
+    ...(map && { map: { ...map, designs: map.designs.map(addChoice) } }),
   };
 }
+
+type Recommendation = NonNullable<PlanResult["recommendation"]>;
+
+/** Before 0.9.0, the rate of lost sites at which another option wins had a key of its own. It becomes a reason. */
+function migrateRecommendation(stored: Recommendation, rows: readonly ComparedOption[]): Recommendation {
+  const { ifRarer }: { readonly ifRarer?: { readonly text: string } } = Object(stored.disasterRecovery);
+  const choice = rows.find(({ id }) => id === stored.candidate.id)?.choice ?? addChoice(stored).choice;
+  return {
+    ...fillIn(stored, { takesForGranted: [], choice }),
+    purchases: migratePurchases(stored.purchases),
+    reasons: ifRarer && !stored.siteLossTurn ? unique([...stored.reasons, ifRarer.text]) : stored.reasons,
+  };
+}
+
+const migrateObstacle = (stored: InfeasibilityReport): InfeasibilityReport => ({
+  ...fillIn(stored, { searchEnd: null }),
+  excludes: stored.excludes.map((one) => fillIn(one, { inconclusive: Object(one).unclear })),
+});
 
 /** Gives an option without a verdict this one, unless a requirement of the plan was not checked. */
 const addVerdict = <Option extends { readonly verdict: ObjectiveVerdict }>(
@@ -50,7 +78,8 @@ const addVerdict = <Option extends { readonly verdict: ObjectiveVerdict }>(
 const getVerdictOfFeasible = ({ recommendation }: PlanResult): ObjectiveVerdict =>
   recommendation?.closeCall?.verdict ?? "met";
 
-function judgeCandidate<Option extends CandidateResult>(option: Option, plan: PlanResult): Option {
+function judgeCandidate<Option extends CandidateResult & OlderKeys>(stored: Option, plan: PlanResult): Option {
+  const option = addSolver(stored);
   if (option.feasible) return addVerdict(option, getVerdictOfFeasible(plan), plan);
   return addVerdict(option, option.unclear ? "inconclusive" : "missed", plan);
 }
@@ -60,18 +89,13 @@ function judgeRow<Row extends Pick<ComparedOption, "verdict" | "verdicts">>(row:
   return addVerdict(row, combineVerdicts(verdicts), plan);
 }
 
-/** Names the choice of an option that says what a lost site does. Its strategy counts zones within one site as DR. */
-function addChoice(row: ComparedOption): ComparedOption {
-  const { strategy, disasterRecovery } = row;
-  if (!disasterRecovery) return row;
-  const isInOneSite = strategy === "ha+dr" && disasterRecovery.place === "new-hardware";
-  return fillIn(row, { choice: isInOneSite ? "ha" : CHOICE_OF_STRATEGY[strategy] });
+/** Names the choice of a design by its strategy, which counts zones within one site as DR. */
+function addChoice<Design extends OlderKeys & { readonly choice: HaDrChoice }>(design: Design): Design {
+  if (design.choice) return design;
+  const { strategy = "ha+dr", disasterRecovery }: OlderKeys & Partial<ComparedOption> = Object(design);
+  const isInOneSite = strategy === "ha+dr" && disasterRecovery?.place === "new-hardware";
+  return { ...design, choice: isInOneSite ? "ha" : CHOICE_OF_STRATEGY[strategy] };
 }
-
-const addMapChoices = (map: DecisionMap): DecisionMap => ({
-  ...map,
-  designs: map.designs.map((design) => fillIn(design, { choice: CHOICE_OF_STRATEGY[design.strategy] })),
-});
 
 /** Completes the design that would cover a lost place. It was chosen to meet every target, whatever the budget, and with a longer RTO if necessary. */
 function migrateGap(gap: UncoveredDisruption, plan: PlanResult): UncoveredDisruption {
@@ -86,10 +110,9 @@ function migrateGap(gap: UncoveredDisruption, plan: PlanResult): UncoveredDisrup
   const within = needsLongerRto && design.rto !== null ? ` within ${formatDuration(design.rto)}` : "";
   const completed = fillIn(design, {
     title: `${design.name.replace(/^an? /, "")}, covers ${label}${within}`,
-    strategy: "ha+dr",
     verdicts: Object.fromEntries(targets.map(({ objective }) => [objective, judge(objective)])),
   });
-  return { ...gap, design: judgeRow(completed, plan) };
+  return { ...gap, design: addChoice(judgeRow(completed, plan)) };
 }
 
 /**

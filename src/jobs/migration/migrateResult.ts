@@ -31,7 +31,7 @@ const MIGRATIONS: Readonly<Record<StoredKind, (stored: never) => object>> = {
  *
  * The output of `--json` does not state its minor version, so each step looks for the keys that are missing. It derives
  * them from what the result holds, or gives them the value for "none". The inputs in a plan or a check get the current
- * names of their keys, because `--diff` compares them. No stored value changes, and a current result comes back equal.
+ * names of their keys, because `--diff` compares them. No stored figure changes, and a current result comes back equal.
  */
 export const migrateResult = <Result extends object>(kind: StoredKind, stored: Result): Result =>
   MIGRATIONS[kind](renameOlderVerdicts(stored) as never) as Result;

@@ -1,21 +1,36 @@
 import { YEAR } from "../../input/units/timeConstants.js";
-import { sumBy } from "../../kernel/collections.js";
+import { mapValues, sumBy } from "../../kernel/collections.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import { sumAnnualCost } from "../../results/assessmentSchema.js";
-import type { ClusterOrStackResult } from "../../results/comparableResult.js";
+import type { ClusterOrStackResult, ComparedStackResult } from "../../results/comparableResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { getScopeOfCause, isWithinScope, mapScopes } from "../../scenario/environment/scope.js";
-import { addDefaultCounts, fillIn } from "./storedKeys.js";
+import { migrateCostLines } from "./migrateBills.js";
+import { addDefaultCounts, addSolver, fillIn } from "./storedKeys.js";
 
 /** Migrates the result of a cluster or of a stack. It has had an assessment since 0.4.0. */
 export function migrateRun(stored: ClusterOrStackResult): ClusterOrStackResult {
-  const result = "perService" in stored ? addApproximation(stored) : stored;
+  const result = addSolver("services" in stored ? migrateStack(stored) : migrateCluster(stored));
   return {
     ...addDefaultCounts(fillIn(result, { longestInTenYears: null })),
     assessment: stored.assessment ?? restoreAssessment(stored),
   };
 }
+
+const migrateCluster = (stored: RunResult): RunResult => ({
+  ...addApproximation(stored),
+  cost: migrateCostLines(stored.cost),
+});
+
+const migrateStack = (stored: ComparedStackResult): ComparedStackResult => ({
+  ...stored,
+  services: mapValues(stored.services, (service) => ({
+    ...addSolver(service),
+    ...(service.cost && { cost: migrateCostLines(service.cost) }),
+  })),
+  ...(stored.pools && { pools: mapValues(stored.pools, (pool) => ({ ...pool, cost: migrateCostLines(pool.cost) })) }),
+});
 
 /** Before 0.6.0, only the notes of a cluster's result said which distributions were approximated, in these words. */
 function addApproximation(result: RunResult): RunResult {

@@ -14,3 +14,16 @@ export const addDefaultCounts = <
 >(
   result: Result,
 ): Result => ({ ...result, defaultCounts: result.defaultCounts ?? countDefaults(result.assumptions) });
+
+const SOLVER_OF_METHOD = {
+  exact: "markov",
+  crude: "monte-carlo",
+  accelerated: "rare-event",
+  combined: "combined",
+} as const;
+
+/** Names the solver of what has only a `method`. Every result of the solver `episodes` has named that solver too. */
+export function addSolver<Stored extends { readonly solver: string | null }>(stored: Stored): Stored {
+  const { method } = stored as { readonly method?: keyof typeof SOLVER_OF_METHOD | null };
+  return stored.solver === undefined ? { ...stored, solver: method ? SOLVER_OF_METHOD[method] : null } : stored;
+}

@@ -1,4 +1,5 @@
 import { YEAR } from "../../input/units/timeConstants.js";
+import { completeBillLine } from "../../results/billLine.js";
 import type { BillOfMaterialsItem } from "../../results/planResultSchema.js";
 import { listInfrastructureItems } from "../../study/cost/annualCost.js";
 import { countPayingClusters } from "../../study/cost/siteCosts.js";
@@ -11,23 +12,21 @@ export function listBillOfMaterials(
   ownedServers = 0,
 ): BillOfMaterialsItem[] {
   const { practices = [], hours = [] } = outageProfile?.adopted ?? {};
-  const staffHours = practices.map(
-    (name, i): BillOfMaterialsItem => ({
-      what: `staffHour for ${getPracticeLabel(name)}`,
-      quantity: hours[i]!,
-      each: scenario.prices.items.staffHour?.amount ?? 0,
-      every: YEAR,
-      perNode: false,
-    }),
-  );
+  const staffHours = practices.map((name, i) => ({
+    item: `staffHour for ${getPracticeLabel(name)}`,
+    quantity: hours[i]!,
+    unitPrice: scenario.prices.items.staffHour?.amount ?? 0,
+    every: YEAR,
+    perNode: false,
+  }));
   const items = listInfrastructureItems(scenario, design).map(({ name, quantity, price, lifetime = YEAR }) => ({
-    what: name,
+    item: name,
     quantity: countPayingClusters({ name }, copies) * quantity,
     ...(price.size !== undefined && { size: price.size }),
-    each: price.amount,
+    unitPrice: price.amount,
     every: lifetime,
     perNode: price.per === "node" && quantity === scenario.spec.nodes,
     ...(name === "server" && ownedServers > 0 && { owned: Math.min(ownedServers, copies * quantity) }),
   }));
-  return [...items, ...staffHours];
+  return [...items, ...staffHours].map(completeBillLine);
 }

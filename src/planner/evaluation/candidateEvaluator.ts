@@ -5,6 +5,7 @@ import { BoundedCache, getOrCompute, lazily, memoize } from "../../kernel/memoiz
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { complementEstimate, meanOrUpperBound } from "../../kernel/statistics/estimateArithmetic.js";
 import { currentTaskPool } from "../../kernel/tasks/taskPool.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { estimateWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { RecoveryEstimator, RecoveryQuery } from "../../objectives/failures/clusterFailures.js";
 import { withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
@@ -168,11 +169,11 @@ export function createCandidateEvaluator(): CandidateEvaluator {
 function collectMetrics(cluster: PlanCandidate, evaluation: ClusterEvaluation): CandidateMetrics {
   const { scenario, design } = cluster;
   const metrics = evaluation.getMetrics();
-  const { method, perService } = metrics;
+  const { solver, perService } = metrics;
   // A solved candidate has no working hours, so all hours are alike.
-  const inHours = method === "exact" ? undefined : metrics.work?.availabilityInHours;
+  const inHours = usesSimulation(solver) ? metrics.work?.availabilityInHours : undefined;
   return {
-    method,
+    solver,
     fallback: evaluation.fallback,
     unavailability: perService.unavailability,
     modelMetrics: inHours

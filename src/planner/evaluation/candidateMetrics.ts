@@ -1,10 +1,10 @@
-import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
-import type { Estimate, RunResult, SolverMethod } from "../../results/runResult.js";
+import type { ModelMetrics, Solver } from "../../metrics/solverMetricsResult.js";
+import type { Estimate, RunResult } from "../../results/runResult.js";
 import type { SimulationFallback } from "../../study/clusterEvaluation/clusterEvaluation.js";
 
 /** The solved or simulated metrics of a candidate, independent of the requirements. */
 export interface CandidateMetrics {
-  readonly method: SolverMethod;
+  readonly solver: Solver;
   /** Why its downtime or its recovery times are simulated; undefined if they are solved. */
   readonly fallback: SimulationFallback | undefined;
   /** Unavailability of one service. */

@@ -2,6 +2,7 @@ import { findFirstCopyTime } from "../../cluster/linkLoad.js";
 import { isStandby } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { DAY } from "../../input/units/timeConstants.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
+import { completeSummedLine } from "../../results/billLine.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { annualize, sumStaffCost } from "../../study/cost/annualCost.js";
 import { findCheapestLink } from "../../study/siteLoss/recoveryLink.js";
@@ -71,11 +72,14 @@ export function describeProtection(
     },
     costPerYear: cost,
     staffCostPerYear: sumStaffCost(purchases),
-    purchases: [...groupBy(purchases, ({ name }) => name)].map(([item, same]) => ({
-      ...{ item, quantity: sumBy(same, ({ quantity }) => quantity) },
-      price: sumBy(same, ({ quantity, price, lifetime }) => (lifetime ? quantity * price.amount : 0)) || null,
-      costPerYear: sumBy(same, annualize),
-    })),
+    purchases: [...groupBy(purchases, ({ name }) => name)].map(([item, same]) =>
+      completeSummedLine({
+        item,
+        quantity: sumBy(same, ({ quantity }) => quantity),
+        price: sumBy(same, ({ quantity, price, lifetime }) => (lifetime ? quantity * price.amount : 0)) || null,
+        costPerYear: sumBy(same, annualize),
+      }),
+    ),
     downtimeCost: priceDowntime(tiers, getTier) || null,
     progress: traceProgress(tiers, getTier),
     runbook: listRunbookSteps(tiers, getTier),

@@ -1,6 +1,7 @@
 import { formatForInput } from "../../input/units/parseNumber.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { getOrCompute } from "../../kernel/memoize.js";
+import { completeBillLine } from "../../results/billLine.js";
 import type { StackPurchase } from "../../results/stackPlanResultSchema.js";
 import type { ScenarioFields } from "../../scenario/scenarioFields.js";
 import { readBlock } from "../../scenario/scenarioFields.js";
@@ -22,19 +23,22 @@ export function listStackPurchases(
     .filter(({ source, price }) => source === "user" || price !== 0)
     .map(({ subject, label, price }) => ({
       for: subject,
-      what: label,
+      item: label,
       quantity: 1,
-      each: price!,
+      unitPrice: price!,
       every: YEAR,
     }));
-  const differences = new Map<string, { for: string; what: string; quantity: number; each: number; every: number }>();
+  const differences = new Map<
+    string,
+    { for: string; item: string; quantity: number; unitPrice: number; every: number }
+  >();
   const stacks = [variations.build(changes)!, variations.build(priced) ?? request.today];
   for (const [i, stack] of stacks.entries()) {
     for (const { name: service, items } of listStackCosts(stack)) {
-      for (const { name: what, quantity, price, lifetime: every = YEAR } of items.filter(
+      for (const { name, quantity, price, lifetime: every = YEAR } of items.filter(
         (item) => !isPaidByRecovery(request, item),
       )) {
-        const item = { for: service, what, quantity: 0, each: price.amount, every };
+        const item = { for: service, item: name, quantity: 0, unitPrice: price.amount, every };
         getOrCompute(differences, JSON.stringify(item), () => item).quantity += i === 0 ? quantity : -quantity;
       }
     }
@@ -43,7 +47,7 @@ export function listStackPurchases(
   const changed = [...differences.values()]
     .filter(({ quantity }) => Math.abs(quantity) > 1e-9)
     .sort((a, b) => services.indexOf(a.for) - services.indexOf(b.for));
-  return [...stated, ...changed].map((item) => ({ ...item, perYear: (item.quantity * item.each * YEAR) / item.every }));
+  return [...stated, ...changed].map(completeBillLine);
 }
 
 /**

@@ -4,6 +4,7 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { unique } from "../../kernel/collections.js";
+import { type Solver, usesSimulation } from "../../metrics/solverMetricsResult.js";
 import {
   type AssessedTarget,
   type Assessment,
@@ -111,15 +112,15 @@ export const findAvailabilityTarget = ({ targets }: Assessment): AssessedTarget 
 
 /** Whether a simulated downtime decides the verdict: it has a target, and no other target is missed. */
 export function isJudgedOnSimulatedDowntime({
-  method,
+  solver,
   assessment,
 }: {
-  readonly method: string;
+  readonly solver: Solver | "combined";
   readonly assessment: Assessment;
 }): boolean {
   const target = findAvailabilityTarget(assessment);
   return (
-    method !== "exact" &&
+    usesSimulation(solver) &&
     target !== undefined &&
     assessment.targets.every((other) => other === target || other.verdict !== "missed")
   );

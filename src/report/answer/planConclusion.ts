@@ -14,7 +14,7 @@ import {
   describeExtraCost,
   describeReturn,
 } from "../plan/businessCase.js";
-import { getChoice, listChoiceRows, USUAL_CONTRACT } from "../plan/choiceRows.js";
+import { listChoiceRows, USUAL_CONTRACT } from "../plan/choiceRows.js";
 import { describeExcludingConstraint, describeNoOption, findRecommendedResult } from "../plan/decision.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
 import { formatTotalAnnualCost, isDowntimePriced, roundCostParts } from "../plan/planCosts.js";
@@ -72,8 +72,7 @@ function describeRecommendedDesign(plan: PlanSummary): string {
   const { candidate } = plan.recommendation!;
   const design = nameRecommendedDesign(plan);
   if (plan.comparison?.dependsOnPrice) return `${DEPENDS_ON_PRICE} If that is next to nothing, use ${design}.`;
-  const row = plan.comparison?.rows.find(({ id }) => id === candidate.id);
-  const choice = getChoice(row ?? plan.recommendation!);
+  const { choice } = plan.recommendation!;
   // Neither a job with spares nor a standby in another zone of the site is HA or DR, but both are redundancy.
   return choice === "neither" && candidate.nodes > 1 ? `Use ${design}.` : `${OPENINGS[choice]} ${design}.`;
 }
@@ -84,7 +83,7 @@ function locateRecommendedDesign(plan: PlanSummary, name: string): string {
   const { candidate } = recommendation;
   // With the scenario's own repair times, no contract says that the machines are rented.
   const isRented =
-    candidate.repairContract === null && recommendation.purchases.some(({ what }) => what === "instance");
+    candidate.repairContract === null && recommendation.purchases.some(({ item }) => item === "instance");
   const witness =
     recommendation.disasterRecovery?.needsThirdSite &&
     !getFeatures(candidate).some(({ kind }) => kind === "thirdSiteWitness");

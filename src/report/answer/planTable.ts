@@ -2,6 +2,7 @@
 
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatPercentile } from "../../input/units/fraction.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { describeRepairContract } from "../../planner/designs/settingLabels.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { cannotAdvance } from "../../study/workload/gpuJob.js";
@@ -73,7 +74,7 @@ function explainTie(rows: readonly ComparisonRow[]): string | undefined {
 /** Names the options whose figures come from a simulation. */
 function describeSimulatedRows({ candidates }: PlanSummary, rows: readonly ComparisonRow[]): string[] {
   const simulated = rows.filter(({ option }) =>
-    candidates.some(({ id, fallback, method }) => id === option.id && fallback && method !== "exact"),
+    candidates.some(({ id, fallback, solver }) => id === option.id && fallback && usesSimulation(solver)),
   );
   if (simulated.length === 0) return [];
   return [

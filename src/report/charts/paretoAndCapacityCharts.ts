@@ -6,7 +6,6 @@ import { log } from "../../kernel/math/deterministicMath.js";
 import type { InferReadonlySchemaType } from "../../kernel/statistics/estimateSchemas.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import type { capacityPlanResultSchema } from "../../results/capacityResultSchema.js";
-import { CHOICE_OF_STRATEGY } from "../../results/planChoiceSchemas.js";
 import type { planResultSchema } from "../../results/planResultSchema.js";
 import { describeCountedCauses, describePlanCauses, SERVER_FAILURES } from "../assessment/countedCauses.js";
 import { type EvaluatedOption, findTodayId, listEvaluatedOptions } from "../plan/evaluatedOptions.js";
@@ -145,8 +144,7 @@ function describeChoice(
     const { infrastructure } = chosen;
     const { outline } = outlineDesign({
       ...recommendation.candidate,
-      strategy: recommendation.strategy,
-      choice: CHOICE_OF_STRATEGY[recommendation.strategy],
+      choice: recommendation.choice,
       infrastructure,
     });
     const rank = comparison?.dependsOnPrice ? "cheapest" : "best";

@@ -9,6 +9,7 @@ import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { complementEstimate } from "../../kernel/statistics/estimateArithmetic.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import type { ProductionDowntimeForecast } from "../../results/productionForecastSchema.js";
 import type {
   DurationQuantiles,
@@ -55,7 +56,7 @@ const PART_LABELS = ["hardware", "os", "application", "gpu", "gpuRestart", "cpu"
  * its services is summed.
  */
 export function createDowntimeCausesChart(result: RunResult): Chart {
-  const { downtimeByPhase, downtimeByOrigin, perService, method } = result;
+  const { downtimeByPhase, downtimeByOrigin, perService, solver } = result;
   const causes = listCauseBars(listDowntimeCauseShares(downtimeByOrigin));
   const phases = listCauseBars(listDowntimePhaseShares(downtimeByPhase));
   const panels = [
@@ -65,7 +66,7 @@ export function createDowntimeCausesChart(result: RunResult): Chart {
   const title = createChartTitle(
     describeLargestShare(causes, phases),
     describeResultCauses([result]),
-    causes.length > 0 && method !== "exact" && "Lines show confidence intervals",
+    causes.length > 0 && usesSimulation(solver) && "Lines show confidence intervals",
   );
   return drawCauses(title, panels, perService.services > 1 ? `, summed over ${perService.services} services` : "");
 }

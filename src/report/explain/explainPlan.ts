@@ -24,14 +24,14 @@ const TITLE = heading("Where the times and the cost come from");
 const PERCENTILE_NOTE = "The answer gives percentiles of these sums, which cannot be added step by step.";
 
 function toBillLine(
-  { what, quantity, each, every }: Pick<BillOfMaterialsItem, "what" | "quantity" | "each" | "every">,
+  { item, quantity, unitPrice, every, costPerYear }: Omit<BillOfMaterialsItem, "perNode">,
   currency: string,
 ): BillLine {
   const period = every === YEAR ? "" : ` ÷ ${formatNumber(every / YEAR)} years`;
   return {
-    label: formatPurchaseLabel(what),
-    arithmetic: `${formatNumber(quantity, 4)} × ${formatMoneyAmount(each, currency)}${period}`,
-    cost: (quantity * each * YEAR) / every,
+    label: formatPurchaseLabel(item),
+    arithmetic: `${formatNumber(quantity, 4)} × ${formatMoneyAmount(unitPrice, currency)}${period}`,
+    cost: costPerYear,
   };
 }
 
@@ -115,7 +115,7 @@ export function explainSitePlan({
 }: Partial<Pick<StackPlanResult, "recommendation" | "disasterRecovery" | "currency">>): Section[] {
   const bought = (recommendation?.purchases ?? []).map((item) => {
     const line = toBillLine(item, currency);
-    return { ...line, label: `${item.for}: ${line.label}`, cost: item.perYear };
+    return { ...line, label: `${item.for}: ${line.label}` };
   });
   const lines = [
     ...nameRest("other changes", recommendation?.extraCost ?? 0, bought),

@@ -2,6 +2,7 @@ import { formatSimulatedYears } from "../../input/format/estimates.js";
 import { formatInteger } from "../../input/format/numbers.js";
 import { formatDefaultName } from "../../input/presets/formatDefaultName.js";
 import { YEAR } from "../../input/units/timeConstants.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { countDefaults, describeDefaultCounts } from "../../results/assumptionSchemas.js";
 import type { ReportedAssumption, RunResult } from "../../results/runResult.js";
 import { describeDefaultName } from "./defaultLabels.js";
@@ -100,22 +101,21 @@ export function buildMethodSection(result: RunResult): Section {
   );
 }
 
-const METHOD_LABELS: Readonly<Record<RunResult["method"], string>> = {
-  crude: "Monte Carlo simulation",
-  accelerated: "rare-event sampling (importance sampling)",
-  exact: "exact solver (Markov chain)",
+const SOLVER_LABELS: Readonly<Record<RunResult["solver"], string>> = {
+  "monte-carlo": "Monte Carlo simulation",
+  "rare-event": "rare-event sampling (importance sampling)",
+  markov: "exact solver (Markov chain)",
+  episodes: "failure episodes",
 };
 
 function listMethodRows(result: RunResult): string[][] {
-  const { method, replications, cut, effectiveSampleSize } = result;
-  const [solver, simulated] =
-    result.solver === "episodes"
-      ? ["failure episodes", "detection times and first outages"]
-      : [result.isClosedForm ? "closed form (machine repair model)" : METHOD_LABELS[method], "outage durations"];
+  const { replications, cut, effectiveSampleSize } = result;
+  const solver = result.isClosedForm ? "closed form (machine repair model)" : SOLVER_LABELS[result.solver];
+  const simulated = result.solver === "episodes" ? "detection times and first outages" : "outage durations";
   if (replications === 0) return [["Solver", solver]];
   const runs = `${formatInteger(replications)} ${replications === 1 ? "run" : "runs"}`;
   return [
-    ["Solver", solver + (method === "exact" ? `; ${simulated} were simulated` : "")],
+    ["Solver", solver + (usesSimulation(result.solver) ? "" : `; ${simulated} were simulated`)],
     ["Sample", `${runs}, ${describeSimulationEffort(result)}${cut ? "; the requested precision was not reached" : ""}`],
     ...(effectiveSampleSize === null
       ? []

@@ -13,7 +13,7 @@ import type { CandidateResult, PlanResult } from "../../results/planResultSchema
 import type { Estimate, GoodputByCheckpointInterval, RunResult } from "../../results/runResult.js";
 import { findRecommendedRow, listShownDesigns } from "../comparison/shownDesigns.js";
 import { capitalize } from "../format/labels.js";
-import { findRecommendedResult } from "../plan/decision.js";
+import { findRecommendedResult, isRuledOut } from "../plan/decision.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
 import { roundCostParts } from "../plan/planCosts.js";
 import { formatMachines, formatSpares, listNearbySpares } from "../run/gpuJobPhrases.js";
@@ -53,7 +53,7 @@ export function hasCheapestUsefulTime(plan: PlanResult): boolean {
   const price = findRecommendedResult(plan)?.gpuJob?.costPerUsefulGpuHour;
   return (
     price != null &&
-    plan.candidates.every(({ feasible, gpuJob }) => !feasible || (gpuJob?.costPerUsefulGpuHour ?? price) >= price)
+    plan.candidates.every((one) => isRuledOut(one, plan) || (one.gpuJob?.costPerUsefulGpuHour ?? price) >= price)
   );
 }
 
@@ -99,7 +99,7 @@ export function selectPlannedJobs(plan: PlanResult): JobOption[] {
     costPerYear: one.infrastructure,
     costWithDowntime: hasStatedDowntimeCost(plan) ? roundCostParts(one).total : undefined,
     verdict: comparison?.targets[0] && one.verdict,
-    objection: one.feasible ? undefined : one.why[0],
+    objection: isRuledOut(one, plan) ? one.why[0] : undefined,
     isChosen: one === chosen,
     checkpoints: one === chosen ? recommendation!.checkpoints : undefined,
   }));

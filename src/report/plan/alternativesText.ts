@@ -27,7 +27,7 @@ import {
 import type { TableColumn } from "../format/tableColumns.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import { describeCurrentSetup, findToday } from "./currentSetupText.js";
-import { findRecommendedResult } from "./decision.js";
+import { findRecommendedResult, isRuledOut } from "./decision.js";
 import { isDowntimePriced, roundCostParts } from "./planCosts.js";
 
 const KIND_LABELS: Readonly<Record<OfferedOptionReason, string>> = {
@@ -55,7 +55,7 @@ export function describeOfferedOptions(plan: PlanSummary, isBrief: boolean): str
 }
 
 function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string {
-  const { is, changes, practices, verdict, feasible, why } = option;
+  const { is, changes, practices, verdict, why } = option;
   const names = joinWithAnd(is.flatMap((kind) => (kind === "cheapest" ? [] : `the ${KIND_LABELS[kind]}`)));
   const safeguards = formatAddedDataSafeguards(option.safeguards);
   // The last change is to provide the safeguards, which get a sentence of their own.
@@ -68,7 +68,7 @@ function describeOption(option: OfferedOptionSummary, plan: PlanSummary): string
   const caveat =
     verdict === "met"
       ? ""
-      : `${verdict === "missed" ? "does" : "may"} not meet the requirements.${feasible ? "" : ` ${toSentence(why[0] ?? "")}`}`;
+      : `${verdict === "missed" ? "does" : "may"} not meet the requirements.${isRuledOut(option, plan) ? ` ${toSentence(why[0] ?? "")}` : ""}`;
   const needs =
     safeguards && safeguards !== formatAddedDataSafeguards(findToday(plan)?.safeguards)
       ? ` That design needs ${safeguards}.`

@@ -53,17 +53,17 @@ export function formatBillOfMaterials(plan: PlanResult, style: TerminalStyle, da
 export function buildPurchaseTable(recommendation: Recommendation, currency: string): Block {
   const count = (item: BillOfMaterialsItem): number => countToBuy(recommendation, item, Number.POSITIVE_INFINITY);
   const speed = recommendation.disasterRecovery?.link?.bitsPerSecond;
-  const describeLink = (what: string): string | undefined =>
-    speed && /^site(Backup)?Line/.test(what) ? `${formatLinkSpeed(speed)}, priced in units of 1 Gbit/s` : undefined;
+  const describeLink = (item: string): string | undefined =>
+    speed && /^site(Backup)?Line/.test(item) ? `${formatLinkSpeed(speed)}, priced in units of 1 Gbit/s` : undefined;
   return buildColumnTable(recommendation.purchases, [
     [
       "Item",
-      ({ what, size = describeLink(what), owned }) =>
-        `${capitalize(formatPurchaseLabel(what))}${size ? ` (${size})` : ""}${owned ? ` (besides your ${formatInteger(owned)})` : ""}`,
+      ({ item, size = describeLink(item), owned }) =>
+        `${capitalize(formatPurchaseLabel(item))}${size ? ` (${size})` : ""}${owned ? ` (besides your ${formatInteger(owned)})` : ""}`,
     ],
     ["Quantity", (item) => (Number.isInteger(count(item)) ? formatInteger : formatNumber)(count(item))],
-    ["Unit price", ({ each }) => formatMoneyAmount(each, currency)],
-    ["Total", (item) => formatMoneyAmount(count(item) * item.each, currency)],
+    ["Unit price", ({ unitPrice }) => formatMoneyAmount(unitPrice, currency)],
+    ["Total", (item) => formatMoneyAmount(count(item) * item.unitPrice, currency)],
     ["When", (item) => formatDueDates(item, count(item), countToBuy(recommendation, item, 0))],
   ]);
 }

@@ -78,7 +78,7 @@ export function computeScheduledBusinessCase(
     buysTargets: Object.values(baseline.verdicts).some((verdict) => verdict !== "met"),
     purchases: recommendation.purchases
       .filter(({ every }) => every > YEAR)
-      .map((item) => ({ price: item.each * countExtra(item), every: item.every })),
+      .map((item) => ({ price: item.unitPrice * countExtra(item), every: item.every })),
   };
 }
 

@@ -3,7 +3,7 @@
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import { type DesignFeature, isPlacement } from "../../planner/designs/choices/designFeature.js";
 import { getFeatures } from "../../planner/designs/settingLabels.js";
-import { CHOICE_OF_STRATEGY, type HaDrChoice } from "../../results/planChoiceSchemas.js";
+import type { HaDrChoice } from "../../results/planChoiceSchemas.js";
 import type { CandidateIdentity, ComparedOption } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 
@@ -16,10 +16,6 @@ export const CHOICE_NAMES: Readonly<Record<HaDrChoice, string>> = {
 
 /** The repair contract that the name of a design leaves out. */
 export const USUAL_CONTRACT = "next-business-day";
-
-/** Returns the choice of an option. That of a job follows from its strategy. */
-export const getChoice = ({ choice, strategy }: Pick<ComparedOption, "choice" | "strategy">): HaDrChoice =>
-  choice ?? CHOICE_OF_STRATEGY[strategy];
 
 /** Lists the best design of each choice. It is empty if the plan compares no choices, as for a job. */
 export const listChoiceRows = ({ comparison }: PlanSummary): { choice: HaDrChoice; option: ComparedOption }[] =>

@@ -46,7 +46,7 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
       : [];
   const name = (option: ComparedOption): string => {
     // A cluster that the plan has not spread out has no placement among its features.
-    const isTogether = option.strategy === "ha" && option.id !== today && !getFeatures(option).some(isPlacement);
+    const isTogether = option.choice === "ha" && option.id !== today && !getFeatures(option).some(isPlacement);
     const own = listDistinctiveFeatures(option, comparison!.rows);
     const features = [
       ...(isTogether ? contrast : []),
@@ -108,11 +108,11 @@ const SHARED_CAUSES = ["rack", "zone", "region", "site", "facility"];
 /** Explains why a cluster in one place is down about as long as a single server; empty if none is. */
 export function explainSharedOutages(shown: readonly ComparisonRow[]): string[] {
   const rows = shown.map(({ option }) => option);
-  const single = rows.find(({ strategy }) => strategy === "none")?.downtimePerYear.mean;
+  const single = rows.find(({ choice }) => choice === "neither")?.downtimePerYear.mean;
   const { cause, share } =
     rows.find(
-      ({ strategy, downtimePerYear: { mean }, mainCause }) =>
-        strategy === "ha" &&
+      ({ choice, downtimePerYear: { mean }, mainCause }) =>
+        choice === "ha" &&
         single &&
         (mean ?? 0) >= SIMILAR_DOWNTIME_SHARE * single &&
         mainCause &&
@@ -137,7 +137,7 @@ export function selectMainRows(plan: PlanSummary, max: number): ComparisonRow[] 
     option === today ||
     option.id === plan.recommendation?.nearMiss?.id ||
     plan.comparison!.choices?.some(({ id }) => id === option.id) ||
-    (option.isBestOfStrategy && !(option.strategy === "none" && today?.strategy === "none"));
+    (option.isBestOfStrategy && !(option.choice === "neither" && today?.choice === "neither"));
   const isRival = ({ option }: ComparisonRow): number =>
     Number(plan.recommendation?.because.some(({ instead }) => instead === option.id) ?? false);
   const others = all.filter((row) => !isMain(row)).sort((a, b) => isRival(b) - isRival(a));

@@ -41,9 +41,9 @@ export const findCostGroup = (what: string): string =>
 
 /** Sums up what must be bought at the start and lasts for more than a year, without the servers that the user owns. */
 export const sumUpFront = (recommendation: Recommendation, items: Items = recommendation.purchases): number =>
-  sumBy(items, (one) => (one.every > YEAR ? one.each * countToBuy(recommendation, one, 0) : 0));
+  sumBy(items, (one) => (one.every > YEAR ? one.unitPrice * countToBuy(recommendation, one, 0) : 0));
 
-const sumPerYear = (items: Items): number => sumBy(items, (one) => (one.quantity * one.each * YEAR) / one.every);
+const sumPerYear = (items: Items): number => sumBy(items, (one) => one.costPerYear);
 
 /** Formats the amount of each group, and then their sum. Staff time is rounded as it is in the conclusion. */
 function formatColumn(groups: readonly CostGroup[], sumItems: (items: Items) => number, currency: string): string[] {
@@ -61,7 +61,7 @@ function explainCash(recommendation: Recommendation, currency: string): Section 
   const { purchases } = recommendation;
   const lasting = purchases.filter(({ every }) => every > YEAR);
   if (lasting.length === 0) return [];
-  const staff = purchases.filter((item) => !lasting.includes(item) && findCostGroup(item.what) === STAFF);
+  const staff = purchases.filter((line) => !lasting.includes(line) && findCostGroup(line.item) === STAFF);
   const fees = purchases.filter((item) => !lasting.includes(item) && !staff.includes(item));
   const amounts = [staff, lasting, fees].map(sumPerYear);
   const [time, depreciation, running] = formatPartsOfSum(amounts, currency);
@@ -82,7 +82,7 @@ function explainCash(recommendation: Recommendation, currency: string): Section 
 /** Builds the table of costs: what is paid up front, and the cost per year with that spread out. */
 export function buildCostSection(recommendation: Recommendation, currency: string): Section {
   const groups = [...Object.keys(KEYS_BY_GROUP), OTHER]
-    .map((name) => ({ name, items: recommendation.purchases.filter(({ what }) => findCostGroup(what) === name) }))
+    .map((name) => ({ name, items: recommendation.purchases.filter(({ item }) => findCostGroup(item) === name) }))
     .filter(({ items }) => items.length > 0);
   const upFront = formatColumn(groups, (items) => sumUpFront(recommendation, items), currency);
   const perYear = formatColumn(groups, sumPerYear, currency);

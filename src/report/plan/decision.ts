@@ -8,7 +8,7 @@ import { describeExclusionCount } from "../../planner/advice/sensitivity/explain
 import { describeAlternative } from "../../planner/designs/candidateNames.js";
 import { describeHostingEnvironment } from "../../planner/designs/environment/reportHostingEnvironment.js";
 import type { BreakEvenPoint, PlanResult } from "../../results/planResultSchema.js";
-import type { PlanSummary } from "../../results/planSummary.js";
+import type { CandidateSummary, PlanSummary } from "../../results/planSummary.js";
 import { formatCauseLabel } from "../format/labels.js";
 
 /** Returns the result of the recommended candidate; undefined if there is no recommendation. */
@@ -16,6 +16,10 @@ export const findRecommendedResult = <Plan extends PlanSummary>({
   recommendation,
   candidates,
 }: Plan): Plan["candidates"][number] | undefined => candidates.find(({ id }) => id === recommendation?.candidate.id);
+
+/** Whether an option is less sure to meet the targets than the recommendation. Its `why` then names those targets. */
+export const isRuledOut = ({ verdict }: Pick<CandidateSummary, "verdict">, plan: PlanSummary): boolean =>
+  verdict !== "met" && verdict !== findRecommendedResult(plan)?.verdict;
 
 /** Explains an obstacle that is no target. It names the scenario's keys, so it is only for those who wrote them. */
 export const describeExcludingConstraint = ({ obstacle }: PlanSummary): Message | undefined =>
@@ -107,7 +111,9 @@ export const UNCOVERED_RISKS_TITLE = "Not covered by the RTO and RPO";
  */
 export function listPlanInfeasibilityReasons({ obstacle, candidates }: PlanResult): string[] {
   const count = candidates.length;
-  const excludes = (obstacle?.excludes ?? []).filter(({ candidates: excluded, unclear }) => excluded + unclear > 0);
+  const excludes = (obstacle?.excludes ?? []).filter(
+    ({ candidates: excluded, inconclusive }) => excluded + inconclusive > 0,
+  );
   const isTooFew = excludes.some((entry) => entry.objective === "availability" && entry.candidates === count);
   return [
     ...excludes.map((entry) => describeExclusionCount(entry, count)),

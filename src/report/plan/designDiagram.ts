@@ -24,7 +24,7 @@ const MAX_SITES = 3;
 /** Builds the diagram of one copy of the recommended design. */
 export function buildDesignDiagram(recommendation: Recommendation, services: number): DesignDiagram {
   const { candidate, purchases } = recommendation;
-  const isBought = (item: string) => purchases.some(({ what }) => what === item);
+  const isBought = (item: string) => purchases.some((line) => line.item === item);
   const traits = findArchitecture(candidate.architecture)!;
   const domains = recommendation.scenario.sites as readonly RawFailureDomain[] | undefined;
   const safeguards = listSafeguards(recommendation, isBought);

@@ -23,7 +23,6 @@ type OptionFigures = Pick<
 export type JudgedOption = OptionFigures &
   Pick<
     ComparedOption,
-    | "strategy"
     | "choice"
     | "isBestOfStrategy"
     | "isBaselineOnly"
@@ -53,7 +52,7 @@ export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
   // Its marks would claim what an inconclusive plan has not shown.
   if (listUncheckedRequirements(plan).length > 0) return undefined;
   const { id, infrastructure, total, downtimePerYear, serverFailure, disasterRecovery } = gap.design;
-  const { title, strategy, verdict, verdicts } = gap.design;
+  const { title, choice, verdict, verdicts } = gap.design;
   const figures: OptionFigures = plan.candidates.find((candidate) => candidate.id === id) ?? {
     id,
     infrastructure,
@@ -67,7 +66,7 @@ export function findTwoSiteOption(plan: PlanSummary): NamedOption | undefined {
     ...figures,
     ...(serverFailure && disasterRecovery && { serverFailure, disasterRecovery }),
     name: title,
-    strategy,
+    choice,
     isBestOfStrategy: true,
     isBaselineOnly: false,
     verdict,

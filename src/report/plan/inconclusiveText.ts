@@ -2,6 +2,7 @@ import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { advice, flag, type Message, say, toTypedText } from "../../input/format/messages/message.js";
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { describeAlternative, describeCandidate } from "../../planner/designs/candidateNames.js";
 import { toSentence } from "../../planner/judgment/sentences.js";
 import type { CandidateSummary, PlanSummary } from "../../results/planSummary.js";
@@ -15,8 +16,11 @@ export function findCheaperInconclusive(plan: PlanSummary): CandidateSummary | u
   // An option that buys as much is cheaper only if its downtime costs less beyond sampling error.
   const isCheaper = (a: CandidateSummary, b: CandidateSummary): boolean =>
     cost(a) < cost(b) && (a.infrastructure < b.infrastructure || a.total.high < b.total.low);
+  // These lost for another reason than a doubt about the targets.
+  const { ties = [], cheaperWithRisk } = plan.recommendation ?? {};
   return plan.candidates
-    .filter((candidate) => candidate.unclear && (!own || isCheaper(candidate, own)))
+    .filter(({ id, verdict }) => verdict === "inconclusive" && !ties.includes(id) && id !== cheaperWithRisk?.id)
+    .filter((candidate) => !own || isCheaper(candidate, own))
     .sort((a, b) => cost(a) - cost(b))[0];
 }
 
@@ -60,6 +64,8 @@ export function adviseThorough(plan: PlanSummary): Message[] {
   const open = findCheaperInconclusive(plan);
   const isThorough = (plan.asked.needs as { thorough?: boolean } | undefined)?.thorough;
   const isSampled =
-    open && !open.fewObservations && (open.rto === "inconclusive" ? open.kept?.mean != null : open.method !== "exact");
+    open &&
+    !open.fewObservations &&
+    (open.rto === "inconclusive" ? open.kept?.mean != null : usesSimulation(open.solver));
   return flattenAndDropFalsy(isSampled && !isThorough && advice`Use ${flag("--thorough")} to simulate it at length.`);
 }

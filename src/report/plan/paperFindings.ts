@@ -130,7 +130,6 @@ export function listUpgrades(plan: PlanResult, rows: readonly StrategyRow[]): st
 export function listDoubts(plan: PlanResult): string[] {
   const { recommendation, notCovered = [], assumed, backupProtection } = plan;
   const { text, decisive = [] } = recommendation!.robustness ?? {};
-  const recovery = recommendation!.disasterRecovery;
   const [first, ...others] = decisive.map((one) => one.text);
   const beyond = unique(notCovered.flatMap(({ label, extraCostPerYear }) => (extraCostPerYear === null ? label : [])));
   return flattenAndDropFalsy(
@@ -138,7 +137,6 @@ export function listDoubts(plan: PlanResult): string[] {
     describeLossyFailovers(plan),
     describeAcceptedFaults(recommendation!.acceptedFaults),
     describeDataThreats(backupProtection?.threats),
-    !recommendation!.siteLossTurn && recovery?.ifRarer?.text,
     beyond.length > 0 && `Recovery from ${joinWithAnd(beyond, "or")} would miss your targets with every option.`,
     first ?? text ?? (assumed && `${DEFAULTS_NOTE} ${toSentence(assumed)}`),
     describeForecastAccuracy(plan),

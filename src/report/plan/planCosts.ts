@@ -116,11 +116,11 @@ export const countToBuy = (
 
 /** Computes what is spent in the first year: new hardware at its full price, plus one year of running costs. */
 export const computeFirstYearCost = (recommendation: Recommendation): number =>
-  sumBy(recommendation.purchases, (item) => item.each * countToBuy(recommendation, item, YEAR));
+  sumBy(recommendation.purchases, (item) => item.unitPrice * countToBuy(recommendation, item, YEAR));
 
 /** Computes the infrastructure cost per year, with hardware spread over its lifetime. */
 export const computeAnnualInfrastructureCost = ({ purchases }: Recommendation): number =>
-  sumBy(purchases, ({ quantity, each, every }) => (quantity * each * YEAR) / every);
+  sumBy(purchases, ({ costPerYear }) => costPerYear);
 
 const PURCHASE_LABELS: ReadonlyMap<string, string> = new Map([
   ["instance", "cloud instance"],

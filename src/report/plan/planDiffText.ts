@@ -8,7 +8,7 @@ import { headline, list, paragraph, type Section, table, titledSection } from ".
 import { capitalize } from "../format/labels.js";
 import { explainOtherRelease } from "../format/otherRelease.js";
 import { renderDocument, type TerminalStyle } from "../format/renderDocument.js";
-import { findRecommendedResult } from "./decision.js";
+import { findRecommendedResult, isRuledOut } from "./decision.js";
 import { formatTotalAnnualCost } from "./planCosts.js";
 
 /**
@@ -82,8 +82,8 @@ function listMetricRows(before: PlanResult, after: PlanResult): string[][] {
 /** The most candidates listed per section. */
 const MAX_LISTED = 4;
 
-const explainUnmet = ({ feasible, why }: CandidateResult): string =>
-  feasible ? "the result is inconclusive" : why.join("; ");
+const explainUnmet = (option: CandidateResult, plan: PlanResult): string =>
+  isRuledOut(option, plan) ? option.why.join("; ") : "the result is inconclusive";
 
 /** Lists the candidates that meet the requirements in `plan` but not in `other`, with the reasons why they do not. */
 function listMetOnlyIn(plan: PlanResult, other: PlanResult, reasonPrefix: string): string[] {
@@ -91,6 +91,6 @@ function listMetOnlyIn(plan: PlanResult, other: PlanResult, reasonPrefix: string
   const gained = plan.candidates.filter(({ id, verdict }) => verdict === "met" && failed.has(id));
   const shown = gained
     .slice(0, MAX_LISTED)
-    .map((one) => `${capitalize(formatCandidate(one))}: ${reasonPrefix}${explainUnmet(failed.get(one.id)!)}.`);
+    .map((one) => `${capitalize(formatCandidate(one))}: ${reasonPrefix}${explainUnmet(failed.get(one.id)!, other)}.`);
   return gained.length > MAX_LISTED ? [...shown, `and ${gained.length - MAX_LISTED} more`] : shown;
 }

@@ -150,7 +150,7 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
     describeSemiSync(plan),
     plan.recommendation!.cheaperWithRisk?.text,
     // One rate is enough, and that at which the choice turns is stated with the totals.
-    !plan.recommendation!.siteLossTurn && flattenAndDropFalsy(recovery.breakEven?.text, recovery.ifRarer?.text),
+    !plan.recommendation!.siteLossTurn && recovery.breakEven?.text,
     recovery.faster?.map(({ text }) => text),
   );
 }

@@ -1,6 +1,7 @@
 import { formatRoughMoney } from "../../input/format/numbers.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { roundEstimatedCost } from "../../planner/advice/explanation/roundedTotals.js";
+import type { HaDrChoice } from "../../results/planChoiceSchemas.js";
 import type { ComparedOption, PlanResult } from "../../results/planResultSchema.js";
 import { findCheaperInconclusive } from "./inconclusiveText.js";
 import { roundTotalAnnualCost } from "./planCosts.js";
@@ -14,12 +15,16 @@ export const listDecidingReasons = (plan: PlanResult): string[] => [
     .map(({ text }) => text),
 ];
 
+const includesHa = (choice: HaDrChoice): boolean => choice === "ha" || choice === "both";
+
 function explainStrategyChoice({ recommendation, comparison, currency }: PlanResult): string[] {
   if (!recommendation || !comparison) return [];
-  const [strategy, name] = recommendation.strategy.startsWith("ha") ? ["dr", "DR alone"] : ["ha", "HA"];
+  const hasHa = includesHa(recommendation.choice);
+  const name = hasHa ? "DR alone" : "HA";
   const own = comparison.rows.find(({ id }) => id === recommendation.candidate.id);
-  // HA in two sites is HA too.
-  const rivals = comparison.rows.filter((row) => row.strategy.startsWith(strategy!) && row.isBestOfStrategy);
+  const rivals = comparison.rows.filter(
+    ({ choice, isBestOfStrategy }) => isBestOfStrategy && (hasHa ? choice === "dr" : includesHa(choice)),
+  );
   const rival = rivals.find(({ verdicts }) => !Object.values(verdicts).includes("missed")) ?? rivals[0];
   if (!own || !rival || recommendation.because.some(({ instead }) => instead === rival.id)) return [];
   const missed = comparison.targets.filter(({ objective }) => rival.verdicts[objective] === "missed");

@@ -19,7 +19,7 @@ import {
 } from "../format/document.js";
 import { describeYearlyRecovery, titleSiteLoss } from "../format/recoveryPhrases.js";
 import { COSTS_NOTE } from "../html/sharedReportParts.js";
-import { getChoice, listChoiceRows } from "./choiceRows.js";
+import { listChoiceRows } from "./choiceRows.js";
 import {
   type ComparisonRow,
   explainSharedOutages,
@@ -52,7 +52,7 @@ export function findBaselineRow(plan: PlanSummary): ComparedOption | undefined {
   const { rows = [], choices } = plan.comparison ?? {};
   if (today !== undefined) return rows.find(({ id }) => id === today);
   if (choices) return listChoiceRows(plan).find(({ choice }) => choice === "neither")?.option;
-  return rows.find(({ strategy, practices }) => strategy === "none" && !practices?.length);
+  return rows.find(({ choice, practices }) => choice === "neither" && !practices?.length);
 }
 
 /** Selects the current setup, and the best design of each choice. */
@@ -62,7 +62,7 @@ export function selectStrategyRows(plan: PlanResult): StrategyRow[] {
   const choices = listChoiceRows(plan).map(({ option: { id } }) => all.find(({ option }) => option.id === id)!);
   const todays = all.filter((row) => row.option.id === today && !choices.includes(row));
   return (choices.length > 0 ? [...todays, ...choices] : selectBestOfStrategies(plan, all)).map((row) => {
-    const name = STRATEGY_NAMES[getChoice(row.option)];
+    const name = STRATEGY_NAMES[row.option.choice];
     return {
       ...row,
       label: todays.includes(row) ? "Today" : `${name}${row.option.id === today ? ", as today" : ""}`,
@@ -79,7 +79,7 @@ function selectBestOfStrategies(plan: PlanResult, all: readonly ComparisonRow[])
   const rivals = others.filter(
     ({ option, isRecommended }) =>
       isRecommended ||
-      (option.isBestOfStrategy && !(option.strategy === "none" && baseline?.option.strategy === "none")),
+      (option.isBestOfStrategy && !(option.choice === "neither" && baseline?.option.choice === "neither")),
   );
   const fillers = others
     .filter((row) => !rivals.includes(row))
@@ -223,7 +223,7 @@ function buildLegend(plan: PlanResult, rows: readonly ComparisonRow[]): string {
     explainOtherMisses(plan, rows).map((text) => text.slice(0, -1)),
   );
   const absent = Object.entries({ neither: "no redundancy", dr: "DR alone", ha: "HA alone" })
-    .filter(([strategy]) => rows.every(({ option }) => getChoice(option) !== strategy))
+    .filter(([choice]) => rows.every(({ option }) => option.choice !== choice))
     .map(([, name]) => name);
   return flattenAndDropFalsy(
     verdicts.length > 0 && `${marks.join(", ")}.`,

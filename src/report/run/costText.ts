@@ -48,14 +48,14 @@ export function describeAnnualCost({
   return `${sum} (${base} + ${lost === 0 ? `<${money(1)}` : money(lost)} downtime)`;
 }
 
-/** Names a cost item, which results identify by the key of its price: "80 × staffHour" gives "80 × staff hour". */
-const formatCostItemLabel = (what: string): string => camelCaseToWords(what).replace(/\blicence\b/, "license");
+/** Names a cost item, which results identify by the key of its price: "staffHour" gives "staff hour". */
+const formatCostItemLabel = (item: string): string => camelCaseToWords(item).replace(/\blicence\b/, "license");
 
 function infrastructureRows({ lines, infrastructure, currency }: CostResult): Inline[][] {
   return [
-    ...lines.map(({ what, perYear, source, grade }) => [
-      formatCostItemLabel(what),
-      formatMoneyAmount(perYear, currency),
+    ...lines.map(({ item, quantity, costPerYear, source, grade }) => [
+      `${quantity === 1 ? "" : `${Number(quantity.toFixed(3)) || quantity} × `}${formatCostItemLabel(item)}`,
+      formatMoneyAmount(costPerYear, currency),
       [formatGrade({ grade }), cite(`: ${source}`)],
     ]),
     ["Infrastructure cost", formatMoneyAmount(infrastructure, currency)],

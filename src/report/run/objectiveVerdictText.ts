@@ -5,7 +5,7 @@ import { INCIDENT_LABELS } from "../../objectives/formatRtoRpoCompliance.js";
 import type { ObjectiveRow, RtoResult, RtoResultPerDisruption } from "../../objectives/objectiveResultSchemas.js";
 import { describeWhereRtoClockStops } from "../../objectives/rto.js";
 import { formatDesignName } from "../../results/namedRunResults.js";
-import type { RunResult, SolverMethod } from "../../results/runResult.js";
+import type { RunResult } from "../../results/runResult.js";
 import { nameArchitecture } from "../comparison/shownDesigns.js";
 import type { ForecastableResult } from "../forecast/phrases.js";
 import { formatClusterOnlyRtoHint } from "../forecast/phrases.js";
@@ -74,20 +74,21 @@ function classRow(name: string, { objective, violationsPerYear, kept }: RtoResul
 }
 
 /** Describes in full sentences the RTO that the design could meet, or why it is unknown. */
-function describeAchievableRto({ promise, outageDuration, method, unavailability }: RunResult): string {
+function describeAchievableRto({ promise, outageDuration, solver, unavailability }: RunResult): string {
   const { rto95, rto99 } = promise;
   if (rto95 === null && unavailability.mean === 1) return "None, because the service never recovers.";
-  if (rto95 === null) return UNKNOWN_RTO_REASONS[method];
+  if (rto95 === null) return UNKNOWN_RTO_REASONS[solver];
   const p99 = rto99 === null ? "" : `, and 99% within ${formatRoughDuration(rto99)}`;
   const longest =
-    outageDuration && method === "crude"
+    outageDuration && solver === "monte-carlo"
       ? ` The longest simulated outage lasted ${formatRoughDuration(outageDuration.max)}.`
       : "";
   return `95% of outages end within ${formatRoughDuration(rto95)}${p99}.${longest}`;
 }
 
-const UNKNOWN_RTO_REASONS: Readonly<Record<SolverMethod, string>> = {
-  crude: "Unknown, because no outage was observed.",
-  accelerated: "Unknown, because too few outages were observed.",
-  exact: "Unknown, because the exact solver does not compute percentiles of outage duration. Use hasim run.",
+const UNKNOWN_RTO_REASONS: Readonly<Record<RunResult["solver"], string>> = {
+  "monte-carlo": "Unknown, because no outage was observed.",
+  "rare-event": "Unknown, because too few outages were observed.",
+  markov: "Unknown, because the exact solver does not compute percentiles of outage duration. Use hasim run.",
+  episodes: "Unknown, because failure episodes gave no percentiles of outage duration. Use --method monte-carlo.",
 };

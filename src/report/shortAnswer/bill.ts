@@ -1,43 +1,32 @@
 // The bill of an answer.
 
 import { groupBy, sumBy } from "../../kernel/collections.js";
+import type { BillLine } from "../../results/billLine.js";
 import type { CostResult } from "../../results/runResult.js";
-import type { BillLine, ShortAnswer } from "../../results/shortAnswerSchema.js";
+import type { ShortAnswer } from "../../results/shortAnswerSchema.js";
 import { countPayingClusters } from "../../study/cost/siteCosts.js";
 import { formatPurchaseLabel } from "../plan/planCosts.js";
 
 /** A line of a bill, and whether its price is paid once. */
 export type PricedLine = BillLine & { readonly isBought: boolean };
 
-/** The kinds of the items of a price list. Any other is hardware if it is bought. */
-const KINDS: readonly (readonly [item: RegExp, kind: BillLine["kind"]])[] = [
-  [/licen[cs]e/i, "licenses"],
-  [/^repair contract|^hardwareSupport/, "support"],
-  [/^power/, "power"],
-  [/^staffHour|Upkeep$|^siteFailoverTests/, "staff"],
-];
-
-export const classifyItem = (item: string, isBought: boolean): BillLine["kind"] =>
-  KINDS.find(([pattern]) => pattern.test(item))?.[1] ?? (isBought ? "hardware" : "other");
-
-/** Makes a line of an item of the price list. */
-export const toPricedLine = (line: Omit<PricedLine, "kind">, label = formatPurchaseLabel(line.item)): PricedLine => ({
+/** Gives a line the name for people. */
+export const toPricedLine = (
+  line: BillLine,
+  isBought: boolean,
+  label = formatPurchaseLabel(line.item),
+): PricedLine => ({
   ...line,
   item: label,
-  kind: classifyItem(line.item, line.isBought),
+  isBought,
 });
 
 /** Lists the lines of a cluster, or of identical clusters that share their sites. */
 export const listClusterLines = (lines: CostResult["lines"], clusters = 1): PricedLine[] =>
-  lines.map(({ item, quantity, unitPrice, isBought, perYear }) => {
-    const copies = countPayingClusters({ name: item! }, clusters);
-    return toPricedLine({
-      item: item!,
-      quantity: copies * quantity!,
-      unitPrice: unitPrice!,
-      costPerYear: copies * perYear,
-      isBought: isBought!,
-    });
+  lines.map((line) => {
+    const copies = countPayingClusters({ name: line.item }, clusters);
+    const ofAll = { ...line, quantity: copies * line.quantity, costPerYear: copies * line.costPerYear };
+    return toPricedLine(ofAll, line.isBought);
   });
 
 /** Half a cent, which covers the rounding of sums. */

@@ -9,7 +9,7 @@ import type { AnswerFigures, AnswerRow } from "../../results/shortAnswerSchema.j
 import { cannotAdvance } from "../../study/workload/gpuJob.js";
 import { nameRecommendedDesign } from "../answer/planConclusion.js";
 import { selectRows } from "../answer/planTable.js";
-import { getChoice, nameChoiceDesign } from "../plan/choiceRows.js";
+import { nameChoiceDesign } from "../plan/choiceRows.js";
 import { findRecommendedResult } from "../plan/decision.js";
 import { countToBuy, isDowntimePriced } from "../plan/planCosts.js";
 import { toPricedLine, totalBill } from "./bill.js";
@@ -27,7 +27,7 @@ export function summarizeClusterPlan({ summary: plan, lookups }: SummarizedPlan)
     ({ name, option }): AnswerRow => ({
       name,
       verdict: isJudged ? option.verdict : null,
-      choice: getChoice(option),
+      choice: option.choice,
       ...identifyDesign(
         plan,
         comparison!.rows.find(({ id }) => id === option.id),
@@ -44,28 +44,20 @@ export function summarizeClusterPlan({ summary: plan, lookups }: SummarizedPlan)
   const { candidate, purchases } = recommendation;
   const own = findRecommendedResult(plan)!;
   const row = comparison?.rows.find(({ id }) => id === candidate.id);
-  const lines = purchases.map(({ what, quantity, each, every }) =>
-    toPricedLine({
-      item: what,
-      quantity,
-      unitPrice: each,
-      costPerYear: (quantity * each * YEAR) / every,
-      isBought: every !== YEAR,
-    }),
-  );
+  const lines = purchases.map((line) => toPricedLine(line, line.every !== YEAR));
   const growing = lookups.findPurchaseSchedule() ?? null;
   const bought = purchases.filter(({ every }) => every !== YEAR);
   return {
     ...common,
     verdict: cannotAdvance(own.gpuJob) ? "missed" : selectVerdict(assessment!),
     design: nameRecommendedDesign(plan),
-    choice: own.gpuJob ? null : getChoice(row ?? recommendation),
+    choice: own.gpuJob ? null : recommendation.choice,
     servers: candidate.nodes * candidate.copies,
     ...selectDowntime(assessment!),
     ...(row && selectRecoveries(row)),
     ...toCosts(own.infrastructure, sumLosses(own)),
     ...totalBill(lines, own.infrastructure),
-    priceNow: sumBy(bought, (item) => item.each * countToBuy({ growing }, item, 0)),
+    priceNow: sumBy(bought, (item) => item.unitPrice * countToBuy({ growing }, item, 0)),
     targets: listTargets(assessment!, {
       getFailures: () => plan.failureTable,
       budget: comparison?.budget === undefined ? undefined : { amount: comparison.budget, cost: own.infrastructure },

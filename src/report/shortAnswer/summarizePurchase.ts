@@ -2,6 +2,7 @@ import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelp
 import { sum, sumBy, unique } from "../../kernel/collections.js";
 import { findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
 import { SHOWN_QUOTES } from "../../planner/sizing/purchase/quoteBounds.js";
+import { classifyItem } from "../../results/billLine.js";
 import { listHostPurchases } from "../../results/hostPurchases.js";
 import type { PurchasePlan, PurchaseSize } from "../../results/purchaseSchema.js";
 import type { AnswerRow } from "../../results/shortAnswerSchema.js";
@@ -9,7 +10,7 @@ import { comparesDesigns, findRow, nameHostDesign } from "../capacity/designText
 import { formatItemName, formatQuoteName, getChosenSize } from "../capacity/purchaseText.js";
 import type { PurchaseResult } from "../capacity/purchaseView.js";
 import { viewPurchase } from "../capacity/viewPurchase.js";
-import { classifyItem, type PricedLine, totalBill } from "./bill.js";
+import { type PricedLine, totalBill } from "./bill.js";
 import { type AnswerParts, selectDowntime, selectVerdict, toCosts, toDowntime, toRecovery } from "./figures.js";
 import { listTargets } from "./targets.js";
 

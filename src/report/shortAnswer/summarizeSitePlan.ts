@@ -33,9 +33,7 @@ export function summarizeStackPlan(plan: StackPlanResult): AnswerParts {
   const { recommendation: best, assessment, disasterRecovery: recovery, overall, currency } = plan;
   const getFailures = (service: string | undefined) =>
     plan.failureTable?.filter(({ subject }) => service === undefined || subject === service);
-  const lines = (best?.purchases ?? []).map(({ what, quantity, each, every, perYear }) =>
-    toPricedLine({ item: what, quantity, unitPrice: each, costPerYear: perYear, isBought: every !== YEAR }),
-  );
+  const lines = (best?.purchases ?? []).map((line) => toPricedLine(line, line.every !== YEAR));
   const hasTargets = plan.today.targets.length > 0 || plan.budget !== null;
   const local: AnswerParts = {
     verdict: hasTargets ? judgeLocalChanges(plan) : null,
@@ -81,17 +79,8 @@ function addRecovery(
   costPerYear: number,
 ): AnswerParts {
   const tiers = covers(recovery, "site") ? recovery.tiers : [];
-  const purchases = recovery.purchases.map(({ item, quantity, price, costPerYear: yearly }) =>
-    toPricedLine(
-      {
-        item,
-        quantity,
-        unitPrice: quantity && (price ?? yearly) / quantity,
-        costPerYear: yearly,
-        isBought: price !== null,
-      },
-      `recovery: ${labelRecoveryItem(item)}`,
-    ),
+  const purchases = recovery.purchases.map((line) =>
+    toPricedLine(line, line.price !== null, `recovery: ${labelRecoveryItem(line.item)}`),
   );
   const attacked = getCoveredRansomware(recovery)?.tiers ?? [];
   return {

@@ -190,7 +190,7 @@ function listSavingFigures({ today, recommendation: best, currency }: StackPlanR
   const saving = roundEstimatedCost(today.totalCost - best.totalCost);
   const purchases = best.purchases
     .filter(({ quantity, every }) => quantity > 0 && every > YEAR)
-    .map(({ quantity, each, every }) => ({ price: quantity * each, every }));
+    .map(({ quantity, unitPrice, every }) => ({ price: quantity * unitPrice, every }));
   return listReturnFigures({ currency, saving, purchases });
 }
 

@@ -238,10 +238,10 @@ export function buildStackPurchaseTable({ recommendation, changes, currency }: S
     `${quantity < 0 ? "−" : ""}${(Number.isInteger(quantity) ? formatInteger : formatNumber)(Math.abs(quantity))}`;
   return buildColumnTable(recommendation?.purchases ?? [], [
     ["For", (item) => item.for ?? "the stack"],
-    ["Item", ({ what }) => (isUpgrade(what) ? what : capitalize(formatPurchaseLabel(what)))],
+    ["Item", ({ item }) => (isUpgrade(item) ? item : capitalize(formatPurchaseLabel(item)))],
     ["Quantity", ({ quantity }) => formatQuantity(quantity)],
-    ["Unit price", ({ each }) => formatMoneyAmount(each, currency)],
+    ["Unit price", ({ unitPrice }) => formatMoneyAmount(unitPrice, currency)],
     ["Paid", ({ every }) => (every === YEAR ? "yearly" : `every ${formatDuration(every)}`)],
-    ["Per year", ({ perYear }) => formatExtraCost(perYear, currency)],
+    ["Per year", ({ costPerYear }) => formatExtraCost(costPerYear, currency)],
   ]);
 }

@@ -126,7 +126,9 @@ export const formatStackPurchases = createDocumentFormatter((plan: StackPlanResu
         paragraph("There is nothing to buy. Run hasim plan without --buy to see why."),
       ],
     ];
-  const firstYear = sumBy(best.purchases, ({ quantity, each, perYear }) => (quantity > 0 ? quantity * each : perYear));
+  const firstYear = sumBy(best.purchases, ({ quantity, unitPrice, costPerYear }) =>
+    quantity > 0 ? quantity * unitPrice : costPerYear,
+  );
   const [first, annual] = [firstYear, best.extraCost].map((amount) => formatExtraCost(amount, currency));
   const cost =
     first === annual

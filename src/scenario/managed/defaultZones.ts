@@ -3,6 +3,7 @@ import {
   flattenFailureDomains,
   type RawFailureDomain,
 } from "../../cluster/failureDomains/sitesSection.js";
+import { mapValues } from "../../kernel/collections.js";
 import type { RawPool } from "../stack/poolSchema.js";
 import { withLargestHosts } from "../stack/resolvePools.js";
 import type { RawServiceStack, RawStackService } from "../stack/stackSchema.js";
@@ -60,9 +61,6 @@ export function withDefaultZones(stack: RawServiceStack): RawServiceStack {
     ...(stack.pools && { pools: mapValues(stack.pools, spreadHosts) }),
   };
 }
-
-const mapValues = <T>(record: Readonly<Record<string, T>>, change: (value: T) => T): Record<string, T> =>
-  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
 
 /** Divides nodes among domains, with the remainder in the first ones. Domains that get none are omitted. */
 const divideEvenly = (nodes: number, names: readonly string[]): [string, number][] =>

@@ -104,6 +104,8 @@ export interface MetricExpectation {
 export function resolveMetricExpectation({ within, between, ...rest }: RawMetricExpectation): MetricExpectation {
   return {
     ...rest,
+    // Scenarios from before 0.9.0 have another word for this verdict.
+    ...(rest.equals === "undecided" && { equals: "inconclusive" }),
     ...(between && { between: [between[0], between[1]] }),
     within: typeof within === "number" ? { relative: within } : within,
   };

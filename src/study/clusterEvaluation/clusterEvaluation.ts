@@ -10,6 +10,7 @@ import { computeEpisodeMetrics } from "../../metrics/fromEpisodes.js";
 import { computeJobMetrics, findQueuedMode, hasJobClosedForm } from "../../metrics/fromJobClosedForm.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
 import type { RecoveryEstimator, RecoveryQuery } from "../../objectives/failures/clusterFailures.js";
@@ -92,7 +93,7 @@ export class ClusterEvaluation {
   get fallback(): SimulationFallback | undefined {
     if (isSolvedAsJob(this.cluster)) return undefined;
     if ("refusal" in this.solution) return this.solution.refusal;
-    return this.getMetrics().method === "exact" ? undefined : "workload";
+    return usesSimulation(this.getMetrics().solver) ? "workload" : undefined;
   }
 
   /**

@@ -2,6 +2,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { pairedDifferenceInterval } from "../../kernel/statistics/means/meanInterval.js";
 import { SERVICE_DOWN_SHARE_REWARD_INDEX } from "../../kernel/stochasticModel.js";
 import type { MonteCarloSample } from "../../metrics/monteCarloSample.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
 import { countDefaultsOfAll } from "../../results/assumptionSchemas.js";
 import {
@@ -82,7 +83,7 @@ export function compareDesigns(
     const first = rows[0]!;
     const sample = evaluations[i + 1]!.sample;
     const firstSample = evaluations[0]!.sample;
-    const isExact = row.method === "exact" && first.method === "exact";
+    const isExact = !usesSimulation(row.solver) && !usesSimulation(first.solver);
     const impacts = listServiceImpactDifferences(row, first);
     return {
       architecture: row.architecture,

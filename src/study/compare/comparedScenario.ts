@@ -4,6 +4,7 @@ import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import type { ClusterOrStackResult, ComparedStackResult } from "../../results/comparableResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
@@ -34,7 +35,7 @@ export function evaluateComparedStack(query: ServiceStackWithDesigns, given: Sol
   const options = withoutEpisodeMethod(given);
   const compared: ServiceStackWithDesigns = { ...query, isCompared: true };
   const result = addStackSloAssessment(evaluateStack(compared, main), query, options);
-  const isCombined = result.method === "combined" || result.method === "exact";
+  const isCombined = result.solver === "combined" || result.solver === "markov";
   return {
     ...result,
     fingerprints: listFingerprints(query),
@@ -52,7 +53,7 @@ function listImportances(query: ServiceStackWithDesigns, options: SolverRunOptio
   const { alone, diagram } = analyzeStackByDecomposition(query, { ...options, progress: undefined });
   return Object.fromEntries(
     [...groupMembers(query)]
-      .filter(([, [first]]) => query.clusters[first] && alone[first]!.result?.method !== "exact")
+      .filter(([, [first]]) => query.clusters[first] && usesSimulation(alone[first]!.result?.solver ?? "monte-carlo"))
       .map(([name, members]) => [name, sumBy(members, (member) => diagram.getImportance(diagram.whole.down, member))]),
   );
 }

@@ -30,7 +30,7 @@ export function addCostOrder(sized: SizedDesigns, resolve: DesignFromOverridesFn
       const other = sizeForEqualWorkload(architectures, { services }, (sizing) => resolve({ ...sizing, state }));
       if ("problems" in other) return [];
       const infrastructure = other.contenders.map((query, i) => {
-        const each = sumBy(listInfrastructureCosts(query.scenario, query.design), ({ perYear }) => perYear);
+        const each = sumBy(listInfrastructureCosts(query.scenario, query.design), ({ costPerYear }) => costPerYear);
         return sumCostOfCopies(other.work.bought[i]!.copies, each, sumCostSharedByCopies(query));
       });
       const holds = infrastructure.every((cost, i) => i === 0 || cost < infrastructure[i - 1]!);

@@ -13,6 +13,7 @@ import { shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { getPlatform } from "../../platforms/registry.js";
 import { sumAnnualCost } from "../../results/assessmentSchema.js";
+import { classifyItem } from "../../results/billLine.js";
 import type { CostResult } from "../../results/runResult.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { PriceListItem, Purchase, RepairContract, Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -54,7 +55,7 @@ export function computeAnnualCost(
 ): CostResult {
   const items = listInfrastructureItems(scenario, design);
   const lines = annualizeItems(items);
-  const infrastructure = lines.reduce((sum, line) => sum + line.perYear, 0);
+  const infrastructure = lines.reduce((sum, line) => sum + line.costPerYear, 0);
   const { downtimeCost } = scenario;
   const { outage, credits } = computeOutageCosts(scenario, estimateCostWeightedDowntime(scenario, metrics), metrics);
   const isDataPriced = scenario.state === "stateful" && (scenario.dataLossCost ?? scenario.dataValue) !== undefined;
@@ -245,16 +246,19 @@ export const sumCostOfClusters = (clusters: number, scenario: Scenario, design: 
 
 /** Converts things to buy into lines of annual cost. */
 export function annualizeItems(items: readonly Purchase[]): CostLine[] {
-  return items.map((item) => ({
-    what: item.quantity === 1 ? item.name : `${Number(item.quantity.toFixed(3)) || item.quantity} × ${item.name}`,
-    item: item.name,
-    quantity: item.quantity,
-    unitPrice: item.price.amount,
-    isBought: (item.lifetime ?? YEAR) !== YEAR,
-    perYear: annualize(item),
-    source: item.price.source,
-    grade: item.price.grade,
-  }));
+  return items.map((item) => {
+    const isBought = (item.lifetime ?? YEAR) !== YEAR;
+    return {
+      item: item.name,
+      kind: classifyItem(item.name, isBought),
+      quantity: item.quantity,
+      unitPrice: item.price.amount,
+      costPerYear: annualize(item),
+      isBought,
+      source: item.price.source,
+      grade: item.price.grade,
+    };
+  });
 }
 
 /**

@@ -186,10 +186,10 @@ const MAX_SHARE_OF_LONGEST = 0.05;
  * Taken at face value, that of another method could use up the whole mean.
  */
 function selectOutageDurations(
-  { method, outageDuration }: RunResult | StackResult,
+  { solver, outageDuration }: RunResult | StackResult,
   mean: number,
 ): DurationQuantiles | null {
-  if (outageDuration === null || method === "crude" || !(mean > 0)) return outageDuration;
+  if (outageDuration === null || solver === "monte-carlo" || !(mean > 0)) return outageDuration;
   const { count, max } = outageDuration;
   return { ...outageDuration, count: Math.max(count, max / (MAX_SHARE_OF_LONGEST * mean)) };
 }

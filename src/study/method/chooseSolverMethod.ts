@@ -1,9 +1,10 @@
 import { formatInteger } from "../../input/format/numbers.js";
-import type { SolverMethod } from "../../results/runResult.js";
+import type {} from "../../results/runResult.js";
 import type { EpisodeRefusal } from "../../solvers/episodes/episodeRefusal.js";
 import type { EpisodeSolution } from "../../solvers/episodes/solveEpisodes.js";
 import { formatRoughCount, type ImportanceSamplingRun } from "./rareEventRun.js";
 import type { SequentialMonteCarloRun } from "./runMonteCarlo.js";
+import type { SolverMethod } from "./solverRunOptions.js";
 
 /** Cheap advance measurements of a design, used to choose a method. Work is counted in activities. */
 export interface SolverSelectionMetrics {

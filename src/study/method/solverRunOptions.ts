@@ -1,6 +1,8 @@
 import type { ExactSolverOptions } from "../../metrics/fromMarkovChain.js";
-import type { SolverMethod } from "../../results/runResult.js";
 import type { RareEventTuning } from "../../solvers/rareEvent/rareEventSimulator.js";
+
+/** Monte Carlo, a solver that does not sample, or rare-event sampling. */
+export type SolverMethod = "crude" | "exact" | "accelerated";
 
 /** The time limit of a run. Code below the command line never reads a clock, so the caller supplies these functions. */
 export interface WallClockLimit {

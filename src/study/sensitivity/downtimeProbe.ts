@@ -1,4 +1,5 @@
 import { lazily } from "../../kernel/memoize.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import type { WallClockLimit } from "../method/solverRunOptions.js";
@@ -7,7 +8,6 @@ import {
   type DowntimeReadings,
   estimateFactor,
   isReportable,
-  isSimulated,
   summarizeReadings,
 } from "./downtimeReadings.js";
 import { createMonteCarloReader, createRareEventReader, type DowntimeReader } from "./simulatedReadings.js";
@@ -43,7 +43,7 @@ const MIN_RESOLVED_SHARE = 0.5;
  */
 export function createDowntimeProbe(
   baseline: ScenarioWithDesign,
-  result: Pick<RunResult, "method" | "solver" | "isClosedForm" | "perService">,
+  result: Pick<RunResult, "solver" | "isClosedForm" | "perService">,
   limit: WallClockLimit,
   effort = 1,
 ): DowntimeProbe | null {
@@ -51,7 +51,7 @@ export function createDowntimeProbe(
     ({ scenario, design }) => (result.isClosedForm ? readJobClosedForm(scenario.spec, design.model) : null),
     ({ design }) => (result.solver === "markov" ? readMarkovChain(design.model) : null),
     createEpisodeReader(baseline, effort),
-    ...(result.method === "crude" ? [] : [createRareEventReader(baseline, effort)]),
+    ...(result.solver === "monte-carlo" ? [] : [createRareEventReader(baseline, effort)]),
     createMonteCarloReader(baseline, effort, limit),
   ];
   for (const [index, read] of readers.entries()) {
@@ -62,12 +62,12 @@ export function createDowntimeProbe(
     if (base.method === "episodes" && value < MIN_RESOLVED_SHARE * Math.min(value + error, mean ?? 1)) continue;
     if (value === 0) return null;
     // Readings that lack the long outages that the result has, or allows for, do not show that in their own error.
-    const unseen = isSimulated(base.method) ? high - value - error : 0;
+    const unseen = usesSimulation(base.method) ? high - value - error : 0;
     const bias = Math.max(0, low - value, value - high, unseen) / value;
     const longer = lazily(() => ({ probe: createDowntimeProbe(baseline, result, limit, LONGER_EFFORT) }));
     return {
       base,
-      isRepresentative: !isSimulated(base.method) || bias + error / value < 1,
+      isRepresentative: !usesSimulation(base.method) || bias + error / value < 1,
       compare: (variant) => compareWith(base, bias, readers.slice(index), variant),
       getLonger: () => longer().probe,
     };
@@ -106,7 +106,7 @@ function compareWith(
       base,
       varied,
       factor: { value, error: error + bias * Math.abs(value - 1) },
-      noise: isSimulated(varied.method) ? error : 0,
+      noise: usesSimulation(varied.method) ? error : 0,
     };
   }
   return null;

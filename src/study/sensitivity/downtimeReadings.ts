@@ -1,12 +1,13 @@
 import { sum } from "../../kernel/collections.js";
 import { sumSquaredDeviations } from "../../kernel/statistics/compensatedSum.js";
+import { type Solver, usesSimulation } from "../../metrics/solverMetricsResult.js";
 
 /** One unavailability, read several times: at each resolution of a solver, the finest first, or in each replication. */
 export type Readings = readonly number[];
 
 /** The unavailability per service of one variant of a scenario, in a form that gives the error of a comparison. */
 export interface DowntimeReadings {
-  readonly method: "markov" | "episodes" | "monte-carlo" | "rare-event";
+  readonly method: Solver;
   readonly total: Readings;
   /** An error of the total that its readings share, and so do not show. */
   readonly hiddenError?: number;
@@ -29,14 +30,11 @@ const MIN_EPISODE_ERROR = 0.002;
 /** A change is reported if its error is within this share. That leaves room for rounding within a promise of 20%. */
 const MAX_RELATIVE_ERROR = 0.15;
 
-type Method = DowntimeReadings["method"];
-
-export const isSimulated = (method: Method): boolean => method === "monte-carlo" || method === "rare-event";
-
 /** Returns the best estimate from some readings, with its error. */
-export function summarizeReadings(method: Method, readings: Readings): BoundedValue {
+export function summarizeReadings(method: Solver, readings: Readings): BoundedValue {
   const { length: count, 0: first = 0 } = readings;
-  if (!isSimulated(method)) return { value: first, error: sum(readings.map((reading) => Math.abs(reading - first))) };
+  if (!usesSimulation(method))
+    return { value: first, error: sum(readings.map((reading) => Math.abs(reading - first))) };
   const value = sum(readings) / count;
   if (count < MIN_REPLICATIONS) return { value, error: Number.POSITIVE_INFINITY };
   return { value, error: STANDARD_ERRORS * Math.sqrt(sumSquaredDeviations(value, readings) / (count - 1) / count) };

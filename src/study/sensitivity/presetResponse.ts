@@ -2,8 +2,9 @@
 
 import { range, sumBy } from "../../kernel/collections.js";
 import { log, pow } from "../../kernel/math/deterministicMath.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import type { DowntimeComparison } from "./downtimeProbe.js";
-import { estimateFactor, isSimulated, STANDARD_ERRORS, summarizeReadings } from "./downtimeReadings.js";
+import { estimateFactor, STANDARD_ERRORS, summarizeReadings } from "./downtimeReadings.js";
 
 /**
  * The trouble that a default stands for, at the ends of its range and as assumed: a failure rate, a duration or a chance
@@ -82,10 +83,10 @@ function listFactors(
     const [before, after] = [base, varied].map(({ breakdowns }) => breakdowns[breakdown].get(cause) ?? [0]);
     if (summarizeReadings(method, before).value === 0) return 1;
     const { value, error } = estimateFactor({ method, total: before }, { method, total: after });
-    return isSimulated(method) && (value === 0 || isNoise(value - 1, error)) ? 1 : value;
+    return usesSimulation(method) && (value === 0 || isNoise(value - 1, error)) ? 1 : value;
   });
   const explained = sumBy(causes, ({ share }, i) => share * factors[i]);
-  const isExplained = explained === 0 || (isSimulated(method) && isNoise(factor.value - explained, factor.error));
+  const isExplained = explained === 0 || (usesSimulation(method) && isNoise(factor.value - explained, factor.error));
   return [...factors, isExplained ? 1 : factor.value / explained];
 }
 

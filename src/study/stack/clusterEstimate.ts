@@ -8,6 +8,7 @@ import { exactEstimate, UNKNOWN_ESTIMATE } from "../../kernel/statistics/estimat
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import { getSystemOutageStats } from "../../metrics/monteCarloSample.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { boundOverlapDowntime, boundUnseenDowntime } from "../../metrics/unseenOutages/unseenDowntime.js";
 import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimulator.js";
@@ -146,7 +147,7 @@ export function estimateClusterFailures(cluster: ScenarioWithDesign, tolerance: 
     const { high, level } = metrics.unavailability;
     return {
       unavailability: { ...exactEstimate(down + added - down * added), high: high + added - high * added, level },
-      isSimulated: metrics.method !== "exact",
+      isSimulated: usesSimulation(metrics.solver),
       outagesPerYear: exactEstimate(total),
       degraded: exactEstimate((metrics.degraded.mean ?? 0) * (1 - added)),
       listKinds: () => (kinds ??= listKinds()),

@@ -217,7 +217,7 @@ const steadyStateOnly = (steady: StackSteadyStateMetrics): ModelMetrics => ({
   ...readMetricsFromSolver(createSteadyStateMetricSource(steady)),
   ...steady,
   ...NULL_PER_OUTAGE_METRICS,
-  method: "exact",
+  solver: "markov",
   replications: 0,
   simulatedYears: 0,
   cut: false,

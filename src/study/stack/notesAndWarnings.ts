@@ -4,6 +4,7 @@ import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { sumBy, unique } from "../../kernel/collections.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import type { Estimate, ReportedAssumption, RunResult } from "../../results/runResult.js";
 import { isSplitBrainCode } from "../../results/safeguardWarningCodes.js";
@@ -87,15 +88,15 @@ export function describeStackService({ stack, clusters }: ServiceStackWithDesign
   return `${scenario.architecture}: ${design.understood}${scenario.platform ? `, on ${formatPlatformName(scenario.platform.name)}` : ""}`;
 }
 
-export function getStackSolverMethod(
+export function getStackSolver(
   query: ServiceStackWithDesigns,
   { alone: isolated, longRun: steady }: StackDecompositionResult,
   whole: ModelMetrics,
-): StackResult["method"] {
-  if (steady === null) return whole.method;
-  const isSolved = isolated.every((isolated) => !isolated?.result || isolated.result.method === "exact");
+): StackResult["solver"] {
+  if (steady === null) return whole.solver;
+  const isSolved = isolated.every((isolated) => !isolated?.result || !usesSimulation(isolated.result.solver));
   const isSimulated = hasClustersInSharedSites(query);
-  return isSolved && !query.stack.pools && !isSimulated ? "exact" : "combined";
+  return isSolved && !query.stack.pools && !isSimulated ? "markov" : "combined";
 }
 
 /** With more than `max` services only the first `few` are named, so that the message stays readable. */

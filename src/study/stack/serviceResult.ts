@@ -48,7 +48,7 @@ export function listServiceEntries(
     const alike = twins[standIn]!;
     const result: ServiceEntry["result"] = {
       ...describeServiceStructure(query, members),
-      method: analysis.alone[first]?.result?.method ?? null,
+      solver: analysis.alone[first]?.result?.solver ?? null,
       ...getOrCompute(known, alike[0], () => reader.readOutages(alike)),
       wouldSave: YEAR * getOrCompute(impacts, `${standIn} ${members.length}`, () => reader.readImpact(members)),
     };

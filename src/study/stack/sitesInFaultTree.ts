@@ -55,7 +55,7 @@ export function addSiteFailures(
       warnings: [
         ...alone.result.warnings.filter((other) => !isCommonCause(other)),
         ...listScenarioSectionWarnings(query.clusters[services[0]]!.scenario, {
-          method: alone.result.method,
+          solver: alone.result.solver,
           perService: { unavailability: metrics.unavailability },
         }).filter(isCommonCause),
       ],

@@ -8,6 +8,7 @@ import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { resolveServiceHours } from "../../objectives/availability.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -33,7 +34,7 @@ export function listModelingAssumptionNotes(
     listAssumedPlaces(scenario).map((clause) => `Placement: this result assumes ${clause}.`),
     explainVolumeRecovery(scenario),
     metrics.mttf === null &&
-      metrics.method === "crude" &&
+      metrics.solver === "monte-carlo" &&
       "The mean time to the first outage (MTTF) is unknown, because too few runs had an outage.",
     state === "stateless" && "Recovery point: the service is stateless, so a node failure loses no data.",
     state !== "stateless" &&
@@ -98,12 +99,12 @@ const explainSingleServerLoss = ({ backup }: Scenario["spec"]): string =>
     : "Recovery point: there is no backup or replica, so a disk failure loses the data.";
 
 /** Returns notes on how a demand pattern affects the metrics. */
-function explainDemandPattern({ spec, architecture, downtimeCost }: Scenario, { method }: ModelMetrics): string[] {
+function explainDemandPattern({ spec, architecture, downtimeCost }: Scenario, { solver }: ModelMetrics): string[] {
   // The result is not exact if failures depend on the hour: when nodes stop failing during an outage, another site
   // takes over, or maintenance waits for quiet hours.
   const waits = spec.maintenance?.some(({ inQuietHours }) => inQuietHours);
   const isExact =
-    method === "exact" &&
+    !usesSimulation(solver) &&
     spec.survivorsFailWhileDown &&
     !isMultiSiteArchitecture(createArchitectureTraitsLookup(architecture).design) &&
     !waits;

@@ -12,6 +12,7 @@ import { formatDuration, serializeDuration } from "../../input/units/duration.js
 import { formatPercent } from "../../input/units/fraction.js";
 import { roundDurationDown } from "../../input/units/roundDuration.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { findBackupOlderThanRpo, formatBackupOlderThanRpo } from "../../objectives/dataLoss/backupsOlderThanRpo.js";
 import { listCoveredCauses } from "../../objectives/failures/modeledCauses.js";
 import { explainUnmodeledDisruption } from "../../objectives/formatRtoRpoCompliance.js";
@@ -288,8 +289,8 @@ export function listScenarioSectionWarnings(
   { spec, architecture, state, platform }: Scenario,
   {
     perService,
-    method,
-  }: Pick<ModelMetrics, "method"> & { readonly perService: Pick<ModelMetrics["perService"], "unavailability"> },
+    solver,
+  }: Pick<ModelMetrics, "solver"> & { readonly perService: Pick<ModelMetrics["perService"], "unavailability"> },
 ): ScenarioWarning[] {
   const { mean, high } = perService.unavailability;
   const context: ScenarioWarningContext = {
@@ -297,7 +298,7 @@ export function listScenarioSectionWarnings(
     architecture,
     state,
     onPlatform: platform !== undefined,
-    isSolved: method === "exact",
+    isSolved: !usesSimulation(solver),
     unavailability: mean ?? high,
   };
   return sections.flatMap((section) => section.warnings?.(spec, context) ?? []);

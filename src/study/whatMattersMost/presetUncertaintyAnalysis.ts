@@ -1,5 +1,6 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { maxBy, unique } from "../../kernel/collections.js";
+import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
@@ -11,7 +12,7 @@ import {
   isWorthRefining,
 } from "../sensitivity/downtimeProbe.js";
 import { estimateFactorRange, predictExtremeFactor, RANGE_LEVEL } from "../sensitivity/downtimeRange.js";
-import { isReportable, isSimulated } from "../sensitivity/downtimeReadings.js";
+import { isReportable } from "../sensitivity/downtimeReadings.js";
 import type { PresetEffects, Severities } from "../sensitivity/presetResponse.js";
 import { findWhatMattersMost, type VariantFactory, type VariedInputs } from "./findWhatMattersMost.js";
 
@@ -169,7 +170,7 @@ function completeEffects(
   if (ranges.length === 0 || !ranges.every(({ buildWorst }) => isKnown(worst, buildWorst))) return undefined;
   const presets = ranges.map((one) => ({ ...one, worst: worst.get(one.buildWorst) }));
   // The noise hides too much if the effects explain less than half of the rise with all of them, on a log scale.
-  if (isSimulated(probe.base.method) && predictExtremeFactor(probe.base, presets, 1) < Math.sqrt(bad.factor.value))
+  if (usesSimulation(probe.base.method) && predictExtremeFactor(probe.base, presets, 1) < Math.sqrt(bad.factor.value))
     return undefined;
   const isOff =
     predictExtremeFactor(probe.base, presets, 0) > MAX_EXTRAPOLATION_ERROR * (good.factor.value + good.factor.error);

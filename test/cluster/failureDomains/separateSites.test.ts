@@ -66,7 +66,10 @@ describe("a cluster in separate sites", () => {
       const text = `architecture: ${architecture}\nstate: stateless\nprices: ${prices}\n${places(kind, [2, 2])}`;
       const built = buildDesignFromScenario(parseValidScenario(text));
       if ("validationErrors" in built) throw new Error(built.validationErrors[0]!.message);
-      return listInfrastructureCosts(built.scenario, built.design).reduce((sum, { perYear }) => sum + perYear, 0);
+      return listInfrastructureCosts(built.scenario, built.design).reduce(
+        (sum, { costPerYear }) => sum + costPerYear,
+        0,
+      );
     };
     // A standby site is priced as a place of recovery.
     for (const architecture of ["active-passive", "active-active", "quorum", "multi-site"])

@@ -150,7 +150,7 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
       .replace("failover: immediate", "failover: 30s")
       .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
     const seen = evaluate(text, { ...MONTE_CARLO, method: "accelerated" });
-    expect(seen.method).toBe("accelerated");
+    expect(seen.solver).toBe("rare-event");
     expectCovered(seen.planned, (YEAR / 721) * 30);
   });
 

@@ -43,7 +43,7 @@ describe("a quorum rule that favors one of two nodes", () => {
     tags: "deep",
   }, () => {
     const rareEvent = evaluate(text, { method: "accelerated", level: 0.999 });
-    expect(rareEvent).toMatchObject({ method: "accelerated", mttf: null, mission: null });
+    expect(rareEvent).toMatchObject({ solver: "rare-event", mttf: null, mission: null });
     expect(covers(rareEvent.unavailability, exact.unavailability)).toBe(true);
   });
 });
@@ -55,7 +55,7 @@ it("rare-event simulation matches the Markov chain on the number and duration of
   const text = pair("1y", "").replace("link: {mtbf: 1y", "link: {mtbf: 300y");
   const exact = evaluate(text, { method: "exact" });
   const rareEvent = evaluate(text, { method: "accelerated", level: 0.999 });
-  expect(rareEvent.method).toBe("accelerated");
+  expect(rareEvent.solver).toBe("rare-event");
   expect(covers(rareEvent.splitBrain.incidentsPerYear, exact.splitBrain.incidentsPerYear)).toBe(true);
   expect(covers(rareEvent.splitBrain.secondsPerYear, exact.splitBrain.secondsPerYear)).toBe(true);
 });

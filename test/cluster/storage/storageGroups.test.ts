@@ -65,7 +65,7 @@ describe("identical storage groups", () => {
 
   it("are all priced", () => {
     const backupCost = (count: number) =>
-      solve(`count: ${count}`).cost.lines.find(({ what }) => /backup/i.test(what))!.perYear;
+      solve(`count: ${count}`).cost.lines.find(({ item }) => /backup/i.test(item))!.costPerYear;
     expect(backupCost(60)).toBeCloseTo(60 * backupCost(1), 6);
   });
 

@@ -17,17 +17,17 @@ function listTotalWithLosses({ total, infrastructure, outage, credits, dataLoss,
 
 function listPlanSums({ cost, purchases, assessment }): Sum[] {
   if (!cost) return [];
-  const lines = purchases.map(({ quantity, each, every }) => (quantity * each * YEAR) / every);
+  const lines = purchases.map(({ quantity, unitPrice, every }) => (quantity * unitPrice * YEAR) / every);
   return [["cost of the infrastructure", assessment.infrastructureCost, lines], ...listTotalWithLosses(cost)];
 }
 
 const listRunSums = (cost): Sum[] => [
-  ["cost of the infrastructure", cost.infrastructure, cost.lines.map(({ perYear }) => perYear)],
+  ["cost of the infrastructure", cost.infrastructure, cost.lines.map(({ costPerYear }) => costPerYear)],
   ...listTotalWithLosses(cost),
 ];
 
 const listStackPlanSums = ({ infrastructure, extraCost, purchases }, today): Sum[] => [
-  ["cost of the changes", extraCost, purchases.map(({ perYear }) => perYear)],
+  ["cost of the changes", extraCost, purchases.map(({ costPerYear }) => costPerYear)],
   ["cost after the changes", infrastructure, [today.infrastructure, extraCost]],
 ];
 

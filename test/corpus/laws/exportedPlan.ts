@@ -27,8 +27,8 @@ const sumRtos = ({ question: { targets } }: Answer): number =>
 /** Returns what the plan's copies of the exported cluster cost. They share what is bought for a site. */
 function sumCopies({ cost, assessment }, copies: number): number {
   if (copies === 1) return assessment.infrastructureCost;
-  const forSites = cost.lines.filter(({ what }) => SHARED_SITE_PURCHASES.some((name) => what.endsWith(name)));
-  const shared = sumBy(forSites, ({ perYear }) => perYear);
+  const forSites = cost.lines.filter(({ item }) => SHARED_SITE_PURCHASES.some((name) => item.endsWith(name)));
+  const shared = sumBy(forSites, ({ costPerYear }) => costPerYear);
   return shared + copies * (cost.infrastructure - shared);
 }
 

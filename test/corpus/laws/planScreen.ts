@@ -58,7 +58,8 @@ export const checkSeed = forEachScreen(async ({ recommendation, candidates }, { 
   const [first, second] = [recommendation, (await planner.search(reseeded)).chosen].map((one) => one?.candidate.id);
   if (first === second) return [];
   const [own, rival] = [first, second].map((id) => candidates.find((one) => one.id === id));
-  const isStated = recommendation?.ties.includes(second!) || recommendation?.closeCall || rival?.unclear;
+  const isStated =
+    recommendation?.ties.includes(second!) || recommendation?.closeCall || rival?.verdict === "inconclusive";
   if (isStated && (own?.fallback || rival?.fallback)) return [];
   const problem = `The first chooses ${first ?? "nothing"}, and the second ${second ?? "nothing"}.`;
   return [{ problem, commands: [command, formatCommand(reseeded)] }];

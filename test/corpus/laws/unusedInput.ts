@@ -17,7 +17,7 @@ const ECHOES = [
 ];
 
 /** The keys whose text is a choice, a line of the bill or a verdict. */
-const DECISIONS = ["architecture", "id", "model", "place", "strategy", "verdict", "what"];
+const DECISIONS = ["architecture", "choice", "id", "item", "model", "place", "strategy", "verdict", "what"];
 
 /** Lists the numbers and the decisions of a result, each with its path. A cost of nothing is the same as none. */
 export function listFigures(value: unknown, path: readonly string[] = []): string[] {

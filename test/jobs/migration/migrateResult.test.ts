@@ -1,12 +1,16 @@
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { charts, draw, report } from "../../../src/index.js";
+import { charts, draw, report, solve, stack } from "../../../src/index.js";
 import { migrateResult } from "../../../src/jobs/migration/migrateResult.js";
+import { sumBy } from "../../../src/kernel/collections.js";
+import { parseDrillHistory } from "../../../src/report/drill/auditHistoryAndJunitRecords.js";
 import { assessmentSchema } from "../../../src/results/assessmentSchema.js";
 import { capacityPlanResultSchema } from "../../../src/results/capacityResultSchema.js";
 import { stackComparisonResultSchema } from "../../../src/results/comparisonResultSchema.js";
 import { configReviewSchema } from "../../../src/results/configImportAndReviewSchemas.js";
 import { drillResultSchema } from "../../../src/results/drillResult.js";
 import { inventoryCapacityResultSchema } from "../../../src/results/inventoryCapacityResultSchema.js";
+import { renameOlderVerdicts } from "../../../src/results/olderVerdicts.js";
 import { planResultSchema } from "../../../src/results/planResultSchema.js";
 import { poolCapacityResultSchema } from "../../../src/results/poolCapacityResultSchema.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";
@@ -14,12 +18,10 @@ import { type RunResult, runResultSchema } from "../../../src/results/runResult.
 import { stackResultSchema } from "../../../src/results/serviceStackResult.js";
 import { stackPlanResultSchema } from "../../../src/results/stackPlanResultSchema.js";
 import { stackSweepResultSchema, sweepResultSchema } from "../../../src/results/sweepResultSchema.js";
+import { readFiles } from "../../released/releaseFolders.mjs";
 import { PLAN_SOURCES, readStoredPlan } from "../../report/storedPlans.js";
 import { withCurrentKeys } from "./currentKeys.js";
 import { readStored, STORED_RESULTS } from "./storedResults.js";
-
-/** The results of this release have every key that the current formats require. */
-const RELEASE_OF_CURRENT_FORMATS = "0.8.0";
 
 const SCHEMAS = {
   result: runResultSchema,
@@ -76,16 +78,54 @@ it("the sizes of a pool open without a purchase and an assessment, as 0.3.0 stor
 });
 
 describe("a result in the current format stays as it is", () => {
-  it.each(STORED_RESULTS.filter(({ release }) => release === RELEASE_OF_CURRENT_FORMATS))(
-    "$source",
-    ({ kind, stored }) => {
-      expect(migrateResult(kind, stored)).toStrictEqual(withCurrentKeys(stored));
-    },
-  );
+  it("a cluster and a stack", () => {
+    const cluster = solve({ architecture: "single" });
+    expect(migrateResult("result", cluster)).toEqual(cluster);
+    const services = stack({ stack: { services: { db: { architecture: "single" } } } }, {}, { method: "exact" });
+    expect(migrateResult("stack", services)).toEqual(services);
+  });
 
   it.each(Object.keys(PLAN_SOURCES))("the plan %s", (name) => {
     const plan = readStoredPlan(name);
     expect(migrateResult("pareto" in plan ? "plan" : "stackPlan", plan)).toStrictEqual(plan);
+  });
+});
+
+describe("what 0.8.0 stored", () => {
+  const listOf = (wanted: string) =>
+    STORED_RESULTS.filter(({ release, kind }) => release === "0.8.0" && kind === wanted).map(({ stored }) =>
+      migrateResult(wanted, stored),
+    );
+
+  it("has bills in the current shape, with the same sums", () => {
+    const bills = [
+      ...listOf("result").map(({ cost }) => [cost.lines, cost.infrastructure]),
+      ...listOf("plan").map((plan) => [plan.recommendation.purchases, plan.assessment.infrastructureCost]),
+      ...listOf("recoveryPlan").map(({ disasterRecovery: plan }) => [plan.purchases, plan.costPerYear]),
+    ];
+    expect(bills.length).toBeGreaterThanOrEqual(3);
+    for (const [lines, total] of bills) expect(sumBy(lines, (line) => line.costPerYear)).toBeCloseTo(total, 6);
+    const server = listOf("result")[0].cost.lines.find(({ item }) => item === "server");
+    expect(server.quantity * server.unitPrice).toBeCloseTo(server.perYear, 6);
+  });
+
+  it("keeps its sentence on rarer losses of the site", () => {
+    const stored = readStored("0.8.0", "plan.json");
+    const { siteLossTurn: _, disasterRecovery, ...rest } = stored.recommendation;
+    const recommendation = { ...rest, disasterRecovery: { ...disasterRecovery, ifRarer: { text: "If it is rarer…" } } };
+    expect(migrateResult("plan", { ...stored, recommendation }).recommendation.reasons).toContain("If it is rarer…");
+  });
+
+  it('says "inconclusive" for a verdict, and leaves that word alone in a name', () => {
+    const older = { scenario: "undecided", rto: "undecided", rows: [{ verdicts: { budget: "undecided" } }] };
+    expect(renameOlderVerdicts(older)).toEqual({
+      scenario: "undecided",
+      rto: "inconclusive",
+      rows: [{ verdicts: { budget: "inconclusive" } }],
+    });
+    const [line] = readFiles(join(import.meta.dirname, "../../released/0.8.0"))["history.jsonl"].split("\n");
+    const { entries } = parseDrillHistory(JSON.stringify({ ...JSON.parse(line), verdict: "undecided" }));
+    expect(entries).toMatchObject([{ verdict: "inconclusive" }]);
   });
 });
 

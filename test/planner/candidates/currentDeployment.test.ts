@@ -24,7 +24,7 @@ describe("the current deployment", () => {
     const { current, owned } = resolveToday("needs: {today: {architecture: active-passive}}");
     const threeNodes = current.nearby.find(({ nodes }) => nodes === 3);
     expect(listBillOfMaterials(threeNodes, owned).filter((item) => item.owned)).toMatchObject([
-      { what: "server", quantity: 3, owned: 2 },
+      { item: "server", quantity: 3, owned: 2 },
     ]);
     expect(resolveToday("{prices: cloud, needs: {today: {architecture: active-passive}}}").owned).toBe(0);
   });

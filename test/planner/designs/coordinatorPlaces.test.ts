@@ -71,7 +71,7 @@ describe("a whole plan", { tags: "deep" }, () => {
     const { recommendation } = JSON.parse((await ask(`${question} --json`)).stdout);
     expect(recommendation.coordinators).toEqual({ name: "etcd", nodes: 2, machines: 1 });
     const bill = recommendation.purchases.reduce(
-      (sum, one) => sum + (one.quantity * one.each * 31_557_600) / one.every,
+      (sum, one) => sum + (one.quantity * one.unitPrice * 31_557_600) / one.every,
       0,
     );
     const run = await ask("run plan.yaml --json");

@@ -27,8 +27,8 @@ test("outages too rare for a few thousand simulated years use rare-event simulat
   if ("problems" in context) throw new Error(context.problems[0]?.message);
   const four = generateCandidates(context).candidates.find(({ nodes }) => nodes === 4)!;
   const evaluation = createCandidateEvaluator().evaluate(four);
-  const { method, unavailability } = evaluation.simulate();
-  expect(method).toBe("accelerated");
+  const { solver, unavailability } = evaluation.simulate();
+  expect(solver).toBe("rare-event");
   const truth = computeExactMetrics(four.design.model, 0, { maxStates: 20_000, insight: false }).perService
     .unavailability.mean!;
   expect(truth).toBeGreaterThan(unavailability.low);

@@ -15,7 +15,7 @@ describe("statements about the candidates that lost", () => {
     const plan = at("60s");
     expect(plan.recommendation?.candidate.id).toBe("active-passive/2/next-business-day");
     const faster = plan.candidates.find(({ id }) => id === "active-passive/2/four-hour");
-    expect(faster).toMatchObject({ feasible: true, rto: "met" });
+    expect(faster).toMatchObject({ verdict: "met", rto: "met" });
     expect(formatDetails(plan)).not.toContain("No other option");
   });
 
@@ -33,11 +33,14 @@ describe("statements about the candidates that lost", () => {
       ["60s", 3],
     ] as const) {
       const { candidates, recommendation } = at(rto, nodes, more);
-      for (const { unclear, feasible, why, rto: verdict } of candidates) {
-        expect(unclear).toBe(!feasible && verdict === "inconclusive");
-        expect(why.some((text) => text.includes("inconclusive"))).toBe(unclear);
+      const isUnclear = ({ verdict, why }) =>
+        verdict === "inconclusive" && why.some((text) => text.includes("inconclusive"));
+      for (const one of candidates) {
+        expect(one.verdict === "inconclusive").toBe(one.rto === "inconclusive");
+        // Only a close call is recommended without being sure to meet the targets.
+        if (!recommendation?.closeCall) expect(isUnclear(one)).toBe(one.verdict === "inconclusive");
       }
-      const unclear = candidates.filter((one) => one.unclear).length;
+      const unclear = candidates.filter(isUnclear).length;
       if (!recommendation) continue;
       const reasons = recommendation.reasons.join("\n");
       expect(reasons.includes("The result is inconclusive")).toBe(unclear > 0);
@@ -53,10 +56,10 @@ describe("statements about the candidates that lost", () => {
     // The estimates lie just below the target, so none is a last resort.
     const { obstacle, candidates } = at("56.2s");
     const [rto] = obstacle?.excludes ?? [];
-    expect(rto?.unclear).toBe(candidates.filter(({ unclear }) => unclear).length);
-    expect(rto?.unclear).toBeGreaterThan(0);
+    expect(rto?.inconclusive).toBe(candidates.filter(({ verdict }) => verdict === "inconclusive").length);
+    expect(rto?.inconclusive).toBeGreaterThan(0);
     expect(formatDetails(at("56.2s"))).toMatch(/^No option is known to meet the requirements\./);
-    expect(formatDetails(at("56.2s"))).toContain(`inconclusive for ${rto?.unclear} `);
+    expect(formatDetails(at("56.2s"))).toContain(`inconclusive for ${rto?.inconclusive} `);
   });
 
   test("a target that the way out meets with a protected backup does not rule out every option", () => {
@@ -103,11 +106,11 @@ test("the recommended candidate's warnings come after the headline and before th
 });
 
 test("a cluster that needs all its servers is not called highly available", () => {
-  const strategy = (perNode: number) =>
+  const choice = (perNode: number) =>
     cachedPlan(`needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: ${perNode}/s, maxUtilization: 100%}]
   objectives: {availability: 99%}
-  constraints: {architectures: [active-active], repairContracts: [four-hour], maxNodes: 3}`).recommendation?.strategy;
-  expect(strategy(1000)).toBe("none");
-  expect(strategy(3000)).toBe("ha");
+  constraints: {architectures: [active-active], repairContracts: [four-hour], maxNodes: 3}`).recommendation?.choice;
+  expect(choice(1000)).toBe("neither");
+  expect(choice(3000)).toBe("ha");
 });

@@ -33,7 +33,7 @@ describe("the smallest change from the current setup", () => {
     expect(findOption(result, "leastChange")).toMatchObject({
       is: ["leastChange", "today"],
       changes: [],
-      feasible: true,
+      verdict: "met",
     });
   });
 
@@ -120,7 +120,7 @@ describe("properties", () => {
         expect(withCurrent.recommendation?.candidate).toEqual(withoutCurrent.recommendation?.candidate);
         const best = findOption(withCurrent, "bestForBudget");
         // A model without correlated failures cannot distinguish anything beyond five nines.
-        for (const one of withCurrent.candidates.filter(({ feasible }) => feasible))
+        for (const one of withCurrent.candidates.filter(({ verdict }) => verdict === "met"))
           expect(Math.max(1e-5, one.unavailability.high) * 1.01).toBeGreaterThanOrEqual(best?.unavailability.low ?? 0);
       }),
       { seed: 1, numRuns: 8 },

@@ -19,7 +19,7 @@ it("answers for a failed server and a lost site, alike in both formats", () => {
   expect(localChanges.recommendation.scenario.stack.services.db.nodes).toBe(2);
   expect(disasterRecovery.tiers).toMatchObject([{ rto: 4 * 3600, strategy: "pilot-light", verdict: "met" }]);
   // The recovery pays for the backups, once.
-  expect(localChanges.recommendation.purchases.map(({ what }) => what)).not.toContain("backupStorage");
+  expect(localChanges.recommendation.purchases.map(({ item }) => item)).not.toContain("backupStorage");
   expect(overall).toEqual({
     verdict: "met",
     costPerYear: localChanges.recommendation.extraCost + disasterRecovery.costPerYear,

@@ -140,7 +140,7 @@ it.each(
 
 it("a waived backup is neither billed nor restored", async () => {
   const { purchases, scenario } = await choosePlan("plan --rto 7d --waive backup");
-  expect(purchases.filter(({ what }) => what.startsWith("backup"))).toEqual([]);
+  expect(purchases.filter(({ item }) => item.startsWith("backup"))).toEqual([]);
   expect(assessLoss(scenario).dataLoss).toBeNull();
 });
 
@@ -163,7 +163,7 @@ it.each(["--rto 4d --rpo 1h", "--rto 4d --rpo 2d", "--survive site --rto 4d"])(
   async (targets) => {
     const usual = await choosePlan(`plan ${targets}`);
     const waived = await choosePlan(`plan ${targets} --waive backup`);
-    expect(usual.purchases).toContainEqual(expect.objectContaining({ what: "backupStorage" }));
+    expect(usual.purchases).toContainEqual(expect.objectContaining({ item: "backupStorage" }));
     expect(waived.purchases).toEqual(usual.purchases);
   },
 );

@@ -81,9 +81,8 @@ describe("the search", () => {
     const { candidates, comparison, recommendation, search } = await withTaskPool(pool, () => explainPlan(outcome));
     expect(countSimulations()).toBeLessThanOrEqual(comparison.rows.length);
     const own = candidates.find(({ id }) => id === recommendation.candidate.id);
-    expect(own).toMatchObject({ method: "exact", solver: "episodes", unavailability: before });
+    expect(own).toMatchObject({ solver: "episodes", unavailability: before });
     expect(own.badYear).not.toBeNull();
-    expect(recommendation.robustness.notVaried).toEqual([]);
     // It shows what more money buys, without solving every design.
     expect(candidates.filter(({ infrastructure }) => infrastructure > own.infrastructure).length).toBeGreaterThan(1);
     expect(search.excluded).toBeGreaterThan(candidates.length);

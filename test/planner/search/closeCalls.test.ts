@@ -60,7 +60,7 @@ test("a design whose parts age is simulated, and the plan says why", () => {
   const { candidates, notes } = plan(
     server({ objectives: { availability: "99%" } }, { weibull: { shape: 3, mean: "999h" } }),
   );
-  expect(candidates[0]).toMatchObject({ method: "crude", fallback: "aging" });
+  expect(candidates[0]).toMatchObject({ solver: "monte-carlo", fallback: "aging" });
   expect(notes.join()).toContain("depend on the seed");
 });
 

@@ -94,7 +94,7 @@ describe.each([
 
 test("a recommendation with a wide margin depends on no default", () => {
   const needs = { objectives: { availability: "99%" }, constraints: only(["single"]) };
-  expect(assess({ environment: "none", needs })).toMatchObject({ decisive: [], notVaried: [] });
+  expect(assess({ environment: "none", needs })).toMatchObject({ decisive: [] });
 });
 
 test("the promotion time of a replica is an assumption unless the scenario gives a failover time", () => {

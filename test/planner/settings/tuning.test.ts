@@ -32,7 +32,7 @@ describe("a setting that a plan tunes before buying more", () => {
     const { because, purchases, takesForGranted } = cachedPlan(LEDGER()).recommendation!;
     expect(because[0]).toMatchObject({ decides: "settings", instead: "backup-and-restore/1/four-hour" });
     expect(because[0]?.text).toMatch(/^Why log shipping every 5m\? This costs \$140\/year\. Without it, .*26h old/);
-    expect(purchases).toContainEqual(expect.objectContaining({ what: "logArchive", each: 140 }));
+    expect(purchases).toContainEqual(expect.objectContaining({ item: "logArchive", unitPrice: 140 }));
     expect(takesForGranted).toContain("These settings are in place: log shipping every 5m.");
   });
 

@@ -183,8 +183,8 @@ describe("an upgrade", () => {
     const planned = getPlanned({ change: { db: { architecture: "active-passive", nodes: 2 } } });
     const cost = (scenario: object) => stack(scenario, {}, { method: "exact" }).cost.infrastructure;
     expect(planned.extraCost).toBeCloseTo(cost(planned.scenario) - cost({ stack: { sites, services } }), 6);
-    expect(planned.purchases.reduce((sum, { perYear }) => sum + perYear, 0)).toBeCloseTo(planned.extraCost, 6);
-    expect(planned.purchases).toContainEqual(expect.objectContaining({ for: "db", what: "server", quantity: 1 }));
+    expect(planned.purchases.reduce((sum, { costPerYear }) => sum + costPerYear, 0)).toBeCloseTo(planned.extraCost, 6);
+    expect(planned.purchases).toContainEqual(expect.objectContaining({ for: "db", item: "server", quantity: 1 }));
   });
 
   it("that would be free only because nothing prices it gets a warning", () => {

@@ -191,7 +191,7 @@ describe("pairs", () => {
     const pair = describeCluster("patroni", 2);
     expect(codes(run(pair))).toContain("assumed-outside-vote");
     const planned = run({ ...pair, needs: { objectives: { rto: "5min" } } });
-    expect(planned.cost.lines.map(({ what }) => what)).toContain("witness");
+    expect(planned.cost.lines.map(({ item }) => item)).toContain("witness");
   });
 
   test("a strict primary without a standby never accepts writes", () => {

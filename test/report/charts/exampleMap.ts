@@ -14,7 +14,6 @@ export function buildExampleMap(...rows: readonly string[]): DecisionMap {
       copies: 1,
       repairContract: null,
       settings: null,
-      strategy: i === 0 ? "none" : "ha",
       choice: i === 0 ? "neither" : "ha",
       infrastructure: 1000 * (i + 1),
     })),

@@ -13,6 +13,7 @@ import { roundCostParts } from "../../../src/report/plan/planCosts.js";
 import { formatPlanDetails } from "../../../src/report/plan/planDetailsText.js";
 import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { selectStrategyRows } from "../../../src/report/plan/strategyTable.js";
+import { completeBillLine } from "../../../src/results/billLine.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
 import { PLAN_SOURCES, readStoredPlan } from "../storedPlans.js";
 import { readFirstPage, readPrintedText, renderWithoutCharts } from "./reportHelpers.js";
@@ -54,7 +55,7 @@ describe.each(CLUSTER_PLANS)("the plan %s", (name) => {
     const { nextStep, siteLossTurn, disasterRecovery } = plan.recommendation ?? {};
     for (const text of [unwrap(formatPlanDetails(plan, STYLE)), await readFirstPage(buildPlanReport(plan))]) {
       for (const turn of [nextStep, siteLossTurn].filter(Boolean)) expect(text).toContain(turn.text);
-      if (siteLossTurn && disasterRecovery.ifRarer) expect(text).not.toContain(disasterRecovery.ifRarer.text);
+      if (siteLossTurn && disasterRecovery.breakEven) expect(text).not.toContain(disasterRecovery.breakEven.text);
     }
   });
 
@@ -132,26 +133,6 @@ it("a plan without a target or a price has the ranges of its screen in its paper
   expect(page).not.toMatch(/recommended/i);
 });
 
-it("a plan names the rate of losses below which a restore beats its replica", { tags: ["deep", "release"] }, () => {
-  const needs = `needs:
-  survive: site
-  objectives: {rto: 48h}
-  data: {size: 10TB}
-  downtimeCost: $20000/h
-  constraints: {architectures: [active-passive], maxNodes: 2, repairContracts: [four-hour]}
-recovery: {place: cloud}`;
-  const free = computePlan(needs);
-  const { id, yearsBetweenLosses } = free.recommendation.disasterRecovery.ifRarer;
-  expect(id).toContain("restore");
-  expect(yearsBetweenLosses).toBeGreaterThan(50);
-  // A budget that rules out every replica makes the plan evaluate that option by itself.
-  const cheap = computePlan(needs.replace("needs:", "needs:\n  budget: $31k/y"));
-  const [own, other] = [free.options[0], cheap.candidates.find((one) => one.id === id)].map(
-    (one) => one.infrastructure + one.outageCost.mean + (one.siteLossCost * 50) / yearsBetweenLosses,
-  );
-  expect(own).toBeCloseTo(other, 0);
-});
-
 it("a plan that needs only DR shows HA with as good a recovery, and offers it if that is cheap", {
   tags: ["deep", "release"],
 }, () => {
@@ -161,8 +142,8 @@ it("a plan that needs only DR shows HA with as good a recovery, and offers it if
   data: {size: 20TB}
   constraints: {maxNodes: 2, repairContracts: [next-business-day]}
 prices: {like: own-hardware, server: $3000, siteSpace: $13200/y, siteFailoverTests: 100h}`);
-  const both = comparison.rows.find(({ strategy, isBestOfStrategy }) => strategy === "ha+dr" && isBestOfStrategy);
-  expect(recommendation.strategy).toBe("dr");
+  const both = comparison.rows.find(({ choice, isBestOfStrategy }) => choice === "both" && isBestOfStrategy);
+  expect(recommendation.choice).toBe("dr");
   expect(both.verdicts).toEqual({ rto: "met", rpo: "met" });
   expect(recommendation.disasterRecovery.faster).toContainEqual(
     expect.objectContaining({
@@ -193,21 +174,25 @@ describe("the groups of costs", () => {
       (id) => /^prices\.[^.]+\.(\w+)$/.exec(id)?.[1] ?? [],
     );
     const bought = CLUSTER_PLANS.flatMap((name) => readStoredPlan(name).recommendation?.purchases ?? []);
-    const items = new Set([...listed, ...bought.map(({ what }) => what)]);
-    expect([...items].filter((what) => findCostGroup(what) === "Other")).toEqual(["writtenOff"]);
+    const items = new Set([...listed, ...bought.map(({ item }) => item)]);
+    expect([...items].filter((item) => findCostGroup(item) === "Other")).toEqual(["writtenOff"]);
   });
 
   it("add up to the total that is shown", () => {
-    const item = fc.record({
-      what: fc.constantFrom("server", "siteLine", "staffHour for DR tests", "snapshots", "insurance"),
-      quantity: fc.integer({ min: 1, max: 60 }),
-      each: fc.integer({ min: 1, max: 90_000 }),
-      every: fc.constant(YEAR),
-    });
+    const item = fc
+      .record({
+        item: fc.constantFrom("server", "siteLine", "staffHour for DR tests", "snapshots", "insurance"),
+        quantity: fc.integer({ min: 1, max: 60 }),
+        unitPrice: fc.integer({ min: 1, max: 90_000 }),
+        every: fc.constant(YEAR),
+      })
+      .map(completeBillLine);
     const property = fc.property(fc.array(item, { minLength: 1 }), (purchases) => {
       const { rows } = buildCostSection({ purchases }, "USD").find(({ kind }) => kind === "table");
       const amounts = rows.map((row) => toPlainText(row[2])).map((text) => (text.startsWith("<") ? 0 : toNumber(text)));
-      const total = Number(purchases.reduce((sum, { quantity, each }) => sum + quantity * each, 0).toPrecision(3));
+      const total = Number(
+        purchases.reduce((sum, { quantity, unitPrice }) => sum + quantity * unitPrice, 0).toPrecision(3),
+      );
       expect([amounts.pop(), amounts.reduce((sum, amount) => sum + amount)]).toEqual([total, total]);
     });
     fc.assert(property, { seed: 98 });

@@ -26,7 +26,7 @@ describe("the first page of a plan's report", () => {
     const { purchases } = plan.recommendation!;
     const upFront = purchases
       .filter(({ every }) => every > YEAR)
-      .reduce((sum, { quantity, each }) => sum + quantity * each, 0);
+      .reduce((sum, { quantity, unitPrice }) => sum + quantity * unitPrice, 0);
     const money = (amount: number) => formatRoughMoney(amount, "USD");
     const [own, baseline] = [plan.options[0]!, plan.comparison!.rows[0]!].map(({ infrastructure }) =>
       Number(infrastructure.toPrecision(3)),
@@ -44,7 +44,7 @@ describe("the first page of a plan's report", () => {
       "Your inputs: RTO 15min; downtime cost $10/min;",
       "A would miss the target for a failed server.",
       "What could make this wrong",
-      "Downtime in production is a rough forecast that can be off by a factor of several.",
+      "Waived: fencing (a network partition can cause split brain).",
     ].map((part) => {
       expect(page).toContain(part);
       return page.indexOf(part);
@@ -63,8 +63,13 @@ describe("the first page of a plan's report", () => {
   });
 
   it("compares the strategies of a plan that was saved without the four choices", async () => {
-    const saved = JSON.parse(JSON.stringify(readStoredPlan("lost-site")), (key, value) =>
-      ["choice", "choices", "nextStep", "siteLossTurn"].includes(key) ? undefined : value,
+    const strategies = { neither: "none", dr: "dr", ha: "ha", both: "ha+dr" };
+    const older = JSON.stringify(readStoredPlan("lost-site")).replaceAll(
+      /"choice":"(\w+)"/g,
+      (_, choice) => `"strategy":"${strategies[choice]}"`,
+    );
+    const saved = JSON.parse(older, (key, value) =>
+      ["choices", "nextStep", "siteLossTurn"].includes(key) ? undefined : value,
     );
     expect(await readFirstPage(buildPlanReport(migrateResult("plan", saved)))).toMatch(
       /A\. Today .*Disaster recovery \(DR\) .*Both \(recommended\)/,
@@ -175,7 +180,7 @@ describe("the diagram of a recommendation", () => {
 
 it("the chart of a plan tells options that miss a target from inconclusive ones", () => {
   const plan = getPlan();
-  const [missed, open] = plan.candidates.filter(({ feasible }) => !feasible);
+  const [missed, open] = plan.candidates.filter(({ verdict }) => verdict === "missed");
   const changed: PlanResult = {
     ...plan,
     candidates: [missed!, { ...open!, verdict: "inconclusive" }],

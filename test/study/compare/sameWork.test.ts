@@ -82,7 +82,7 @@ describe("compare puts every architecture to the same work", () => {
   it("stateful active-active pays for cluster software and staff time in run too", async () => {
     const listCosts = async (state: string): Promise<string[]> => {
       const { stdout } = await runHasim(["run", "--arch", "active-active", "--state", state, ...QUICK, "--json"]);
-      return JSON.parse(stdout).cost.lines.map(({ what }: { what: string }) => what);
+      return JSON.parse(stdout).cost.lines.map(({ item, quantity }) => `${quantity} × ${item}`);
     };
     const stateful = await listCosts("stateful");
     const stateless = await listCosts("stateless");

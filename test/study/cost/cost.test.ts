@@ -21,10 +21,10 @@ function priceDesign(text: string) {
   const resolved = buildDesignFromScenario(parseValidScenario(text));
   if ("validationErrors" in resolved) throw new Error(resolved.validationErrors[0]?.message);
   const lines = listInfrastructureCosts(resolved.scenario, resolved.design);
-  const line = (word: string) => lines.find(({ what }) => what.includes(word))?.perYear ?? 0;
+  const line = (word: string) => lines.find(({ item }) => item.includes(word))?.costPerYear ?? 0;
   const total = (word: string) =>
-    lines.reduce((sum, { what, perYear }) => sum + (what.includes(word) ? perYear : 0), 0);
-  return { sum: lines.reduce((sum, { perYear }) => sum + perYear, 0), line, total };
+    lines.reduce((sum, { item, costPerYear }) => sum + (item.includes(word) ? costPerYear : 0), 0);
+  return { sum: lines.reduce((sum, { costPerYear }) => sum + costPerYear, 0), line, total };
 }
 
 describe("infrastructure cost", () => {

@@ -15,7 +15,7 @@ function price(fields: string, word = ""): number {
   const resolved = buildDesignFromScenario(parseValidScenario(`{${fields}}`));
   if ("validationErrors" in resolved) throw new Error(resolved.validationErrors[0]?.message);
   const lines = listInfrastructureCosts(resolved.scenario, resolved.design);
-  return sumBy(lines, ({ what, perYear }) => (what.includes(word) ? perYear : 0));
+  return sumBy(lines, ({ item, costPerYear }) => (item.includes(word) ? costPerYear : 0));
 }
 
 /** Sums E[(X − stock)⁺] for a Poisson X term by term. */

@@ -80,7 +80,7 @@ const pair = servers("active-passive", 2, "100h", "{exponential: 2h}");
 describe("--method auto", () => {
   it("solves a small chain, and still reports outage durations and RTO violations", () => {
     const result = evaluate(`${pair}\nobjectives: {rto: 1h}`);
-    expect(result).toMatchObject({ method: "exact", cut: false, effectiveSampleSize: null });
+    expect(result).toMatchObject({ solver: "markov", cut: false, effectiveSampleSize: null });
     expect(result.unavailability.low).toBe(result.unavailability.high);
     // Both are down until the first of two repairs with mean 2 h ends, which is exponential with mean 1 h.
     const { mean, p50 } = result.outageDuration!;
@@ -93,10 +93,10 @@ describe("--method auto", () => {
 
   it("simulates frequent outages plainly and rare ones by importance sampling, and reports why and the effective sample size", () => {
     const frequent = evaluate(servers("active-passive", 2, "100h", LOGNORMAL));
-    expect(frequent).toMatchObject({ method: "crude", choice: { asked: "auto", fellBack: false } });
+    expect(frequent).toMatchObject({ solver: "monte-carlo", choice: { asked: "auto", fellBack: false } });
     expect(frequent.choice.why).toMatch(/outages are frequent/);
     const rare = evaluate(threeOfFive);
-    expect(rare).toMatchObject({ method: "accelerated", choice: { asked: "auto", fellBack: false } });
+    expect(rare).toMatchObject({ solver: "rare-event", choice: { asked: "auto", fellBack: false } });
     expect(rare.choice.why).toMatch(/outages are rare/);
     expect(rare.effectiveSampleSize).toBeGreaterThan(100);
   });
@@ -130,7 +130,7 @@ describe("--method auto", () => {
   it("never uses a method whose diagnostics fail", () => {
     // The prediction calls for rare-event simulation, but this is too little work to pass its diagnostics.
     const result = evaluate(threeOfFive, { replications: 8 });
-    expect(result).toMatchObject({ method: "crude", replications: 8, choice: { fellBack: true } });
+    expect(result).toMatchObject({ solver: "monte-carlo", replications: 8, choice: { fellBack: true } });
     expect(result.choice.why).toMatch(
       /Fell back to Monte Carlo, because .*(effective sample size|a single sample|halves)/,
     );
@@ -150,7 +150,7 @@ describe("--method auto", () => {
       method: "accelerated",
       maxEvents: 100_000,
     });
-    expect(seldom).toMatchObject({ method: "crude", choice: { fellBack: true } });
+    expect(seldom).toMatchObject({ solver: "monte-carlo", choice: { fellBack: true } });
     expect(seldom.choice.why).toMatch(
       /a rare failure whose distribution cannot be oversampled was expected only 0\.\d+ times/,
     );
@@ -163,7 +163,7 @@ describe("--method auto", () => {
       const cut = evaluate(text, { precision: 0.001, goOn: () => --left > 0 });
       expect(cut.replications).toBeGreaterThanOrEqual(100);
       expect(evaluate(text, { precision: 0.001, replications: cut.replications })).toEqual(cut);
-      expect(cut.cut).toBe(cut.method !== "exact");
+      expect(cut.cut).toBe(cut.solver !== "markov");
     }
   });
 });
@@ -185,7 +185,7 @@ describe("a comparison", () => {
       // A stated budget asks for a simulation, and leaves its kind open.
       { ...options, maxEvents: 4_000_000 },
     );
-    expect(mixed.results.map(({ method }) => method)).toEqual(["accelerated", "crude"]);
+    expect(mixed.results.map(({ solver }) => solver)).toEqual(["rare-event", "monte-carlo"]);
     const { mean, low, high } = mixed.differences[0]!.downtimePerYear;
     expect([mean! > 0, low < mean!, high > mean!]).toEqual([true, true, true]);
   });

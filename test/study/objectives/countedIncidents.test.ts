@@ -119,7 +119,7 @@ describe("the planner counts the same incidents", () => {
     const { candidates } = explainPlan(choice);
     expect(choice.chosen).toBeNull();
     expect(candidates.length).toBeGreaterThan(0);
-    expect(candidates.filter(({ feasible }) => feasible)).toEqual([]);
+    expect(candidates.filter(({ verdict }) => verdict === "met")).toEqual([]);
   });
 });
 

@@ -43,8 +43,8 @@ describe("the stall until a lost member is evicted", () => {
 });
 
 it("reports no longest outage that rare-event simulation gave almost no weight", () => {
-  const { method, outageDuration } = evaluateLongRun("{architecture: active-active, state: stateless}");
-  expect(method).toBe("accelerated");
+  const { solver, outageDuration } = evaluateLongRun("{architecture: active-active, state: stateless}");
+  expect(solver).toBe("rare-event");
   // Markov's inequality bounds the duration that 1 in `count` outages exceeds.
   expect(outageDuration.max).toBeLessThanOrEqual(outageDuration.count * outageDuration.mean.high);
   expect(outageDuration.max).toBeGreaterThanOrEqual(outageDuration.p99.mean);

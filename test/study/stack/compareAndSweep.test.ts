@@ -47,7 +47,7 @@ describe("comparing stacks", () => {
     const db = { ...server(1), mtbf: { weibull: { shape: 2, mean: "500h" } }, mttr: { deterministic: "1h" } };
     const { results, differences } = compareStacks([shop(db, "99%"), shop(db, "99.001%")], {}, { maxEvents: 50_000 });
     const [before, after] = results as StackResult[];
-    expect(before.services.db.method).not.toBe("exact");
+    expect(before.services.db.solver).not.toBe("markov");
     expect(after.services.db.own).toEqual(before.services.db.own);
     const { low, high } = differences[0].downtimePerYear;
     const expected = -YEAR * 0.9999 * (500 / 501) * 0.00001;

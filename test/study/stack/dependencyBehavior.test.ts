@@ -55,12 +55,12 @@ describe("a failover between alternatives", () => {
   });
 
   it.each([
-    ["crude", 0.1],
-    ["accelerated", 0.0001],
-  ] as const)("with a fixed time is simulated correctly (%s)", (method, east) => {
+    ["crude", 0.1, "monte-carlo"],
+    ["accelerated", 0.0001, "rare-event"],
+  ] as const)("with a fixed time is simulated correctly (%s)", (method, east, solver) => {
     const result = simulate(pair("failover: 1h, failoverSuccess: 90%", `${100 * (1 - east)}%`), method);
     const { unavailability } = result;
-    expect(result.method).toBe(method);
+    expect(result.solver).toBe(solver);
     expectWithinError(unavailability, downtime(east, 0.9 * (1 - Math.exp(-1 / 4)) + 0.1));
   });
 
@@ -92,8 +92,8 @@ describe("a recovery time", () => {
     const query = parse(`
     web: {dependsOn: [{name: db, need: 1}], recoveryTime: 11h}
     db: {availability: 99.99%, outage: 3h, count: 2}`);
-    const { method, unavailability } = simulate(query, "accelerated");
-    expect(method).toBe("accelerated");
+    const { solver, unavailability } = simulate(query, "accelerated");
+    expect(solver).toBe("rare-event");
     // Both copies are down for 1.5 h at a time.
     expectWithinError(unavailability, (1e-8 * (1.5 + 11)) / 1.5);
   });

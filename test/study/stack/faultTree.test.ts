@@ -133,10 +133,10 @@ describe("external services in sites", () => {
   const sites = `  sites: [{${site("r", "region", 9990)}, inside: [{${site("a", "zone", 990)}}, {${site("b", "zone", 990)}}]}]`;
 
   it("go down with a site once, however many are in it", () => {
-    const { availability, services, method } = solve(
+    const { availability, services, solver } = solve(
       stack(`x: {${FLAKY}, in: [a], count: 3}, y: {availability: 100%, in: [a, b]}`, sites),
     );
-    expect(method).toBe("exact");
+    expect(solver).toBe("markov");
     expectRatio(availability.mean, 0.999 * 0.99 * (1 - U) ** 3);
     expectRatio(services.x!.own!.availability.mean, 0.999 * 0.99 * (1 - U));
     expectRatio(services.x!.wouldSave, (0.999 * (1 - 0.01 ** 2) - availability.mean!) * YEAR);

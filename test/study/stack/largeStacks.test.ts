@@ -31,13 +31,13 @@ describe("a thousand services", { tags: "deep" }, () => {
     const room =
       "name: a, kind: room, mtbf: {exponential: 4950h}, mttr: {exponential: 50h}, detection: immediate, restart: immediate";
     const text = `${stackScenario(1000, DEPENDENCY_SHAPES.chain, own)}  sites: [{${room}}]\n${EXPONENTIAL_SERVERS.replace("9990h", "999990h")}`;
-    const { availability, method } = evaluateStack(parseStackQuery(text), {
+    const { availability, solver } = evaluateStack(parseStackQuery(text), {
       ...DEFAULT_RUN_OPTIONS,
       maxEvents: 100_000,
       mttfEvents: 1,
       level: 0.999,
     });
-    expect(method).toBe("combined");
+    expect(solver).toBe("combined");
     // The room is one event of the fault tree, so nothing is left to sampling.
     for (const end of [availability.low, availability.high]) expect(end).toBeCloseTo(0.99 * 0.99999 ** 1000, 12);
   });

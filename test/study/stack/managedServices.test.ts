@@ -140,7 +140,7 @@ describe("prices", () => {
     const built = buildDesignFromScenario(parseValidScenario(`architecture: single\nsize: ${size}\nprices: ${prices}`));
     if (!("design" in built)) throw new Error("invalid");
     return (
-      listInfrastructureCosts(built.scenario, built.design).find(({ what }) => what === "instance")!.perYear / HOURS
+      listInfrastructureCosts(built.scenario, built.design).find(({ item }) => item === "instance")!.costPerYear / HOURS
     );
   };
 

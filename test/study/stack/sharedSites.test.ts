@@ -73,8 +73,8 @@ stack:
     old: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}
     new: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}`);
   const listWarnings = (query: ReturnType<typeof parseStackQuery>) => {
-    const { method, warnings } = evaluateStack(query, { ...DEFAULT_RUN_OPTIONS, precision: 0.3 });
-    expect(method).toBe("combined");
+    const { solver, warnings } = evaluateStack(query, { ...DEFAULT_RUN_OPTIONS, precision: 0.3 });
+    expect(solver).toBe("combined");
     return warnings.filter(({ code }) => code === "no-common-cause").map(({ text }) => text);
   };
   expect(listWarnings(inRooms("{name: a, kind: room}", "a"))).toEqual([]);

@@ -16,6 +16,7 @@ import { applyTuningToCandidate } from "../../designs/deriveCandidate.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import { computeOutagesUnderPractices } from "../../designs/environment/computeExternalOutages.js";
 import { getCandidateHostingEnvironment } from "../../designs/environment/reportHostingEnvironment.js";
+import { findDeliveredChoice } from "../../designs/haDrChoice.js";
 import { describeFeature } from "../../designs/settingLabels.js";
 import { backupIntervalSetting, logShippingSetting, snapshotSetting } from "../../designs/settings/backups.js";
 import { assessCandidate, computeCandidateCost } from "../../judgment/assessCandidate.js";
@@ -97,7 +98,7 @@ function summarizeRemedies(
   remedies: readonly Remedy[],
 ): UncoveredDisruption {
   const [best] = remedies.filter((remedy) => covers(query, remedy)).sort((a, b) => a.extraCost - b.extraCost);
-  const common = { class: name, label, isEstimate: true, plusTraffic: false };
+  const common = { class: name, label, isEstimate: true };
   if (!best) {
     const text = `No option covers ${label}.${explainShortfall(query, remedies)}`;
     return { ...common, extraCostPerYear: null, coveredBy: null, text };
@@ -153,7 +154,7 @@ function summarizeSiteLoss(
 ): UncoveredDisruption {
   const { context, chosen } = query;
   const { label } = gap;
-  const common = { ...gap, extraCostPerYear: null, coveredBy: null, plusTraffic: false, isEstimate: false };
+  const common = { ...gap, extraCostPerYear: null, coveredBy: null, isEstimate: false };
   const covering = findCoveringDesign(query, place);
   if (!covering) return { ...common, text: `No option covers ${label}.` };
   const { found, requirements, relaxedRto } = covering;
@@ -166,7 +167,7 @@ function summarizeSiteLoss(
     id: candidate.id,
     name,
     title: formatCandidate(candidate, { ...chosen, practices: [] }),
-    strategy: candidate.strategy,
+    choice: findDeliveredChoice(candidate),
     infrastructure: candidate.infrastructure,
     downtimePerYear: meanOrUpperBound(metrics.unavailability) * YEAR,
     total: meanOrUpperBound(computeCandidateCost(candidate, metrics, query.requirements).total),

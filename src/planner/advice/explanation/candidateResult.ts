@@ -78,10 +78,7 @@ export function summarizeCandidate(
   const unmeasured = misses.find(({ hasFewObservations }) => hasFewObservations);
   return {
     ...extractCandidateIdentity(candidate),
-    strategy: candidate.strategy,
     verdict,
-    feasible,
-    unclear: verdict === "inconclusive" && !feasible,
     why: [...misses.map(({ text }) => text), ...lost],
     ...(unmeasured && { fewObservations: unmeasured.text }),
     infrastructure,
@@ -92,8 +89,7 @@ export function summarizeCandidate(
     total,
     unavailability: metrics.unavailability,
     downtimePerYear: scaleEstimate(metrics.unavailability, YEAR),
-    method: metrics.method,
-    solver: metrics.modelMetrics.solver!,
+    solver: metrics.solver,
     ...(metrics.fallback && { fallback: metrics.fallback }),
     ...(gpus !== undefined && {
       gpuJob: {

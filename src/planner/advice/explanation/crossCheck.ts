@@ -5,6 +5,7 @@ import { YEAR } from "../../../input/units/timeConstants.js";
 import { unique } from "../../../kernel/collections.js";
 import type { Estimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import { scaleEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import { usesSimulation } from "../../../metrics/solverMetricsResult.js";
 import { formatRtoRpoTarget, getComplianceUnit } from "../../../objectives/formatRtoRpoCompliance.js";
 import { listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import { omitSiteLossTargets } from "../../../objectives/siteLoss/siteLossTargets.js";
@@ -28,7 +29,7 @@ export function crossCheckBySimulation(
   { objectives: { rto, compliance } }: PlanRequirements,
 ): CrossCheck | undefined {
   const evaluation = evaluator.evaluate(candidate);
-  if (evaluation.getMetrics().method !== "exact") return undefined;
+  if (usesSimulation(evaluation.getMetrics().solver)) return undefined;
   const [solved, simulated] = [evaluation.getMetrics(), evaluation.simulate()].map(({ perService }) =>
     scaleEstimate(perService.unavailability, YEAR),
   );

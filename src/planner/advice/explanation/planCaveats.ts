@@ -1,5 +1,6 @@
 import { formatCountWithNoun } from "../../../input/format/wordingHelpers.js";
 import { groupBy } from "../../../kernel/collections.js";
+import { usesSimulation } from "../../../metrics/solverMetricsResult.js";
 import type { PlanResult, ShortlistingStatistics } from "../../../results/planResultSchema.js";
 import { requiresDataSafeguard } from "../../../scenario/prices/dataSafeguardsSchema.js";
 import { EPISODE_REFUSALS } from "../../../solvers/episodes/episodeRefusal.js";
@@ -24,13 +25,13 @@ export function summarizeSearch(
   assessments: readonly CandidateAssessment[],
 ): ShortlistingStatistics | null {
   const confidence = assessments.some(({ metrics }) => metrics.fallback) ? PLAN_CONFIDENCE : 1;
-  return excluded > 0 ? { candidates, excluded, untold: 0, confidence, replications: 0, years: 0 } : null;
+  return excluded > 0 ? { candidates, excluded, confidence } : null;
 }
 
 /** Says how many options were simulated instead of solved, for each reason. */
 function listFallbackNotes(assessments: readonly CandidateAssessment[]): string[] {
   const simulated = assessments.filter(
-    ({ metrics, byObjective }) => metrics.fallback && (metrics.method !== "exact" || byObjective.rto),
+    ({ metrics, byObjective }) => metrics.fallback && (usesSimulation(metrics.solver) || byObjective.rto),
   );
   return [...groupBy(simulated, ({ metrics }) => metrics.fallback!)].map(([fallback, { length }]) => {
     const why = fallback === "workload" ? "the cost depends on how the work proceeds" : EPISODE_REFUSALS[fallback];

@@ -137,14 +137,13 @@ function listTargetAxis(objectives: Objectives, name: "rto" | "rpo", listUsual: 
   };
 }
 
-/** Returns the identity, strategy, price and risks of a candidate. */
+/** Returns the identity, choice, price and risks of a candidate. */
 export function toWinningDesign(candidate: PlanCandidate, requirements: PlanRequirements): WinningDesign {
   const acceptedAnyway = listAcceptedRisks(withoutObjective(withoutObjective(requirements, "rto"), "rpo"));
   const risks = listDesignRisks(candidate, requirements).filter((risk) => !acceptedAnyway.includes(risk));
   const lostPlace = findCountedLoss(candidate.scenario);
   return {
     ...extractCandidateIdentity(candidate),
-    strategy: candidate.strategy,
     choice: findDeliveredChoice(candidate),
     ...(lostPlace && { recovery: assessSiteLoss(candidate, lostPlace).strategy }),
     infrastructure: candidate.infrastructure,

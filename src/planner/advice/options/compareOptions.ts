@@ -120,8 +120,7 @@ function buildRow(
   );
   return {
     ...extractCandidateIdentity(candidate),
-    strategy: candidate.strategy,
-    ...(hasBothHalves(candidate) && { choice: findDeliveredChoice(candidate) }),
+    choice: findDeliveredChoice(candidate),
     infrastructure,
     outageCost: requirements.downtimeCost > 0 ? outage : null,
     credits,

@@ -166,8 +166,8 @@ function formatObstacle(
 ): Message {
   const total = candidateSet.candidates.length;
   const worst = excludes
-    .filter(({ candidates, unclear }) => candidates + unclear > 0)
-    .sort((a, b) => b.candidates - a.candidates || b.unclear - a.unclear)[0];
+    .filter(({ candidates, inconclusive }) => candidates + inconclusive > 0)
+    .sort((a, b) => b.candidates - a.candidates || b.inconclusive - a.inconclusive)[0];
   const lacksRequestTime = candidateSet.candidates.every(({ scenario }) => isLatencyUnknown(scenario));
   if (worst?.objective === "latencyP99" && worst.candidates < total && lacksRequestTime) return ASK_FOR_REQUEST_TIME;
   // The floor is that of the allowed designs. One that a constraint excludes may get below it.
@@ -201,14 +201,16 @@ function explainDowntimeFloor({ candidates, evaluator }: CandidatesWithEvaluator
 
 /** Says in a sentence how many candidates one objective excludes: "The RTO rules out 7 options." */
 export function describeExclusionCount(
-  { objective, candidates, unclear }: InfeasibilityReport["excludes"][number],
+  { objective, candidates, inconclusive }: InfeasibilityReport["excludes"][number],
   total: number,
 ): string {
   const count = candidates === total ? "every option" : formatCountWithNoun(candidates, "option");
   const label = getObjectiveLabel(objective);
-  if (candidates === 0 && unclear > 0)
-    return toSentence(`${label} is inconclusive for ${formatCountWithNoun(unclear, "option")}`);
-  return toSentence(`${label} rules out ${count}${unclear > 0 ? `, and is inconclusive for ${unclear} more` : ""}`);
+  if (candidates === 0 && inconclusive > 0)
+    return toSentence(`${label} is inconclusive for ${formatCountWithNoun(inconclusive, "option")}`);
+  return toSentence(
+    `${label} rules out ${count}${inconclusive > 0 ? `, and is inconclusive for ${inconclusive} more` : ""}`,
+  );
 }
 
 /** Counts the candidates that one objective excludes alone. One that meets it with the settings of a way out is not among them. */
@@ -228,8 +230,8 @@ function countExcluded(
     .map((candidate) => chooseCheapestPractices(evaluator, candidate, alone))
     .map((candidate) => assessCandidate(evaluator, candidate, alone))
     .filter(({ feasible }) => !feasible);
-  const unclear = excluded.filter(({ verdict }) => verdict === "inconclusive").length;
-  return { objective, candidates: others.length - open.length + excluded.length - unclear, unclear };
+  const inconclusive = excluded.filter(({ verdict }) => verdict === "inconclusive").length;
+  return { objective, candidates: others.length - open.length + excluded.length - inconclusive, inconclusive };
 }
 
 /** Finds the smallest relaxation of one objective that makes a candidate feasible; null if none does. */

@@ -5,6 +5,7 @@ import { formatPercent } from "../../../input/units/fraction.js";
 import { scaleDistribution } from "../../../kernel/distributions/composite/scaled.js";
 import { bisect, geometricMean } from "../../../kernel/math/bisection.js";
 import { registerTaskFunction, yieldTaskResultsInOrder } from "../../../kernel/tasks/taskPool.js";
+import { usesSimulation } from "../../../metrics/solverMetricsResult.js";
 import { getObjectiveDefinition } from "../../../objectives/registry.js";
 import type { BreakEvenPoint } from "../../../results/planResultSchema.js";
 import { listFailuresFasterToRestart } from "../../designs/choices/restartInPlace.js";
@@ -112,7 +113,7 @@ export function findParameterBreakEvens(
   const dependsOnDurations = requirements.slaCredit || chosen.candidate.scenario.downtimeCost?.later !== undefined;
   const { evaluator } = candidateSet;
   const isSolved = (candidate: PlanCandidate) =>
-    evaluator.measure(candidate).method === "exact" &&
+    !usesSimulation(evaluator.measure(candidate).solver) &&
     (evaluator.evaluate(candidate).episodes?.fine.visits ?? Number.POSITIVE_INFINITY) <= MAX_VISITS;
   if (!isSolved(chosen.candidate) || dependsOnDurations || needsYears) return [];
   const solved = {

@@ -83,7 +83,6 @@ function computeFleetMetrics(fleet: FleetQueue): ModelMetrics {
       causes: (partition) => (partition === "phase" ? Object.fromEntries(byPhase) : {}),
     }),
     ...NULL_PER_OUTAGE_METRICS,
-    method: "exact",
     solver: "markov",
     replications: 0,
     simulatedYears: 0,

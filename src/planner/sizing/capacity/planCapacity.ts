@@ -177,7 +177,7 @@ export function planCapacity(
       assessSize(context, now, scope, isShared ? today : undefined, chosen.rule.spares > 0),
       affordable?.verdict,
     ),
-    ...(now.result.solver && { solver: now.result.solver }),
+    solver: now.result.solver,
     ...(unmetScope && {
       outOfReach: {
         nodesInZones:

@@ -95,7 +95,7 @@ export function createRobustnessAnalysis(
       );
       const uncheckedTargets = listStatedObjectives(requirements).filter((name) => UNCHECKED_TARGETS.includes(name));
       const decisive = selectReported(ranked).map(describe);
-      return { decisive, notVaried: [], uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) };
+      return { decisive, uncheckedTargets, text: summarize(ranked.length, uncheckedTargets) };
     },
   };
 }

@@ -1,5 +1,6 @@
 import { memoize } from "../../../../kernel/memoize.js";
 import { computeMonteCarloMetrics } from "../../../../metrics/fromMonteCarlo.js";
+import { usesSimulation } from "../../../../metrics/solverMetricsResult.js";
 import type { RecoveryQuery } from "../../../../objectives/failures/clusterFailures.js";
 import { guessShare } from "../../../../objectives/failures/failureRow.js";
 import type { RtoRpoComplianceTarget } from "../../../../objectives/verdict.js";
@@ -20,7 +21,7 @@ export class ClusterProbe {
 
   /** Returns the factors by which a cluster's downtime changes. */
   compareDowntime(original: PlanCandidate, varied: PlanCandidate): DowntimeFactors {
-    const isSolved = this.evaluator.measure(original).method === "exact";
+    const isSolved = !usesSimulation(this.evaluator.measure(original).solver);
     const [before, after] = [original, varied].map(isSolved ? this.solve : this.simulate);
     const ratio = (key: keyof DowntimeFactors) => (before[key].mean ? (after[key].mean ?? 0) / before[key].mean : 1);
     return { unavailability: ratio("unavailability"), costWeighted: ratio("costWeighted") };
