@@ -136,6 +136,6 @@ refuted:
   replication.mode: PLAN PAIR --survive site --rpo 1h <sync.yaml|plain.yaml>
   needs.backup.every: PLAN --architectures backup-and-restore <--backup-every 1h|>
   needs.backup.takes: PLAN --architectures backup-and-restore <--set needs.backup.takes=9h|>
-  recovery.strategy: RUN --arch active-passive --sites 2 --survive site <--recovery-strategy restore|>
+  recovery.strategy: RUN --arch active-passive --survive site <--recovery-strategy pilot-light|>
   prices.instance: capacity vms.csv --host cores=32,memory=256GB,price=$9k <--set prices.instance=$9/h|>
-  recovery.place: RUN --arch pilot-light --survive site <--set recovery.place=new-hardware|>
+  recovery.place: RUN --arch single --recovery-strategy restore --survive site <--set recovery.place=second-site|>

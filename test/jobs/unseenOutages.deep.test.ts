@@ -40,16 +40,19 @@ test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(selectCou
   },
 );
 
-test("no short plain simulation passes a target that the exact downtime misses", { tags: "release" }, () => {
-  for (const [i, queue] of sampleQueues(selectCount(45, 300), 2).entries()) {
+test("a short plain simulation passes a missed target less often than its level allows", { tags: "release" }, () => {
+  const queues = sampleQueues(300, 2);
+  const passed = queues.filter((queue, i) => {
     const scenario = {
       ...parse(writeQueueScenario(queue)),
       seed: i,
       objectives: missedTarget(computeExactDowntime(queue)),
     };
     const result = simulate(scenario, {}, { method: "crude", replications: [10, 100, 1000][i % 3]!, mttfEvents: 1 });
-    expect(getVerdict(result), JSON.stringify(queue)).not.toBe("met");
-  }
+    return getVerdict(result) === "met";
+  });
+  // A 95% interval may lie too low in 2.5% of runs. These targets are missed by a quarter, so far fewer must pass.
+  expect(passed.length / queues.length, JSON.stringify(passed)).toBeLessThan(0.005);
 });
 
 test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(

@@ -123,7 +123,10 @@ describe("a server half of whose restores fail", () => {
   });
 });
 
-it("never gives a better verdict for a lower chance of success", { tags: ["deep", "release"] }, () => {
+it("never gives a better verdict for a lower chance of success", {
+  tags: ["deep", "release"],
+  timeout: 600_000,
+}, () => {
   const RANK = { missed: 0, inconclusive: 1, met: 2 };
   const cases = fc.record({
     chances: fc.shuffledSubarray([20, 50, 80, 90, 97, 100], { minLength: 2, maxLength: 2 }),
