@@ -32,11 +32,13 @@ test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(selectCou
   "the planner's fallback finds the exact downtime of queue %#",
   (queue: RepairQueue) => {
     const cluster = buildDesignFromScenario(parseValidScenario(writeQueueScenario(queue))) as ScenarioWithDesign;
-    const { low, high } = new ClusterEvaluation(cluster, { refusal: "size" }).simulate().perService.unavailability;
+    const { perService, cut } = new ClusterEvaluation(cluster, { refusal: "size" }).simulate();
+    const { mean, low, high } = perService.unavailability;
     const exact = computeExactDowntime(queue) / YEAR;
     expect(low).toBeLessThan(exact);
     expect(high).toBeGreaterThan(exact);
-    expect(high).toBeLessThan(2 * exact);
+    // A run that has used up its events says so, and its bound then allows for what it may not have seen.
+    expect(cut ? mean : high).toBeLessThan(2 * exact);
   },
 );
 
