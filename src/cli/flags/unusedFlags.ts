@@ -1,8 +1,8 @@
 // The flags without effect that the warnings of a result do not cover.
 
 import type { Flags } from "../../jobs/question/flagValues.js";
-import { type Solver, usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { NO_EFFECT_WARNING_CODE } from "../../platforms/shared/settings/noEffectAndAssumptionWarnings.js";
+import type { ClusterOrStackResult } from "../../results/comparableResult.js";
 import { SET_FLAG } from "../../scenario/overrides/flaggedFields.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { getReproductionArgs } from "../parallel/reproductionArgs.js";
@@ -30,10 +30,7 @@ export function warnOfUnusedSetKeys(
  * Warns of the flags of a method that was not used.
  * @param results one for each design.
  */
-export function warnOfUnusedMethodFlags(
-  flags: Flags,
-  results: readonly { readonly solver: Solver | "combined" }[],
-): void {
+export function warnOfUnusedMethodFlags(flags: Flags, results: readonly Pick<ClusterOrStackResult, "solver">[]): void {
   // The limit on states may be why the exact solver was not chosen.
   const isAllEpisodes = results.every(({ solver }) => solver === "episodes");
   const isChosen = flags.method === "auto" || (flags.method === "episodes" && !isAllEpisodes);
@@ -41,7 +38,7 @@ export function warnOfUnusedMethodFlags(
   if (results.every(({ solver }) => solver === "monte-carlo" || solver === "rare-event"))
     warnOfUnusedFlags(chainFlags, "the result was simulated (see --method exact)");
   if (isAllEpisodes) warnOfUnusedFlags(chainFlags, "failure episodes need no Markov chain (see --method exact)");
-  if (!isChosen && results.every(({ solver }) => !usesSimulation(solver)))
+  if (!isChosen && results.every(({ solver }) => solver === "markov" || solver === "episodes"))
     warnOfUnusedFlags(["--runs", "--length", "--precision", "--max-events", "--warmup"], "nothing is simulated");
   else if (flags.runs !== "auto") warnOfUnusedFlags(["--precision"], "--runs sets the number of runs");
 }

@@ -6,7 +6,7 @@ import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import { describeAlternative, describeCandidate } from "../../planner/designs/candidateNames.js";
 import { toSentence } from "../../planner/judgment/sentences.js";
 import type { CandidateSummary, PlanSummary } from "../../results/planSummary.js";
-import { findRecommendedResult } from "./decision.js";
+import { findRecommendedResult, isRuledOut } from "./decision.js";
 import { roundTotalAnnualCost } from "./planCosts.js";
 
 /** Finds the option that would be recommended if it were known to meet the targets. */
@@ -16,11 +16,11 @@ export function findCheaperInconclusive(plan: PlanSummary): CandidateSummary | u
   // An option that buys as much is cheaper only if its downtime costs less beyond sampling error.
   const isCheaper = (a: CandidateSummary, b: CandidateSummary): boolean =>
     cost(a) < cost(b) && (a.infrastructure < b.infrastructure || a.total.high < b.total.low);
-  // These lost for another reason than a doubt about the targets.
-  const { ties = [], cheaperWithRisk } = plan.recommendation ?? {};
+  // Beside a close call, a cheaper option that is not a tie is further from the targets than the recommendation.
+  const { ties = [], closeCall } = plan.recommendation ?? {};
+  const isLessSure = (one: CandidateSummary): boolean => (closeCall ? !ties.includes(one.id) : isRuledOut(one, plan));
   return plan.candidates
-    .filter(({ id, verdict }) => verdict === "inconclusive" && !ties.includes(id) && id !== cheaperWithRisk?.id)
-    .filter((candidate) => !own || isCheaper(candidate, own))
+    .filter((one) => one.verdict === "inconclusive" && isLessSure(one) && (!own || isCheaper(one, own)))
     .sort((a, b) => cost(a) - cost(b))[0];
 }
 
