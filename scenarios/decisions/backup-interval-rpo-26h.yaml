@@ -8,6 +8,6 @@ needs:
   objectives: {rto: 48h, rpo: 26h}
   constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.choice, equals: dr}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: recommendation.candidate.id, equals: backup-and-restore/1/four-hour}

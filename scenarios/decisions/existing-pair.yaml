@@ -10,7 +10,7 @@ needs:
   today: {architecture: active-passive, repairContract: next-business-day}
   constraints: {repairContracts: [next-business-day], architectures: [single, backup-and-restore, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.choice, equals: dr}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: options.1.architecture, equals: active-passive}
   - {figure: options.1.is.0, equals: leastChange}

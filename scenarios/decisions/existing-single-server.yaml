@@ -8,7 +8,7 @@ needs:
   today: {architecture: single, repairContract: next-business-day}
   constraints: {repairContracts: [next-business-day], architectures: [single, backup-and-restore, active-passive], maxNodes: 2}
 expect:
-  - {figure: recommendation.choice, equals: dr}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: options.0.is.1, equals: leastChange}
   - {figure: options.0.changes.0, equals: switch to backup-and-restore}

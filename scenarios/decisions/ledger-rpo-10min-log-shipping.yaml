@@ -10,7 +10,7 @@ needs:
   objectives: {rto: 48h, rpo: 10min}
   constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:
-  - {figure: recommendation.choice, equals: dr}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: recommendation.candidate.settings, equals: logs shipped every 5 min}
   - figure: candidates.1.infrastructure

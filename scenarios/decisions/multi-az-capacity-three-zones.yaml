@@ -12,6 +12,6 @@ needs:
   objectives: {rto: {zone: 1min}}
   constraints: {architectures: [active-active], repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.choice, equals: both}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 9}

@@ -13,6 +13,6 @@ needs:
   objectives: {rpo: 26h}
   constraints: {architectures: [backup-and-restore], repairContracts: [four-hour]}
 expect:
-  - {figure: recommendation.choice, equals: dr}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: recommendation.candidate.settings, equals: the backup at another place}

@@ -18,7 +18,7 @@ needs:
   constraints: {architectures: [active-passive, backup-and-restore], maxNodes: 2}
   safeguards: {required: true}
 expect:
-  - {figure: recommendation.choice, equals: dr}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - figure: candidates.0.infrastructure
     value: $55179

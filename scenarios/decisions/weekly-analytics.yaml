@@ -10,6 +10,6 @@ needs:
   backup: {every: 24h, takes: 2h}
   constraints: {repairContracts: [next-business-day]}
 expect:
-  - {figure: recommendation.choice, equals: dr}
+  - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: recommendation.because.0.decides, equals: rto}

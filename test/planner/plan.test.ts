@@ -14,7 +14,7 @@ const needs = (...fields: string[]) => `needs: {${[...fields, FEW].join(", ")}}`
 describe("the recommendations of the essay", () => {
   test("an RTO of 48 h gets backup and restore", { tags: ["deep", "release"] }, () => {
     const result = cachedPlan(needs("objectives: {rto: 48h}"));
-    expect(describeRecommendation(result)).toBe("dr: backup-and-restore of 1");
+    expect(describeRecommendation(result)).toBe("neither: backup-and-restore of 1");
     expect(result.candidates.find(({ architecture }) => architecture === "single")?.why[0]).toContain(
       "no replica or backup",
     );
@@ -95,7 +95,7 @@ describe("infeasible plans", () => {
     // server and spare 2 × 12000/5 + power 660 + colocation 1200 + backup storage 350 + 10 h at 100 + contract 400
     expect(result.obstacle?.relaxations.find(({ objective }) => objective === "budget")?.value).toBeCloseTo(8410, 6);
     expect(describeRecommendation(chooseCandidate(text, { "needs.budget": "$8410/y" }))).toBe(
-      "dr: backup-and-restore of 1",
+      "neither: backup-and-restore of 1",
     );
   });
 
