@@ -22,7 +22,9 @@ const recovery = z.object({
 const billLine = billLineSchema.extend({ item: stringSchema.describe("Its name, for people.") });
 
 const target = z.object({
-  name: stringSchema.describe("Such as availability, rto, rpo or budget, or the threshold of a drill."),
+  name: stringSchema.describe(
+    "Such as availability, budget, rto or rpo, or the threshold of a drill. A target for one kind of failure adds it, as in rto site.",
+  ),
   service: stringSchema.nullable().describe("The service or tier whose target it is. Null for the whole system."),
   limit: figure.describe(
     "A fraction, seconds or money. Given for availability, rto, rpo, budget and thresholds, and otherwise null.",
@@ -50,7 +52,7 @@ const figures = z.object({
   serverFails: recovery
     .nullable()
     .describe(
-      "What a failed server does, usually at the 90th percentile. run has it only with an RTO. In a row of a drill, it is about that fault.",
+      "What a failed server does, in the share of incidents that the targets cover, usually 90%. run has it only with an RTO. A drill allows for its sampling error, and a row of a drill is about that fault.",
     ),
   siteIsLost: recovery.nullable().describe("The same two figures for the loss of the site."),
   currency: stringSchema.nullable().describe("The currency of all amounts, such as USD."),
@@ -58,14 +60,20 @@ const figures = z.object({
   costPerYear: figure.describe(
     "The cost of a year, with purchases spread over their lifetime. For the plan of a stack, it is what the plan adds to today's cost.",
   ),
-  expectedLossPerYear: figure.describe("The expected cost of downtime and lost data. Null if neither has a price."),
+  expectedLossPerYear: figure.describe(
+    "The expected cost of downtime and lost data. Null if neither has a price. It leaves out the lost site of an inventory.",
+  ),
   totalPerYear: figure.describe("costPerYear plus any expectedLossPerYear."),
 });
 
 export const shortAnswerSchema = figures
   .extend({
     bill: z.array(billLine).describe("The lines that add up to costPerYear."),
-    targets: z.array(target).describe("Each target, with its verdict."),
+    targets: z
+      .array(target)
+      .describe(
+        "Each target, with its verdict. If a plan for one service recommends nothing, those that rule options out, without figures.",
+      ),
     warnings: z
       .array(
         z.object({

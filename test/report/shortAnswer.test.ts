@@ -81,6 +81,28 @@ describe("the answer", { tags: "deep" }, () => {
     });
   });
 
+  it("names the target that rules out every option, and the budget of a stack", async () => {
+    const unmet = await printAnswer("plan --rto 1s --architectures single,active-passive");
+    expect(unmet.answer.targets).toMatchObject([{ name: "rto", verdict: "missed" }]);
+    const { answer } = await printAnswer("plan scenarios/stack/web-and-database-tiers.yaml --budget '$25k/y'");
+    expect(answer.targets.at(-1)).toMatchObject({ name: "budget", limit: 25_000, value: answer.costPerYear });
+  });
+
+  it("says what a design includes, and what the costs of a purchase leave out", async () => {
+    const planned = await printAnswer("plan --rto 2m --architectures active-passive");
+    expect(planned.answer.obligations.join()).toMatch(/^Includes .*fencing/);
+    const { answer } = await printAnswer(`capacity ${VMS} --host 'cores=32,memory=512GB,price=€9000'`);
+    expect(answer.warnings).toContainEqual({ code: "costs-left-out", text: expect.stringContaining("power") });
+  });
+
+  it("has the same loss for a failed server as the RPO that judges it", async () => {
+    const judged = await printAnswer("run --arch warm-standby --rpo node=0s");
+    const { answer } = await printAnswer("compare --arch warm-standby,active-passive");
+    expect(judged.answer.targets[0].value).toBeGreaterThan(0);
+    const { serverFails } = answer.rows.find(({ name }) => name.includes("warm-standby"));
+    expect(serverFails.dataLossSeconds).toBe(judged.answer.targets[0].value);
+  });
+
   it("is inconclusive under a doubt about a table, even without a target", async () => {
     const files = { "v.csv": "Name,vCPUs,Memory (GB),Seats\nweb,4,16,400\ndb,8,32,300\n" };
     const { result, isMet } = await runCommand("capacity v.csv --host cores=32,memory=512GB", files);

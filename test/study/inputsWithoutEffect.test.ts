@@ -64,3 +64,13 @@ it("a design without safeguards has one bill, whether or not the scenario says s
   const stated = await runCommand("run --arch active-passive --set needs.safeguards.required=false");
   expect(listBill(stated)).toEqual(listBill(await runCommand("run --arch active-passive")));
 });
+
+it.each([
+  ["drill --platform etcd --availability 99.9%", "--availability"],
+  ["drill --arch active-passive --fault all --degraded 1%", "--degraded"],
+  ["drill --platform patroni --zones 3 --fault zone --for 20m", "--for"],
+  ["drill --arch single --survive site --for 20m", "--for"],
+])("%s is refused, because the drill would pass without that flag", async (command, flag) => {
+  const { code, stderr } = await runHasim(command.split(" "));
+  expect([code, stderr.split(":")[0]]).toEqual([2, flag]);
+});

@@ -1,7 +1,7 @@
 import type { Argv } from "yargs";
 import { CLUSTER_PARTS } from "../../cluster/clusterPart.js";
 import { escapeControlCharsDeep } from "../../input/diagnostics/escapeControlChars.js";
-import { runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
+import { createInputError, runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { drillJob } from "../../jobs/drill.js";
 import { PLATFORM_DRILL_FIELDS } from "../../jobs/question/drillOverrides.js";
@@ -27,6 +27,7 @@ import { type ChaosExperimentResult, drillResultSchema, type PlatformDrillResult
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
 import { appendToDrillHistory, createDrillProvenance, validateDrillHistoryFile } from "../drillHistoryFile.js";
+import { isFlagGiven } from "../flags/flagAliases.js";
 import { setFlag, stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
 import { withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
@@ -38,6 +39,7 @@ import { formatJobOutput, selectKeysOf } from "../outputs/jobOutput.js";
 import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
+import { getReproductionArgs } from "../parallel/reproductionArgs.js";
 import { openScenario } from "../scenarioLoading.js";
 import { hideFolders, listAbsolutePaths } from "../sharedPaths.js";
 import { printSurvival } from "../survivalDrill.js";
@@ -148,8 +150,19 @@ const readDrillQuestion = (flags: Flags): DrillQuestion => ({
 
 const ONLY_TIMES = "the drill of a platform judges only times, from its own settings; use hasim run";
 
+/** A drill would pass without judging these. A scenario may state them for other jobs, but a command line asks for their verdict. */
+function rejectYearlyTargets(): void {
+  const given = ["--availability", "--degraded"].find((flag) => isFlagGiven(flag, getReproductionArgs()));
+  if (given)
+    throw createInputError(
+      given,
+      "is a target for all failures of a year, which the drill of a fault cannot judge; remove it, or use hasim run, which exits with 1 on a miss",
+    );
+}
+
 /** Runs a drill. The exit code is 1 if a threshold fails. */
 export async function handler(flags: Flags): Promise<number> {
+  rejectYearlyTargets();
   if (drillsAllFaults(flags)) return printSurvival(readDrillQuestion(flags));
   const [history, junit, visuals, evidence] = await parseOutputFlags(flags);
   const request = createDrillRequest(readDrillQuestion(flags));

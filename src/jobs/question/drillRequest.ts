@@ -44,6 +44,11 @@ export function createDrillRequest({ scenario, flags, readOverrides, note }: Dri
   const hasExperiment = setsExperiment || "experiment" in document;
   const lostPlace = hasExperiment ? undefined : findLostPlace(flags);
   const losesSite = lostPlace !== undefined || (!hasExperiment && drillsSiteLoss(document, flags));
+  if (losesSite && flags.for !== undefined)
+    throw createInputError(
+      "--for",
+      "does not apply to a lost place, which is gone for good; remove it, or write a temporary outage as an experiment with kind: zoneDown",
+    );
   const losesNode =
     !hasExperiment &&
     !losesSite &&
@@ -82,7 +87,11 @@ function findLostPlace({ fault, survive }: Flags): string | undefined {
 /** Whether to destroy the site: on request, or for a scenario that must survive its loss and has no other drill. */
 function drillsSiteLoss(document: PeekedFields, flags: Flags): boolean {
   if (flags.survive === undefined)
-    return flags.fault === undefined && (document.needs?.survive ?? "none") !== "none" && !("drill" in document);
+    return (
+      (flags.fault ?? flags.for) === undefined &&
+      (document.needs?.survive ?? "none") !== "none" &&
+      !("drill" in document)
+    );
   if (flags.fault !== undefined)
     throw createInputError("--fault", "cannot be combined with --survive; keep one of them");
   return true;

@@ -131,7 +131,7 @@ const describeLatency = ({ assessment }: PlanSummary): string[] =>
   (assessment?.targets ?? []).flatMap(({ name, got }) => (name === P99_ROW_NAME ? `The p99 latency is ${got}.` : []));
 
 /** Names what the cost includes besides the design, and the coordinators that it leaves out. */
-function describeContents(plan: PlanSummary): string[] {
+export function describeContents(plan: PlanSummary): string[] {
   const { safeguards, disasterRecovery: recovery, candidate, coordinators } = plan.recommendation!;
   // The conclusion has named these.
   const named = flattenAndDropFalsy<string>(

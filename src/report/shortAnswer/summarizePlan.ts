@@ -5,8 +5,9 @@ import type { PriceRange } from "../../results/planChoiceSchemas.js";
 import type { OptionRecoveries } from "../../results/planRecoverySchemas.js";
 import type { CandidateIdentity } from "../../results/planResultSchema.js";
 import type { PlanSummary, SummarizedPlan } from "../../results/planSummary.js";
-import type { AnswerFigures, AnswerRow } from "../../results/shortAnswerSchema.js";
+import type { AnswerFigures, AnswerRow, AnswerTarget } from "../../results/shortAnswerSchema.js";
 import { cannotAdvance } from "../../study/workload/gpuJob.js";
+import { describeContents } from "../answer/planAnswer.js";
 import { nameRecommendedDesign } from "../answer/planConclusion.js";
 import { selectRows } from "../answer/planTable.js";
 import { nameChoiceDesign } from "../plan/choiceRows.js";
@@ -39,7 +40,7 @@ export function summarizeClusterPlan({ summary: plan, lookups }: SummarizedPlan)
   );
   if (!recommendation) {
     const isOpen = plan.candidates.some(({ verdict }) => verdict === "inconclusive");
-    return { ...common, verdict: isOpen ? "inconclusive" : "missed", rows };
+    return { ...common, verdict: isOpen ? "inconclusive" : "missed", targets: listObstacles(plan), rows };
   }
   const { candidate, purchases } = recommendation;
   const own = findRecommendedResult(plan)!;
@@ -62,9 +63,22 @@ export function summarizeClusterPlan({ summary: plan, lookups }: SummarizedPlan)
       getFailures: () => plan.failureTable,
       budget: comparison?.budget === undefined ? undefined : { amount: comparison.budget, cost: own.infrastructure },
     }),
+    obligations: describeContents(plan),
     rows,
   };
 }
+
+/** Lists the targets that keep a plan from recommending anything. Without a design, they have no figures. */
+const listObstacles = ({ obstacle }: PlanSummary): AnswerTarget[] =>
+  (obstacle?.excludes ?? [])
+    .filter(({ candidates, inconclusive }) => candidates + inconclusive > 0)
+    .map(({ objective, candidates }) => ({
+      name: objective,
+      service: null,
+      limit: null,
+      value: null,
+      verdict: candidates > 0 ? "missed" : "inconclusive",
+    }));
 
 const identifyDesign = (plan: PlanSummary, design: CandidateIdentity | undefined): AnswerFigures =>
   design ? { design: nameChoiceDesign(plan, design), servers: design.nodes * design.copies } : {};

@@ -1,6 +1,7 @@
 import { formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { sum, sumBy, unique } from "../../kernel/collections.js";
 import { findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
+import { noteOmittedCosts } from "../../planner/sizing/purchase/purchaseDefaults.js";
 import { SHOWN_QUOTES } from "../../planner/sizing/purchase/quoteBounds.js";
 import { classifyItem } from "../../results/billLine.js";
 import { listHostPurchases } from "../../results/hostPurchases.js";
@@ -42,6 +43,7 @@ export function summarizePurchase(result: PurchaseResult): AnswerParts {
   const { machine, obligations } = viewPurchase(result);
   const quoted = purchases.filter(({ model }) => model !== "host");
   const models = unique(quoted.map(({ model, vendor }) => `"${formatQuoteName(model, vendor)}"`));
+  const omitted = unique(purchases.flatMap(({ leavesOut = [] }) => leavesOut));
   const designs = purchases.flatMap(({ designs: [chosen] = [] }) => chosen ?? []);
   return {
     ...assessed,
@@ -53,6 +55,7 @@ export function summarizePurchase(result: PurchaseResult): AnswerParts {
     currency: purchases[0]!.currency,
     ...toCosts(costPerYear, isPriced ? loss : null),
     ...totalBill(purchases.flatMap(listFirstOrder), costPerYear),
+    warnings: [...warnings, ...noteOmittedCosts(omitted).map((text) => ({ code: "costs-left-out", text }))],
     obligations,
   };
 }

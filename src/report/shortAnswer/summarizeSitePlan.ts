@@ -4,6 +4,7 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { YEAR } from "../../input/units/timeConstants.js";
 import { findWorstRowVerdict } from "../../objectives/failures/failureTable.js";
 import { judgeLocalChanges } from "../../planner/recovery/planBothHalves.js";
+import { exceedsBudget } from "../../results/budgetSchema.js";
 import { selectHosts, toStackPlan } from "../../results/convertPlanFormats.js";
 import { listHostPurchases } from "../../results/hostPurchases.js";
 import type { InventoryCapacityResult } from "../../results/inventoryCapacityResultSchema.js";
@@ -47,8 +48,19 @@ export function summarizeStackPlan(plan: StackPlanResult): AnswerParts {
     warnings: plan.warnings,
     rows: plan.changes.map(({ name, extraCost }) => ({ name, costPerYear: extraCost })),
   };
-  if (!recovery || !overall) return local;
-  return { ...addRecovery(local, lines, recovery, overall.costPerYear), verdict: overall.verdict };
+  const whole =
+    recovery && overall
+      ? { ...addRecovery(local, lines, recovery, overall.costPerYear), verdict: overall.verdict }
+      : local;
+  return addBudget(whole, plan.budget);
+}
+
+/** Adds the budget of a plan to its targets, unless they have it. */
+function addBudget(parts: AnswerParts, limit: number | null): AnswerParts {
+  const { targets = [], costPerYear: value = null } = parts;
+  if (limit === null || targets.some(({ name }) => name === "budget")) return parts;
+  const verdict = value === null || exceedsBudget(value, limit) ? "missed" : "met";
+  return { ...parts, targets: [...targets, { name: "budget", service: null, limit, value, verdict }] };
 }
 
 export function summarizeRecoveryPlan(result: RecoveryPlanResult): AnswerParts {
@@ -68,7 +80,8 @@ function summarizeInventoryPlan(
   const both = addRecovery(local, lines, recovery, (local.costPerYear ?? 0) + recovery.costPerYear);
   // In a cloud, the hosts are rented only on the day.
   const servers = (local.servers ?? 0) + (recovery.place === "cloud" ? 0 : recovery.hosts);
-  return { ...both, verdict: (hosts?.total ?? recovery).verdict, servers, warnings };
+  const whole = { ...both, verdict: (hosts?.total ?? recovery).verdict, servers };
+  return addBudget({ ...whole, warnings: [...warnings, ...(local.warnings ?? [])] }, hosts ? null : recovery.budget);
 }
 
 /** Adds the recovery of a site to the half of a plan for a failed server. The tiers become its rows. */

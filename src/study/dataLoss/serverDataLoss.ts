@@ -1,5 +1,4 @@
 import { findRestoredAge, findRestoreSourceAfterLoss } from "../../cluster/backupSchedule.js";
-import { listSitesWithNodes } from "../../cluster/failureDomains/failureDomainSpec.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
 import { findSurvivingDataCopyKind } from "../../objectives/dataLoss/lossModes.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
@@ -15,8 +14,5 @@ export function findServerDataLoss({ scenario, design }: ScenarioWithDesign): nu
     const age = findRestoredAge(findRestoreSourceAfterLoss(spec.backup), getRecoveryShare(scenario));
     return Number.isFinite(age) ? age : null;
   }
-  // Where the primary site has another node, that one takes over without the replica at the standby site.
-  const [primary] = listSitesWithNodes(spec.sites ?? []);
-  if (spec.recovery && primary && primary.end - primary.first > 1) return 0;
   return copy === "copy" ? (spec.replication?.lag?.inverseHazard(-log1p(-getRecoveryShare(scenario))) ?? 0) : 0;
 }
