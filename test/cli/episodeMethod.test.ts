@@ -29,7 +29,6 @@ describe("--method episodes", () => {
     const { result } = await run("run plain.yaml");
     const other = await run("run plain.yaml --seed 2 --runs 9 --max-states 9");
     expect(result).toMatchObject({
-      method: "exact",
       solver: "episodes",
       replications: 0,
       choice: { asked: "episodes" },

@@ -102,11 +102,11 @@ describe("--format", () => {
     expect((await hasim("nines -o md")).stdout).toMatch(/^\|.*\|\n\|[-:| ]+\|$/m);
   });
 
-  const file = "is a file name, not an output format (text, json or markdown)";
+  const file = "is a file name, not an output format (text, json, markdown or answer)";
   test.each([
     ["nines --json --format markdown", '--format: "markdown" conflicts with --json; keep one of them'],
-    ["nines -o jsn", '-o: "jsn" is not an output format (text, json or markdown); try "json"'],
-    ["run single -o csv", '-o: "csv" is not an output format (text, json or markdown); try "--csv result.csv"'],
+    ["nines -o jsn", '-o: "jsn" is not an output format (text, json, markdown or answer); try "json"'],
+    ["run single -o csv", '-o: "csv" is not an output format (text, json, markdown or answer); try "--csv result.csv"'],
     ["run single -o report.html", `-o: "report.html" ${file}; try "--report report.html"`],
     ["run single -o out.json", `-o: "out.json" ${file}; try "-o json > out.json"`],
     ["plan -o design.yaml", `-o: "design.yaml" ${file}; try "--out design.yaml"`],

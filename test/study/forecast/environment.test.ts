@@ -25,10 +25,15 @@ const getCauseMinutes = (
 describe("the production forecast", () => {
   it("leaves all other results as they are without an environment", () => {
     for (const architecture of ["n+1", "active-passive"]) {
-      const { forecast, assessment, ...rest } = simulate({ architecture }, {}, QUICK);
+      const { answer, forecast, assessment, ...rest } = simulate({ architecture }, {}, QUICK);
       expect(forecast).toMatchObject({ environment: "datacenter", isModeled: false });
-      const { assessment: alone, ...same } = simulate({ architecture, environment: "none" }, {}, QUICK);
+      const {
+        answer: ofAlone,
+        assessment: alone,
+        ...same
+      } = simulate({ architecture, environment: "none" }, {}, QUICK);
       expect(rest).toEqual(same);
+      expect(answer.rows[0]).toEqual(ofAlone.rows[0]);
       expect(assessment.downtimePerYear.cluster).toBe(alone.downtimePerYear.cluster);
     }
   });

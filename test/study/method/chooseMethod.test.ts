@@ -137,7 +137,7 @@ describe("--method auto", () => {
     const fleet = servers("active-active", 2000, "1000h", "100h", "service: {need: 1000}\nhorizon: 30d\nwarmup: 1d");
     const seldomWell = evaluate(fleet, { replications: 2 });
     expect(seldomWell).toMatchObject({
-      method: "crude",
+      solver: "monte-carlo",
       choice: { why: "the cluster never returned to full health in the pilot run" },
     });
   });

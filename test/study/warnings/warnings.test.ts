@@ -91,20 +91,20 @@ describe("a design that can split, and does not model partitions", () => {
 });
 
 it("warns if age-based replacement is solved as if it happened at random times", () => {
-  const codes = (text: string, method: string) => {
+  const codes = (text: string, solver: string) => {
     const resolved = buildDesignFromScenario(parseValidScenario(text));
     if (!("design" in resolved)) throw new Error(JSON.stringify(resolved));
-    const figures = { perService: { unavailability: exactEstimate(1e-2) }, warnings: [], method };
+    const figures = { perService: { unavailability: exactEstimate(1e-2) }, warnings: [], solver };
     return listResultWarnings(resolved.scenario, resolved.design, figures as unknown as ModelMetrics).map(
       ({ code }) => code,
     );
   };
   const patched = (every: string, more = ", replaces: [hardware]") =>
     `architecture: active-passive\nmaintenance: [{kind: patching, every: ${every}, takes: 30min${more}}]`;
-  expect(codes(patched("30d"), "exact")).toContain("ages-solved-as-random");
-  expect(codes(patched("30d", ""), "exact")).not.toContain("ages-solved-as-random");
-  expect(codes(patched("30d"), "crude")).not.toContain("ages-solved-as-random");
-  expect(codes(patched("{exponential: 30d}"), "exact")).not.toContain("ages-solved-as-random");
+  expect(codes(patched("30d"), "markov")).toContain("ages-solved-as-random");
+  expect(codes(patched("30d", ""), "markov")).not.toContain("ages-solved-as-random");
+  expect(codes(patched("30d"), "monte-carlo")).not.toContain("ages-solved-as-random");
+  expect(codes(patched("{exponential: 30d}"), "markov")).not.toContain("ages-solved-as-random");
 });
 
 describe("a cascade", () => {
