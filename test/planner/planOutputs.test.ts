@@ -59,7 +59,9 @@ describe("the recommendation as a scenario", () => {
     );
     expect(perYear.reduce((sum, money) => sum + money, 0)).toBeCloseTo(chosen(planned).infrastructure, 6);
     expect(planned.recommendation!.purchases).toContainEqual({
-      what: "server",
+      item: "server",
+      kind: "hardware",
+      costPerYear: chosen(planned).nodes * 2400,
       quantity: chosen(planned).nodes,
       unitPrice: 12_000,
       every: 5 * 8766 * 3600,

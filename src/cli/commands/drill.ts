@@ -23,6 +23,8 @@ import { formatExperimentDetails } from "../../report/drill/chaosExperimentText.
 import { buildOtherFaultsSection, formatPlatformDrillDetails } from "../../report/drill/platformDrillText.js";
 import { formatDrillTrend } from "../../report/drill/trendText.js";
 import { renderDocument, type TerminalStyle } from "../../report/format/renderDocument.js";
+import { completeAnswer } from "../../report/shortAnswer/figures.js";
+import { summarizeDrill } from "../../report/shortAnswer/summarizeDrill.js";
 import { type ChaosExperimentResult, drillResultSchema, type PlatformDrillResult } from "../../results/drillResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { parseChartAndReportFlags, writeChartAndReportFiles } from "../chartAndReportFiles.js";
@@ -183,11 +185,14 @@ export async function handler(flags: Flags): Promise<number> {
     [
       junit && (() => writeOutputFile(junit, formatJunitXml(result))),
       evidence &&
-        (() =>
-          writeOutputFile(
-            evidence,
-            `${JSON.stringify(hideFolders(createDrillAuditRecord(result, provenance), listAbsolutePaths(flags)), null, 2)}\n`,
-          )),
+        (() => {
+          const answer = completeAnswer(summarizeDrill(result), result.passed);
+          const record = hideFolders(
+            createDrillAuditRecord({ answer, ...result }, provenance),
+            listAbsolutePaths(flags),
+          );
+          writeOutputFile(evidence, `${JSON.stringify(record, null, 2)}\n`);
+        }),
       history !== undefined &&
         (() => {
           drills = appendToDrillHistory(history, createDrillHistoryEntry(result, provenance));

@@ -12,6 +12,7 @@ import { findUnreadableVersion, getVersionedFormatName } from "../../results/for
 import { toPublicJson } from "../../results/json.js";
 import type { MeasuredComparison } from "../../results/measuredDrillSchema.js";
 import { renameOlderVerdicts } from "../../results/olderVerdicts.js";
+import type { Answered } from "../../results/shortAnswerSchema.js";
 import { formatThresholdValue } from "../../scenario/drill/passThresholds.js";
 import { escapeXml } from "../format/escapeXml.js";
 import { THRESHOLD_METRIC_LABELS } from "./drillLabels.js";
@@ -36,7 +37,7 @@ export interface DrillProvenance {
  * reproduce it.
  */
 export function createDrillAuditRecord(
-  result: ChaosExperimentResult | PlatformDrillResult,
+  { answer, ...result }: Answered<ChaosExperimentResult | PlatformDrillResult>,
   provenance: DrillProvenance,
 ): object {
   const { version, scenarioHash, overrides, scenarioText, playedAt, log } = provenance;
@@ -59,7 +60,7 @@ export function createDrillAuditRecord(
     verdict: getDrillVerdict(result),
     thresholds: listDrillThresholds(result),
     replay: `To reproduce this result exactly, run hasim drill (version ${version}) on scenario.text with seed ${JSON.stringify(result.seed)}${flags.length > 0 ? ` and these overrides: ${flags.join(", ")}` : ""}.`,
-    result: toPublicJson(drillResultSchema, result),
+    result: { answer, ...Object(toPublicJson(drillResultSchema, result)) },
   };
 }
 

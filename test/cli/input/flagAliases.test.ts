@@ -105,7 +105,7 @@ describe("--format", () => {
   const file = "is a file name, not an output format (text, json, markdown or answer)";
   test.each([
     ["nines --json --format markdown", '--format: "markdown" conflicts with --json; keep one of them'],
-    ["nines -o jsn", '-o: "jsn" is not an output format (text, json, markdown or answer); try "json"'],
+    ["nines -o jsn", '-o: "jsn" is not an output format (text, json or markdown); try "json"'],
     ["run single -o csv", '-o: "csv" is not an output format (text, json, markdown or answer); try "--csv result.csv"'],
     ["run single -o report.html", `-o: "report.html" ${file}; try "--report report.html"`],
     ["run single -o out.json", `-o: "out.json" ${file}; try "-o json > out.json"`],
