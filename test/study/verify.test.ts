@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ExpectedMetricCheck } from "../../src/results/verifyResultSchema.js";
-import type { MetricExpectation } from "../../src/scenario/prices/expectedMetricSchema.js";
+import { type MetricExpectation, resolveMetricExpectation } from "../../src/scenario/prices/expectedMetricSchema.js";
 import { checkExpectedMetricValues } from "../../src/study/verify/checkExpectations.js";
 
 const exactly = (mean: number) => ({ mean, low: mean, high: mean, level: 1 });
@@ -150,10 +150,15 @@ describe("a word or a plain number", () => {
   });
 
   it("is found in a plan and in a list", () => {
-    const plan = { recommendation: { strategy: "ha", candidate: { architecture: "n+1", nodes: 6 } } };
+    const plan = { recommendation: { choice: "ha", candidate: { architecture: "n+1", nodes: 6 } } };
     expect(only({ figure: "recommendation.candidate.architecture", equals: "n+1" }, plan).verdict).toBe("pass");
     expect(only({ figure: "recommendation.candidate.nodes", value: 6 }, plan).verdict).toBe("pass");
     expect(only({ figure: "warnings.0.code", equals: "no-common-cause" }, solved).verdict).toBe("pass");
+  });
+
+  it("may have the word for an open verdict that a scenario from before 0.9.0 has", () => {
+    const expectation = resolveMetricExpectation({ figure: "rto.verdict", equals: "undecided" });
+    expect(only(expectation, { rto: { verdict: "inconclusive" } }).verdict).toBe("pass");
   });
 
   it("must be expected with the right key", () => {

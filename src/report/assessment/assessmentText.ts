@@ -10,10 +10,10 @@ import type { DowntimeScope } from "../../scenario/environment/scope.js";
 import { isWithinScope, SCOPES } from "../../scenario/environment/scope.js";
 import { formatSmallDowntime } from "../forecast/phrases.js";
 import type { Inline, Section } from "../format/document.js";
-import { type Block, fail, muted, paragraph, pass, type Span, table, warning } from "../format/document.js";
+import { fail, muted, paragraph, pass, type Span, table, warning } from "../format/document.js";
 import { capitalize, formatTargetLabel, formatTargetName } from "../format/labels.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
-import { buildTargetTable, markVerdict, nameByLostPlace } from "../format/verdictBlocks.js";
+import { markVerdict, nameByLostPlace } from "../format/verdictBlocks.js";
 
 // Shows an assessment in the same way for every command: the verdict, a sentence, and the table of the three scopes.
 
@@ -246,6 +246,3 @@ function formatVerdictCell(targets: readonly AssessedTarget[], scope: DowntimeSc
     `${targets.length > 1 ? ` ${met} of ${targets.length}` : ""}${footnote}`,
   ];
 }
-
-/** Builds one row per target with its verdict in the deciding scope, such as "✓ RTO 1m", "met in 96%", "target 90%". */
-export const buildAssessedTargetTable = (targets: readonly AssessedTarget[]): Block => buildTargetTable(targets);

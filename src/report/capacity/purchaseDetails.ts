@@ -1,10 +1,10 @@
 import { layOutConclusion } from "../answer/conclusion.js";
-import { buildAssessedTargetTable, buildScopeTable } from "../assessment/assessmentText.js";
+import { buildScopeTable } from "../assessment/assessmentText.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { list, paragraph, type Section, titledSection } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { createDocumentFormatter } from "../format/renderDocument.js";
-import { buildWarningsSection } from "../format/verdictBlocks.js";
+import { buildTargetTable, buildWarningsSection } from "../format/verdictBlocks.js";
 import { describeCheaperPurchases } from "./cheaperPurchases.js";
 import { buildObligationsSection } from "./obligationText.js";
 import { buildOrdersSection, buildQuotesTable } from "./purchaseTables.js";
@@ -22,7 +22,7 @@ export const formatPurchaseDetails = createDocumentFormatter((result: PurchaseRe
     view.findings.map((text) => paragraph(text)),
     ...buildPurchaseSections(view, [
       ...(assessment ? buildScopeTable(assessment, { subject: capitalize(subject), own, decides: "the size" }) : []),
-      buildAssessedTargetTable(assessment && assessment.targets.length > 1 ? assessment.targets : []),
+      buildTargetTable(assessment && assessment.targets.length > 1 ? assessment.targets : []),
     ]),
     defaults ? [paragraph(`${defaults} To list them, use --report or --json.`)] : [],
   ];
