@@ -71,6 +71,7 @@ import type { PlanCandidate } from "./designs/planCandidate.js";
 import { warnOfNodesForZoneLoss } from "./designs/spreadInCloud.js";
 import { type CandidateAssessment, computeCandidateCost } from "./judgment/assessCandidate.js";
 import { describeCloseCall } from "./judgment/closeCall.js";
+import { estimateSiteLossCost } from "./judgment/siteLossJudgment.js";
 import { surelyMisses } from "./judgment/sureMisses.js";
 import { warnOfConflictingInputs } from "./request/conflictingInputs.js";
 import { listDroppedPlanInputs } from "./request/droppedRequestValues.js";
@@ -160,7 +161,8 @@ export function summarizePlan(outcome: SearchOutcome): PlanBasis {
     (cluster) => mayQualify(cluster) || comparison.rows.some(({ id }) => hasVariant(cluster, id)),
   );
   const hasLossCost = ({ candidate, metrics }: CandidateAssessment) =>
-    computeCandidateCost(candidate, metrics, requirements).dataLoss;
+    computeCandidateCost(candidate, metrics, requirements).dataLoss ||
+    (estimateSiteLossCost(candidate, { ...requirements, downtimeCost: 0 }) ?? 0) > 0;
   const isLossPriced = (requirements.dataLossCost ?? context.base.dataValue) !== undefined;
   const losesData = isLossPriced && (shown.some(hasLossCost) || ranking.list().some(hasLossCost));
   const explained = listUnusedPlanInputs(context, considered, losesData);

@@ -32,7 +32,10 @@ type SharedKey = Exclude<keyof RunResult & keyof ComparedStackResult, "solver" |
 export interface ComparableResult extends Pick<RunResult, SharedKey | "architecture" | "perService"> {
   readonly objectives: ComparedStackResult["objectives"];
   readonly solver: ClusterOrStackResult["solver"];
-  readonly cost: Pick<RunResult["cost"], "infrastructure" | "outage" | "total" | "currency" | "yearsBetweenSiteLosses">;
+  readonly cost: Pick<
+    RunResult["cost"],
+    "infrastructure" | "outage" | "total" | "currency" | "yearsBetweenSiteLosses" | "isDataPriceAssumed"
+  >;
   /** Present only for a cluster. */
   readonly downtimeByPhase?: RunResult["downtimeByPhase"];
   /** Present only for a stack. */

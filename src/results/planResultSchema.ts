@@ -49,7 +49,7 @@ const objective = z.enum(OBJECTIVE_NAMES);
 
 const designRisk = z
   .enum(["async-failover", "sync-writes"])
-  .describe("It fails over to an async replica in another site by itself, or each write waits for a distant site.");
+  .describe("It fails over by itself and can lose acknowledged writes, or each write waits for a distant site.");
 
 const winningDesign = z.object({
   ...candidateSummary,
@@ -58,7 +58,7 @@ const winningDesign = z.object({
     .exactOptional()
     .describe("How it comes back from the loss that the targets cover or the total counts."),
   infrastructure: numberSchema.describe("Its cost per year, without downtime."),
-  risks: z.array(designRisk).exactOptional().describe("Its risks that a plan considers only for tight targets."),
+  risks: z.array(designRisk).exactOptional().describe("Its risks that a plan considers only for some targets."),
 });
 
 const decisionMap = z.object({
@@ -346,6 +346,10 @@ const comparison = z.object({
   budget: numberSchema.exactOptional().describe("The most that the infrastructure may cost a year."),
   recoveryTargets: recoveryTargetsSchema.exactOptional(),
   choices: choicesSchema.exactOptional(),
+  isDataPriceAssumed: z
+    .boolean()
+    .exactOptional()
+    .describe("True if lost writes are priced like downtime, because they have no price of their own."),
   dependsOnPrice: z
     .boolean()
     .exactOptional()

@@ -27,7 +27,9 @@ const isRented = z
 const vendor = stringSchema.exactOptional();
 const totalCost = numberSchema.describe("All orders, plus the yearly costs until the horizon, without downtime.");
 const downtimePerYear = numberSchema.describe("Seconds per year for one VM or service, in the scope that decides.");
-const downtimeCostPerYear = numberSchema.nullable().describe("Null if downtime has no price.");
+const downtimeCostPerYear = numberSchema
+  .nullable()
+  .describe("For one cluster, it includes lost data. Null if downtime has no price.");
 
 const order = z.object({
   after,

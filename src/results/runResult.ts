@@ -56,6 +56,10 @@ const cost = z.object({
   dataLoss: numberSchema
     .exactOptional()
     .describe("Expected annual cost of lost data. Present if data loss has a price."),
+  isDataPriceAssumed: z
+    .boolean()
+    .exactOptional()
+    .describe("True if lost writes are priced like downtime, because they have no price of their own."),
   siteLoss: siteLossCostField,
   yearsBetweenSiteLosses: numberSchema.exactOptional().describe("The assumed rate behind siteLoss."),
   total: estimateSchema.nullable(),

@@ -62,9 +62,9 @@ export interface Scenario {
   readonly downtimeCost?: EscalatingDowntimeCost | undefined;
   /** The size of the data in bytes. `needs.data.size` takes precedence. */
   readonly dataSize?: number | undefined;
-  /** The cost per second of lost writes. */
+  /** The stated cost per second of lost writes. `findDataPrices` returns the prices that apply. */
   readonly dataLossCost?: number | undefined;
-  /** The cost of an incident that leaves no clean copy of the data. */
+  /** The cost of an incident that leaves no usable copy of the data, if it or `dataLossCost` is stated. */
   readonly dataValue?: number | undefined;
   /** The SLA credits paid to customers; undefined if there are none. */
   readonly slaCredit?: SlaCreditTerms | undefined;

@@ -32,6 +32,8 @@ export interface DataThreatOutcome {
   readonly retentionTooShort: number;
   /** The mean seconds of writes that a restore discards, given that a clean copy is left; 0 if none ever is. */
   readonly meanRecoveryPoint: number;
+  /** Returns the same mean, if no restore counts with more than `limit` seconds. */
+  meanRecoveryPointUpTo(limit: number): number;
   /** The most seconds of writes that a restore can discard. */
   readonly maxRecoveryPoint: number;
   /** The downtime if a clean copy is left, including restores that have to be repeated. */
@@ -165,6 +167,12 @@ function findDowntimeOfRestores(
   return parts.length === 1 ? parts[0]!.distribution : mixture({ parts });
 }
 
+/** Returns the mean of the smaller of a restore's age and a limit. */
+function findMeanAgeUpTo({ from, to }: Restore, limit: number): number {
+  if (to <= limit) return (from + to) / 2;
+  return from >= limit ? limit : limit - ((limit - from) * (limit - from)) / (2 * (to - from));
+}
+
 function computeOutcome(threat: DataThreatSpec, backup: KeptCopies): DataThreatOutcome {
   const restores = listRestores(threat, backup);
   const noCleanCopy = computeNoCleanCopy(restores);
@@ -179,6 +187,17 @@ function computeOutcome(threat: DataThreatSpec, backup: KeptCopies): DataThreatO
     ...(finer ? [finer.takes, maxBackupAge(finer)] : []),
     ...(finer && attempts === 1 ? [] : range(attempts + 1).map((back) => takes + back * every)),
   ]);
+  const listRestoresAround = (seconds: number): Restore[] =>
+    listRestores(
+      threat,
+      backup,
+      ages.map((age) => seconds - age),
+    );
+  const meanRecoveryPointUpTo = memoize((limit: number): number => {
+    if (noCleanCopy === 1) return 0;
+    const smooth = Number.isFinite(limit) ? listRestoresAround(limit) : restores;
+    return sumBy(smooth, (one) => one.weight * findMeanAgeUpTo(one, limit)) / (1 - noCleanCopy);
+  });
   return {
     threat,
     incidentsPerYear: YEAR / (threat.every.mean + downtime.mean),
@@ -186,18 +205,14 @@ function computeOutcome(threat: DataThreatSpec, backup: KeptCopies): DataThreatO
     get retentionTooShort() {
       return computeNoCleanCopy(listRestores({ ...threat, destroysBackups: 0 }, backup));
     },
-    meanRecoveryPoint:
-      noCleanCopy === 1 ? 0 : sumBy(restores, ({ weight, from, to }) => (weight * (from + to)) / 2) / (1 - noCleanCopy),
+    meanRecoveryPoint: meanRecoveryPointUpTo(Number.POSITIVE_INFINITY),
+    meanRecoveryPointUpTo,
     maxRecoveryPoint: restores.reduce((max, { to }) => Math.max(max, to), 0),
     restore,
     downtime,
     restoresFromOlderThan: (seconds) =>
       sumBy(
-        listRestores(
-          threat,
-          backup,
-          ages.map((age) => seconds - age),
-        ),
+        listRestoresAround(seconds),
         ({ weight, from, to }) => weight * (seconds >= to ? 0 : seconds <= from ? 1 : (to - seconds) / (to - from)),
       ),
   };

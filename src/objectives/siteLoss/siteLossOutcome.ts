@@ -29,6 +29,8 @@ export interface SiteLossOutcome {
   /** The seconds until the service is back, and the seconds of writes that are lost. Null if the data is gone. */
   readonly recoveryTime: number | null;
   readonly dataLoss: number | null;
+  /** The mean seconds of writes that are lost, which is what a total prices. Null if the data is gone. */
+  readonly meanDataLoss: number | null;
   /** Equally likely lengths of the outage, shortest first. If the data is gone, they end when empty servers run. */
   readonly outages: Float64Array;
   /** The mean time of each step, if the service comes back. */

@@ -1,4 +1,3 @@
-import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
 import { listSeparateSites } from "../../cluster/failureDomains/separateSites.js";
 import { readStatedWritePeak } from "../../cluster/writePattern.js";
 import { getPreset } from "../../input/presets/defaultsTracker.js";
@@ -30,7 +29,8 @@ export function exportCandidateScenario(
   const { downtimeCost, slaCredit, horizon, objectives } = stated;
   const { survive } = context.needs;
   // The key prices the loss, and keeps it out of the long-run model of a design in several sites.
-  const hasEffect = scenario.downtimeCost !== undefined || listSeparateSites(scenario.spec.sites).length > 0;
+  const hasEffect =
+    (scenario.downtimeCost ?? scenario.dataValue) !== undefined || listSeparateSites(scenario.spec.sites).length > 0;
   const countSiteLoss = hasEffect ? context.needs.countSiteLoss : undefined;
   const cluster = omitUndefined<ScenarioFields>({
     ...document,
@@ -56,7 +56,7 @@ export function exportCandidateScenario(
       safeguards: scenario.needs?.safeguards,
     }),
     downtimeCost: downtimeCost ?? document.downtimeCost,
-    ...(listDataThreats(scenario.spec).length > 0 && {
+    ...(scenario.state === "stateful" && {
       dataLossCost: stated.dataLossCost ?? document.dataLossCost,
       dataValue: stated.dataValue ?? document.dataValue,
     }),

@@ -11,6 +11,7 @@ import { getObjectiveDefinition, type ObjectiveName } from "../../objectives/reg
 import { withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
 import { combineVerdicts, type ObjectiveShortfall } from "../../objectives/verdict.js";
 import { sumAnnualCost } from "../../results/assessmentSchema.js";
+import { findDataPrices } from "../../scenario/prices/dataPrices.js";
 import { type DesignDoubt, listDenyingDoubts, listDesignDoubts } from "../../study/assessment/designDoubts.js";
 import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
@@ -52,7 +53,7 @@ export interface AnnualCostBreakdown {
   readonly credits: ConfidenceInterval | null;
   /** Null if data loss is not priced. */
   readonly dataLoss: number | null;
-  /** The expected loss of a site; null unless it counts and downtime is priced. */
+  /** The expected loss of a site; null unless it counts and has a price. */
   readonly siteLoss: number | null;
   readonly total: ConfidenceInterval;
 }
@@ -189,11 +190,23 @@ function findMissesUpFront(candidate: PlanCandidate, requirements: PlanRequireme
       return text === undefined ? [] : [{ objective: name, text }];
     });
   const misses = [...local, ...listSiteLossMisses(candidate, requirements)];
-  // Data loss cannot be priced if there is no copy from which to tell how much is lost.
-  const lost = dataLossCost === undefined ? undefined : explainNoStandbyReplica(candidate);
+  // A stated price of lost writes asks for a copy, from which to tell how many are lost. An assumed price asks for nothing.
+  const lost = dataLossCost ? explainNoStandbyReplica(candidate) : undefined;
   return !lost || misses.some(({ text }) => text === lost.text)
     ? misses
     : [...misses, { objective: "rpo", text: lost.text }];
+}
+
+/** Returns the yearly cost of the data that a candidate loses while it has its site; null if data has no price. */
+function estimateDataLossCost(
+  { scenario, design, outageProfile }: PlanCandidate,
+  { dataLosses }: CandidateMetrics,
+  requirements: PlanRequirements,
+): number | null {
+  const prices = findDataPrices(scenario, requirements);
+  if (!prices) return null;
+  const outages = outageProfile?.adopted.outages.map(({ disruption }) => disruption);
+  return estimateYearlyDataLossCost(scenario, prices, { recoveryPoint: design.recoveryPoint, dataLosses }, outages);
 }
 
 /** Computes a candidate's annual cost from its metrics. An outage of one of N services costs 1/N of a full outage. */
@@ -202,16 +215,8 @@ export function computeCandidateCost(
   metrics: CandidateMetrics,
   requirements: PlanRequirements,
 ): AnnualCostBreakdown {
-  const { downtimeCost, dataLossCost } = requirements;
-  const { scenario, design } = candidate;
-  const dataLoss =
-    (dataLossCost ?? scenario.dataValue) === undefined
-      ? null
-      : estimateYearlyDataLossCost(
-          { ...scenario, dataLossCost },
-          { recoveryPoint: design.recoveryPoint, dataLosses: metrics.dataLosses },
-          candidate.outageProfile?.adopted.outages.map(({ disruption }) => disruption),
-        );
+  const { downtimeCost } = requirements;
+  const dataLoss = estimateDataLossCost(candidate, metrics, requirements);
   const outage = downtimeCost === 0 ? exactEstimate(0) : scaleEstimate(metrics.costWeighted, YEAR * downtimeCost);
   const credits = requirements.slaCredit ? metrics.credits : null;
   const siteLoss = estimateSiteLossCost(candidate, requirements);

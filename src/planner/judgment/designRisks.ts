@@ -1,30 +1,28 @@
 import { findArchitecture } from "../../architectures/registry.js";
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
-import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
-import { listSiteLossTargets } from "../../objectives/siteLoss/siteLossTargets.js";
-import { getDataRules } from "../../platforms/clusterRules/dataModes.js";
+import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
+import { listSiteLossTargets, withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
+import { chooseStandbyData } from "../../scenario/safeguards/standbyData.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 
 /**
- * What a plan recommends only if its requirements call for it: automatic failover to an async replica in another site, and
+ * What a plan recommends only if the request accepts it: an automatic failover that can lose acknowledged writes, and
  * synchronous writes over a long distance. A cheaper design that has such a risk is named instead.
  */
 export const DESIGN_RISKS = ["async-failover", "sync-writes"] as const;
 export type DesignRisk = (typeof DESIGN_RISKS)[number];
 
-/** Lists the risks of a candidate. */
-export const listDesignRisks = (candidate: PlanCandidate, requirements: PlanRequirements): DesignRisk[] =>
+/** Lists the risks of a candidate that the requirements do not accept. */
+export const listUnacceptedRisks = (candidate: PlanCandidate, requirements: PlanRequirements): DesignRisk[] =>
   DESIGN_RISKS.filter((risk) =>
-    risk === "async-failover" ? failsOverToAsyncSite(candidate) : delaysWrites(candidate, requirements),
+    risk === "async-failover"
+      ? lacksConsent(candidate, requirements)
+      : delaysWrites(candidate, requirements) && !rulesOutLag(requirements),
   );
 
-/** Lists the risks that the requirements accept by themselves, whatever the designs. */
-export const listAcceptedRisks = (requirements: PlanRequirements): DesignRisk[] =>
-  DESIGN_RISKS.filter((risk) => (risk === "async-failover" ? rulesOutOperator : rulesOutLag)(requirements));
-
 /** Whether each write waits longer than is usual. If the request has a limit, that is a target like any other. */
-const delaysWrites = ({ roundTrip }: PlanCandidate, { usualRoundTrip, objectives }: PlanRequirements): boolean =>
+export const delaysWrites = ({ roundTrip }: PlanCandidate, { usualRoundTrip, objectives }: PlanRequirements): boolean =>
   objectives.latency === undefined && roundTrip > (usualRoundTrip ?? Number.POSITIVE_INFINITY);
 
 /** Whether the loss of a site or region may lose no data. */
@@ -47,25 +45,53 @@ export function failsOverToAsyncSite(candidate: PlanCandidate): boolean {
   );
 }
 
-/** Whether the RTO for a lost site is too short to wait for an operator. If the scenario has sites that fail, any RTO may be. */
-function rulesOutOperator({ objectives, operatorFailoverTime, countsSiteLoss }: PlanRequirements): boolean {
-  if (operatorFailoverTime === undefined || operatorFailoverTime === Number.POSITIVE_INFINITY) return true;
-  const { rto, lostPlaces = [] } = objectives;
-  const targets =
-    lostPlaces.length > 0 || countsSiteLoss ? listSiteLossTargets(rto, objectives) : listRtoRpoTargets(rto);
-  return targets.some(({ seconds }) => seconds < operatorFailoverTime);
+/** An automatic failover that can lose acknowledged writes. */
+interface LossyFailover {
+  readonly mode: "async" | "semi-sync";
+  readonly isBetweenSites: boolean;
 }
 
-/**
- * Whether a candidate has an async replica within its site, although the request does not state one and its platform could
- * keep every write.
- */
-export function lagsByChoice(
+/** Lists those that the planner has chosen. Within a site, any other mode is the request's own or that of its platform. */
+function listLossyFailovers(candidate: PlanCandidate): LossyFailover[] {
+  const { scenario, features, architecture } = candidate;
+  const mode = features.find((feature) => feature.kind === "replication")?.mode ?? "sync";
+  const promotesStandby = !scenario.spec.recovery && findArchitecture(architecture)!.standbysFollow === true;
+  const failovers: LossyFailover[] = [];
+  if (mode !== "sync" && promotesStandby) failovers.push({ mode, isBetweenSites: spansSeveralSites(candidate) });
+  if (failsOverToAsyncSite(candidate)) failovers.push({ mode: "async", isBetweenSites: true });
+  return failovers;
+}
+
+/** Whether a candidate can lose acknowledged writes in an automatic failover to another site. */
+export const losesWritesBetweenSites = (candidate: PlanCandidate): boolean =>
+  listLossyFailovers(candidate).some(({ isBetweenSites }) => isBetweenSites);
+
+/** Whether a candidate has an automatic failover that can lose acknowledged writes, and that the request does not accept. */
+export const lacksConsent = (
   candidate: PlanCandidate,
-  { hasStatedLag }: Pick<PlanRequirements, "hasStatedLag">,
+  requirements: Pick<PlanRequirements, "objectives" | "consent">,
+): boolean => listLossyFailovers(candidate).some((failover) => !hasConsent(failover, candidate, requirements));
+
+function hasConsent(
+  { mode, isBetweenSites }: LossyFailover,
+  { architecture, nodes, scenario: { platform, siteLoss } }: PlanCandidate,
+  { objectives, consent }: Pick<PlanRequirements, "objectives" | "consent">,
 ): boolean {
-  const { spec, platform } = candidate.scenario;
-  const isAsync = candidate.features.some((one) => one.kind === "replication" && one.mode === "async");
-  if (!isAsync || hasStatedLag || spec.recovery || spansSeveralSites(candidate)) return false;
-  return !platform || getDataRules(platform.name).modes.some(({ kind }) => kind !== "async");
+  // Whether the loss stays within the RPO is for the verdict to say.
+  if (findRpoOfFailover(objectives, isBetweenSites) > 0) return true;
+  // The request describes a replica that loses as much.
+  if (consent?.mode === "async" || consent?.mode === mode) return true;
+  // The request asks for this failover, or for a design that is made for it.
+  if (isBetweenSites && (consent?.isSiteFailoverAutomatic || consent?.architectures.includes(architecture)))
+    return true;
+  // The request names a platform whose own standbys lag. That says nothing about a place of recovery.
+  if (!platform || (isBetweenSites && siteLoss.recovery.automatic)) return false;
+  return chooseStandbyData({ name: platform.name }, findArchitecture(architecture)!, nodes) === "async";
+}
+
+/** Returns the seconds of writes that the stated RPO lets a failover lose; 0 if none is stated. */
+function findRpoOfFailover(objectives: PlanRequirements["objectives"], isBetweenSites: boolean): number {
+  const ofSites = isBetweenSites ? listSiteLossTargets(objectives.rpo, objectives) : [];
+  if (ofSites.length > 0) return Math.max(...ofSites.map(({ seconds }) => seconds));
+  return getRecoveryTargetForDisruption(withoutSiteLoss(objectives).rpo, "node") ?? 0;
 }

@@ -1,6 +1,7 @@
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { isPlacePrepared } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import type { ObjectiveAssessment } from "../../objectives/objectiveDefinition.js";
 import type { ObjectiveName } from "../../objectives/registry.js";
 import {
@@ -13,7 +14,7 @@ import {
 } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import { combineVerdicts } from "../../objectives/verdict.js";
 import { assessSiteLoss } from "../../study/siteLoss/assessSiteLoss.js";
-import { estimateYearlySiteLossCost } from "../../study/siteLoss/expectedLoss.js";
+import { estimateYearlySiteLossCost, weighOutages } from "../../study/siteLoss/expectedLoss.js";
 import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
@@ -96,10 +97,20 @@ export function boundSiteLossCost(candidate: PlanCandidate, requirements: PlanRe
   return isInOnePlace ? (estimateSiteLossCost(candidate, requirements) ?? 0) : 0;
 }
 
-/** Returns a lower bound that holds with any settings. They can hasten only a prepared recovery or one from logs, or save priced data. */
+/** Returns the part of that cost which is due to downtime. */
+export function estimateSiteDowntimeCost(candidate: PlanCandidate, requirements: PlanRequirements): number {
+  const { siteLossFactor = 1, downtimeCost } = requirements;
+  const place = findPricedLoss(candidate, requirements);
+  if (!place || !estimateSiteLossCost(candidate, requirements)) return 0;
+  const { scenario } = candidate;
+  const outage = weighOutages(assessSiteLoss(candidate, place).outages, scenario.downtimeCost);
+  return (siteLossFactor * downtimeCost * outage * YEAR) / scenario.siteLoss.mtbf;
+}
+
+/** Returns a lower bound that holds with any settings. They can save data, but hasten only a prepared recovery or one from logs. */
 export function boundSiteLossCostIfTuned(candidate: PlanCandidate, requirements: PlanRequirements): number {
-  const { siteLoss, spec, dataValue } = candidate.scenario;
-  const isDataPriced = (requirements.dataLossCost ?? dataValue) !== undefined;
-  const mayFall = isPlacePrepared(siteLoss.recovery) || spec.backup.logs !== undefined || isDataPriced;
-  return mayFall ? 0 : boundSiteLossCost(candidate, requirements);
+  const { siteLoss, spec } = candidate.scenario;
+  const mayBeFaster = isPlacePrepared(siteLoss.recovery) || spec.backup.logs !== undefined;
+  if (mayBeFaster || boundSiteLossCost(candidate, requirements) === 0) return 0;
+  return estimateSiteDowntimeCost(candidate, requirements);
 }

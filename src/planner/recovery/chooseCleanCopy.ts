@@ -141,7 +141,12 @@ export function chooseCleanCopy(
   const exchange = findRoughExchangeRate(prices.currency).amount / findRoughExchangeRate(downtimeCurrency).amount;
   // Without a clean copy, the tiers are also down while they are set up anew.
   const rebuilding = exchange * today.outcome.threat.rebuild.mean * sumBy(stores, ({ downtimeCost }) => downtimeCost);
-  const losses = { dataLossCost: scenario.dataLossCost ?? 0, dataValue: (scenario.dataValue ?? 0) + rebuilding };
+  const losses = {
+    perSecond: scenario.dataLossCost ?? 0,
+    maxWrites: Number.POSITIVE_INFINITY,
+    dataValue: (scenario.dataValue ?? 0) + rebuilding,
+    isAssumed: false,
+  };
   const chosen = minBy(options, ({ cost, outcome }) => {
     const { lostWrites, allData } = priceDataThreat(outcome, losses);
     return cost + lostWrites + allData;

@@ -3,7 +3,7 @@ import type { ObjectiveName, TargetsFromOtherSections } from "../../objectives/r
 import { OBJECTIVE_NAMES, readTargetsFromOtherSections } from "../../objectives/registry.js";
 import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
 import type { ParsedPlanRequest } from "./planRequest.js";
-import { findOperatorFailoverTime, findUsualRoundTrip, statesAsyncReplica } from "./riskLimits.js";
+import { findUsualRoundTrip, type NamedConsent, readNamedConsent } from "./riskLimits.js";
 
 /** The objectives that a candidate must meet, and the prices of its outages. */
 export interface PlanRequirements {
@@ -12,7 +12,7 @@ export interface PlanRequirements {
   readonly downtimeCost: number;
   /** Whether the SLA credits in the candidates' scenarios count toward the cost. */
   readonly slaCredit: boolean;
-  /** Cost per second of lost data. */
+  /** The stated cost per second of lost writes. Without it, they follow `downtimeCost`: see `findDataPrices`. */
   readonly dataLossCost?: number | undefined;
   /** True if the total counts the loss of the site, whether or not the targets cover it. */
   readonly countsSiteLoss?: boolean | undefined;
@@ -20,15 +20,10 @@ export interface PlanRequirements {
   readonly siteLossFactor?: number;
   /** True to accept an inconclusive availability or RTO whose precise estimate meets the target. It is the last resort. */
   readonly acceptsCloseCall?: boolean;
-  /**
-   * The seconds in which an operator can fail over to another site. Only a shorter RTO admits designs that fail over to
-   * an async replica there by themselves. Infinite if the request itself admits them.
-   */
-  readonly operatorFailoverTime?: number;
   /** The seconds that a write may wait for another site without that being a risk, unless an objective limits them. */
   readonly usualRoundTrip?: number;
-  /** True if the request describes an async replica, and so accepts one within a site. */
-  readonly hasStatedLag?: boolean;
+  /** What the request names that accepts a failover which can lose writes. An RPO can accept one too. */
+  readonly consent?: NamedConsent;
 }
 
 /** Lists the objectives that the requirements state. */
@@ -62,10 +57,10 @@ export function extractPlanRequirements(context: ParsedPlanRequest): PlanRequire
     objectives: { ...base.objectives, ...readTargetsFromOtherSections({ needs, spec: base.spec }) },
     downtimeCost: base.downtimeCost ? findFirstNonzeroCostRate(base.downtimeCost) : 0,
     slaCredit: base.slaCredit !== undefined,
-    dataLossCost: needs.dataLossCost?.perSecond ?? base.dataLossCost,
+    // The total of a stack counts lost writes only at a stated price.
+    dataLossCost: needs.dataLossCost?.perSecond ?? base.dataLossCost ?? (context.isInStack ? 0 : undefined),
     countsSiteLoss: needs.countSiteLoss,
-    operatorFailoverTime: findOperatorFailoverTime(context),
     usualRoundTrip: findUsualRoundTrip(context),
-    hasStatedLag: statesAsyncReplica(context),
+    consent: readNamedConsent(context),
   };
 }

@@ -1,42 +1,32 @@
-import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
-import { isAsyncReplication } from "../../cluster/replication/replicationSchema.js";
-import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.js";
+import { ARCHITECTURES, createArchitectureTraitsLookup } from "../../architectures/registry.js";
+import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
+import { isAsyncReplication, modePromotesStaleStandby } from "../../cluster/replication/replicationSchema.js";
 import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
 import { readBlock } from "../../scenario/scenarioFields.js";
-import { resolveSiteLoss } from "../../scenario/siteLoss/resolveSiteLoss.js";
-import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
-import { readRecoveryTime, sampleRecovery } from "../../study/siteLoss/sampleRecovery.js";
 import type { ParsedPlanRequest } from "./planRequest.js";
 
-/** Whether a request describes an async replica. */
-export function statesAsyncReplica({ document }: ParsedPlanRequest): boolean {
-  const { mode } = readBlock(document.replication);
-  return mode !== undefined && isAsyncReplication(mode);
+/** What a request names that accepts an automatic failover which can lose acknowledged writes. */
+export interface NamedConsent {
+  /** The mode of replication that it describes, if that can lose writes. Async includes semi-sync, which loses less. */
+  readonly mode: "async" | "semi-sync" | undefined;
+  /** True if it asks for automatic failover between sites. */
+  readonly isSiteFailoverAutomatic: boolean;
+  /** The architectures for several sites that it names. */
+  readonly architectures: readonly string[];
 }
 
-/** Whether a request asks for automatic failover between sites, or describes an async replica. */
-const admitsAsyncFailover = (context: ParsedPlanRequest): boolean =>
-  context.needs.constraints?.automaticSiteFailover === true ||
-  context.document.recovery?.declare === "automatic" ||
-  statesAsyncReplica(context);
-
-/**
- * Returns the shortest RTO that an operator can meet after the loss of a site: with a hot standby, and with a runbook if
- * the plan may add one. It is infinite if the request admits automatic failover whatever its RTO.
- */
-export function findOperatorFailoverTime(context: ParsedPlanRequest): number {
-  if (admitsAsyncFailover(context)) return Number.POSITIVE_INFINITY;
-  const { request, needs, document, base } = context;
-  const runbook = needs.constraints?.settings !== false && {
-    declare: request.catalog.presets.get("settings.declaration.takes")?.value,
+/** Reads what a request accepts by naming it. */
+export function readNamedConsent({ request, needs, document }: ParsedPlanRequest): NamedConsent {
+  const { mode } = readBlock(document.replication);
+  const { architectures = [], automaticSiteFailover } = needs.constraints ?? {};
+  const isNamed = (name: string): boolean => name === request.overrides?.architecture || architectures.includes(name);
+  return {
+    mode: mode && (isAsyncReplication(mode) ? "async" : modePromotesStaleStandby(mode) ? "semi-sync" : undefined),
+    isSiteFailoverAutomatic: automaticSiteFailover === true || document.recovery?.declare === "automatic",
+    architectures: ARCHITECTURES.filter((one) => isMultiSiteArchitecture(one) && isNamed(one.name)).map(
+      ({ name }) => name,
+    ),
   };
-  const raw = { ...readBlock(document.recovery), strategy: "hot-standby", place: undefined };
-  const times = [raw, { ...raw, ...runbook }].map((fields) => {
-    const input = { recovery: siteRecoverySection.schema.parse(fields) };
-    const { outages, steps } = sampleRecovery(resolveSiteLoss(input, false, request.catalog).recovery);
-    return readRecoveryTime(base.objectives.rtoFrom === "declaration" ? steps : outages, getRecoveryShare(base));
-  });
-  return Math.min(...times);
 }
 
 /**

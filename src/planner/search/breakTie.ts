@@ -2,6 +2,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { minBy } from "../../kernel/collections.js";
 import { EPISODE_TOLERANCE } from "../../metrics/episodeEstimates.js";
 import { findSurvivingDataCopyKind } from "../../objectives/dataLoss/lossModes.js";
+import type { DataPrices } from "../../scenario/prices/dataPrices.js";
 import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
 import { annualDowntime, costWeightedDowntime } from "../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../judgment/assessCandidate.js";
@@ -12,6 +13,14 @@ const TIE_TOLERANCE = 2 * EPISODE_TOLERANCE;
 
 /** Expected losses that differ by less than this share, plus this many seconds of writes a year, are alike. */
 const DATA_LOSS_TOLERANCE = { share: 0.05, seconds: 0.01 } as const;
+
+/** The prices at which the cost of lost data is the seconds of lost writes. */
+const ONE_PER_SECOND: DataPrices = {
+  perSecond: 1,
+  maxWrites: Number.POSITIVE_INFINITY,
+  dataValue: 0,
+  isAssumed: false,
+};
 
 /** Returns by how much another total cost may exceed that of a candidate and still be a tie. */
 export function computeTieMargin({ metrics }: CandidateAssessment, { downtimeCost }: PlanRequirements): number {
@@ -26,10 +35,10 @@ function estimateYearlyDataLoss({ candidate, metrics }: CandidateAssessment): nu
   const { scenario, design } = candidate;
   if (scenario.state === "stateless") return 0;
   if (findSurvivingDataCopyKind(scenario.spec, design.recoveryPoint) === "none") return Number.POSITIVE_INFINITY;
-  return estimateYearlyDataLossCost(
-    { ...scenario, dataLossCost: 1, dataValue: undefined },
-    { recoveryPoint: design.recoveryPoint, dataLosses: metrics.dataLosses },
-  );
+  return estimateYearlyDataLossCost(scenario, ONE_PER_SECOND, {
+    recoveryPoint: design.recoveryPoint,
+    dataLosses: metrics.dataLosses,
+  });
 }
 
 /** Whether one candidate clearly loses more data than another. */

@@ -1,4 +1,3 @@
-import { unique } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { reportStep } from "../../kernel/tasks/workSteps.js";
 import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
@@ -11,13 +10,7 @@ import { findMotives } from "../designs/usefulChoices.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../judgment/assessCandidate.js";
 import { assessCandidate, conservativeTotalCost, listObjectivesMissedUpFront } from "../judgment/assessCandidate.js";
-import {
-  DESIGN_RISKS,
-  type DesignRisk,
-  lagsByChoice,
-  listAcceptedRisks,
-  listDesignRisks,
-} from "../judgment/designRisks.js";
+import { type DesignRisk, listUnacceptedRisks } from "../judgment/designRisks.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
 import { boundSiteLossCostIfTuned } from "../judgment/siteLossJudgment.js";
 import { missesByDataThreats } from "../judgment/sureMisses.js";
@@ -55,41 +48,23 @@ export function createDesignSpace(
 
 /**
  * Finds the candidate with the lowest total cost that meets the requirements, and has only the risks that they accept.
- * If none does, whatever the budget, they need a further risk. It is a pure function of its arguments.
+ * If none does, whatever the budget, its writes may wait for a distant site. It is a pure function of its arguments.
  */
 export function choose(
   space: CandidatesWithEvaluator,
   requirements: PlanRequirements,
   progress?: ProgressCallback,
 ): Choice {
-  const accepted = listAcceptedRisks(requirements);
-  let choice = chooseWithRisks(space, requirements, accepted, progress);
-  const isOnlyOverBudget = (): boolean =>
+  const choice = chooseWithRisks(space, requirements, [], progress);
+  if (choice.chosen || !space.candidates.some((one) => listUnacceptedRisks(one, requirements).includes("sync-writes")))
+    return choice;
+  const isOnlyOverBudget =
     requirements.objectives.budget !== undefined &&
-    chooseWithRisks(space, withoutObjective(requirements, "budget"), accepted).chosen !== null;
-  for (const risk of listWithheldRisks(space, requirements)) {
-    if (choice.chosen || isOnlyOverBudget()) break;
-    accepted.push(risk);
-    choice = chooseWithRisks(space, requirements, accepted);
-  }
-  return choice;
+    chooseWithRisks(space, withoutObjective(requirements, "budget"), []).chosen !== null;
+  return isOnlyOverBudget ? choice : chooseWithRisks(space, requirements, ["sync-writes"]);
 }
 
-/** Lists the risks that some candidates have and the requirements do not accept, in the order in which a plan takes them. */
-export function listWithheldRisks(
-  { candidates }: CandidatesWithEvaluator,
-  requirements: PlanRequirements,
-): DesignRisk[] {
-  const accepted = listAcceptedRisks(requirements);
-  return DESIGN_RISKS.filter(
-    (risk) => !accepted.includes(risk) && candidates.some((one) => listDesignRisks(one, requirements).includes(risk)),
-  );
-}
-
-/**
- * Finds the cheapest feasible candidate that has no other risks than these. An async replica within a site takes an RPO that
- * allows it, and a size at which no design without one is feasible.
- */
+/** Finds the cheapest feasible candidate that has no other risks than these, and those that the requirements accept. */
 export function chooseWithRisks(
   space: CandidatesWithEvaluator,
   requirements: PlanRequirements,
@@ -97,24 +72,12 @@ export function chooseWithRisks(
   progress?: ProgressCallback,
 ): Choice {
   reportStep();
-  const { isPriced, limitsDowntime, allowsLostWrites } = findMotives(requirements);
+  const { isPriced, limitsDowntime } = findMotives(requirements);
   const isAdmitted = (cluster: PlanCandidate): boolean =>
+    space.isWanted?.(cluster) !== false &&
     (!cluster.isWide || isPriced || limitsDowntime) &&
-    listDesignRisks(cluster, requirements).every((risk) => risks.includes(risk));
-  const isWanted = (cluster: PlanCandidate): boolean => space.isWanted?.(cluster) !== false && isAdmitted(cluster);
-  const lags = (cluster: PlanCandidate): boolean => lagsByChoice(cluster, requirements);
-  const lossless = branchAndBound(space, requirements, (one) => isWanted(one) && !lags(one), progress);
-  if (!allowsLostWrites) return lossless;
-  const { chosen } = lossless;
-  const limit = chosen ? conservativeTotalCost(chosen, requirements) : Number.POSITIVE_INFINITY;
-  const mayWin = (one: PlanCandidate): boolean =>
-    lags(one) && isWanted(one) && one.nodes !== chosen?.candidate.nodes && boundTotalCost(one, requirements) < limit;
-  const fixedSizes = { ...(space.whole ?? space), sizingContext: undefined };
-  const needsLag = (nodes: number): boolean =>
-    !branchAndBound(fixedSizes, requirements, (one) => one.nodes === nodes && isAdmitted(one) && !lags(one)).chosen;
-  const sizes = unique(space.candidates.filter(mayWin).map(({ nodes }) => nodes)).filter(needsLag);
-  if (sizes.length === 0) return lossless;
-  return branchAndBound(space, requirements, (one) => isWanted(one) && (!lags(one) || sizes.includes(one.nodes)));
+    listUnacceptedRisks(cluster, requirements).every((risk) => risks.includes(risk));
+  return branchAndBound(space, requirements, isAdmitted, progress);
 }
 
 /** Finds the cheapest feasible candidate that is admitted: first among the clusters, then among their other sizes, and then among their settings. */

@@ -27,7 +27,8 @@ export function recommendRetargeted(
 
 /**
  * Returns a key for the parts of a request's targets and prices that are built into its candidates: the failure classes
- * that place the nodes, the RPO that sets a job's checkpoints, a downtime cost that weighs outages, and the price list.
+ * that place the nodes, the RPO that sets a job's checkpoints, a downtime cost that weighs outages, the value of the
+ * data, and the price list.
  */
 export function describeCandidateInputs({ base, document, needs }: ParsedPlanRequest): string {
   const {
@@ -41,6 +42,7 @@ export function describeCandidateInputs({ base, document, needs }: ParsedPlanReq
     needs.countSiteLoss,
     spec.checkpoints && rpo,
     (cost?.later ?? cost?.profile) && cost,
+    base.dataValue,
     document.prices,
     base.prices,
   ]);

@@ -1,6 +1,7 @@
 import { YEAR } from "../../input/units/timeConstants.js";
 import { listSubsets, sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { findDataPrices } from "../../scenario/prices/dataPrices.js";
 import type { ScenarioFields } from "../../scenario/scenarioFields.js";
 import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../designs/choices/designChoice.js";
 import { applyTuningToCandidate } from "../designs/deriveCandidate.js";
@@ -13,11 +14,16 @@ import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
 import {
   assessCandidate,
   type CandidateAssessment,
+  computeCandidateCost,
   conservativeTotalCost,
   listObjectivesMissedUpFront,
 } from "../judgment/assessCandidate.js";
 import { chooseCheapestPractices, totalCostLowerBound } from "../judgment/practiceVariants.js";
-import { boundSiteLossCostIfTuned, listSiteLossMisses } from "../judgment/siteLossJudgment.js";
+import {
+  boundSiteLossCostIfTuned,
+  estimateSiteDowntimeCost,
+  listSiteLossMisses,
+} from "../judgment/siteLossJudgment.js";
 import { isNoticedTooLate, missesByDataThreats } from "../judgment/sureMisses.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
@@ -94,7 +100,7 @@ export function tuneCandidate(
   // An assessment stops before the RTO if it misses something else, which a setting may cure.
   const rto = assess([], withOnlyObjective(requirements, "rto"));
   const misses = [...untuned.misses, ...rto.misses];
-  const helping = applicable.filter((setting) => mayHelp(setting, misses, requirements));
+  const helping = applicable.filter((setting) => mayHelp(setting, cluster, misses, requirements));
   if (helping.length === 0 || !coversAllMisses(helping, misses)) return null;
   if (!isWithinReach(helping, { ...untuned, byObjective: rto.byObjective }, requirements, max)) return null;
   const affordable = helping.filter((setting) => {
@@ -151,15 +157,16 @@ function isWithinReach(
     return false;
   const kept = (byObjective.rto?.kept?.high ?? 1) + sumBy(limits, ({ incidentShare }) => incidentShare);
   if (typeof compliance === "number" && kept < compliance) return false;
-  const { downtimeCost: shape, dataValue } = candidate.scenario;
-  const isFlatPrice = !(
-    shape?.later ||
-    shape?.profile ||
-    requirements.slaCredit ||
-    requirements.dataLossCost ||
-    dataValue
-  );
-  return !isFlatPrice || conservativeTotalCost(untuned, requirements) - savedSeconds * requirements.downtimeCost < max;
+  const { downtimeCost: shape } = candidate.scenario;
+  if (shape?.later || shape?.profile || requirements.slaCredit) return true;
+  const maxSaving = savedSeconds * requirements.downtimeCost + sumDataCost(untuned, requirements);
+  return conservativeTotalCost(untuned, requirements) - maxSaving < max;
+}
+
+/** Returns the part of a total that is due to lost data, including that of a lost site. */
+function sumDataCost({ candidate, metrics }: CandidateAssessment, requirements: PlanRequirements): number {
+  const { dataLoss, siteLoss } = computeCandidateCost(candidate, metrics, requirements);
+  return (dataLoss ?? 0) + (siteLoss ?? 0) - estimateSiteDowntimeCost(candidate, requirements);
 }
 
 /** Whether every missed objective can be helped by one of these settings. */
@@ -194,6 +201,7 @@ function minimizeSettings(
 /** Whether a setting addresses a missed objective or a priced loss. */
 function mayHelp(
   { helps }: TunableSetting,
+  { scenario }: PlanCandidate,
   misses: CandidateAssessment["misses"],
   requirements: PlanRequirements,
 ): boolean {
@@ -202,7 +210,7 @@ function mayHelp(
   const helped: readonly string[] = HELPED_OBJECTIVES[helps];
   const isPaid =
     helps === "data"
-      ? requirements.dataLossCost !== undefined
+      ? findDataPrices(scenario, requirements) !== undefined
       : requirements.downtimeCost > 0 || requirements.slaCredit;
   return isPaid || misses.some(({ objective }) => helped.includes(objective));
 }

@@ -14,6 +14,7 @@ import { WITNESS_LABELS } from "../../study/design/summarizeSafeguards.js";
 import { describeCoordinatorLayout, explainCoordinatorLayout } from "../../study/platform/coordinatorLayout.js";
 import { cannotAdvance } from "../../study/workload/gpuJob.js";
 import { buildJobBill, describeJobOrder } from "../capacity/jobOrder.js";
+import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { describeRecoveryOutcome } from "../format/recoveryPhrases.js";
 import { describeAcceptedFaults } from "../plan/acceptedFaults.js";
 import { describeOfferedOptions } from "../plan/alternativesText.js";
@@ -184,6 +185,7 @@ function describeDataRisks(plan: PlanSummary): Caveat[] {
   return essential(
     describeWaivers(recommendation),
     describeLossyFailovers(plan) ?? (hasPricedChoices(plan) && describeLostWrites(plan)),
+    describeAssumedDataPrice(plan.comparison),
     describeSemiSync(plan),
     describeDataThreats(backupProtection?.threats),
     describeAcceptedFaults(recommendation?.acceptedFaults),

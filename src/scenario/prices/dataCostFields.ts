@@ -9,10 +9,12 @@ export const dataCostFields = {
     ),
   dataLossCost: lossRateSchema
     .optional()
-    .describe("The cost of data loss, such as $100/min for each minute of lost writes. Optional."),
+    .describe(
+      "The cost of lost writes, such as $100/min for each minute of them. Default: downtimeCost, for at most 30 days of writes in one incident.",
+    ),
   dataValue: moneySchema
     .optional()
     .describe(
-      "The cost of losing all the data because ransomware or silent corruption leaves no clean copy, such as $2M. Default: dataLossCost for {dataValue.equals} of writes.",
+      "The cost of losing all the data because no usable copy is left, such as $2M. Default: dataLossCost for {dataValue.equals} of writes, or else downtimeCost for 30 days.",
     ),
 };

@@ -15,6 +15,7 @@ import { getPlatform } from "../../platforms/registry.js";
 import { sumAnnualCost } from "../../results/assessmentSchema.js";
 import { classifyItem } from "../../results/billLine.js";
 import type { CostResult } from "../../results/runResult.js";
+import { findDataPrices, readLossPrices } from "../../scenario/prices/dataPrices.js";
 import { requiresDataSafeguard } from "../../scenario/prices/dataSafeguardsSchema.js";
 import type { PriceListItem, Purchase, RepairContract, Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listBackupProtectionItems } from "../dataThreats/backupProtectionCost.js";
@@ -58,14 +59,14 @@ export function computeAnnualCost(
   const infrastructure = lines.reduce((sum, line) => sum + line.costPerYear, 0);
   const { downtimeCost } = scenario;
   const { outage, credits } = computeOutageCosts(scenario, estimateCostWeightedDowntime(scenario, metrics), metrics);
-  const isDataPriced = scenario.state === "stateful" && (scenario.dataLossCost ?? scenario.dataValue) !== undefined;
+  const dataPrices = findDataPrices(scenario, readLossPrices(scenario));
   const counted = { recoveryPoint: design.recoveryPoint, dataLosses: metrics.dataLosses };
-  const dataLoss = isDataPriced ? estimateYearlyDataLossCost(scenario, counted) : 0;
+  const dataLoss = estimateYearlyDataLossCost(scenario, dataPrices, counted);
   const parts = {
     infrastructure,
     outage,
     credits,
-    ...(isDataPriced && { dataLoss }),
+    ...(dataPrices && { dataLoss }),
     ...(siteLoss !== null && { siteLoss }),
   };
   // Single years count downtime only. Lost data, failed requests and a job's lost work are added at their means.
@@ -79,6 +80,7 @@ export function computeAnnualCost(
   return {
     ...parts,
     staff: sumStaffCost(items),
+    ...(dataPrices?.isAssumed && { isDataPriceAssumed: true }),
     ...(siteLoss !== null && { yearsBetweenSiteLosses: scenario.siteLoss.mtbf / YEAR }),
     total: sumAnnualCost(parts),
     total95: years && shiftEstimate(years.quantileInterval(BAD_YEAR_QUANTILE, level), everyYear),

@@ -4,8 +4,9 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { expm1 } from "../../kernel/math/deterministicMath.js";
 import { taintedRecoveryPointAge } from "../../objectives/dataLoss/dataThreatLosses.js";
 import type { DataThreatResult, DataThreatsResult } from "../../results/dataThreatSchemas.js";
+import { findDataPrices, readLossPrices } from "../../scenario/prices/dataPrices.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { priceDataThreat } from "./dataLossCost.js";
+import { computeCostWeightedOutage, priceDataThreat } from "./dataLossCost.js";
 
 /** Computes the risk from ransomware and silent corruption; undefined if the scenario has neither. */
 export function summarizeDataThreats(scenario: Scenario): DataThreatsResult | undefined {
@@ -23,8 +24,11 @@ export function summarizeDataThreats(scenario: Scenario): DataThreatsResult | un
 
 function summarizeOutcome(outcome: DataThreatOutcome, scenario: Scenario): DataThreatResult {
   const { incidentsPerYear, noCleanCopy, retentionTooShort, meanRecoveryPoint } = outcome;
-  const { horizon, downtimeCost, dataLossCost, dataValue } = scenario;
-  const { downtime, lostWrites, allData } = priceDataThreat(outcome, scenario);
+  const { horizon, downtimeCost } = scenario;
+  const stated = readLossPrices(scenario);
+  const prices = findDataPrices(scenario, stated);
+  const downtime = incidentsPerYear * computeCostWeightedOutage(outcome, downtimeCost) * stated.downtimeCost;
+  const { lostWrites, allData } = priceDataThreat(outcome, prices);
   const ifPriced = (price: unknown, amount: number): number | null => (price === undefined ? null : amount);
   return {
     incidentsPerYear,
@@ -39,9 +43,9 @@ function summarizeOutcome(outcome: DataThreatOutcome, scenario: Scenario): DataT
     meanDowntime: outcome.downtime.mean,
     expectedLoss: {
       downtime: ifPriced(downtimeCost, downtime),
-      lostWrites: ifPriced(dataLossCost, lostWrites),
-      allData: ifPriced(dataValue, allData),
-      total: ifPriced(downtimeCost ?? dataLossCost ?? dataValue, downtime + lostWrites + allData),
+      lostWrites: ifPriced(stated.dataLossCost ?? downtimeCost, lostWrites),
+      allData: ifPriced(prices ?? stated.dataLossCost, allData),
+      total: ifPriced(downtimeCost ?? prices, downtime + lostWrites + allData),
     },
   };
 }

@@ -1,6 +1,7 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
 import { findArchitecture } from "../../architectures/registry.js";
 import { servesFromAllSites } from "../../cluster/architectureTraits.js";
+import type { RestoreSource } from "../../cluster/backupSchedule.js";
 import { isClusterModel } from "../../cluster/clusterModel.js";
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import {
@@ -19,6 +20,7 @@ import { sum } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
+import { backupRecoveryPointAge } from "../../objectives/dataLoss/recoveryPointAge.js";
 import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
 import { getIncidentShare } from "../../objectives/verdict.js";
 import { getPlatform } from "../../platforms/registry.js";
@@ -81,6 +83,8 @@ interface Recovery
   readonly sample: RecoverySample;
   /** The lag of a replica, or the seconds that are lost at most. */
   readonly loses: Distribution | number | null;
+  /** The backup that is restored, if any. */
+  readonly source?: RestoreSource | undefined;
 }
 
 function computeOutcome(subject: SiteLossSubject, lostPlace: LostPlace): SiteLossOutcome {
@@ -90,7 +94,8 @@ function computeOutcome(subject: SiteLossSubject, lostPlace: LostPlace): SiteLos
   const crossesLink = lostPlace === findWidestLostPlace(scenario) || listSeparateSites(scenario.spec.sites).length > 0;
   const slowLink = hasReplicas && crossesLink ? findSlowLink(scenario, subject.design) : undefined;
   const hasSurvivors = hasReplicas && slowLink?.delay !== null;
-  const { sample, loses, ...recovery } = (hasSurvivors && carryOnElsewhere(subject, places, slowLink?.delay ?? 0)) || {
+  const { sample, loses, source, ...recovery } = (hasSurvivors &&
+    carryOnElsewhere(subject, places, slowLink?.delay ?? 0)) || {
     ...recoverByStrategy(subject, lostPlace),
     ...(hasSurvivors && { survivorsStop: true }),
   };
@@ -103,9 +108,16 @@ function computeOutcome(subject: SiteLossSubject, lostPlace: LostPlace): SiteLos
     share,
     recoveryTime: lost === null ? null : readRecoveryTime(selectTimes(scenario, sample), share),
     dataLoss: scenario.state === "stateless" ? 0 : lost,
+    meanDataLoss: scenario.state === "stateless" ? 0 : findMeanDataLoss({ loses, source }),
     ...(lost !== null && { steps: listSteps(sample) }),
     outages: sample.outages,
   };
+}
+
+function findMeanDataLoss({ loses, source }: Pick<Recovery, "loses" | "source">): number | null {
+  if (loses === null) return null;
+  if (typeof loses !== "number") return loses.mean;
+  return source ? backupRecoveryPointAge(source).mean : loses;
 }
 
 function listSteps({ phases, outages, steps }: RecoverySample): MeanStep[] {
@@ -174,7 +186,7 @@ function stopsWithPlaceOfCoordinators(
 }
 
 function recoverByStrategy(subject: SiteLossSubject, lostPlace: LostPlace): Recovery {
-  const { phases, source: _, ...recovery } = planRecovery(subject, lostPlace);
+  const { phases, ...recovery } = planRecovery(subject, lostPlace);
   return { ...recovery, sample: sampleRecovery(phases) };
 }
 

@@ -2,7 +2,7 @@ import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
 import { listSiteLossRows } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
-import { findFirstNonzeroCostRate } from "../../scenario/prices/escalatingDowntimeCost.js";
+import { readLossPrices } from "../../scenario/prices/dataPrices.js";
 import { assessSiteLoss } from "./assessSiteLoss.js";
 import { estimateYearlySiteLossCost } from "./expectedLoss.js";
 import { asksAboutSiteLoss, findCountedLoss, findWidestLostPlace, type SiteLossSubject } from "./planRecovery.js";
@@ -12,16 +12,16 @@ import { summarizeDisasterRecovery } from "./summarizeRecovery.js";
 export interface EvaluatedSiteLoss {
   readonly disasterRecovery: DisasterRecovery | undefined;
   readonly rows: readonly ObjectiveRow[];
-  /** Null unless the loss counts and downtime has a price. */
+  /** Null unless the loss counts and has a price. */
   readonly yearlyCost: number | null;
 }
 
 /** Evaluates the loss of a site, if the scenario has a recovery strategy or its targets cover that loss. */
 export function evaluateSiteLoss(subject: SiteLossSubject): EvaluatedSiteLoss {
   const { scenario } = subject;
-  const { objectives, downtimeCost, dataLossCost } = scenario;
+  const { objectives } = scenario;
   const lostPlace = findCountedLoss(scenario);
-  const prices = { downtimeCost: downtimeCost ? findFirstNonzeroCostRate(downtimeCost) : 0, dataLossCost };
+  const prices = readLossPrices(scenario);
   return {
     disasterRecovery: asksAboutSiteLoss(scenario) ? summarizeDisasterRecovery(subject) : undefined,
     rows: listSiteLossRows(objectives, (place) => assessSiteLoss(subject, place)),

@@ -2,18 +2,14 @@ import type { FailureDomainSpec } from "../../cluster/failureDomains/failureDoma
 import { YEAR } from "../../input/units/timeConstants.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
+import { findDataPrices, type LossPrices, priceLostWrites, priceTotalLoss } from "../../scenario/prices/dataPrices.js";
 import {
   computeOutageEscalationCost,
   type EscalatingDowntimeCost,
   findFirstNonzeroCostRate,
 } from "../../scenario/prices/escalatingDowntimeCost.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-
-/** The prices of a loss, per second. If downtime gets more expensive as it lasts, this is its first nonzero rate. */
-export interface LossPrices {
-  readonly downtimeCost: number;
-  readonly dataLossCost?: number | undefined;
-}
+import { findUsualBackupAge } from "../dataThreats/dataLossCost.js";
 
 const findMean = memoize(
   (times: Float64Array) => times.reduce((sum, time) => sum + time, 0) / times.length,
@@ -30,19 +26,27 @@ export function weighOutages(outages: Float64Array, cost: EscalatingDowntimeCost
   return total / outages.length / findFirstNonzeroCostRate(cost);
 }
 
-/** Returns the mean cost of one loss: its downtime, and its lost data where that has a price. */
-export function priceSiteLoss(scenario: Scenario, outcome: SiteLossOutcome, prices: LossPrices): number {
-  const { downtimeCost, dataLossCost = 0 } = prices;
-  const data = outcome.dataLoss === null ? (scenario.dataValue ?? 0) : outcome.dataLoss * dataLossCost;
-  return downtimeCost * weighOutages(outcome.outages, scenario.downtimeCost) + data;
+/** Returns the mean cost of the data that one loss takes with it. */
+function priceLostData(scenario: Scenario, { meanDataLoss }: SiteLossOutcome, stated: LossPrices): number {
+  const prices = findDataPrices(scenario, stated);
+  const priceWrites = (seconds: number): number => (prices ? priceLostWrites(prices, seconds) : 0);
+  if (meanDataLoss !== null) return priceWrites(meanDataLoss);
+  // Without data, the outage ends when empty servers run, so it does not include the time of a restore.
+  const { spec } = scenario;
+  const costOfRestore = priceWrites(findUsualBackupAge(spec)) + stated.downtimeCost * spec.backup.restore.mean;
+  return priceTotalLoss(prices, costOfRestore);
 }
+
+/** Returns the mean cost of one loss: its downtime and its lost data. */
+export const priceSiteLoss = (scenario: Scenario, outcome: SiteLossOutcome, prices: LossPrices): number =>
+  prices.downtimeCost * weighOutages(outcome.outages, scenario.downtimeCost) + priceLostData(scenario, outcome, prices);
 
 /** Whether a site among these failure domains fails at a rate of its own, so that the long-run model counts its loss. */
 export const hasOwnLossRate = (domains: readonly FailureDomainSpec[]): boolean =>
   domains.some(({ kind, fails }) => kind === "site" && fails);
 
 /**
- * Returns the expected yearly cost of the loss at its assumed rate. It is null without a downtime cost, and if the
+ * Returns the expected yearly cost of the loss at its assumed rate. It is null if neither downtime nor data has a price, and if the
  * scenario gives the site a rate of its own, which the long-run model counts.
  */
 export function estimateYearlySiteLossCost(
@@ -51,6 +55,7 @@ export function estimateYearlySiteLossCost(
   prices: LossPrices,
 ): number | null {
   const hasOwnRate = hasOwnLossRate(scenario.spec.sites?.filter(({ first, end }) => end > first) ?? []);
-  if (prices.downtimeCost === 0 || hasOwnRate) return null;
+  const isPriced = prices.downtimeCost > 0 || findDataPrices(scenario, prices) !== undefined;
+  if (!isPriced || hasOwnRate) return null;
   return (priceSiteLoss(scenario, findOutcome(), prices) * YEAR) / scenario.siteLoss.mtbf;
 }

@@ -14,7 +14,7 @@ export function summarizeDisasterRecovery(
   lostPlace: LostPlace = findWidestLostPlace(subject.scenario),
 ): DisasterRecovery {
   const { scenario, design } = subject;
-  const { outages: _, ...outcome } = assessSiteLoss(subject, lostPlace);
+  const { outages: _, meanDataLoss: ___, ...outcome } = assessSiteLoss(subject, lostPlace);
   if (scenario.state === "stateless" || outcome.strategy === "none") return outcome;
   const restated = restateAsRecoveryStrategy(scenario);
   const spansSites = restated?.secondSite.isSynchronous ?? listOccupiedPlaces(scenario.spec, lostPlace).length > 0;

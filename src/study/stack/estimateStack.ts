@@ -5,6 +5,7 @@ import { memoize } from "../../kernel/memoize.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { withoutMetTargets } from "../../results/assessmentSchema.js";
 import { coversEnvironment } from "../../scenario/environment/scope.js";
+import { findDataPrices, readLossPrices } from "../../scenario/prices/dataPrices.js";
 import { assessSystem } from "../assessment/assessSystem.js";
 import { estimateFailedRequestShare } from "../cost/outageCost.js";
 import { estimateYearlyDataLossCost } from "../dataThreats/dataLossCost.js";
@@ -91,7 +92,9 @@ export function readStackEstimate(query: ServiceStackWithDesigns, diagram: Stack
   };
   const priceLostData = (copies: readonly number[]): number => {
     const cluster = clusters[copies[0]!];
-    return cluster ? copies.length * estimateYearlyDataLossCost(cluster.scenario) : 0;
+    if (!cluster) return 0;
+    const { scenario } = cluster;
+    return copies.length * estimateYearlyDataLossCost(scenario, findDataPrices(scenario, readLossPrices(scenario)));
   };
   const priceLosses: StackEstimate["priceLosses"] = () => {
     const ofStack = scenario.downtimeCost ? whole.priceDowntime(scenario.downtimeCost) : null;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatRunResultDetails } from "../../../src/report/run/detailsText.js";
+import { findDataPrices, readLossPrices } from "../../../src/scenario/prices/dataPrices.js";
 import { estimateYearlyDataLossCost } from "../../../src/study/dataThreats/dataLossCost.js";
 import { summarizeDataThreats } from "../../../src/study/dataThreats/summarizeDataThreats.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
@@ -66,7 +67,9 @@ describe("a fixed dwell time", () => {
     expect(expectedLoss.downtime).toBeCloseTo(downtime, 6);
     expect(expectedLoss.lostWrites).toBeCloseTo(lostWrites, 6);
     expect(expectedLoss.allData).toBeCloseTo(allData, 6);
-    expect(estimateYearlyDataLossCost(parseValidScenario(text))).toBeCloseTo(lostWrites + allData, 6);
+    const scenario = parseValidScenario(text);
+    const prices = findDataPrices(scenario, readLossPrices(scenario));
+    expect(estimateYearlyDataLossCost(scenario, prices)).toBeCloseTo(lostWrites + allData, 6);
     const { cost } = solve(text);
     expect(cost.total!.mean! - cost.infrastructure).toBeCloseTo(downtime + lostWrites + allData, 1);
   });

@@ -2,7 +2,7 @@
 import { listSeparateSites } from "../../../src/cluster/failureDomains/separateSites.js";
 import { InputError } from "../../../src/input/diagnostics/inputError.js";
 import type { PlanCandidate } from "../../../src/planner/designs/planCandidate.js";
-import { lagsByChoice, listDesignRisks } from "../../../src/planner/judgment/designRisks.js";
+import { listUnacceptedRisks } from "../../../src/planner/judgment/designRisks.js";
 import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";
 import { sampleCases } from "../../releaseRun.js";
 import type { Answer, AnsweredSystem } from "../answerSystem.js";
@@ -34,8 +34,7 @@ function needsConsent(candidate: PlanCandidate, requirements: PlanRequirements):
   const isInOneZone = sites.every(({ kind, first, end }) => kind !== "zone" || end - first >= serving);
   const isSemiSync = features.some((one) => one.kind === "replication" && one.mode === "semi-sync");
   return (
-    listDesignRisks(candidate, requirements).length > 0 ||
-    lagsByChoice(candidate, requirements) ||
+    listUnacceptedRisks(candidate, requirements).length > 0 ||
     (recovery !== undefined && serving > 1 && scenario.state === "stateful") ||
     (isSemiSync && listSeparateSites(sites).length === 0) ||
     (scenario.prices.name === "cloud" && serving > 1 && isInOneZone && (recovery !== undefined || sites.length === 0))

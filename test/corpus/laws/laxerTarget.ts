@@ -1,7 +1,7 @@
 // The exceptions are those of "A stricter target can get a cheaper plan" in docs/reference/limits.md.
 import { minBy } from "../../../src/kernel/collections.js";
 import { findCheaperWithRisk } from "../../../src/planner/advice/explanation/cheaperWithRisk.js";
-import { lagsByChoice, listDesignRisks } from "../../../src/planner/judgment/designRisks.js";
+import { listUnacceptedRisks, losesWritesBetweenSites } from "../../../src/planner/judgment/designRisks.js";
 import type { Answer } from "../answerSystem.js";
 import { isClusterPlan, isLaxer } from "../questions.js";
 import { INDIFFERENCE, type Law } from "./law.js";
@@ -25,11 +25,12 @@ function readExactTotal({ recommended, purchases, assessment, disasterRecovery }
 /** Whether the stricter target admits a design with a risk, and the answer to the laxer one names a design as cheap. */
 function isExplainedByRisk(lax: Answer, strict: Answer): boolean {
   if (!isClusterPlan(lax.question)) return false;
-  const { chosen, requirements } = strict.result.outcome;
-  // An async replica within a site takes a stated RPO, and targets that no lossless design of its size meets.
-  if (lagsByChoice(chosen.candidate, requirements)) return true;
-  if (listDesignRisks(chosen.candidate, requirements).length === 0) return false;
+  const { candidate } = strict.result.outcome.chosen;
   const laxer = lax.result.outcome;
+  const risks = listUnacceptedRisks(candidate, laxer.requirements);
+  if (risks.length === 0) return false;
+  // Without an RPO, a plan does not even build an async replica within a site.
+  if (risks.includes("async-failover") && !losesWritesBetweenSites(candidate)) return true;
   const named = laxer.chosen && findCheaperWithRisk(laxer.space, laxer.chosen, laxer.requirements);
   return Boolean(named) && named.totalPerYear <= INDIFFERENCE * readTotal(strict)!.high;
 }

@@ -1,6 +1,6 @@
 import { InputError } from "../../../src/input/diagnostics/inputError.js";
 import { groupBy, isObject } from "../../../src/kernel/collections.js";
-import { listDesignRisks } from "../../../src/planner/judgment/designRisks.js";
+import { delaysWrites } from "../../../src/planner/judgment/designRisks.js";
 import { sampleCases } from "../../releaseRun.js";
 import type { Answer, AnsweredSystem } from "../answerSystem.js";
 import { formatCommand, isClusterPlan } from "../questions.js";
@@ -46,9 +46,9 @@ function describePlan({ result }: Pick<Answer, "result">): string {
 
 /** Stated sync replication accepts slow writes between regions, as a generous `--write-within` does. */
 function takesAcceptedRisk(plan: Answer, setting: string, restated: Pick<Answer, "result">): boolean {
-  const delaysWrites = (answer: Pick<Answer, "result">): boolean =>
-    !!getChosen(answer) && listDesignRisks(getChosen(answer), plan.result.outcome.requirements).includes("sync-writes");
-  return setting.startsWith("replication.mode=") && delaysWrites(restated) && !delaysWrites(plan);
+  const isDelayed = (answer: Pick<Answer, "result">): boolean =>
+    !!getChosen(answer) && delaysWrites(getChosen(answer), plan.result.outcome.requirements);
+  return setting.startsWith("replication.mode=") && isDelayed(restated) && !isDelayed(plan);
 }
 
 async function restate(plan: Answer, setting: string, { planner }: AnsweredSystem): Promise<Violation[]> {

@@ -102,8 +102,12 @@ describe("the total cost", () => {
   ])(
     "spreads the mean outage and a data loss of %s seconds over the years between lost sites",
     (dataLoss, dataCost) => {
-      const scenario = { spec: {}, siteLoss: { mtbf: 50 * YEAR }, dataValue: 9000 };
-      const outcome = { outages: Float64Array.of(HOUR, 2 * HOUR, 9 * HOUR), dataLoss };
+      const scenario = {
+        spec: { backup: { every: 600, takes: 0, restore: { mean: 60 } } },
+        siteLoss: { mtbf: 50 * YEAR },
+        dataValue: 9000,
+      };
+      const outcome = { outages: Float64Array.of(HOUR, 2 * HOUR, 9 * HOUR), meanDataLoss: dataLoss };
       const cost = estimateYearlySiteLossCost(scenario, () => outcome, { downtimeCost: 2, dataLossCost: 5 });
       expect(cost).toBeCloseTo((2 * 4 * HOUR + dataCost) / 50, 6);
     },

@@ -5,16 +5,21 @@ import type { CheaperWithRisk } from "../../../results/planResultSchema.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { type CandidateAssessment, conservativeTotalCost } from "../../judgment/assessCandidate.js";
-import { DESIGN_RISKS, type DesignRisk, listDesignRisks } from "../../judgment/designRisks.js";
+import {
+  DESIGN_RISKS,
+  type DesignRisk,
+  listUnacceptedRisks,
+  losesWritesBetweenSites,
+} from "../../judgment/designRisks.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
-import { chooseWithRisks, listWithheldRisks } from "../../search/choose.js";
+import { chooseWithRisks } from "../../search/choose.js";
 import { subtractRoundedTotals } from "./roundedTotals.js";
 
 /** What each risk means, as a predicate, with the flag that accepts it. */
 const RISK_TEXTS: Readonly<Record<DesignRisk, (candidate: PlanCandidate) => Message>> = {
-  "async-failover": () =>
-    say`fails over by itself and loses the last writes${flagAside("--automatic-site-failover", "true")}`,
+  "async-failover": (candidate) =>
+    say`fails over by itself and can lose the last writes${losesWritesBetweenSites(candidate) ? flagAside("--automatic-site-failover", "true") : flagAside("--set", "replication.mode=async")}`,
   "sync-writes": ({ roundTrip }) =>
     say`delays each write by ${formatRoughDuration(roundTrip)}${flagAside("--write-within", `${Math.ceil(1000 * roundTrip)}ms`)}`,
 };
@@ -25,11 +30,11 @@ export function findCheaperWithRisk(
   chosen: CandidateAssessment,
   requirements: PlanRequirements,
 ): CheaperWithRisk | undefined {
-  const withheld = listWithheldRisks(space, requirements);
-  const found = withheld.length > 0 && chooseWithRisks(space, requirements, DESIGN_RISKS).chosen;
+  const isAnyWithheld = space.candidates.some((one) => listUnacceptedRisks(one, requirements).length > 0);
+  const found = isAnyWithheld && chooseWithRisks(space, requirements, DESIGN_RISKS).chosen;
   if (!found) return undefined;
   const { candidate } = found;
-  const risk = listDesignRisks(candidate, requirements).find((one) => withheld.includes(one));
+  const [risk] = listUnacceptedRisks(candidate, requirements);
   const savingPerYear = subtractRoundedTotals(space, chosen.candidate, candidate, requirements, true);
   if (!risk || !(savingPerYear > 0)) return undefined;
   const saving = formatRoughMoney(savingPerYear, candidate.scenario.prices.currency);

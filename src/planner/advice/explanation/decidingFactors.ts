@@ -151,7 +151,7 @@ function rejectRival(
 ): string {
   const { misses } = assessCandidate(candidateSet.evaluator, rival, requirements);
   const saving = subtractRoundedTotals(candidateSet, candidate, rival, requirements, true);
-  const isPriced = requirements.downtimeCost > 0 || requirements.slaCredit || requirements.dataLossCost !== undefined;
+  const isPriced = requirements.downtimeCost > 0 || requirements.slaCredit || Boolean(requirements.dataLossCost);
   const { currency } = candidate.scenario.prices;
   const amount = `about ${formatRoughMoney(saving, currency)}`;
   const cost = saving > 0 ? `${amount}/year less${isPriced ? " in total" : ""}` : "no more";

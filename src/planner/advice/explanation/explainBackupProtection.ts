@@ -52,8 +52,7 @@ const isSameProtection = (a: BackupSpec, b: BackupSpec): boolean =>
 const sumLoss = ({ outcomes }: Option, prices: BackupLossPrices): number =>
   sumBy(outcomes, (outcome) => computeExpectedLoss(outcome, prices));
 
-const isPriced = ({ downtimeRate, dataLossCost, dataValue }: BackupLossPrices): boolean =>
-  downtimeRate > 0 || (dataLossCost ?? dataValue) !== undefined;
+const isPriced = ({ downtimeRate, data }: BackupLossPrices): boolean => downtimeRate > 0 || data !== undefined;
 
 /**
  * Explains a plan's choice of backup retention and immutable copy; undefined if it faces no data threat.
@@ -226,8 +225,11 @@ function listBreakEvens(choice: Choice): BreakEven[] {
     const text = `If ${DATA_THREAT_LABELS[threat.name]} occurs ${buys(best) ? "less" : "more"} often than once in ${formatRoughDuration(value)}, ${found.advice}.`;
     return [{ input: `${threat.name}.every`, direction: more, value, text }];
   });
-  const { dataValue = 0 } = prices;
-  const worth = search((one, factor) => computeExpectedLoss(one, { ...prices, dataValue: factor * dataValue }));
+  const { data } = prices;
+  const dataValue = data?.dataValue ?? 0;
+  const worth =
+    data &&
+    search((one, factor) => computeExpectedLoss(one, { ...prices, data: { ...data, dataValue: factor * dataValue } }));
   return flattenAndDropFalsy(
     isAboutCopy && findPriceBreakEven(choice, rivals),
     rates,

@@ -55,7 +55,8 @@ function explainCost(
   const besides = lostWork > 0 ? ` and ${formatRoughDuration(lostWork)} of lost work and checkpointing` : "";
   if (requirements.downtimeCost > 0) parts.push(`${formatPaid(cost.outage)} for ${down} of downtime${besides}`);
   if (cost.credits) parts.push(`${formatPaid(cost.credits)} for SLA credits`);
-  if (cost.dataLoss !== null) parts.push(`${formatRoughMoney(cost.dataLoss, currency)} for lost data`);
+  if (cost.dataLoss !== null && cost.dataLoss >= 1)
+    parts.push(`${formatRoughMoney(cost.dataLoss, currency)} for lost data`);
   const costs = parts.length > 1 ? parts.join(", plus ") : `${parts[0]} and has ${down} of downtime`;
   return `Each year it costs ${costs}. ${among}`;
 }

@@ -6,7 +6,7 @@ import { countPayingClusters } from "../../../study/cost/siteCosts.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { type CandidateAssessment, conservativeTotalCost } from "../../judgment/assessCandidate.js";
-import { listDesignRisks } from "../../judgment/designRisks.js";
+import { listUnacceptedRisks } from "../../judgment/designRisks.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 
 /** Returns the annual cost of the staff time for all copies of a candidate, and for its practices. */
@@ -28,7 +28,8 @@ export function findCheaperWithoutStaff(
     `${strategy} ${scenario.siteLoss.recovery.strategy}`;
   const findTotal = (one: CandidateAssessment): number => conservativeTotalCost(one, requirements);
   const findPaid = (one: CandidateAssessment): number => findTotal(one) - sumCandidateStaffCost(one.candidate);
-  const countRisks = ({ candidate }: CandidateAssessment): number => listDesignRisks(candidate, requirements).length;
+  const countRisks = ({ candidate }: CandidateAssessment): number =>
+    listUnacceptedRisks(candidate, requirements).length;
   const rivals = others.filter(
     (other) =>
       other.feasible &&

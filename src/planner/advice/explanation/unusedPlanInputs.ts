@@ -9,6 +9,7 @@ import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchema
 import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { CandidateSummary, PlanSummary } from "../../../results/planSummary.js";
 import { listUncheckedRequirements } from "../../../results/unusedInputWarnings.js";
+import { findDataPrices, readLossPrices } from "../../../scenario/prices/dataPrices.js";
 import type { PlanRequirementsSection } from "../../../scenario/prices/planRequirementsSchema.js";
 import { readBlock, type ScenarioFields } from "../../../scenario/scenarioFields.js";
 import {
@@ -61,7 +62,8 @@ function explainUnusedByCandidates(
   const isUnusedByAll = (field: string): boolean =>
     candidates.length > 0 &&
     candidates.every(({ scenario, design }) => explainUnusedFailoverFields(scenario, design)[field]);
-  const mayShipLogs = (base.spec.backup.logs ?? base.objectives.rpo ?? base.dataLossCost) !== undefined;
+  const mayShipLogs =
+    (base.spec.backup.logs ?? base.objectives.rpo ?? base.dataLossCost ?? base.downtimeCost) !== undefined;
   const noTransfer =
     isSingleSite && !isRecovered && !mayShipLogs && "no option replicates data to another failure domain";
   const countsNoSite =
@@ -116,12 +118,14 @@ function explainUnusedDataFields({ needs, base }: ParsedPlanRequest, losesData: 
   const hasThreat = listDataThreats(base.spec).length > 0;
   const isStateless = base.state === "stateless" && "the service is stateless";
   const isLossIgnored =
-    (needs.dataLossCost ?? base.dataLossCost ?? base.objectives.rpo) === undefined &&
+    base.objectives.rpo === undefined &&
+    !findDataPrices(base, readLossPrices(base)) &&
     !hasThreat &&
     !base.spec.backup.logs &&
     say`there is no RPO and data loss is not priced${advice` (see ${flag("--rpo")} and ${flag("--data-loss-cost")})`}`;
   return {
-    dataLossCost: !losesData && "none of the options loses data",
+    // A price of zero replaces the assumed one.
+    dataLossCost: !losesData && base.dataLossCost !== 0 && "none of the options loses data",
     "needs.immutableCopy": hasThreat
       ? base.spec.backup.immutable !== undefined && "the backup already has an immutable copy"
       : "nothing threatens the backups (see ransomware)",

@@ -16,7 +16,7 @@ import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { findCountedLoss } from "../../../study/siteLoss/planRecovery.js";
 import { findDeliveredChoice } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
-import { listAcceptedRisks, listDesignRisks } from "../../judgment/designRisks.js";
+import { listUnacceptedRisks } from "../../judgment/designRisks.js";
 import { rejectRtoRpoOnExternalOutages } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { type PlanRequirements, withoutObjective } from "../../request/planRequirements.js";
@@ -139,8 +139,7 @@ function listTargetAxis(objectives: Objectives, name: "rto" | "rpo", listUsual: 
 
 /** Returns the identity, choice, price and risks of a candidate. */
 export function toWinningDesign(candidate: PlanCandidate, requirements: PlanRequirements): WinningDesign {
-  const acceptedAnyway = listAcceptedRisks(withoutObjective(withoutObjective(requirements, "rto"), "rpo"));
-  const risks = listDesignRisks(candidate, requirements).filter((risk) => !acceptedAnyway.includes(risk));
+  const risks = listUnacceptedRisks(candidate, withoutObjective(requirements, "rpo"));
   const lostPlace = findCountedLoss(candidate.scenario);
   return {
     ...extractCandidateIdentity(candidate),

@@ -7,7 +7,7 @@ import { getCandidateBeforePractices } from "../../designs/environment/candidate
 import { findDeliveredChoice, findIntendedChoice, includesDr } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { type CandidateAssessment, listObjectivesMissedUpFront } from "../../judgment/assessCandidate.js";
-import { listAcceptedRisks, listDesignRisks } from "../../judgment/designRisks.js";
+import { listUnacceptedRisks } from "../../judgment/designRisks.js";
 import { withOperatingPractices } from "../../judgment/practiceVariants.js";
 import { surelyMisses } from "../../judgment/sureMisses.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
@@ -64,7 +64,7 @@ export function searchOtherChoices(
   requirements: PlanRequirements,
   chosen: PlanCandidate,
 ): SearchedChoices {
-  const risks = [...listAcceptedRisks(requirements), ...listDesignRisks(chosen, requirements)];
+  const risks = listUnacceptedRisks(chosen, requirements);
   const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives) };
   const search = (choice: HaDrChoice): PlanCandidate | undefined =>
     chooseWithRisks({ ...space, isWanted: isOptionFor(choice) }, includesDr(choice) ? requirements : local, risks)

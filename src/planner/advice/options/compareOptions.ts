@@ -11,6 +11,7 @@ import { getObjectiveDefinition, type ObjectiveName } from "../../../objectives/
 import { listRtoRpoTargets, type RtoRpoObjective } from "../../../objectives/rtoRpoTargets.js";
 import { HA_DR_CHOICES } from "../../../results/planChoiceSchemas.js";
 import type { ComparedOption, OptionComparison } from "../../../results/planResultSchema.js";
+import { findDataPrices } from "../../../scenario/prices/dataPrices.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import { findDeliveredChoice } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -72,6 +73,7 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
     ...(chosen &&
       choices.length > 1 &&
       hasNothingToDecideBy(chosen.candidate, requirements) && { dependsOnPrice: true }),
+    ...(chosen && findDataPrices(chosen.candidate.scenario, requirements)?.isAssumed && { isDataPriceAssumed: true }),
     rows: distinct
       .toSorted((a, b) => rank(a) - rank(b) || a.candidate.infrastructure - b.candidate.infrastructure)
       .map((assessment) => ({
@@ -86,7 +88,7 @@ export function compareOptions(query: ComparisonQuery): OptionComparison {
 const hasNothingToDecideBy = ({ scenario }: PlanCandidate, requirements: PlanRequirements): boolean =>
   listStatedObjectives(requirements).length === 0 &&
   !findMotives(requirements).isPriced &&
-  (requirements.dataLossCost ?? scenario.dataValue) === undefined &&
+  findDataPrices(scenario, requirements) === undefined &&
   !requirements.objectives.lostPlaces?.length &&
   listDataThreats(scenario.spec).length === 0;
 

@@ -10,7 +10,7 @@ import { hasLocalFailover } from "../../designs/haDrChoice.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { annualDowntime } from "../../evaluation/candidateEvaluator.js";
 import { assessCandidate } from "../../judgment/assessCandidate.js";
-import { listDesignRisks } from "../../judgment/designRisks.js";
+import { delaysWrites, lacksConsent, losesWritesBetweenSites } from "../../judgment/designRisks.js";
 import { type PlanRequirements, withObjective } from "../../request/planRequirements.js";
 import { findCheapestFeasible } from "../../search/choose.js";
 import { roundEstimatedCost } from "../explanation/roundedTotals.js";
@@ -76,12 +76,13 @@ function describeTrade({ space, requirements, chosen }: SizedPlan, faster: PlanC
     roundEstimatedCost(faster.infrastructure) - roundEstimatedCost(chosen.infrastructure) ||
     faster.infrastructure - chosen.infrastructure;
   const downtime = (one: PlanCandidate): number => annualDowntime(space.evaluator.measure(one));
-  const risks = listDesignRisks(faster, requirements);
   const drawbacks = flattenAndDropFalsy(
     downtime(faster) > NOTABLE_DOWNTIME_FACTOR * downtime(chosen) &&
       `is down ${formatRoughDuration(downtime(faster))} a year`,
-    risks.includes("async-failover") && "switches sites by itself, losing the last writes",
-    risks.includes("sync-writes") && `delays each write by ${formatRoughDuration(faster.roundTrip)}`,
+    losesWritesBetweenSites(faster)
+      ? "switches sites by itself, losing the last writes"
+      : lacksConsent(faster, requirements) && "can lose the last writes in a failover",
+    delaysWrites(faster, requirements) && `delays each write by ${formatRoughDuration(faster.roundTrip)}`,
   );
   const price = formatRoughMoney(extra, chosen.scenario.prices.currency);
   const but = drawbacks.length > 0 ? ` But it ${joinWithAnd(drawbacks)}.` : "";

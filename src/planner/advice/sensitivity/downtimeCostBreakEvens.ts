@@ -1,18 +1,13 @@
 import { HOUR, YEAR } from "../../../input/units/timeConstants.js";
 import { bisect, geometricMean } from "../../../kernel/math/bisection.js";
-import { shiftEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
+import { meanOrUpperBound, shiftEstimate } from "../../../kernel/statistics/estimateArithmetic.js";
 import type { BreakEvenPoint } from "../../../results/planResultSchema.js";
 import { describeAlternative } from "../../designs/candidateNames.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { costWeightedDowntime } from "../../evaluation/candidateEvaluator.js";
-import { assessCandidate } from "../../judgment/assessCandidate.js";
-import { estimateSiteLossCost } from "../../judgment/siteLossJudgment.js";
+import { type AnnualCostBreakdown, assessCandidate, computeCandidateCost } from "../../judgment/assessCandidate.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
-import {
-  type CandidatesWithEvaluator,
-  estimateTotalAnnualCost,
-  expandPracticeVariants,
-} from "../../search/candidateSet.js";
+import { type CandidatesWithEvaluator, expandPracticeVariants } from "../../search/candidateSet.js";
 import { findCheapestFeasible } from "../../search/choose.js";
 import { describePriceLimit } from "../explanation/describePriceLimit.js";
 
@@ -68,18 +63,23 @@ interface Crossing {
   readonly steeper: boolean;
 }
 
+const sumOtherLosses = ({ dataLoss, siteLoss }: AnnualCostBreakdown): number => (dataLoss ?? 0) + (siteLoss ?? 0);
+
 function listCrossings(
   candidateSet: CandidatesWithEvaluator,
   chosen: PlanCandidate,
   requirements: PlanRequirements,
 ): Crossing[] {
   const unpriced = { ...requirements, downtimeCost: 0 };
+  const price = requirements.downtimeCost || 1;
   const line = (candidate: PlanCandidate) => {
     const metrics = candidateSet.evaluator.measure(candidate);
-    // The expected loss of a site rises with the downtime cost too.
-    const lost = estimateSiteLossCost(candidate, { ...requirements, downtimeCost: 1, dataLossCost: 0 }) ?? 0;
+    const fixed = computeCandidateCost(candidate, metrics, unpriced);
+    const priced = computeCandidateCost(candidate, metrics, { ...requirements, downtimeCost: price });
+    // A lost site rises with the downtime cost too, and so do lost writes without a price of their own.
+    const lost = (sumOtherLosses(priced) - sumOtherLosses(fixed)) / price;
     return {
-      fixed: estimateTotalAnnualCost(candidateSet, candidate, unpriced),
+      fixed: meanOrUpperBound(fixed.total),
       down: costWeightedDowntime(metrics) + lost,
       ...shiftEstimate(metrics.costWeighted, lost / YEAR),
     };

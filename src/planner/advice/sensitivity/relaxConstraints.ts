@@ -6,6 +6,7 @@ import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
+import { readNamedConsent } from "../../request/riskLimits.js";
 import { createDesignSpace, findCheapestFeasible } from "../../search/choose.js";
 
 /**
@@ -44,7 +45,9 @@ export function findConstraintRelaxations(
 ): RequirementRelaxation[] {
   return (Object.keys(DESCRIBERS) as PlanConstraintPath[]).flatMap((constraint): RequirementRelaxation[] => {
     const relaxed = withoutConstraint(context, constraint);
-    const best = relaxed && findCheapestFeasible(createDesignSpace(relaxed, evaluator), requirements)?.candidate;
+    if (!relaxed) return [];
+    const consenting = { ...requirements, consent: readNamedConsent(relaxed) };
+    const best = findCheapestFeasible(createDesignSpace(relaxed, evaluator), consenting)?.candidate;
     if (!best) return [];
     const [text, value] = DESCRIBERS[constraint](best);
     return [
@@ -57,6 +60,8 @@ export function findConstraintRelaxations(
 function withoutConstraint(context: ParsedPlanRequest, constraint: PlanConstraintPath): ParsedPlanRequest | null {
   const [section, field] = constraint.split(".") as ["sites" | "constraints", string];
   const stated = (context.needs[section] ?? {}) as Readonly<Record<string, unknown>>;
-  if (stated[field] === undefined || stated[field] === true) return null;
-  return { ...context, needs: { ...context.needs, [section]: { ...stated, [field]: undefined } } };
+  // A failover between sites that can lose writes is ruled out until it is allowed.
+  const needsConsent = field === "automaticSiteFailover" && context.base.state === "stateful";
+  if (stated[field] === true || (stated[field] === undefined && !needsConsent)) return null;
+  return { ...context, needs: { ...context.needs, [section]: { ...stated, [field]: needsConsent || undefined } } };
 }

@@ -7,6 +7,7 @@ import { costBudgetObjective } from "../../../objectives/costBudget.js";
 import { describeDataThreat } from "../../../objectives/failures/disruptionRows.js";
 import { RECOVERY_OBJECTIVES } from "../../../objectives/failures/failureRow.js";
 import { missesAnyTarget } from "../../../objectives/failures/judgeFailures.js";
+import { findDataPrices } from "../../../scenario/prices/dataPrices.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import type { PlanCandidate } from "../planCandidate.js";
@@ -43,10 +44,11 @@ export const listProtectionOptionsOfCandidate = (
 ): BackupProtectionOption[] => cachedOptions(context)(candidate);
 
 /** Returns the prices of a candidate's downtime and lost data under the requirements. */
-export const getBackupLossPrices = (
-  { scenario: { downtimeCost, dataValue } }: PlanCandidate,
-  { downtimeCost: downtimeRate, dataLossCost }: PlanRequirements,
-): BackupLossPrices => ({ downtimeCost, downtimeRate, dataLossCost, dataValue });
+export const getBackupLossPrices = ({ scenario }: PlanCandidate, requirements: PlanRequirements): BackupLossPrices => ({
+  downtimeCost: scenario.downtimeCost,
+  downtimeRate: requirements.downtimeCost,
+  data: findDataPrices(scenario, requirements),
+});
 
 /** Allows for the outages of a data threat that overlap those of the cluster, and so cost nothing more. */
 const OVERLAP_FACTOR = 0.99;

@@ -6,6 +6,7 @@ import type { PresetDefaultsTracker } from "../../../input/presets/defaultsTrack
 import { formatForInput } from "../../../input/units/parseNumber.js";
 import { DAY, YEAR } from "../../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../../kernel/collections.js";
+import type { DataPrices } from "../../../scenario/prices/dataPrices.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { readBlock, type SectionFields } from "../../../scenario/scenarioFields.js";
 import { listBackupProtectionItems } from "../../../study/dataThreats/backupProtectionCost.js";
@@ -88,7 +89,9 @@ export function resolveOffer(needs: Scenario["needs"], presets: PresetDefaultsTr
 }
 
 /** The prices by which an option's expected loss is computed. */
-export interface BackupLossPrices extends Pick<Scenario, "dataLossCost" | "dataValue"> {
+export interface BackupLossPrices {
+  /** Undefined if lost data costs nothing. */
+  readonly data: DataPrices | undefined;
   /** The first nonzero cost per second of downtime. */
   readonly downtimeRate: number;
   /** The scenario's downtime cost, whose later rates are scaled to `downtimeRate`. */
@@ -97,7 +100,7 @@ export interface BackupLossPrices extends Pick<Scenario, "dataLossCost" | "dataV
 
 /** Returns the expected annual loss from one data threat. */
 export function computeExpectedLoss(outcome: DataThreatOutcome, { downtimeCost, ...prices }: BackupLossPrices): number {
-  const { lostWrites, allData } = priceDataThreat(outcome, prices);
+  const { lostWrites, allData } = priceDataThreat(outcome, prices.data);
   const downtime = outcome.incidentsPerYear * computeCostWeightedOutage(outcome, downtimeCost);
   return lostWrites + allData + downtime * prices.downtimeRate;
 }

@@ -12,6 +12,7 @@ import type { BackupSpec } from "../../../cluster/repair/backupSection.js";
 import { findDomainOfAllCopies } from "../../../cluster/repair/survivingBackups.js";
 import { findExtraTransfer, restoreOnSite } from "../../../cluster/restoreFromCopy.js";
 import type { LostPlace } from "../../../cluster/siteRecovery/recoveryStrategy.js";
+import { flattenAndDropFalsy } from "../../../input/format/wordingHelpers.js";
 import { parseDuration } from "../../../input/units/duration.js";
 import { formatForInput } from "../../../input/units/parseNumber.js";
 import { HOUR, MINUTE } from "../../../input/units/timeConstants.js";
@@ -20,8 +21,10 @@ import { listRestoreSources } from "../../../objectives/dataLoss/lossModes.js";
 import { getRecoveryTargetForDisruption, listRtoRpoTargets } from "../../../objectives/rtoRpoTargets.js";
 import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import { getIncidentShare } from "../../../objectives/verdict.js";
+import { findDataPrices } from "../../../scenario/prices/dataPrices.js";
 import { readBlock, type ScenarioFields, type SectionFields } from "../../../scenario/scenarioFields.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
+import { findCountedLoss } from "../../../study/siteLoss/planRecovery.js";
 import { findBackupAfterLoss } from "../../../study/siteLoss/recoveryLink.js";
 import { allowsDatabaseReplica } from "../choices/platforms.js";
 import type { PlanCandidate } from "../planCandidate.js";
@@ -54,9 +57,12 @@ function createRpoTest(
   const local = [...listRtoRpoTargets(withoutSiteLoss(objectives).rpo), ...further].filter(({ of }) =>
     restoresAfter(candidate)(of),
   );
+  const counted = objectives.lostPlaces?.length
+    ? objectives.lostPlaces
+    : flattenAndDropFalsy(findCountedLoss(candidate.scenario));
   const remote = [
     ...listSiteLossTargets(objectives.rpo, objectives),
-    ...(objectives.lostPlaces ?? []).flatMap((place) => further.map(({ seconds }) => ({ place, seconds }))),
+    ...counted.flatMap((place) => further.map(({ seconds }) => ({ place, seconds }))),
   ].filter(({ place }) => restoresAfterLoss(candidate, place));
   const share = getIncidentShare(objectives.compliance);
   return (schedule) => {
@@ -172,7 +178,8 @@ export const logShippingSetting: TunableSetting = {
     if (!allowsDatabaseReplica(target.context)) return undefined;
     const schedules = listLogSchedules(createPlanPresetReader(target.context));
     // If data loss is priced, reducing it may pay off regardless of the RPO.
-    const limit = target.requirements.dataLossCost === undefined ? undefined : maxBackupAge(schedules[0]!);
+    const isPriced = Boolean(findDataPrices(target.candidate.scenario, target.requirements)?.perSecond);
+    const limit = isPriced ? maxBackupAge(schedules[0]!) : undefined;
     const tuned = readTunedSchedule(target);
     // Logs slow a restore down.
     if (createRpoTest(target, limit)(tuned)) return undefined;

@@ -109,7 +109,9 @@ export function createLoadSubject(
         hostDowntimePerYear: Math.min(downtimePerYear, getKnownShare(size, "cluster") * YEAR),
         ...(!isSampled && { maxDowntimePerYear: Math.min(1, estimate.high) * YEAR }),
         maintenanceDowntimePerYear: (size.patching ?? 0) * YEAR,
-        downtimeCostPerYear: downtimeCost ? downtimePerYear * downtimeCost.perSecond : null,
+        downtimeCostPerYear: downtimeCost
+          ? downtimePerYear * downtimeCost.perSecond + (size.result.cost.dataLoss ?? 0)
+          : null,
         meetsTarget: verdict === "met",
         verdict,
         ...describeAllowedDowntime(objectives),

@@ -24,7 +24,7 @@ export function listBackupProtectionChoices({ context, today, document, stack }:
   if (!current) return [];
   const requirements = extractPlanRequirements(context);
   const prices = getBackupLossPrices(today, requirements);
-  const isPriced = prices.downtimeRate > 0 || (prices.dataLossCost ?? prices.dataValue) !== undefined;
+  const isPriced = prices.downtimeRate > 0 || prices.data !== undefined;
   const backup = readBlock(document.backup);
   const rawCopy = backup.immutable ?? stack.document.needs?.immutableCopy;
   return [...groupBy(others, (option) => option.backup.immutable !== undefined).values()].flatMap((alike) => {

@@ -13,10 +13,10 @@ import type { PlanCandidate } from "../../designs/planCandidate.js";
 import { isRefusal } from "../../designs/refusal.js";
 import { explainOverloadExclusion } from "../../designs/safeSizes.js";
 import { hostsMultipleServices } from "../../designs/servicesPerArchitecture.js";
-import { lagsByChoice } from "../../judgment/designRisks.js";
+import { lacksConsent, losesWritesBetweenSites } from "../../judgment/designRisks.js";
 import { createExternalOutageSources } from "../../request/environment/externalOutageProfile.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
-import { statesAsyncReplica } from "../../request/riskLimits.js";
+import { readNamedConsent } from "../../request/riskLimits.js";
 import { type DesignSize, listDesignSizes } from "./designSizes.js";
 import type { ServiceAlone } from "./serviceAlone.js";
 import { isEqual } from "./serviceOption.js";
@@ -195,7 +195,15 @@ function buildSizes(
       const choice = withUsualReplication(service, architecture, draft);
       const candidate = choice && buildCandidate(context, architecture, nodes, choice);
       if (!candidate || isRefusal(candidate) || candidate.copies !== 1) return [];
-      if (lagsByChoice(candidate, { hasStatedLag: statesAsyncReplica(context) })) return [];
+      // Within a site, the plan for a stack adds no replica that lags.
+      if (
+        !losesWritesBetweenSites(candidate) &&
+        lacksConsent(candidate, {
+          objectives: { ...context.base.objectives, rpo: undefined },
+          consent: readNamedConsent(context),
+        })
+      )
+        return [];
       const isUnsafeSize = nodes !== service.today.nodes && explainOverloadExclusion(context, candidate);
       return isUnsafeSize ? [] : [{ context, architecture, candidate }];
     });

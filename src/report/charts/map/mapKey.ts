@@ -40,12 +40,12 @@ const COLORS: Readonly<Record<HaDrChoice, string>> = {
 };
 
 const RISKS: Readonly<Record<DesignRisk, string>> = {
-  "async-failover": "it switches sites by itself and loses the last writes",
+  "async-failover": "it fails over by itself and can lose the last writes",
   "sync-writes": "each write waits for a distant site",
 };
 
 const describeRisks = ({ risks = [] }: MappedDesign): string =>
-  risks.length > 0 ? `Considered only for tight targets: ${risks.map((risk) => RISKS[risk]).join(", and ")}.` : "";
+  risks.length > 0 ? `Considered only for some targets: ${risks.map((risk) => RISKS[risk]).join(", and ")}.` : "";
 
 const identify = ({ choice, outline, risks }: MappedDesign): string => JSON.stringify([choice, outline, risks]);
 

@@ -3,6 +3,7 @@ import { getPreset } from "../../../../input/presets/defaultsTracker.js";
 import { sumBy } from "../../../../kernel/collections.js";
 import { memoize } from "../../../../kernel/memoize.js";
 import { listRtoRpoTargets } from "../../../../objectives/rtoRpoTargets.js";
+import { findDataPrices } from "../../../../scenario/prices/dataPrices.js";
 import { getCandidateBeforePractices } from "../../../designs/environment/candidateBeforePractices.js";
 import type { PlanCandidate } from "../../../designs/planCandidate.js";
 import type { CandidateMetrics } from "../../../evaluation/candidateEvaluator.js";
@@ -163,8 +164,8 @@ export function createModelVariations(
 }
 
 /** Whether a varied cluster may differ in its price, in the outages of its environment or in the cost of lost data. */
-const hasOtherEffects = (original: PlanCandidate, varied: PlanCandidate, { dataLossCost }: PlanRequirements): boolean =>
-  (dataLossCost ?? original.scenario.dataValue) !== undefined ||
+const hasOtherEffects = (original: PlanCandidate, varied: PlanCandidate, requirements: PlanRequirements): boolean =>
+  findDataPrices(original.scenario, requirements) !== undefined ||
   varied.infrastructure !== original.infrastructure ||
   varied.outageProfile?.adopted.unavailability !== original.outageProfile?.adopted.unavailability;
 
