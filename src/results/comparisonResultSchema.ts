@@ -118,12 +118,6 @@ export const comparisonResultSchema = z.object({
         splitBrain: splitBrainSchema
           .exactOptional()
           .describe("Present if a network partition can give the design two writers. Absent before 0.8.0."),
-        omitsSiteLoss: z
-          .literal(true)
-          .exactOptional()
-          .describe(
-            "Present if its downtime and verdicts leave out the assumed loss of a site, which run counts, because other designs have no sites.",
-          ),
         nodes: numberSchema,
         services: numberSchema.describe("Number of services that all its clusters (copies) host together."),
         allUp: z

@@ -7,6 +7,7 @@ import { resolveDrillSpec } from "./drill/drillSection.js";
 import { withDefaultSites } from "./drill/experimentChecks.js";
 import { resolveChaosExperimentSpec } from "./drill/experimentSpec.js";
 import { expandEnvironmentToSections } from "./environment/expandIntoSections.js";
+import { countsLostSite, weighsDowntime } from "./environment/hazards.js";
 import { hasFasterGpuRepairs, hasGpuServerFailures } from "./gpuJob/gpuFailures.js";
 import { countGpusPerServer, withGpuServerPrices, withServerPriceOf } from "./gpuJob/gpuServers.js";
 import { findPlatformDataDefaults, resolvePlatformSection } from "./platformSection.js";
@@ -122,7 +123,8 @@ export function buildScenario(
   const listed = withStorageKind(sized, raw.storage?.kind, given, catalog);
   const priceList = gpusPerServer === 0 ? listed : withGpuServerPrices(listed, gpusPerServer, given, catalog);
   const forRepairs = gpusPerServer === 0 ? given : withServerPriceOf(priceList, given);
-  const survive = raw.needs?.survive ?? findImpliedLoss(raw, spec, modeledOutages, list === "cloud");
+  const survive = raw.needs?.survive ?? findImpliedLoss(raw, spec, expansion.environment, list === "cloud");
+  const weighsSiteLoss = weighsDowntime(raw) && !raw.stack && !spec.checkpoints;
   const repairPrices = resolveRepairPrices(catalog, contractInEffect, spec, forRepairs);
   return {
     title: raw.title ?? fileName,
@@ -153,6 +155,7 @@ export function buildScenario(
     prices: withLicense(priceList, raw, defaults),
     staffHours: raw.staffHours,
     needs: raw.needs,
+    ...((raw.needs?.countSiteLoss ?? (weighsSiteLoss && countsLostSite(raw))) && { countsSiteLoss: true }),
     ...(raw.safeguards && { hasUsualSafeguards: true }),
     drill: resolveDrillSpec(raw, catalog, describeClusterSize(raw)),
     platform,

@@ -1,38 +1,21 @@
 import type { ClusterDesign } from "../architectures/architecture.js";
-import { lazily } from "../kernel/memoize.js";
-import { complementEstimate } from "../kernel/statistics/estimateArithmetic.js";
-import type { ModelMetrics } from "../metrics/solverMetricsResult.js";
-import { resolveServiceHours } from "../objectives/availability.js";
-import { tabulateSiteLosses } from "../objectives/siteLoss/judgeSiteLoss.js";
 import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
-import { assembleRunResult } from "./assembleRunResult.js";
-import { assessSystem } from "./assessment/assessSystem.js";
-import { doubtDeniedTargets } from "./assessment/doubtTargets.js";
-import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
-import { computeAnnualCost } from "./cost/annualCost.js";
+import { buildRunResult } from "./buildRunResult.js";
 import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
-import { rtoAndRpoExcludeEnvironment } from "./environment/removeEnvironmentOutages.js";
-import { splitClusterDowntime } from "./forecast/clusterForecast.js";
-import { forecastProductionDowntime } from "./forecast/productionForecast.js";
-import {
-  type ClusterAlone,
-  type DesignJudgment,
-  evaluateClusterAlone,
-  judgeDesign,
-  withLongRunTargets,
-} from "./judgeDesign.js";
-import type { Measurement } from "./measureDesign.js";
-import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
+import { canAddEnvironmentInSeries, measureInSeries, sampleWithEnvironment } from "./environment/measureInSeries.js";
+import { isolateCluster } from "./judgeDesign.js";
+import { type Measurement, measureDesign, resolveSolverMethod } from "./measureDesign.js";
 import type { SolverMethodChoice } from "./method/chooseSolverMethod.js";
 import type { SolverRunOptions } from "./method/solverRunOptions.js";
-import { assessSiteLoss } from "./siteLoss/assessSiteLoss.js";
-import { listUnusedClusterInputs } from "./unusedInputs/clusterInputs.js";
-import { withUnusedInputs } from "./unusedInputs/findUnusedInputs.js";
+import { leavesMethodOpen, solveCluster } from "./solveCluster.js";
 
 /** Evaluates a design, returning everything that `run` and `solve` report. */
 export function evaluateDesign(scenario: Scenario, design: ClusterDesign, options: SolverRunOptions): RunResult {
-  return evaluateDesignWithSolver(resolveSolverMethod(scenario, design, options), scenario, design, options);
+  return (
+    evaluateInSeries({ scenario, design }, options) ??
+    evaluateDesignWithSolver(resolveSolverMethod(scenario, design, options), scenario, design, options)
+  );
 }
 
 /** Evaluates a design with a method that has already been chosen. */
@@ -45,70 +28,24 @@ export function evaluateDesignWithSolver(
   return buildRunResult(scenario, design, measureDesign(choice, scenario, design, options), options);
 }
 
-/** Turns a measured design into its result: judges it, prices it, forecasts its downtime in each scope, and assembles these. */
-export function buildRunResult(
-  given: Scenario,
-  design: ClusterDesign,
-  measurement: Measurement,
+/**
+ * Evaluates a design in the infrastructure scope as a plan does, so that every command gives it one total: the cluster
+ * alone, solved if it can be, and its environment in closed form. Undefined if that does not apply, or the user has chosen a method.
+ * @param needsSample false to leave out the figures of single outages and years, which take a short simulation.
+ */
+export function evaluateInSeries(
+  subject: ScenarioWithDesign,
   options: SolverRunOptions,
-): RunResult {
-  const { metrics } = measurement;
-  const subject = { scenario: given, design };
-  const scenario = withLongRunTargets(given);
-  const getAlone = lazily(() => evaluateClusterAlone(scenario, metrics, options));
-
-  const judgment = judgeDesign(
-    subject,
-    metrics,
-    options,
-    rtoAndRpoExcludeEnvironment(scenario) ? getAlone() : undefined,
+  needsSample = true,
+): RunResult | undefined {
+  if (!leavesMethodOpen(subject, options) || !canAddEnvironmentInSeries(subject)) return undefined;
+  const cluster = isolateCluster(subject.scenario);
+  const sample = needsSample ? sampleWithEnvironment(subject, options) : undefined;
+  const finish = (alone: Measurement): RunResult =>
+    buildRunResult(subject.scenario, subject.design, measureInSeries(subject, cluster, alone, sample), options);
+  const { scenario, design } = cluster;
+  return (
+    solveCluster(cluster, options, finish) ??
+    finish(measureDesign(resolveSolverMethod(scenario, design, options), scenario, design, options))
   );
-  const cost = computeAnnualCost(given, design, metrics, options.level, judgment.siteLoss.yearlyCost);
-  const scopes = forecastScopes(subject, metrics, judgment, cost, getAlone);
-  const result: RunResult = {
-    ...assembleRunResult(subject, measurement, { ...judgment, cost, ...scopes }, options.level),
-    ...(options.tabulatesFailures && {
-      failureTable: [
-        ...judgment.tabulate(),
-        ...tabulateSiteLosses(given.objectives, (place) => assessSiteLoss(subject, place)),
-      ],
-    }),
-  };
-
-  // What the model has left out is no pass.
-  return withUnusedInputs(doubtDeniedTargets([subject], result), listUnusedClusterInputs(given, design));
-}
-
-/** Carries the downtime and the verdicts over from the deciding scope to the others. */
-function forecastScopes(
-  cluster: ScenarioWithDesign,
-  metrics: ModelMetrics,
-  { objectives, rto }: DesignJudgment,
-  cost: RunResult["cost"],
-  getAlone: () => ClusterAlone,
-): Pick<RunResult, "assessment" | "forecast"> {
-  const scenario = withLongRunTargets(cluster.scenario);
-  const hours = resolveServiceHours(scenario.objectives);
-  const { presetShare, ...split } = splitClusterDowntime(scenario, metrics);
-  // A sample that suffices for the environment's outages is too small for those of the cluster, which are far shorter.
-  const isSwamped =
-    metrics.solver !== "markov" && scenario.environment.scope !== "cluster" && scenario.environment.name !== "none";
-  const whole: EvaluatedService = {
-    ...split,
-    ...(isSwamped && { ownUnavailability: getAlone().unavailability }),
-    objectives: scenario.objectives,
-    rows: objectives,
-    unavailability: metrics.perService.unavailability,
-    unavailabilityInHours:
-      hours && metrics.work?.availabilityInHours && complementEstimate(metrics.work.availabilityInHours),
-    inputs: scenario.spec,
-    rto,
-    cluster,
-    judgeClusterAlone: () => getAlone().objectives,
-  };
-  const forecast = forecastProductionDowntime(scenario, { whole }, metrics.unavailability, presetShare);
-  return {
-    assessment: assessSystem({ environment: scenario.environment, whole, cost }),
-    ...(forecast && { forecast }),
-  };
 }

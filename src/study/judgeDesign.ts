@@ -15,8 +15,9 @@ import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
 import { evaluateStorageGroups } from "./design/storageGroups.js";
 import { rtoAndRpoExcludeEnvironment, withoutHostingEnvironment } from "./environment/removeEnvironmentOutages.js";
 import { judgeRecoveries } from "./judgeRecoveries.js";
-import { measureDesign, resolveSolverMethod } from "./measureDesign.js";
+import { type Measurement, measureDesign, resolveSolverMethod } from "./measureDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "./method/solverRunOptions.js";
+import { addStandby } from "./siteLoss/addStandby.js";
 import type { EvaluatedSiteLoss } from "./siteLoss/evaluateSiteLoss.js";
 import { evaluateSiteLoss } from "./siteLoss/evaluateSiteLoss.js";
 import { listOverloadRows } from "./workload/loadHeadroom.js";
@@ -79,26 +80,33 @@ const withDefaultEffort = (options: SolverRunOptions): SolverRunOptions => ({
   mttfEvents: 1,
 });
 
+/** Returns a design without its environment, and without the loss of its site, which are both counted apart. */
+export function isolateCluster(given: Scenario): ScenarioWithDesign {
+  const { scope, otherSpec } = given.environment;
+  const scenario = { ...withoutHostingEnvironment(withLongRunTargets(given)), countsSiteLoss: undefined };
+  const cluster = { scenario, design: buildClusterDesign(scenario.architecture, scenario.spec) };
+  // The specification without the environment's sites and partitions is as it was parsed.
+  return scope !== "cluster" && otherSpec ? addStandby(cluster) : cluster;
+}
+
 /** For the metrics of a design, those of the same cluster without its environment. Metrics may be judged more than once. */
 const measurementsAlone = new WeakMap<ModelMetrics, ModelMetrics>();
 
 /**
- * Measures and judges the same cluster without its environment.
- * @param whole the metrics with the environment.
+ * Judges the same cluster without its environment, and measures it unless that has been done.
+ * @param whole the measurement with the environment.
  */
-export function evaluateClusterAlone(scenario: Scenario, whole: ModelMetrics, given: SolverRunOptions): ClusterAlone {
+export function evaluateClusterAlone(scenario: Scenario, whole: Measurement, given: SolverRunOptions): ClusterAlone {
   // Without a workload to simulate, the cluster alone needs nothing that episodes lack.
-  const isSolved = whole.solver === "episodes" && Object.keys(whole.work ?? {}).length === 0;
+  const isSolved = whole.metrics.solver === "episodes" && Object.keys(whole.metrics.work ?? {}).length === 0;
   const effort = rtoAndRpoExcludeEnvironment(scenario) ? given : withDefaultEffort(given);
   const options: SolverRunOptions = isSolved ? { ...effort, method: "episodes" } : effort;
-  const cluster = withoutHostingEnvironment(scenario);
-  const design = buildClusterDesign(cluster.architecture, cluster.spec);
-  const metrics = getOrCompute(measurementsAlone, whole, () => measureQuietly(cluster, design, options));
-  const judgment = judgeDesign({ scenario: cluster, design }, metrics, options);
-  return {
-    ...doubtDeniedTargets([{ scenario: cluster, design }], judgment),
-    unavailability: metrics.perService.unavailability,
-  };
+  const cluster = whole.alone ?? isolateCluster(scenario);
+  const metrics =
+    whole.alone?.metrics ??
+    getOrCompute(measurementsAlone, whole.metrics, () => measureQuietly(cluster.scenario, cluster.design, options));
+  const judgment = judgeDesign(cluster, metrics, options);
+  return { ...doubtDeniedTargets([cluster], judgment), unavailability: metrics.perService.unavailability };
 }
 
 /** Measures a further design, without reporting progress. */

@@ -11,6 +11,7 @@ import { estimateWorkloadMetrics, solveWorkloadMetrics } from "../metrics/worklo
 import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
+import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
 import { listModeledEnvironmentOutages } from "./environment/environmentOutages.js";
 import { removeEnvironmentOutages } from "./environment/removeEnvironmentOutages.js";
 import { buildMeasurementSpec } from "./method/buildMeasurementSpec.js";
@@ -36,6 +37,8 @@ import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";
 export interface Measurement {
   readonly metrics: ModelMetrics;
   readonly choice: RunResult["choice"] & Pick<SolverMethodChoice, "refusal">;
+  /** The cluster without its environment, if that was measured and the environment was added to it in closed form. */
+  readonly alone?: ScenarioWithDesign & { readonly metrics: ModelMetrics };
 }
 
 /** Returns the solution method: the one requested, or the one that `chooseSolverMethod` selects. */

@@ -212,12 +212,15 @@ export const checkFailureDomainExists = (
 ): ValidationFinding[] =>
   checkNameIsDefined("domain", path, name, listFailureDomainNames(raw), "the scenario has no `sites` section");
 
-/** Returns the default sites of a multi-site design: half of the nodes at each, with the larger half at the first. */
+/**
+ * Returns the default sites of a multi-site design: half of the nodes at each, with the larger half at the first. They
+ * are no riskier than the one site of any other design, so their loss is judged and priced apart, as that one's is.
+ */
 export function splitNodesAcrossTwoSites(nodes: number): RawFailureDomain[] {
   const first = Math.ceil(nodes / 2);
   return [
-    { name: "main", nodes: first },
-    { name: "recovery", nodes: nodes - first },
+    { name: "main", nodes: first, fails: false },
+    { name: "recovery", nodes: nodes - first, fails: false },
   ].filter((site) => site.nodes > 0);
 }
 
@@ -263,8 +266,9 @@ function resolveDomains(
  * disaster at an assumed rate. It then stays out of the long-run model.
  */
 const isLossJudgedApart = ({ kind = "site", mtbf, fails }: RawFailureDomain, { needs }: Document): boolean =>
-  ((needs?.survive ?? "none") !== "none" || needs?.countSiteLoss === true) &&
-  (fails === false || (kind === "site" && mtbf === undefined));
+  (kind === "site" && fails === false) ||
+  (((needs?.survive ?? "none") !== "none" || needs?.countSiteLoss === true) &&
+    (fails === false || (kind === "site" && mtbf === undefined)));
 
 /** Returns the time from the loss of a whole site until the others take over: its detection, and any decision. */
 function resolveSiteLossDetection(

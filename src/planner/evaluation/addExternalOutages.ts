@@ -7,12 +7,12 @@ import type { Estimate } from "../../results/runResult.js";
 import type { AnnualExternalDowntimeAndCost } from "../../study/clusterEvaluation/simulatedYears.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { combineUnavailability } from "../../study/environment/environmentOutages.js";
-import type { PlanCandidate } from "../designs/planCandidate.js";
 import {
   computeAddedSlaCredits,
   type ExternalOutageProcess,
   sampleYearOfExternalOutages,
-} from "../request/environment/externalOutageCosts.js";
+} from "../../study/environment/externalOutageCosts.js";
+import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { ExternalOutagesUnderPractices } from "../request/environment/externalOutageProfile.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 

@@ -18,7 +18,7 @@ import {
   estimateCostWeightedDowntime,
 } from "../../study/cost/outageCost.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
-import { computeSlaCredits } from "../request/environment/externalOutageCosts.js";
+import { computeSlaCredits } from "../../study/environment/externalOutageCosts.js";
 import type { CandidateMetrics } from "./candidateMetrics.js";
 
 /** Outages arrive like a Poisson process only while the service is nearly always up. */

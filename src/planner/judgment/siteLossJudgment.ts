@@ -79,7 +79,7 @@ export function addSiteLossVerdicts(
 
 /** Returns the place whose loss a candidate's total counts: the one that the targets cover, or else its site. */
 export const findPricedLoss = ({ scenario }: PlanCandidate, { objectives }: PlanRequirements): LostPlace | undefined =>
-  objectives.lostPlaces?.[0] ?? (scenario.needs?.countSiteLoss ? findWidestLostPlace(scenario) : undefined);
+  objectives.lostPlaces?.[0] ?? (scenario.countsSiteLoss ? findWidestLostPlace(scenario) : undefined);
 
 /** Returns the expected yearly cost of that loss; null if the total counts none, or it has no price. */
 export function estimateSiteLossCost(candidate: PlanCandidate, requirements: PlanRequirements): number | null {

@@ -7,14 +7,14 @@ import type { UncoveredSiteLoss } from "../../results/uncoveredSiteLossSchema.js
 import type { EscalatingDowntimeCost } from "../../scenario/prices/escalatingDowntimeCost.js";
 import { readBlock } from "../../scenario/scenarioFields.js";
 import { weighOutages } from "../../study/siteLoss/expectedLoss.js";
-import { resolveAdviceScope } from "../request/environment/adviceScope.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import { getServiceFields } from "../stack/applyStackPatches.js";
+import { resolveStackPlanScope } from "../stack/stackPlanScope.js";
 import { prepareSimulation, type RecoveryQuestion } from "./decideRecovery.js";
 import { readDocument, statesDisasterToSurvive } from "./recoverySelection.js";
 import { hasHostsElsewhere, scheduleRestores } from "./restoreOnly.js";
 
-/** Whether a request prices downtime and leaves open what to survive. Failure data that count as complete close that question. */
+/** Whether a request prices downtime and leaves open what to survive. The cluster scope closes that question. */
 export function leavesSiteLossOpen(request: PlanRequest): boolean {
   const document = readDocument(request);
   const needs = readBlock(document.needs);
@@ -23,7 +23,7 @@ export function leavesSiteLossOpen(request: PlanRequest): boolean {
     parts.some(({ downtimeCost }) => downtimeCost !== undefined) &&
     needs.survive === undefined &&
     !statesDisasterToSurvive(request) &&
-    resolveAdviceScope(document) !== "cluster"
+    resolveStackPlanScope(document) !== "cluster"
   );
 }
 

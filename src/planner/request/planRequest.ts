@@ -210,13 +210,13 @@ export function deriveCandidateScenario(
   };
   const clusterOnly: ScenarioFields | undefined = context.environment && {
     environment: undefined,
-    scope: undefined,
     changes: undefined,
     practices: undefined,
   };
   const merged: ScenarioFields = {
     ...context.document,
     ...clusterOnly,
+    scope: "cluster",
     downtimeCost,
     ...inHours,
     // The logs that a restore reads depend on the schedule.

@@ -4,6 +4,7 @@ import type { FailureDomainKind } from "../../cluster/failureDomains/failureDoma
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { listRtoRpoTargets } from "../../objectives/rtoRpoTargets.js";
 import { listLostPlaces } from "../../objectives/siteLoss/siteLossTargets.js";
+import { countsLostSite } from "../../scenario/environment/hazards.js";
 import { getPriceListName } from "../../scenario/prices/priceLists.js";
 import type { ParsedPlanRequest } from "./planRequest.js";
 
@@ -55,14 +56,10 @@ export function listCountedLosses(context: ParsedPlanRequest): readonly LostPlac
   return lostPlaces.length === 0 && context.needs.countSiteLoss ? [nameWidestPlace(context)] : lostPlaces;
 }
 
-/**
- * Returns the request with the expected loss of its site in each total, and with designs that outlive the site. It stays as
- * it is if it says how to treat that loss, describes sites that fail, or has complete failure data of its own.
- */
+/** Returns the request with the expected loss of its site in each total, and with designs that outlive the site, if it counts that loss. */
 export function withCountedSiteLoss(context: ParsedPlanRequest): ParsedPlanRequest {
-  const { needs, base, document, environment } = context;
-  const describesSites = document.sites && base.spec.sites?.some(({ kind }) => kind === "site");
-  const isStated = (needs.survive ?? needs.countSiteLoss) !== undefined || describesSites;
-  if (isStated || environment?.name === undefined || isTrainingJob(context)) return context;
+  const { needs, document } = context;
+  const isStated = (needs.survive ?? needs.countSiteLoss) !== undefined;
+  if (isStated || isTrainingJob(context) || !countsLostSite({ ...document, needs })) return context;
   return { ...context, needs: { ...needs, countSiteLoss: true } };
 }

@@ -13,8 +13,8 @@ import { buildStackClusterDesigns } from "../../study/stack/buildStackClusterDes
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listStackCosts } from "../../study/stack/stackCost.js";
 import { hasTargetForSiteLoss } from "../../study/stack/stackSiteLoss.js";
-import { resolveAdviceScope } from "../request/environment/adviceScope.js";
 import type { PlanRequest } from "../request/planRequest.js";
+import { resolveStackPlanScope } from "./stackPlanScope.js";
 
 /** A parsed request to plan a stack: what exists today, and what may be spent on changing it. */
 export interface ParsedStackPlanRequest {
@@ -82,7 +82,7 @@ export function parseStackPlanRequest(
   const asked = moveNeedsToTopLevel(written, request);
   const document = {
     ...moveNeedsToTopLevel(toScenarioFields(stated.sections), request),
-    scope: resolveAdviceScope(asked),
+    scope: resolveStackPlanScope(asked),
   };
   const parsed = parseScenario(JSON.stringify(document), fileName, catalog);
   // The file is valid as written, so only what has moved can be at fault.

@@ -1,5 +1,5 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
-import { advice, flag, flagAside, forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { advice, flag, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { flattenAndDropFalsy, joinWithAnd, listSome } from "../../input/format/wordingHelpers.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { includesStack } from "../../results/comparableResult.js";
@@ -41,7 +41,12 @@ import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
 import { describeChoice, describeUnguardedDesigns, missesWithSiteOutages } from "./designChoice.js";
 import { describeWiderScope, isJudgedOnSimulatedDowntime } from "./downtimeByScope.js";
-import { describeMissedFailures, describeUncoveredFailures, isServerOrSite } from "./failureCaveats.js";
+import {
+  describeMissedFailures,
+  describeUncoveredFailures,
+  describeUncoveredPlace,
+  isServerOrSite,
+} from "./failureCaveats.js";
 import { buildSparesComparison } from "./gpuJobAnswer.js";
 import { TYPICAL_VALUES } from "./runAnswer.js";
 import { listWarningCaveats } from "./warningCaveats.js";
@@ -77,7 +82,10 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
         describeUnpreparedSiteLoss(designs) ?? (!hasSiteTarget(designs) && describeSiteDataLosses(designs)),
         describeSharedThreats(designs) ?? describeWorseDataLosses(designs),
         describeHiddenDowntime(designs),
-        describeOmittedSiteLoss(designs),
+        describeUncoveredPlace(
+          designs,
+          designs.find(preparesForSiteLoss)?.purchase.recovery?.disasterRecovery?.lostPlace,
+        ),
         comparison.unit.services > 1 &&
           areDowntimesPriced(designs) &&
           "Your downtime cost is taken as that of all services together.",
@@ -196,15 +204,10 @@ function formatVerdict(design: ComparedDesign): Inline {
 
 /** Says why `plan` may choose or price otherwise, if it could be asked the same question. */
 function contrastWithPlan(designs: readonly ComparedDesign[]): string | undefined {
-  const isPriced = areDowntimesPriced(designs);
-  if (!hasTargets(designs) && !isPriced) return undefined;
-  const { assessment, purchase } = designs[0]!;
+  if (!hasTargets(designs) && !areDowntimesPriced(designs)) return undefined;
   const hasSafeguards = designs.some(({ warnings }) => warnings.some(({ code }) => code === USUAL_SAFEGUARDS_CODE));
   if (hasSafeguards) return "plan differs: it searches other designs too, and tunes each.";
-  const weighsDowntime = isPriced || purchase.limits?.downtimePerYear !== undefined;
-  return weighsDowntime && assessment.scope === "cluster" && assessment.environment !== "none"
-    ? "plan differs: it counts site outages, adds safeguards and tunes each design."
-    : "plan differs: it adds safeguards such as backups, and tunes storage and support.";
+  return "plan differs: it adds safeguards such as backups, and tunes storage and support.";
 }
 
 /** Says what ransomware and silent corruption do, if that is the same for every design. */
@@ -226,15 +229,6 @@ function describeUnpreparedSiteLoss(designs: readonly ComparedDesign[]): string 
     .slice(1)
     .map(([outcome, same]) => `; ${same.map(({ name }) => name).join(", ")}: ${outcome}`);
   return `None survives a lost ${getLoss(designs[0]!).lostPlace}: ${groups[0]![0]}${exceptions.join("")}.`;
-}
-
-/** Names the designs that pass only without the loss of a site, for which `run` may fail them. */
-function describeOmittedSiteLoss(designs: readonly ComparedDesign[]): Message | undefined {
-  const passing = designs.filter((design) => design.purchase.omitsSiteLoss && getOverallVerdict(design) === "met");
-  if (passing.length === 0 || designs.some(({ objectives }) => objectives.some(({ lostPlace }) => lostPlace)))
-    return undefined;
-  const names = joinWithAnd(passing.map(({ name }) => name));
-  return say`No ✓ here covers a lost site${flagAside("--survive", "site")}.${forTerminal(` For ${names} alone, hasim run counts that loss.`)}`;
 }
 
 /** Says how many writes each design loses with its site. */

@@ -1,7 +1,7 @@
 // What an answer says about the rows of its failure table.
 
-import { LOST_PLACES } from "../../cluster/siteRecovery/recoveryStrategy.js";
-import { forTerminal, type Message, say } from "../../input/format/messages/message.js";
+import { LOST_PLACES, type LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { flagAside, forTerminal, type Message, say } from "../../input/format/messages/message.js";
 import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatJudgedDuration } from "../../input/units/duration.js";
 import { formatPercentile } from "../../input/units/fraction.js";
@@ -15,6 +15,7 @@ import type { FailureTableRow } from "../../objectives/failures/failureTable.js"
 import { meetsTarget } from "../../objectives/failures/judgeFailures.js";
 import { nameIncidents } from "../../objectives/formatRtoRpoCompliance.js";
 import { isOverridingKey } from "../../objectives/rtoRpoTargets.js";
+import type { RunResult } from "../../results/runResult.js";
 import { type Caveat, essential } from "./answer.js";
 
 const nameRow = (row: FailureTableRow): string =>
@@ -107,3 +108,16 @@ export const describeMissedFailures = (
 
 /** Whether the answer for a cluster has a line or a column for a row: a failed server, or a lost site. */
 export const isServerOrSite = ({ cause, perYear }: FailureTableRow): boolean => cause === "node" || perYear === null;
+
+/** Says that no RTO or RPO covers a lost place whose figures stand beside a pass. */
+export function describeUncoveredPlace(
+  results: readonly Pick<RunResult, "objectives">[],
+  lostPlace: LostPlace | undefined,
+): Message | undefined {
+  const rows = results.flatMap(({ objectives }) => objectives);
+  const isPassed = rows.some(
+    ({ name, verdict }) => verdict === "met" && RECOVERY_OBJECTIVES.some((one) => name.startsWith(one)),
+  );
+  if (!lostPlace || !isPassed || rows.some((row) => row.lostPlace)) return undefined;
+  return say`No ✓ here covers a lost ${lostPlace}${flagAside("--survive", lostPlace)}.`;
+}

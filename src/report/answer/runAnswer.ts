@@ -50,7 +50,12 @@ import {
   nameAddedOutages,
   qualifyPass,
 } from "./downtimeByScope.js";
-import { describeMissedFailures, describeUncoveredFailures, isServerOrSite } from "./failureCaveats.js";
+import {
+  describeMissedFailures,
+  describeUncoveredFailures,
+  describeUncoveredPlace,
+  isServerOrSite,
+} from "./failureCaveats.js";
 import type { FactRow } from "./targetRows.js";
 import { buildCostRow, listTargetRows } from "./targetRows.js";
 import { listWarningCaveats } from "./warningCaveats.js";
@@ -87,6 +92,7 @@ export function buildRunAnswer(result: RunResult): Answer {
         (row, name) => isServerOrSite(row) && (name === "rto" || row.perYear === null || row.dataLoss === null),
       ),
       ...describeUncoveredFailures(result.failureTable),
+      ...essential(describeUncoveredPlace([result], result.disasterRecovery?.lostPlace)),
       ...essential(describeDataThreats(result.dataThreats)),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
       ...listWarningCaveats(dropWarningsCoveredByForecast(result)),

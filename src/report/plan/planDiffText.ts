@@ -2,13 +2,13 @@ import { formatPointEstimate } from "../../input/format/estimates.js";
 import { formatMoneyAmount } from "../../input/format/numbers.js";
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { describeCandidate, formatCandidate } from "../../planner/designs/candidateNames.js";
-import { flattenToValuesByPath } from "../../planner/request/flattenToValuesByPath.js";
 import type { CandidateResult, PlanResult } from "../../results/planResultSchema.js";
 import { headline, list, paragraph, type Section, table, titledSection } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { explainOtherRelease } from "../format/otherRelease.js";
 import { renderDocument, type TerminalStyle } from "../format/renderDocument.js";
 import { findRecommendedResult, isRuledOut } from "./decision.js";
+import { flattenToValuesByPath } from "./flattenToValuesByPath.js";
 import { formatTotalAnnualCost } from "./planCosts.js";
 
 /**

@@ -69,7 +69,7 @@ export const hostingEnvironmentSchemaFields = {
     .enum(SCOPES)
     .optional()
     .describe(
-      "Which causes of downtime decide the verdicts, the cost and a plan. cluster is what the scenario describes. infrastructure adds the environment's racks, zones, regions, power, network and storage. production adds releases, config changes, overload and dependencies. Default: production if environment is set. Otherwise infrastructure for plan and capacity unless you give failure data, and cluster for all other commands.",
+      "Which causes of downtime decide the verdicts, the cost and a plan. cluster is what the scenario describes. infrastructure adds the environment's racks, zones, regions, power, network and storage. production adds releases, config changes, overload and dependencies. Default: production if environment is set. Otherwise infrastructure in plan and capacity, and for a cluster whose downtime has a price or an availability target. Otherwise cluster.",
     ),
   changes: changes
     .optional()

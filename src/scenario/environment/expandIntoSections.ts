@@ -19,10 +19,11 @@ import {
 } from "../stack/stackSpec.js";
 import { completeSynchronousReplication } from "../synchronousReplication.js";
 import { type EnvironmentNameExceptNone, listClusterSites, placeNodesInEnvironment } from "./failureDomainPlacement.js";
+import { resolveScenarioScope } from "./hazards.js";
 import { changeScope, type HostingEnvironment, NO_HOSTING_ENVIRONMENT } from "./hostingEnvironment.js";
 import { scaleOutageRateAndDuration } from "./outageCalibration.js";
 import type { DowntimeScope, ScopedOutage } from "./scope.js";
-import { getScopeOfCause, isWithinScope, resolveScope } from "./scope.js";
+import { getScopeOfCause, isWithinScope } from "./scope.js";
 import {
   buildEnclosingDomainOutage,
   buildPresetEnvironmentOutage,
@@ -62,7 +63,7 @@ export function expandEnvironmentToSections(
   catalog: PresetCatalog,
 ): EnvironmentAsScenarioSections {
   const name = nameEnvironment(raw, facts.isRented);
-  const scope = resolveScope(raw);
+  const scope = resolveScenarioScope(raw);
   const modeled = createPresetDefaultsTracker(catalog);
   const other = createPresetDefaultsTracker(catalog);
   const getDefaults = (of: DowntimeScope) => (isWithinScope(of, scope) ? modeled : other);

@@ -112,7 +112,8 @@ export function listClusterSites(
 ): RawFailureDomain[] {
   if (design.secondSite) return raw.sites?.filter((site) => countNodesInDomain(site) > 0).slice(0, 1) ?? [];
   if (raw.sites || !isMultiSiteArchitecture(design)) return raw.sites ?? [];
-  return splitNodesAcrossTwoSites(nodes).map((site) => (environment === "cloud" ? { ...site, kind: "region" } : site));
+  const sites = splitNodesAcrossTwoSites(nodes);
+  return environment === "cloud" ? sites.map(({ name, nodes }) => ({ name, nodes, kind: "region" })) : sites;
 }
 
 /**

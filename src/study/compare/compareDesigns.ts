@@ -36,7 +36,6 @@ import {
   evaluateComparedStack,
   isCluster,
   warnOfUnmodeledSiteLoss,
-  withCommonFailures,
 } from "./comparedScenario.js";
 import type { ComparisonExtent } from "./comparisonExtent.js";
 import { findDesignLimits, measureDesignRecovery } from "./designRecovery.js";
@@ -71,12 +70,11 @@ export function compareDesigns(
   comparisonOptions?: ComparisonOptions,
 ): StackComparisonResult;
 export function compareDesigns(
-  given: readonly ComparedScenario[],
+  contenders: readonly ComparedScenario[],
   options: SolverRunOptions,
-  { unit, bought, costOrder, leftOut }: EqualWorkloadSizing = countCopiesForEqualWorkload(given),
+  { unit, bought, costOrder, leftOut }: EqualWorkloadSizing = countCopiesForEqualWorkload(contenders),
   { extent = "all", measureServerFailure }: ComparisonOptions = {},
 ): StackComparisonResult {
-  const contenders = withCommonFailures(given);
   const evaluations = evaluateContenders(contenders, options, extent);
   const rows = evaluations.map(({ result }) => toComparableResult(result));
   const differences = rows.slice(1).map((row, i) => {
@@ -118,16 +116,14 @@ export function compareDesigns(
       };
       if (!isCluster(query) || "services" in result)
         return { ...evaluateIdenticalClusters(count, rows, outages), ...common };
-      const asGiven = given[count.design] as ScenarioWithDesign;
       const recovery =
-        !count.alternative && measureDesignRecovery(query, result, measureServerFailure?.(asGiven, result), extent);
+        !count.alternative && measureDesignRecovery(query, result, measureServerFailure?.(query, result), extent);
       const sharedCause = findSharedCause(query.scenario, result);
       return {
         ...evaluateIdenticalClusters(count, rows, outages, sumCostSharedByCopies(query)),
         neededNodes: count.copies * countNeededNodes(query.design.model),
         ...(recovery && { recovery }),
         ...(sharedCause && { sharedCause }),
-        ...(query !== asGiven && { omitsSiteLoss: true as const }),
         ...common,
       };
     }),

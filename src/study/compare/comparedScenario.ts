@@ -1,6 +1,5 @@
-import { buildClusterDesign, findArchitecture } from "../../architectures/registry.js";
+import { findArchitecture } from "../../architectures/registry.js";
 import { isMultiSiteArchitecture } from "../../cluster/architectureTraits.js";
-import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { groupBy, sumBy } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
@@ -108,34 +107,6 @@ const hasDefaultSites = (query: ComparedScenario): boolean =>
   isCluster(query) &&
   isMultiSiteArchitecture(findArchitecture(query.scenario.architecture)!) &&
   ["sites", "siteCount", "zones", "regions"].every((key) => !query.scenario.statedInputs?.[key]);
-
-/**
- * Makes all designs face the same failures. If some have no sites, the assumed loss of another's default sites is taken out
- * of its downtime. What that loss does is reported for every design instead.
- */
-export function withCommonFailures<Query extends ComparedScenario>(queries: readonly Query[]): readonly Query[] {
-  const isMixed =
-    !queries.every(modelsSites) && queries.every((query) => hasDefaultSites(query) || !modelsSites(query));
-  if (!isMixed) return queries;
-  const spare = (spec: ClusterSpec): ClusterSpec => ({
-    ...spec,
-    sites: spec.sites?.map((site) =>
-      site.kind === "site" && site.fails ? { ...site, fails: undefined, lossDetection: site.fails.detection } : site,
-    ),
-  });
-  return queries.map((query) => {
-    if (!hasDefaultSites(query)) return query;
-    const { scenario } = query;
-    const { otherSpec } = scenario.environment;
-    const spec = spare(scenario.spec);
-    const environment = { ...scenario.environment, otherSpec: otherSpec && spare(otherSpec) };
-    return {
-      ...query,
-      scenario: { ...scenario, spec, environment },
-      design: buildClusterDesign(scenario.architecture, spec),
-    };
-  });
-}
 
 /** Adds a warning to the results of designs without sites if other designs model the loss of a site. */
 export function warnOfUnmodeledSiteLoss<Result extends ClusterOrStackResult>(

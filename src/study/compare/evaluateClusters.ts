@@ -2,8 +2,9 @@ import { registerTaskFunction } from "../../kernel/tasks/taskPool.js";
 import type { MonteCarloSample } from "../../metrics/monteCarloSample.js";
 import type { ClusterOrStackResult } from "../../results/comparableResult.js";
 import type { RunResult } from "../../results/runResult.js";
+import { buildRunResult } from "../buildRunResult.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { buildRunResult, evaluateDesignWithSolver } from "../evaluateDesign.js";
+import { evaluateDesignWithSolver, evaluateInSeries } from "../evaluateDesign.js";
 import { buildMeasurementSpecWithWorkload, measureFromMonteCarlo, resolveSolverMethod } from "../measureDesign.js";
 import { FALLBACK_SOLVER_ON_TIMEOUT, type SolverMethodChoice } from "../method/chooseSolverMethod.js";
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
@@ -14,7 +15,7 @@ import {
   type SolverRunOptions,
   withShareOfRemainingTime,
 } from "../method/solverRunOptions.js";
-import { addSimulatedFigures, solveCluster } from "./solveCluster.js";
+import { addSimulatedFigures, solveCluster } from "../solveCluster.js";
 
 /** A design's result, and its sample if that can be paired with others. */
 export interface ComparedEvaluation {
@@ -36,12 +37,16 @@ export function evaluateClusters(
   options: SolverRunOptions,
   needsSimulatedFigures: boolean,
 ): ComparedEvaluation[] {
-  const solutions = clusters.map((cluster) => solveCluster(cluster, options));
-  const unsolved = clusters.filter((_, i) => !solutions[i]);
+  const inSeries = clusters.map((cluster, i) =>
+    evaluateInSeries(cluster, withShareOfRemainingTime(options, 1 / (clusters.length - i)), needsSimulatedFigures),
+  );
+  const solutions = clusters.map((cluster, i) => (inSeries[i] ? undefined : solveCluster(cluster, options)));
+  const unsolved = clusters.filter((_, i) => !inSeries[i] && !solutions[i]);
   const completed = needsSimulatedFigures ? clusters.filter((_, i) => solutions[i]) : [];
   const simulated = evaluateTogether(unsolved, options);
   const beside = evaluateTogether(completed, options);
-  return solutions.map((solved) => {
+  return solutions.map((solved, i) => {
+    if (inSeries[i]) return { result: inSeries[i], sample: null };
     if (!solved) return simulated.shift()!;
     return {
       result: needsSimulatedFigures ? addSimulatedFigures(solved, beside.shift()!.result) : solved,

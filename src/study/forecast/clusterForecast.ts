@@ -2,6 +2,7 @@ import { buildClusterDesign } from "../../architectures/registry.js";
 import type { ClusterSpec } from "../../cluster/clusterSpec.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { exponential } from "../../kernel/distributions/exponential.js";
+import { immediate } from "../../kernel/distributions/immediate.js";
 import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
@@ -11,6 +12,7 @@ import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
 import { identifyBehavior } from "../design/identifyBehavior.js";
 import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
 import { combineOutageUnavailability } from "../environment/environmentOutages.js";
+import type { ExternalOutageProcess } from "../environment/externalOutageCosts.js";
 import { replaceSpecAndReapplyPlatform } from "../environment/removeEnvironmentOutages.js";
 import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { startEqualLengthMonteCarloRuns } from "../method/runMonteCarlo.js";
@@ -37,7 +39,7 @@ export function splitClusterDowntime(scenario: Scenario, metrics: ModelMetrics):
     ownUnavailability: isBare && shared.length === 0 ? undefined : exactEstimate(total),
     presetShare:
       total > 0 ? combineOutageUnavailability(own.filter(({ cause }) => hasPresetRate(scenario, cause))) / total : 1,
-    simulatedCauses: isBare ? simulateAddedCauses(scenario) : causes.filter(isSimulated),
+    simulatedCauses: isBare ? listSimulatedOutages(scenario) : causes.filter(isSimulated),
   };
 }
 
@@ -73,17 +75,38 @@ const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
  */
 const SHORT_RUN = { years: 100, replications: 20, minReplications: 2, maxEvents: 100_000 } as const;
 
-const addedCauses = new BoundedCache<UnavailabilityByCause[]>(32);
+const addedCauses = new BoundedCache<ExternalOutageProcess[]>(32);
 
-/** Estimates the downtime from the environment's sites and partitions, if a cluster's own scope leaves them out. */
-export function simulateAddedCauses(scenario: Scenario): UnavailabilityByCause[] {
+/** Estimates the downtime from the environment's sites and partitions alone, whether or not the scenario's scope counts them. */
+export function listSimulatedOutages(scenario: Scenario): ExternalOutageProcess[] {
   const { scope, otherSpec, simulatedCauses } = scenario.environment;
-  if (scope !== "cluster" || otherSpec === undefined) return [];
+  if (otherSpec === undefined) return [];
   return getOrCompute(addedCauses, identifyBehavior(scenario), () => {
-    const metrics = simulateWithoutNodeFailures(replaceSpecAndReapplyPlatform(scenario, otherSpec));
-    return listCauses(metrics).filter(({ cause }) => simulatedCauses.includes(cause));
+    const metrics = simulateWithoutNodeFailures(
+      scope === "cluster" ? replaceSpecAndReapplyPlatform(scenario, otherSpec) : scenario,
+    );
+    const causes = listCauses(metrics);
+    // The outages are not counted by cause, so each is taken to have their mean length.
+    const length = (combineOutageUnavailability(causes) * YEAR) / metrics.perService.outagesPerYear.mean!;
+    return causes.filter(({ cause }) => simulatedCauses.includes(cause)).map((cause) => toOutageProcess(cause, length));
   });
 }
+
+const toOutageProcess = ({ cause, unavailability }: UnavailabilityByCause, length: number): ExternalOutageProcess => ({
+  cause,
+  perYear: (unavailability * YEAR) / length,
+  unavailability,
+  disruption: {
+    origin: cause,
+    disruption: "node",
+    every: exponential({ mean: length / unavailability }),
+    found: immediate(),
+    mended: exponential({ mean: length }),
+    mending: "storage",
+    losesData: false,
+    isOfEnvironment: true,
+  },
+});
 
 /** Simulates a cluster's sites and partitions. Node failures are disabled, so that all events go to those causes. */
 export function simulateWithoutNodeFailures(scenario: Scenario): ModelMetrics {

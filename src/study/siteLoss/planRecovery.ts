@@ -44,11 +44,13 @@ export const findWidestLostPlace = ({ objectives, prices }: Scenario): LostPlace
 
 /** Returns the place whose loss the targets cover, or else the total cost counts; undefined if there is none. */
 export const findCountedLoss = (scenario: Scenario): LostPlace | undefined =>
-  scenario.objectives.lostPlaces?.length || scenario.needs?.countSiteLoss ? findWidestLostPlace(scenario) : undefined;
+  scenario.objectives.lostPlaces?.length || scenario.countsSiteLoss ? findWidestLostPlace(scenario) : undefined;
 
-/** Whether a scenario has a recovery strategy, or counts the loss of a place. */
+/** Whether a scenario has a recovery strategy or a site whose loss is judged apart, or counts the loss of a place. */
 export const asksAboutSiteLoss = (scenario: Scenario): boolean =>
-  findCountedLoss(scenario) !== undefined || scenario.siteLoss.recovery.isStated;
+  findCountedLoss(scenario) !== undefined ||
+  scenario.siteLoss.recovery.isStated ||
+  scenario.spec.sites?.some(({ lossDetection }) => lossDetection) === true;
 
 /** Works out the steps and the data loss of a design's recovery strategy, for the loss of a place with all its nodes. */
 export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): PlannedRecovery {

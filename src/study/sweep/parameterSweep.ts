@@ -14,7 +14,7 @@ import { describeDomainLoss } from "../compare/domainLoss.js";
 import { chooseSolverUnlessTimedOut } from "../compare/evaluateClusters.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { reportDroppedValues } from "../droppedValues/reportDroppedValues.js";
-import { evaluateDesignWithSolver } from "../evaluateDesign.js";
+import { evaluateDesignWithSolver, evaluateInSeries } from "../evaluateDesign.js";
 import { runEvaluationsInParallel } from "../method/parallelEvaluations.js";
 import type { SolverRunOptions } from "../method/solverRunOptions.js";
 import { addSloAssessment } from "../slo/addSloMetricsToResult.js";
@@ -32,12 +32,9 @@ const evaluateCellTask = registerTaskFunction(
     if (!isCluster(query)) return evaluateComparedStack(query, options);
     const { scenario, design } = query;
     const rounded = { ...options, inPowersOfTwo: true };
-    const result = evaluateDesignWithSolver(
-      chooseSolverUnlessTimedOut({ scenario, design }, options),
-      scenario,
-      design,
-      rounded,
-    );
+    const result =
+      evaluateInSeries({ scenario, design }, rounded) ??
+      evaluateDesignWithSolver(chooseSolverUnlessTimedOut({ scenario, design }, options), scenario, design, rounded);
     return addSloAssessment(result, { scenario, design }, options);
   },
 );

@@ -36,8 +36,6 @@ async function checkDesign(answer: Answer, purchase): Promise<Violation[]> {
   const compared = answer.result.results[purchase.design];
   // A run has these figures only if a target asks for them.
   const differs = (part: string, key: string) => run[part] && run[part][key] !== purchase.recovery[part][key];
-  // Beside designs in one site, the assumed loss of a site is in no design's downtime or verdict.
-  const countsTheSame = !purchase.omitsSiteLoss;
   const listVerdicts = ({ assessment }) => assessment.targets.map(({ verdict }) => verdict);
   const contradicts = (verdict, i) => [verdict, listVerdicts(run)[i]].toSorted().join() === "met,missed";
   return flattenAndDropFalsy(
@@ -45,8 +43,8 @@ async function checkDesign(answer: Answer, purchase): Promise<Violation[]> {
     differs("serverFailure", "recoveryTime") && "the time for a failed server",
     differs("disasterRecovery", "recoveryTime") && "the time for a lost site",
     differs("disasterRecovery", "dataLoss") && "the data that a lost site takes",
-    countsTheSame && !agree(compared.perService.downtimePerYear, run.perService.downtimePerYear) && "the downtime",
-    countsTheSame && listVerdicts(compared).some(contradicts) && "a verdict",
+    !agree(compared.perService.downtimePerYear, run.perService.downtimePerYear) && "the downtime",
+    listVerdicts(compared).some(contradicts) && "a verdict",
   ).map((figure) => ({ problem: `For ${purchase.name}, ${figure} differs.`, commands: [answer.command, command] }));
 }
 

@@ -8,7 +8,7 @@ import {
   computeAddedSlaCredits,
   computeLongOutageSurcharge,
   type ExternalOutageProcess,
-} from "../../../src/planner/request/environment/externalOutageCosts.js";
+} from "../../../src/study/environment/externalOutageCosts.js";
 
 const HOUR = 3600;
 

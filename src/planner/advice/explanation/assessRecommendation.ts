@@ -3,7 +3,7 @@ import { listSurvivalRows } from "../../../objectives/siteLoss/judgeSiteLoss.js"
 import type { Assessment } from "../../../results/assessmentSchema.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { assessSystem } from "../../../study/assessment/assessSystem.js";
-import { simulateAddedCauses } from "../../../study/forecast/clusterForecast.js";
+import { listSimulatedOutages } from "../../../study/forecast/clusterForecast.js";
 import { moveInLongOutages } from "../../../study/siteLoss/addStandby.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { findStandby } from "../../../study/siteLoss/standby.js";
@@ -39,7 +39,7 @@ export function assessRecommendation(
       unavailabilityInHours: resolveServiceHours(objectives) && metrics.modelMetrics.perService.unavailability,
       ownUnavailability: metrics.cluster?.unavailability,
       simulatedCauses: [
-        ...simulateAddedCauses(exported),
+        ...(exported.environment.scope === "cluster" ? listSimulatedOutages(exported) : []),
         ...(candidate.outageProfile?.adopted.outages.filter(({ cause }) => cause === PARTITION_CAUSE) ?? []),
       ],
       inputs: candidate.scenario.spec,

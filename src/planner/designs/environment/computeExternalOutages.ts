@@ -17,12 +17,12 @@ import { findFirstNonzeroCostRate } from "../../../scenario/prices/escalatingDow
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { findSplitBrainRisk } from "../../../scenario/safeguards/splitBrain.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
-import { listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
-import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import {
   computeLongOutageSurcharge,
   type ExternalOutageProcess,
-} from "../../request/environment/externalOutageCosts.js";
+  listOutageProcesses,
+} from "../../../study/environment/externalOutageCosts.js";
+import { resolveHostingEnvironment } from "../../request/environment/assumedHostingEnvironment.js";
 import {
   type ExternalOutageProfile,
   type ExternalOutagesUnderPractices,
@@ -134,13 +134,8 @@ export function sumExternalOutages(
   disruptions: readonly DisruptionSpec[],
   simulated: readonly ExternalOutageProcess[],
 ): Pick<ExternalOutagesUnderPractices, "outages" | "unavailability" | "costWeighted"> {
-  const outages = listEnvironmentOutages({ environment: { modeledOutages: disruptions, otherOutages: [] } }).map(
-    ({ cause, rate, unavailability }): ExternalOutageProcess => ({
-      cause,
-      perYear: rate * YEAR,
-      unavailability,
-      disruption: intern(context, disruptions.find(({ origin }) => origin === cause)!),
-    }),
+  const outages = listOutageProcesses(disruptions).map(
+    (outage): ExternalOutageProcess => ({ ...outage, disruption: intern(context, outage.disruption) }),
   );
   outages.push(...simulated);
   const unavailability = outages.reduce((sum, outage) => sum + outage.unavailability, 0);

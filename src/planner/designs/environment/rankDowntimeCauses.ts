@@ -1,6 +1,6 @@
 import { YEAR } from "../../../input/units/timeConstants.js";
 import type { HostingEnvironmentSummary } from "../../../results/planEnvironmentSchemas.js";
-import type { ExternalOutageProcess } from "../../request/environment/externalOutageCosts.js";
+import type { ExternalOutageProcess } from "../../../study/environment/externalOutageCosts.js";
 
 /** Lists the downtime of each cause and its share of the total, largest first. */
 export function listDowntimeCauses(outages: readonly ExternalOutageProcess[]): HostingEnvironmentSummary["causes"] {

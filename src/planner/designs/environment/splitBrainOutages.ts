@@ -1,10 +1,7 @@
-import { YEAR } from "../../../input/units/timeConstants.js";
-import { exponential } from "../../../kernel/distributions/exponential.js";
-import { immediate } from "../../../kernel/distributions/immediate.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
-import { simulateAddedCauses } from "../../../study/forecast/clusterForecast.js";
-import type { ExternalOutageProcess } from "../../request/environment/externalOutageCosts.js";
+import type { ExternalOutageProcess } from "../../../study/environment/externalOutageCosts.js";
+import { listSimulatedOutages } from "../../../study/forecast/clusterForecast.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
 
 export const PARTITION_CAUSE = "partition";
@@ -20,22 +17,5 @@ export function estimateSplitBrainOutages(
 ): ExternalOutageProcess[] {
   const scenario = deriveCandidateScenario(context, { ...changes, environment, scope: "cluster" });
   if ("problems" in scenario || !scenario.environment.simulatedCauses.includes(PARTITION_CAUSE)) return [];
-  const { life: every } = scenario.environment.otherSpec!.network!.partitions![0]!;
-  return simulateAddedCauses(scenario)
-    .filter(({ cause }) => cause === PARTITION_CAUSE)
-    .map(({ cause, unavailability }) => ({
-      cause,
-      perYear: YEAR / every.mean,
-      unavailability,
-      disruption: {
-        origin: cause,
-        disruption: "node",
-        every,
-        found: immediate(),
-        mended: exponential({ mean: unavailability * every.mean }),
-        mending: "storage",
-        losesData: false,
-        isOfEnvironment: true,
-      },
-    }));
+  return listSimulatedOutages(scenario).filter(({ cause }) => cause === PARTITION_CAUSE);
 }

@@ -6,10 +6,10 @@ import {
 import type { FailureDomainKind } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import type { ValidationFinding } from "../../../input/diagnostics/inputProblem.js";
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
+import { resolveWeighedScope } from "../../../scenario/environment/hazards.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../planRequest.js";
 import { listPriceListNames } from "../survivedPlace.js";
-import { resolveAdviceScope } from "./adviceScope.js";
 import { createExternalOutageSources } from "./externalOutageProfile.js";
 
 /**
@@ -20,7 +20,7 @@ import { createExternalOutageSources } from "./externalOutageProfile.js";
 export function chooseExternalOutageSources(context: ParsedPlanRequest): ParsedPlanRequest {
   const { document, base } = context;
   const specified = document.environment as HostingEnvironmentName | undefined;
-  const scope = resolveAdviceScope(document);
+  const scope = resolveWeighedScope(document);
   const name = specified === "none" || scope === "cluster" ? undefined : (specified ?? "typical");
   if (name === undefined && document.changes === undefined) return context;
   // `environment: cloud` also selects cloud prices, which the cluster must keep when it is parsed alone.

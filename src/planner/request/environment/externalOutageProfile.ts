@@ -2,7 +2,7 @@ import type { DisruptionSpec } from "../../../cluster/disruption/serviceWideDisr
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
-import type { ExternalOutageProcess } from "./externalOutageCosts.js";
+import type { ExternalOutageProcess } from "../../../study/environment/externalOutageCosts.js";
 import type { OperatingPracticeName } from "./operatingPractices.js";
 
 /** A combination of operating practices, and the outages that the environment causes under it. */

@@ -26,10 +26,10 @@ import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import type { UnavailabilityByCause } from "../../../study/environment/environmentOutages.js";
 import { combineUnavailability, listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
+import { computeLongOutageSurcharge } from "../../../study/environment/externalOutageCosts.js";
 import type { HostPatching } from "../../../study/stack/pools/hostMaintenance.js";
 import { listOverloadRows } from "../../../study/workload/loadHeadroom.js";
 import { computePeakLoadMetrics } from "../../designs/peakLoadLatency.js";
-import { computeLongOutageSurcharge } from "../../request/environment/externalOutageCosts.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { extractPlanRequirements, listStatedObjectives } from "../../request/planRequirements.js";
 

@@ -16,6 +16,7 @@ import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
 import { assumeAvailability } from "../../request/assumedInputs.js";
 import { type ParsedPlanRequest, type PlanRequest, parsePlanRequest } from "../../request/planRequest.js";
 import { extractPlanRequirements, listStatedObjectives } from "../../request/planRequirements.js";
+import { withCountedSiteLoss } from "../../request/survivedPlace.js";
 import { buildPurchase, type SizedModel } from "../purchase/buildPurchase.js";
 import { chooseSize } from "../purchase/chooseSize.js";
 import { addBudgetVerdict, chooseWithinBudget, priceSizes } from "../purchase/purchaseBudget.js";
@@ -244,8 +245,14 @@ function parseForNodeFailures(request: PlanRequest): ParsedPlanRequest | Invalid
   return "problems" in context ? context : { ...context, request: stated.request };
 }
 
-/** Parses a request, and assumes an availability target if it has none. */
+/** Parses a request for a size. With a price of downtime, its totals count the lost site, as those of a plan do. */
 function parseSizingRequest(request: PlanRequest): ParsedPlanRequest | InvalidInputResult {
+  const parsed = parseWithTarget(request);
+  return "problems" in parsed || !parsed.base.downtimeCost ? parsed : withCountedSiteLoss(parsed);
+}
+
+/** Parses a request, and assumes an availability target if it has none. */
+function parseWithTarget(request: PlanRequest): ParsedPlanRequest | InvalidInputResult {
   const stated = parseForNodeFailures(request);
   if ("problems" in stated || stated.base.objectives.availability !== undefined) return stated;
   const target = assumeAvailability(request.catalog);

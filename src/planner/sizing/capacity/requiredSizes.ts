@@ -8,6 +8,7 @@ import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTrac
 import { formatDuration } from "../../../input/units/duration.js";
 import { range } from "../../../kernel/collections.js";
 import { currentTaskPool } from "../../../kernel/tasks/taskPool.js";
+import { resolveWeighedScope } from "../../../scenario/environment/hazards.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { getHostPatching } from "../../../study/stack/pools/hostMaintenance.js";
@@ -16,7 +17,6 @@ import { USUAL_SPREAD_DOMAIN_COUNT } from "../../designs/choices/nodePlacement.j
 import { estimateSpareNodeCount } from "../../designs/estimateSpareNodes.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
 import { sizeForLoad } from "../../designs/safeSizes.js";
-import { resolveAdviceScope } from "../../request/environment/adviceScope.js";
 import { checkDemandWithinPlanLimits, MAX_PLAN_NODES, type ParsedPlanRequest } from "../../request/planRequest.js";
 import { type EvaluatedSize, meetsAvailability, withPatching } from "./assessSize.js";
 import { type DemandGrowthStep, listDemandGrowthSteps, MAX_DEMAND_GROWTH_STEPS } from "./demandGrowthSteps.js";
@@ -111,7 +111,7 @@ export function findRequiredSizes(
     );
   const zoneProblems = checkZones(sizes, last, zones);
   if (zoneProblems) return zoneProblems;
-  const scope = resolveAdviceScope(context.document);
+  const scope = resolveWeighedScope(context.document);
   const zoneSpares = zones === undefined ? 0 : minNodesToSurviveZoneLoss(last, zones) - last;
   const likely = estimateNeededSpares(context, sizes, last);
   const maxSpares = zoneSpares + Math.max(MIN_SPARES_TRIED, 2 * likely);

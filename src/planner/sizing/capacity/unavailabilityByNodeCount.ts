@@ -212,7 +212,7 @@ const NO_WORKLOAD: ScenarioFields = {
 };
 
 function resolveVariant(context: ParsedPlanRequest, changes: ScenarioFields): ScenarioWithDesign | InvalidInputResult {
-  const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes, scope: "cluster" });
+  const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes });
   // The document was generated here, so its line numbers mean nothing to the user.
   if ("problems" in derived) return { problems: derived.problems.map((problem) => ({ ...problem, line: undefined })) };
   const resolved = buildDesignFromScenario({ ...derived, spec: { ...derived.spec, load: undefined } });

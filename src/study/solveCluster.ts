@@ -1,40 +1,57 @@
-// Which clusters of a comparison are solved, and what a simulation adds to their results.
+// Which clusters are solved instead of simulated, and what a simulation adds to their results.
 
-import { computeJobMetrics } from "../../metrics/fromJobClosedForm.js";
-import { mergeExactAndSimulated } from "../../metrics/solverMetricsResult.js";
-import { solveWorkloadMetrics } from "../../metrics/workloadMetrics.js";
-import { NODE_RTO_ROWS } from "../../objectives/rto.js";
-import type { RunResult } from "../../results/runResult.js";
-import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { buildRunResult } from "../evaluateDesign.js";
-import { type Measurement, solveChain } from "../measureDesign.js";
-import { canEpisodesJudgeRto, readEpisodeMetrics } from "../method/episodeMethod.js";
-import { JOB_CLOSED_FORM, prefersJobClosedForm } from "../method/jobMethod.js";
-import { recallOrSolveEpisodes } from "../method/recentEpisodes.js";
-import { DEFAULT_RUN_OPTIONS, isOutOfTime, type SolverRunOptions } from "../method/solverRunOptions.js";
-import { isExactlySolvable } from "../method/solverSelectionMetrics.js";
-import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
+import { computeJobMetrics } from "../metrics/fromJobClosedForm.js";
+import { mergeExactAndSimulated } from "../metrics/solverMetricsResult.js";
+import { solveWorkloadMetrics } from "../metrics/workloadMetrics.js";
+import { NODE_RTO_ROWS } from "../objectives/rto.js";
+import type { RunResult } from "../results/runResult.js";
+import { buildRunResult } from "./buildRunResult.js";
+import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
+import { type Measurement, solveChain } from "./measureDesign.js";
+import { canEpisodesJudgeRto, readEpisodeMetrics } from "./method/episodeMethod.js";
+import { JOB_CLOSED_FORM, prefersJobClosedForm } from "./method/jobMethod.js";
+import { recallOrSolveEpisodes } from "./method/recentEpisodes.js";
+import {
+  DEFAULT_RUN_OPTIONS,
+  isOutOfTime,
+  type SolverRunOptions,
+  SWEEP_EVENT_BUDGETS,
+} from "./method/solverRunOptions.js";
+import { isExactlySolvable } from "./method/solverSelectionMetrics.js";
+import { buildWorkloadTrackers } from "./workload/workloadTrackers.js";
 
-/** The options that ask for a method, or say how to simulate, if they differ from their defaults. */
-const METHOD_OPTIONS = ["method", "replications", "length", "precision", "maxEvents", "effort"] as const;
+const areUsual = (options: SolverRunOptions, ...names: (keyof SolverRunOptions)[]): boolean =>
+  names.every((name) => options[name] === DEFAULT_RUN_OPTIONS[name]);
 
-const leavesMethodOpen = ({ scenario }: ScenarioWithDesign, options: SolverRunOptions): boolean =>
-  METHOD_OPTIONS.every((name) => options[name] === DEFAULT_RUN_OPTIONS[name]) &&
+/** Whether the user has asked for no method, and for no particular simulation. */
+export const leavesMethodOpen = ({ scenario }: ScenarioWithDesign, options: SolverRunOptions): boolean =>
+  areUsual(options, "method", "replications", "length") &&
   Object.keys(options.exact?.phases ?? {}).length === 0 &&
   scenario.warmup === undefined;
+
+/** Whether the user has not said how long to simulate either. */
+const leavesEffortOpen = (options: SolverRunOptions): boolean =>
+  areUsual(options, "precision", "effort") &&
+  [DEFAULT_RUN_OPTIONS, SWEEP_EVENT_BUDGETS].some(({ maxEvents }) => maxEvents === options.maxEvents);
 
 /**
  * Evaluates a cluster without simulating its years: by its Markov chain if that is small and exact, and otherwise by
  * failure episodes. Undefined if the user has said how to evaluate it, if episodes do not apply, or if they leave its
  * downtime, a target, a price or a figure of its workload open.
+ * @param finish turns the solution into a result.
  */
-export function solveCluster(cluster: ScenarioWithDesign, options: SolverRunOptions): RunResult | undefined {
-  const { scenario, design } = cluster;
-  if (!leavesMethodOpen(cluster, options) || isOutOfTime(options)) return undefined;
+export function solveCluster(
+  cluster: ScenarioWithDesign,
+  options: SolverRunOptions,
+  finish = (measurement: Measurement): RunResult =>
+    buildRunResult(cluster.scenario, cluster.design, measurement, options),
+): RunResult | undefined {
+  const { scenario } = cluster;
+  if (!leavesMethodOpen(cluster, options) || !leavesEffortOpen(options) || isOutOfTime(options)) return undefined;
   if (scenario.slaCredit || !canEpisodesJudgeRto(scenario)) return undefined;
   const measurement = measureBySolving(cluster, options);
   if (!measurement || Object.values(measurement.metrics.work ?? {}).some(({ mean }) => mean === null)) return undefined;
-  const result = buildRunResult(scenario, design, measurement, options);
+  const result = finish(measurement);
   return isConclusive(result, options.precision) ? result : undefined;
 }
 

@@ -1,18 +1,19 @@
-import type { DisruptionSpec } from "../../../cluster/disruption/serviceWideDisruptionSpec.js";
-import { YEAR } from "../../../input/units/timeConstants.js";
-import { sumBy } from "../../../kernel/collections.js";
-import { sumDistributions } from "../../../kernel/distributions/composite/convolution.js";
-import type { Distribution } from "../../../kernel/distributions/distribution.js";
-import { exponential } from "../../../kernel/distributions/exponential.js";
-import { exp, log } from "../../../kernel/math/deterministicMath.js";
-import { memoize } from "../../../kernel/memoize.js";
-import type { RandomStream } from "../../../kernel/random/randomStream.js";
+import type { DisruptionSpec } from "../../cluster/disruption/serviceWideDisruptionSpec.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
+import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
+import type { Distribution } from "../../kernel/distributions/distribution.js";
+import { exponential } from "../../kernel/distributions/exponential.js";
+import { exp, log } from "../../kernel/math/deterministicMath.js";
+import { memoize } from "../../kernel/memoize.js";
+import type { RandomStream } from "../../kernel/random/randomStream.js";
 import {
   computeOutageEscalationCost,
   type EscalatingDowntimeCost,
-} from "../../../scenario/prices/escalatingDowntimeCost.js";
-import { computeSlaCredit, type SlaCreditTerms } from "../../../scenario/prices/slaCredit.js";
-import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
+} from "../../scenario/prices/escalatingDowntimeCost.js";
+import { computeSlaCredit, type SlaCreditTerms } from "../../scenario/prices/slaCredit.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { listEnvironmentOutages } from "./environmentOutages.js";
 
 /** Outages of the whole service that arrive as a Poisson process, independently of the cluster. */
 export interface ExternalOutageProcess {
@@ -25,6 +26,17 @@ export interface ExternalOutageProcess {
    */
   readonly disruption: DisruptionSpec;
 }
+
+/** Describes independent outages of the whole service by their rates and their shares of the time. */
+export const listOutageProcesses = (disruptions: readonly DisruptionSpec[]): ExternalOutageProcess[] =>
+  listEnvironmentOutages({ environment: { modeledOutages: disruptions, otherOutages: [] } }).map(
+    ({ cause, rate, unavailability }) => ({
+      cause,
+      perYear: rate * YEAR,
+      unavailability,
+      disruption: disruptions.find(({ origin }) => origin === cause)!,
+    }),
+  );
 
 const buildDuration = memoize(
   ({ found, mended }: DisruptionSpec): Distribution => sumDistributions([found, mended]),

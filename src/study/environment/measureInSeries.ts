@@ -1,0 +1,158 @@
+// The figures of a cluster in its environment, from those of the cluster alone. A simulation of both spends most of its
+// time on the few long outages of the environment, whose downtime has a closed form.
+
+import { NO_COMMON_CAUSE_WARNING_CODE } from "../../cluster/node/commonCauseSection.js";
+import { COST_WEIGHTED_DOWNTIME_REWARD } from "../../cluster/workload/downtimeCostProfile.js";
+import { YEAR } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
+import {
+  type Estimate,
+  exactEstimate,
+  scaleEstimate,
+  shiftEstimate,
+} from "../../kernel/statistics/estimateArithmetic.js";
+import { type ModelMetrics, mergeExactAndSimulated } from "../../metrics/solverMetricsResult.js";
+import { coversEnvironment } from "../../scenario/environment/scope.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { getHourlyDowntimeCostProfile } from "../cost/outageCost.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { listSimulatedOutages } from "../forecast/clusterForecast.js";
+import { type Measurement, measureDesign } from "../measureDesign.js";
+import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
+import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
+import { combineOutageUnavailability } from "./environmentOutages.js";
+import {
+  computeAddedSlaCredits,
+  computeLongOutageSurcharge,
+  type ExternalOutageProcess,
+  listOutageProcesses,
+} from "./externalOutageCosts.js";
+
+/** Whether the environment counts, and nothing that is judged or priced needs its outages in the same model as the cluster. */
+export function canAddEnvironmentInSeries({ scenario, design }: ScenarioWithDesign): boolean {
+  const { name, scope } = scenario.environment;
+  return (
+    name !== "none" &&
+    scope === "infrastructure" &&
+    !coversEnvironment(scenario.objectives, scope) &&
+    buildWorkloadTrackers(scenario, design).length === 0
+  );
+}
+
+/** Enough for the percentiles of outages and years. No mean, price or verdict comes from this sample. */
+const SAMPLE_BUDGET = { maxEvents: 150_000, mttfEvents: 1_000 } as const;
+const SAMPLE_TIME_SHARE = 0.3;
+
+/** Simulates a cluster together with its environment, briefly. */
+export function sampleWithEnvironment({ scenario, design }: ScenarioWithDesign, given: SolverRunOptions): ModelMetrics {
+  const options = { ...withShareOfRemainingTime(given, SAMPLE_TIME_SHARE), ...SAMPLE_BUDGET, progress: undefined };
+  return measureDesign({ method: "crude", sampling: "crude", why: "" }, scenario, design, options).metrics;
+}
+
+/**
+ * Puts the outages of a design's environment in series with its cluster.
+ * @param sample gives the figures of single outages and years, which have no closed form. Without it, they are null.
+ */
+export function measureInSeries(
+  { scenario }: ScenarioWithDesign,
+  cluster: ScenarioWithDesign,
+  alone: Measurement,
+  sample: ModelMetrics | undefined,
+): Measurement {
+  const outages = [...listOutageProcesses(scenario.environment.modeledOutages), ...listSimulatedOutages(scenario)];
+  const means = addOutages(scenario, alone.metrics, outages);
+  return {
+    metrics: sample ? addSampledFigures(means, sample) : means,
+    choice: alone.choice,
+    alone: { ...cluster, metrics: alone.metrics },
+  };
+}
+
+const ADDED_NOTE = "The outages of the environment are added to those of the cluster in closed form.";
+const SAMPLED_NOTE = "The lengths of outages, and how years vary, come from a short simulation of both.";
+
+const addSampledFigures = (means: ModelMetrics, sample: ModelMetrics): ModelMetrics => ({
+  ...mergeExactAndSimulated(means, sample),
+  ...(means.replications > 0 && { replications: means.replications, simulatedYears: means.simulatedYears }),
+  effectiveSampleSize: means.effectiveSampleSize,
+  splitBrain: sample.splitBrain,
+  notes: [...means.notes, SAMPLED_NOTE],
+  warnings: means.warnings,
+});
+
+/** The metrics of a cluster alone that say nothing about it in its environment. */
+const UNKNOWN_IN_SERIES = {
+  mttf: null,
+  mission: null,
+  timeToDetect: null,
+  timeToRecover: null,
+  outageDuration: null,
+  longestInTenYears: null,
+  yearly: null,
+  yearlyCost: null,
+  yearlyDowntime: null,
+} as const;
+
+/** The service is up when the cluster is up and none of these outages is in progress. */
+function addOutages(scenario: Scenario, own: ModelMetrics, outages: readonly ExternalOutageProcess[]): ModelMetrics {
+  const { downtimeCost, slaCredit } = scenario;
+  const { insight: _, solved: __, perService, figures, dearer, credits, ...rest } = own;
+  const down = combineOutageUnavailability(outages);
+  const perYear = sumBy(outages, (outage) => outage.perYear);
+  const whileUp = (estimate: Estimate): Estimate => scaleEstimate(estimate, 1 - down);
+  // If none of the cluster's own outages was observed, the mean is that of the environment.
+  const add = (estimate: Estimate, added: number): Estimate =>
+    shiftEstimate(whileUp({ ...estimate, mean: added > 0 ? (estimate.mean ?? 0) : estimate.mean }), added);
+  const addOutagesWhileUp = (rate: Estimate, { mean }: Estimate): Estimate => add(rate, perYear * (1 - (mean ?? 0)));
+  const charge = (breakdown: ModelMetrics["downtimeByOrigin"], shares: readonly (readonly [string, number])[]) => {
+    const totals = Object.fromEntries(Object.entries(breakdown).map(([name, seconds]) => [name, whileUp(seconds)]));
+    for (const [name, share] of shares) totals[name] = shiftEstimate(totals[name] ?? exactEstimate(0), share * YEAR);
+    return totals;
+  };
+  const unavailability = add(perService.unavailability, down);
+  const weighted = figures[COST_WEIGHTED_DOWNTIME_REWARD];
+  const hourly = getHourlyDowntimeCostProfile(scenario);
+  const ownOutages = {
+    perYear: perService.outagesPerYear.mean ?? 0,
+    unavailability: perService.unavailability.mean ?? 0,
+  };
+  return {
+    ...rest,
+    ...UNKNOWN_IN_SERIES,
+    unavailability: add(own.unavailability, down),
+    outagesPerYear: addOutagesWhileUp(own.outagesPerYear, own.unavailability),
+    perService: {
+      ...perService,
+      unavailability,
+      downtimePerYear: scaleEstimate(unavailability, YEAR),
+      outagesPerYear: addOutagesWhileUp(perService.outagesPerYear, perService.unavailability),
+    },
+    served: whileUp(own.served),
+    degraded: whileUp(own.degraded),
+    planned: whileUp(own.planned),
+    unplanned: add(own.unplanned, down * YEAR),
+    downtimeByOrigin: charge(
+      own.downtimeByOrigin,
+      outages.map(({ cause, unavailability }) => [cause, unavailability]),
+    ),
+    downtimeByPhase: charge(own.downtimeByPhase, outages.flatMap(listPhaseShares)),
+    figures: {
+      ...figures,
+      // The reward is in units of the peak price, and these outages strike at any hour.
+      ...(weighted && hourly && { [COST_WEIGHTED_DOWNTIME_REWARD]: add(weighted, down / hourly.peakFactor) }),
+    },
+    dearer: dearer && downtimeCost ? add(dearer, computeLongOutageSurcharge(outages, downtimeCost)) : dearer,
+    credits: credits && slaCredit ? add(credits, computeAddedSlaCredits(outages, slaCredit, ownOutages)) : credits,
+    notes: [...own.notes, ADDED_NOTE],
+    warnings: own.warnings.filter(({ code }) => code !== NO_COMMON_CAUSE_WARNING_CODE),
+  };
+}
+
+function listPhaseShares({ unavailability, disruption }: ExternalOutageProcess): [string, number][] {
+  const { found, mended, mending } = disruption;
+  const undetected = found.mean / (found.mean + mended.mean);
+  return [
+    ["detection", unavailability * undetected],
+    [mending, unavailability * (1 - undetected)],
+  ];
+}
