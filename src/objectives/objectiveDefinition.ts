@@ -116,6 +116,8 @@ export interface ObjectiveMetrics {
 export interface MetricsWithRtoRpoResults extends ObjectiveMetrics {
   readonly rto: RtoResult | null;
   readonly rpo: RpoResult | null;
+  /** Absent if the evaluator does not count split brains. */
+  readonly splitBrain?: { readonly incidentsPerYear: ConfidenceInterval };
   /** True if the latency rests on a time for a request that cannot be assumed. */
   readonly isLatencyUnknown?: boolean;
   /**

@@ -1,5 +1,6 @@
 import { DISRUPTION_CLASS_BY_DOMAIN_KIND, domainHoldsAllData } from "../cluster/failureDomains/failureDomainSpec.js";
 import { unique } from "../kernel/collections.js";
+import type { ConfidenceInterval } from "../kernel/statistics/confidenceInterval.js";
 import {
   type BackupOlderThanRpo,
   findBackupOlderThanRpo,
@@ -28,8 +29,11 @@ import { createSmallSampleShortfall } from "./smallSampleVerdicts.js";
 import type { ObjectiveShortfall, RtoRpoComplianceTarget } from "./verdict.js";
 
 const NO_COPY = "no replica or backup to recover from";
-const NO_LOSS = "no data loss in this model";
 export const NO_DATA_TO_LOSE = "stateless, so there is no data to lose";
+
+/** Describes an RPO that no incident exceeds, if the copies of the data lose nothing. A split brain still loses writes. */
+const describeNoViolation = (splitBrains: ConfidenceInterval | undefined): string =>
+  splitBrains?.mean ? "only a split brain loses writes in this model" : "no data loss in this model";
 
 /**
  * The recovery point objective: the most work that a disruption may undo. It is judged by the fraction of disruptions
@@ -45,7 +49,7 @@ export const rpoObjective = {
       ),
   },
   flags: { rpo: "Recovery point objective, such as 5m, or node=0s,corruption=1d for each kind of failure." },
-  rows(objective, { rpo: result }, { compliance }) {
+  rows(objective, { rpo: result, splitBrain }, { compliance }) {
     // Only a stateless service has no result.
     if (!result)
       return [
@@ -56,7 +60,7 @@ export const rpoObjective = {
       until: "",
       observation: "measurement",
       unknown: result.verdict === "missed" ? NO_COPY : "too few incidents were simulated",
-      never: NO_LOSS,
+      never: describeNoViolation(splitBrain?.incidentsPerYear),
     });
   },
 
@@ -92,7 +96,9 @@ export const rpoObjective = {
             ? NO_DATA_TO_LOSE
             : hasNoCopy && result.verdict !== "met"
               ? NO_COPY
-              : formatOutcome(objective, result, lost, misses.length === 0, compliance),
+              : misses.length === 0 && lost === null
+                ? describeNoViolation(lossRates.splitBrains)
+                : formatOutcome(objective, result, lost, compliance),
           verdict: result?.verdict ?? "met",
         },
       ],
@@ -189,10 +195,8 @@ function formatOutcome(
   objective: RtoRpoObjective,
   result: RpoResult,
   lost: string | null,
-  isMet: boolean,
   compliance: RtoRpoComplianceTarget,
 ): string {
-  if (isMet && lost === null) return NO_LOSS;
   const stale = findAnyStaleCopy(objective, result);
   if (stale && typeof compliance === "number") return formatBackupOlderThanRpo(stale);
   // For an RPO of zero, describe the loss itself; how rare it is does not matter.

@@ -44,7 +44,9 @@ export function buildRtoRpoTableRows(
     if (stale) return { asked: `at most ${limit}`, got: formatBackupOlderThanRpo(stale), limit };
     const got =
       formatOutcome(outcome, compliance, labels) + formatSmallSampleCaveat(outcome.fewObservations, labels.observation);
-    const share = !isNeverExceeded(outcome) && { share: formatPercent(getRequiredComplianceShare(compliance)) };
+    const share = !isNeverExceeded(outcome, compliance) && {
+      share: formatPercent(getRequiredComplianceShare(compliance)),
+    };
     return { asked: formatComplianceTarget(limit + labels.until, compliance), got, limit, ...share };
   };
   if (objective !== null) return [{ name: labels.name, ...row(result, objective), verdict }];
@@ -60,8 +62,11 @@ export function buildRtoRpoTableRows(
 type Outcome = Pick<RtoResult, "yearWithout" | "kept" | "decidedBy" | "fewObservations"> &
   Partial<Pick<RpoResult, "causes">>;
 
-const isNeverExceeded = ({ yearWithout, kept }: Outcome): boolean =>
-  yearWithout.low === 1 && kept.high === 1 && kept.low === (kept.mean ?? kept.low);
+/** A share that is only bounded counts if that bound reaches the compliance. */
+const isNeverExceeded = ({ yearWithout, kept }: Outcome, compliance: RtoRpoComplianceTarget): boolean =>
+  yearWithout.low === 1 &&
+  kept.high === 1 &&
+  (kept.mean === null ? typeof compliance !== "number" || kept.low >= compliance : kept.low === kept.mean);
 
 function formatOutcome(
   outcome: Outcome,
@@ -69,7 +74,7 @@ function formatOutcome(
   { unknown, never }: RtoRpoRowLabels,
 ): string {
   const { yearWithout, kept, decidedBy, causes = {} } = outcome;
-  if (isNeverExceeded(outcome)) {
+  if (isNeverExceeded(outcome, compliance)) {
     // A loss within the RPO is still reported.
     const max = Math.max(0, ...Object.values(causes).map(({ longest }) => longest ?? 0));
     return max > 0 ? `at most ${formatDuration(max)} of data lost` : never;

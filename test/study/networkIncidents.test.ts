@@ -47,6 +47,43 @@ it.each([
   expect(listRows(result, "network")[0].rpo.verdict).toBe(verdict);
 });
 
+it.each([
+  ["10m", "1h", "met"],
+  ["10m", "9m", "missed"],
+  ["2h", "1h", "missed"],
+])(
+  "counts the writes that a pair loses while a network card fails for %s against an RPO of %s",
+  async (mttr, rpo, verdict) => {
+    const result = await run(
+      `--arch active-active --nodes 2 --rpo ${rpo} --method episodes`,
+      `network.nic={mtbf: 1y, mttr: {fixed: ${mttr}}}`,
+    );
+    expect(result.rpo.verdict).toBe(verdict);
+    expect(result.objectives[0].got).not.toContain("no data loss");
+    // Each of the two cards fails once a year.
+    expect(result.rpo.violationsPerYear.mean).toBeCloseTo(verdict === "met" ? 0 : 2, 1);
+  },
+);
+
+it("does not let short partitions hide the writes that a long failure of a network card loses", async () => {
+  const result = await run(
+    "--arch active-active --nodes 2 --rpo 1h --method episodes",
+    "network.partitions=[{kind: one, mtbf: 1y, mttr: {fixed: 10m}}]",
+    "network.nic={mtbf: 4y, mttr: {fixed: 2h}}",
+  );
+  expect(result.rpo.violationsPerYear.mean).toBeCloseTo(2 / 4, 1);
+});
+
+it("does not take a network card's whole repair as the split brain of a pair with two rings", async () => {
+  const result = await run(
+    "--arch active-active --nodes 2 --rpo 95h --method episodes",
+    "network.rings=2",
+    "network.nic={mtbf: 30d, mttr: {fixed: 100h}}",
+  );
+  // Two failures of 100h overlap for more than 95h in 5% of the cases.
+  expect(result.rpo.verdict).not.toBe("missed");
+});
+
 const FLAPS = "{kind: one, mtbf: 14d, mttr: 20s}";
 const LONG = "{kind: one, mtbf: 1y, mttr: 8h}";
 
