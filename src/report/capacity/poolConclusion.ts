@@ -73,7 +73,7 @@ function explainCostlierSize(pool: PoolSizing, cheaper: PoolSize): Message[] {
 }
 
 /** Says why a pool has its recommended size, or what keeps every size from meeting the targets. */
-export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, pool: PoolSizing): Message[] {
+export function explainPoolSize({ targets, outOfReach, budget }: PoolCapacityResult, pool: PoolSizing): Message[] {
   const { recommendation } = pool;
   const best = getRecommendedSize(pool);
   const isPriced = best.cost.downtime !== null;
@@ -84,13 +84,18 @@ export function explainPoolSize({ targets, outOfReach }: PoolCapacityResult, poo
     ];
   const cheaper = pool.sizes.find(({ hosts }) => hosts === recommendation.cheaperHosts);
   if (cheaper && best.missed.length === 0) return explainCostlierSize(pool, cheaper);
+  if (isPriced && budget?.verdict === "missed" && best.missed.length === 0)
+    return [
+      `${nameSize(best)} is the smallest size with the required spares and headroom${targets > 0 ? ` that meets ${allTargets}` : ""}.`,
+    ];
   const rule = isPriced ? undefined : RULES[pool.purchase?.basis];
+  const within = budget ? " that the budget allows" : "";
   const verdicts: Record<PoolSizing["recommendation"]["basis"], Message> = {
     targets:
       best.missed.length > 0
         ? say`${outOfReach ? describeOutOfReach(outOfReach, describeMissed(best)) : `No number of hosts meets ${describeMissed(best)}.`} ${nameSize(best)} gets nearly as close as any size.`
-        : `${nameSize(best)} ${isPriced ? `meets ${allTargets} at the lowest total cost` : `${rule ? "meets" : "is the smallest size that meets"} ${allTargets}`}.`,
-    cost: `${nameSize(best)} has the lowest total cost of hosts and downtime.`,
+        : `${nameSize(best)} ${isPriced ? `meets ${allTargets} at the lowest total cost${within}` : `${rule ? "meets" : "is the smallest size that meets"} ${allTargets}`}.`,
+    cost: `${nameSize(best)} has the lowest total cost of hosts and downtime${within}.`,
     downtime: `Beyond ${nameSize(best)}, more hosts hardly reduce downtime. To weigh hosts against downtime, give the services objectives or a downtimeCost.`,
   };
   return flattenAndDropFalsy(

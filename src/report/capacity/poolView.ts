@@ -173,7 +173,7 @@ function compareNeighboringSizes(result: PoolCapacityResult, pool: PoolSizing): 
       : `${saving}, but ${compare(best, size)}.`;
   };
   const whyNotLarger = (size: PoolSize): string =>
-    `${nameSize(size)} costs ${money(size.cost.hosts - best.cost.hosts)} more per year and ${isPriced ? `avoids only ${money(getLoss(best) - getLoss(size))} of downtime` : compare(best, size)}.`;
+    `${nameSize(size)} costs ${money(size.cost.hosts - best.cost.hosts)} more per year and ${isPriced ? `avoids ${size.cost.total < best.cost.total ? "" : "only "}${money(getLoss(best) - getLoss(size))} of downtime` : compare(best, size)}.`;
   const pays = pool.purchase?.sizes[chosen + 1]?.paysAbovePerMinute;
   return flattenAndDropFalsy(
     !isExplainedInConclusion(result, pool) && explainPoolSize(result, pool),

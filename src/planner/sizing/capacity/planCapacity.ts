@@ -99,8 +99,7 @@ export function planCapacity(
     defaults,
     isRented(prices.items),
   );
-  // A quote replaces the price list, by which the scenario's budget would be judged.
-  const stated = purchase.models[0]?.price?.currency === currency ? context.needs.budget : undefined;
+  const stated = prices.currency === currency ? context.needs.budget : undefined;
   const ofScenario = stated && { budget: { amount: stated.perSecond * YEAR, currency, isYearly: true } };
   const subject = createLoadSubject(context, found, zones, priceSizes(prices, { ...ofScenario, ...purchase }));
   const chosen = chooseSize(
@@ -150,7 +149,11 @@ export function planCapacity(
     ],
   };
   const orders = buildPurchase([offer]);
-  const affordable = chooseWithinBudget([[offer]], { ...ofScenario, ...purchase });
+  // Without a quote, `assessSize` judges the scenario's budget by the price list.
+  const affordable = chooseWithinBudget(
+    [[offer]],
+    purchase.models[0]?.price ? { ...ofScenario, ...purchase } : purchase,
+  );
 
   const lost =
     zones === undefined ? null : analyzeZoneLossHeadroom(context, sizes, lastServing, steps.at(-1)!.nodes, zones);

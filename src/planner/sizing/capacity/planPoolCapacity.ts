@@ -8,6 +8,7 @@ import type { PresetCatalog } from "../../../input/presets/catalog.js";
 import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { groupBy, range, unique } from "../../../kernel/collections.js";
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
+import type { BudgetVerdict } from "../../../results/budgetSchema.js";
 import type { PoolCapacityResult, PoolSizing } from "../../../results/poolCapacityResultSchema.js";
 import { joinOverridePath } from "../../../scenario/commandLineOverrides.js";
 import { findPeakDemand } from "../../../scenario/prices/demandGrowth.js";
@@ -31,7 +32,7 @@ import { rejectModels, TOO_MANY_HOSTS } from "../purchase/offerHosts.js";
 import { findMainCause, TWO_ZONES_LOSE_QUORUM, USUAL_ZONES } from "../purchase/outOfReach.js";
 import { offerPoolHosts } from "../purchase/poolOffers.js";
 import { buildHostFields, listZoneSites } from "../purchase/poolScenario.js";
-import { addBudgetVerdict, chooseWithinBudget } from "../purchase/purchaseBudget.js";
+import { addBudgetVerdict, chooseWithinBudget, isLimitedByBudget } from "../purchase/purchaseBudget.js";
 import { resolvePurchaseTerms } from "../purchase/purchaseDefaults.js";
 import { addObligations } from "../purchase/purchaseObligations.js";
 import type { HostModel, PurchaseRequest } from "../purchase/purchaseRequest.js";
@@ -63,14 +64,8 @@ export function planPoolCapacity(
   const outcomes = stack.pools!.map((_, index) => sizePoolOffers(today, index, purchase, defaults, request.catalog));
   const problems = outcomes.flatMap((outcome) => ("problems" in outcome ? outcome.problems : []));
   if (problems.length > 0) return { problems };
-  const offers = outcomes as PoolOffers[];
-  const affordable = chooseWithinBudget(
-    offers.map(({ viable }) => viable.flatMap(({ model }) => (model.missesTargets ? [] : model))),
-    purchase,
-  );
-  const plans = offers.map((ofPool, index) =>
-    planPool(stack.pools![index]!, index, ofPool, affordable?.models[index], purchase.zones),
-  );
+  const { offers, verdict } = shareBudget(outcomes as PoolOffers[], purchase);
+  const plans = offers.map((ofPool, index) => planPool(stack.pools![index]!, index, ofPool, purchase.zones));
   const recommended = { ...stack, pools: plans.map(({ spec }) => spec) };
   const assessment = createStackEstimator()({ ...today, stack: recommended }).assess();
   const pools = plans.map(({ sizing }) => sizing);
@@ -94,7 +89,7 @@ export function planPoolCapacity(
     targets: plans[0]!.targets,
     pools,
     ...(pools.length === 1 && { purchase: pools[0]!.purchase }),
-    ...addBudgetVerdict(assessment, affordable?.verdict),
+    ...addBudgetVerdict(assessment, verdict),
     ...(pools.length === 1 && isMissed(pools[0]!) && { outOfReach: explainMiss() }),
     warnings: [
       ...warnOfTables(
@@ -178,6 +173,41 @@ interface PoolPlan {
 interface PoolOffers {
   readonly viable: readonly (SizedPool & { readonly stack: ServiceStackSpec })[];
   readonly rejected: InvalidInputResult;
+  /** The model of `viable` that a budget puts first. */
+  readonly chosen?: SizedModel;
+}
+
+const countMissed = ({ sizes, model }: SizedPool): number =>
+  sizes.find(({ hosts }) => hosts === model.hosts)!.missed.length;
+
+/**
+ * Chooses the model and the size of every pool, so that the whole order fits any budget at the lowest total cost.
+ * A pool gives up only hosts that the price of downtime has added.
+ */
+function shareBudget(
+  offers: readonly PoolOffers[],
+  request: PurchaseRequest,
+): { readonly offers: readonly PoolOffers[]; readonly verdict?: BudgetVerdict } {
+  const listModels = (pools: readonly PoolOffers["viable"][]) => pools.map((sized) => sized.map(({ model }) => model));
+  const best = offers.map(({ viable }) => viable.filter(({ model }) => !model.missesTargets));
+  const withSmaller = (one: PoolOffers["viable"][number]) => [
+    one,
+    ...one.listSmaller().flatMap((smaller) => (countMissed(smaller) > countMissed(one) ? [] : { ...one, ...smaller })),
+  ];
+  const options = isLimitedByBudget(listModels(best), request) ? best.map((sized) => sized.flatMap(withSmaller)) : best;
+  const choice = chooseWithinBudget(listModels(options), request);
+  if (!choice) return { offers };
+  return {
+    verdict: choice.verdict,
+    offers: offers.map(({ viable, rejected }, index) => {
+      const chosen = options[index]!.find(({ model }) => model === choice.models[index])!;
+      return {
+        viable: viable.map((one) => (one.stack === chosen.stack ? chosen : one)),
+        rejected,
+        chosen: chosen.model,
+      };
+    }),
+  };
 }
 
 function sizePoolOffers(
@@ -206,7 +236,6 @@ function sizePoolOffers(
   const viable = tried.flatMap(({ sized }) => sized ?? []);
   const rejected = rejectModels(tried, `pool ${present.name}`);
   if (viable.length === 0) return rejected;
-  const countMissed = ({ sizes, model }: SizedPool) => sizes.find(({ hosts }) => hosts === model.hosts)!.missed.length;
   const fewest = Math.min(...viable.map(countMissed));
   return {
     viable: viable.map((one) => ({ ...one, model: { ...one.model, missesTargets: countMissed(one) > fewest } })),
@@ -217,8 +246,7 @@ function sizePoolOffers(
 function planPool(
   present: StackPoolSpec,
   index: number,
-  { viable, rejected }: PoolOffers,
-  chosen: SizedModel | undefined,
+  { viable, rejected, chosen }: PoolOffers,
   zones: number | undefined,
 ): PoolPlan {
   const purchase = buildPurchase(

@@ -32,6 +32,8 @@ export interface SizedPool {
   readonly model: SizedModel;
   readonly sizes: PoolSize[];
   readonly targets: number;
+  /** Lists the sizes that are best with less of the budget, down to the one that the rules and the targets need. */
+  listSmaller(): SizedPool[];
 }
 
 const listDowntimes = ({ services }: PoolSize): number[] =>
@@ -122,14 +124,24 @@ export function sizePoolOffer(
       ...(zones ? [countFloor(1, { spares: 1, zones })] : []),
     ],
   };
-  const chosen = chooseSize(subject, request, findFirstFactor(terms));
-  return {
-    targets,
-    sizes: chosen.sizes.map(({ hosts }) => getSize(hosts)),
-    model: {
-      ...{ ...costs, ...chosen, terms },
-      ...describeFleetLoad(fleet, chosen.hosts, chosen.hosts > minimumHosts),
-      ...(chosen.basis === "target" && !hasGoal && { basis: "downtime" }),
-    },
+  const sizeWithin = (mostHosts: number): SizedPool => {
+    const isAffordable = (hosts: number) => hosts <= mostHosts && subject.isAffordable(hosts);
+    const chosen = chooseSize({ ...subject, isAffordable }, request, findFirstFactor(terms));
+    return {
+      targets,
+      sizes: chosen.sizes.map(({ hosts }) => getSize(hosts)),
+      model: {
+        ...costs,
+        ...chosen,
+        terms,
+        ...describeFleetLoad(fleet, chosen.hosts, chosen.hosts > minimumHosts),
+        ...(chosen.basis === "target" && !hasGoal && { basis: "downtime" }),
+      },
+      listSmaller() {
+        const smaller = sizeWithin(chosen.hosts - 1);
+        return smaller.model.hosts < chosen.hosts ? [smaller, ...smaller.listSmaller()] : [];
+      },
+    };
   };
+  return sizeWithin(Number.POSITIVE_INFINITY);
 }

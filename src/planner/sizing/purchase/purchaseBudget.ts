@@ -71,6 +71,10 @@ function listEfficientCombinations(offers: readonly (readonly SizedModel[])[], b
   return front;
 }
 
+/** Whether a budget rules out the combination with the lowest total cost. */
+export const isLimitedByBudget = (offers: readonly (readonly SizedModel[])[], { budget }: PurchaseRequest): boolean =>
+  budget !== undefined && listEfficientCombinations(offers, budget).at(-1)!.spending > budget.amount + ROUNDING;
+
 /** The model to buy for each cluster, and the verdict on all of them together. */
 interface BudgetChoice {
   readonly models: readonly SizedModel[];
@@ -80,7 +84,7 @@ interface BudgetChoice {
 /**
  * Chooses the models with the lowest total cost that are known to fit a budget, or else may fit it, or else come closest.
  * Returns undefined without a budget.
- * @param offers the models that each cluster can have.
+ * @param offers the models that each cluster can have. A model may be there in several sizes.
  * @throws InputError if the budget is in another currency.
  */
 export function chooseWithinBudget(
