@@ -136,10 +136,10 @@ const listPoolRows = ({ pools = {} }: StackResult): string[][] =>
   ]);
 
 function listCostRows(result: StackResult) {
-  const { infrastructure, dataLoss = 0, currency } = result.cost;
+  const { infrastructure, dataLoss = 0, credits, currency } = result.cost;
   const total = sumAnnualCost(result.cost);
   return total || infrastructure > 0
-    ? [["Annual cost", describeAnnualCost({ infrastructure, total, dataLoss, currency })]]
+    ? [["Annual cost", describeAnnualCost({ infrastructure, total, dataLoss, credits, currency })]]
     : [];
 }
 

@@ -2,6 +2,7 @@ import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../input/units/duration.js";
 import { formatPercent } from "../input/units/fraction.js";
 import { formatSloWindow } from "../input/units/sloWindow.js";
+import { unique } from "../kernel/collections.js";
 import { formatIntervalLabel } from "../objectives/formatShareResult.js";
 import { judgeAgainstUpperLimit } from "../objectives/verdict.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
@@ -22,8 +23,10 @@ import {
   selectProductionSloMetrics,
 } from "./sloNumberFormat.js";
 
+type SingleResult = Pick<RunResult, "slo" | "assessment"> & { readonly cost: Pick<RunResult["cost"], "credits"> };
+
 /** Any result that can include an SLO. */
-type ResultWithSlo = Pick<RunResult, "slo" | "assessment"> | StackComparisonResult | SweepResult;
+type ResultWithSlo = SingleResult | StackComparisonResult | SweepResult;
 
 /** The content of an SLO section, shared by terminal output and reports. */
 interface SloSummary {
@@ -48,20 +51,32 @@ export function buildSloSections(result: ResultWithSlo): Section[] {
 
 function summarize(result: ResultWithSlo): SloSummary | undefined {
   if (!("results" in result || "points" in result))
-    return result.slo && summarizeOne(result.slo, result.assessment.scope);
+    return result.slo && summarizeOne(result.slo, result.assessment.scope, noteCreditScope([result]));
   const rows = toNamedRunResults(result)
     .map((row) => ("results" in result ? withShownName(row) : row))
-    .flatMap(({ slo, name, at }) => (slo ? [{ slo, name, at }] : []));
+    .flatMap(({ slo, name, at, source }) => (slo ? [{ slo, name, at, source }] : []));
   if (rows.length === 0) return undefined;
+  const ofCredits = noteCreditScope(rows.map(({ source }) => source));
   if ("results" in result)
     return summarizeMany(
       rows.map(({ slo, name }) => ({ slo, labels: [name] })),
       ["Design"],
       [],
+      ofCredits,
     );
   const names = result.vary.map(({ name }) => name);
   const labeled = rows.map(({ slo, at }) => ({ slo, labels: names.map((name) => at[name]!) }));
-  return summarizeMany(labeled, names, describeDeployFrequencyForSlo(names, rows));
+  return summarizeMany(labeled, names, describeDeployFrequencyForSlo(names, rows), ofCredits);
+}
+
+/** Says which causes the SLA credits count, if the SLO is also judged with more of them. */
+function noteCreditScope(results: readonly SingleResult[]): string | false {
+  const narrower = results.filter(({ slo, cost }) => slo?.inProduction && cost.credits);
+  const scopes = unique(narrower.map(({ assessment }) => assessment.scope));
+  return (
+    scopes.length > 0 &&
+    `The SLA credits in the cost count only the ${scopes.join(" or ")} scope. For those in production, use --scope production.`
+  );
 }
 
 function formatTitle({ target, window, errorBudget }: SloResult): string {
@@ -74,7 +89,7 @@ const PROMISE_COVERAGE = `${formatPercent(1 - MAX_SHARE_OF_SLO_WINDOWS_MISSED)} 
 
 const ACHIEVABLE_SLO_NOTE = `The achievable SLO is the highest target that is met in ${PROMISE_COVERAGE}.`;
 
-function summarizeOne(slo: SloResult, scope: DowntimeScope): SloSummary {
+function summarizeOne(slo: SloResult, scope: DowntimeScope, ofCredits: string | false): SloSummary {
   const { inProduction, longerThan, errorBudget } = slo;
   const sides: SloMetrics[] = flattenAndDropFalsy<SloMetrics>(slo, inProduction);
   const row = (label: string, cell: (metrics: SloMetrics) => string) => [label, ...sides.map(cell)];
@@ -106,6 +121,7 @@ function summarizeOne(slo: SloResult, scope: DowntimeScope): SloSummary {
     notes: flattenAndDropFalsy(
       causes.length > 0 && `${subject}${inProduction ? " in production" : ""} by cause: ${formatShareList(causes, 5)}.`,
       ACHIEVABLE_SLO_NOTE,
+      ofCredits,
     ),
   };
 }
@@ -161,6 +177,7 @@ function summarizeMany(
   entries: readonly LabeledSlo[],
   header: readonly string[],
   conclusions: readonly string[],
+  ofCredits: string | false,
 ): SloSummary {
   const titles = [...new Set(entries.map(({ slo }) => formatTitle(slo)))];
   const environments = [...new Set(entries.flatMap(({ slo }) => slo.inProduction?.environment ?? []))];
@@ -193,6 +210,7 @@ function summarizeMany(
         `* In production (${environments.join(", ")} environment); base an SLO on these. The other columns are for the scope that decides (--scope).`,
       (hasTarget || lengths.length > 0) && "Chances are per service and window.",
       ACHIEVABLE_SLO_NOTE,
+      ofCredits,
     ),
   };
 }

@@ -3,15 +3,16 @@ import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.
 import { camelCaseToWords } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
 import type { CostResult, RunResult } from "../../results/runResult.js";
+import { withScope } from "../forecast/terminalText.js";
 import { formatGrade } from "../format/assumptionsAndProvenance.js";
 import { cite, code, type Inline, type Section, table, titledSection } from "../format/document.js";
 
 /** Builds the section on the annual cost: by item, including downtime, and in a bad year. */
-export const buildCostSection = ({ cost }: RunResult): Section =>
+export const buildCostSection = (result: RunResult): Section =>
   titledSection(
     "Annual cost",
-    table(infrastructureRows(cost), { header: ["Item", "Cost/year", "Source"] }),
-    table(outageRows(cost)),
+    table(infrastructureRows(result.cost), { header: ["Item", "Cost/year", "Source"] }),
+    table(outageRows(result)),
   );
 
 type CostTotals = Pick<CostResult, "infrastructure" | "total" | "currency" | "dataLoss" | "siteLoss">;
@@ -30,7 +31,9 @@ export function describeAnnualCost({
   currency,
   dataLoss = 0,
   siteLoss = 0,
-}: CostTotals): Inline {
+  credits,
+}: CostTotals & Pick<CostResult, "credits">): Inline {
+  const outages = credits ? "downtime and SLA credits" : "downtime";
   const money = (amount: number) => formatMoneyAmount(amount, currency);
   const round = (amount: number) => Math.round(Number(amount.toPrecision(3)));
   const describeLoss = (amount: number, label: string) => (amount > 0 ? ` + ${money(round(amount))} ${label}` : "");
@@ -39,13 +42,13 @@ export function describeAnnualCost({
   if (total.mean === null) {
     const bound = formatRoughMoney(total.high - infrastructure - dataLoss - siteLoss, currency);
     return Number.isFinite(total.high)
-      ? `${base} + at most ${bound} downtime`
+      ? `${base} + at most ${bound} ${outages}`
       : `${base}; the downtime cost is unknown`;
   }
   const lost = round(total.mean - infrastructure - dataLoss - siteLoss);
   const sum = money(Math.round(infrastructure) + round(dataLoss) + round(siteLoss) + lost);
   if (dataLoss > 0 && lost === 0) return `${sum} (${base})`;
-  return `${sum} (${base} + ${lost === 0 ? `<${money(1)}` : money(lost)} downtime)`;
+  return `${sum} (${base} + ${lost === 0 ? `<${money(1)}` : money(lost)} ${outages})`;
 }
 
 /** Names a cost item, which results identify by the key of its price: "staffHour" gives "staff hour". */
@@ -62,7 +65,8 @@ function infrastructureRows({ lines, infrastructure, currency }: CostResult): In
   ];
 }
 
-function outageRows({ outage, credits, total, total95, shortfall95, ...cost }: CostResult): string[][] {
+function outageRows(result: RunResult): string[][] {
+  const { outage, credits, total, total95, shortfall95, ...cost } = result.cost;
   const { perMinuteDown, laterPerMinute, currency } = cost;
   const later = laterPerMinute.map(
     ({ after, costs }) => `; ${formatMoneyAmount(costs, currency)} after ${formatDuration(after)}`,
@@ -74,7 +78,7 @@ function outageRows({ outage, credits, total, total95, shortfall95, ...cost }: C
     ...(perMinuteDown === null
       ? []
       : [["  per minute", `${formatMoneyAmount(perMinuteDown, currency)}${later.join("")}`]]),
-    ...(credits ? [["SLA credits", formatMoneyEstimate(credits, currency)]] : []),
+    ...(credits ? [[withScope("SLA credits", result), formatMoneyEstimate(credits, currency)]] : []),
     ...(cost.dataLoss === undefined ? [] : [["Expected cost of lost data", formatRoughMoney(cost.dataLoss, currency)]]),
     ...(cost.siteLoss === undefined
       ? []
