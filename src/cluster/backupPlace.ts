@@ -1,7 +1,10 @@
 import type { FailureDomainKind } from "./failureDomains/failureDomainSpec.js";
 
-/** The places that a copy can have without `sites`. One at the place of recovery is off site too, but is read there at the restore rate. */
-export const BACKUP_SIDES = ["on-site", "off-site", "recovery-place"] as const;
+/**
+ * The places that a copy can have without `sites`. One at the place of recovery is off site too, but is read there at the
+ * restore rate. One that is on and off site is stored twice, so that no restore crosses the link.
+ */
+export const BACKUP_SIDES = ["on-site", "off-site", "on-and-off-site", "recovery-place"] as const;
 
 /** Where a copy of the backups is. One without a place is taken to be readable both on site and at the place of recovery. */
 export interface BackupPlace {
@@ -37,5 +40,8 @@ export function resolveBackupPlace(name: string | undefined, sites: readonly Nam
   return { side: name, domain: home && chains.findIndex(([one]) => one === home) };
 }
 
-/** Whether a copy is beyond the link, as seen from the site. */
-export const isElsewhere = ({ side }: BackupPlace): boolean => side !== undefined && side !== "on-site";
+/** Whether a copy is only beyond the link, as seen from the site. */
+export const isElsewhere = ({ side }: BackupPlace): boolean => side === "off-site" || side === "recovery-place";
+
+/** Whether a copy is stored both on site and off site. */
+export const isMirrored = ({ side }: BackupPlace): boolean => side === "on-and-off-site";

@@ -14,6 +14,7 @@ import {
   warnOfReplicaKind,
 } from "../study/siteLoss/clusterCaveats.js";
 import { warnOfSlowLinkInAll } from "../study/siteLoss/slowLinkWarning.js";
+import { listUnplacedBackupWarnings } from "../study/siteLoss/unplacedBackup.js";
 import {
   isRecoveryInDoubt,
   keepDoubtsOfMetTargets,
@@ -288,6 +289,7 @@ function summarizeRecommendation(
       ...warnOfReplacedValues(context, candidate),
       ...warnOfNodesForZoneLoss(context, candidate, outcome.rejected),
       ...warnOfAssumedRestores(candidate),
+      ...listUnplacedBackupWarnings(candidate),
       ...warnOfPilotLight(candidate),
       ...(context.document.coverage === undefined ? [] : warnOfRecoverySuccess(candidate)),
       ...qualifySlowDetection(candidate.scenario, metrics.warnings, chosen.byObjective.rto?.verdict === "met").filter(

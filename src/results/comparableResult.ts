@@ -38,6 +38,7 @@ export interface ComparableResult extends Pick<RunResult, SharedKey | "architect
   >;
   /** Present only for a cluster. */
   readonly downtimeByPhase?: RunResult["downtimeByPhase"];
+  readonly disasterRecovery?: RunResult["disasterRecovery"];
   /** Present only for a stack. */
   readonly services?: ComparedStackResult["services"];
   readonly fingerprints?: ComparedStackResult["fingerprints"];

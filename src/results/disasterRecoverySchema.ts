@@ -1,5 +1,10 @@
 import { z } from "zod";
-import { LOST_PLACES, RECOVERY_PLACES, RECOVERY_STRATEGIES } from "../cluster/siteRecovery/recoveryStrategy.js";
+import {
+  LOST_PLACES,
+  RECOVERY_PLACES,
+  RECOVERY_STRATEGIES,
+  SERVER_SOURCES,
+} from "../cluster/siteRecovery/recoveryStrategy.js";
 import { REPLICA_KINDS } from "../cluster/siteRecovery/replicaKind.js";
 import { type InferReadonlySchemaType, numberSchema } from "../kernel/statistics/estimateSchemas.js";
 import { meanStepsField } from "./arithmeticSchemas.js";
@@ -11,7 +16,22 @@ export const disasterRecoverySchema = z
     strategy: z
       .enum([...RECOVERY_STRATEGIES, "stretched", "multi-site"])
       .describe("With none, the service does not come back. With the last two, the design's other sites carry on."),
-    place: z.enum(RECOVERY_PLACES).nullable().describe("Where the service comes back; null for none."),
+    place: z
+      .enum(RECOVERY_PLACES)
+      .nullable()
+      .describe("Where the service comes back; null for none. With new-hardware, no place is prepared."),
+    newServers: z
+      .object({
+        from: z
+          .enum(SERVER_SOURCES)
+          .exactOptional()
+          .describe("A cloud, another region, or hardware that is bought. Absent if recovery.leadTime is stated."),
+        isAssumed: z.boolean().exactOptional().describe("True if the time is a default."),
+        meanTime: numberSchema.describe("Seconds from the decision until they are ready."),
+      })
+      .exactOptional()
+      .describe("The servers that the service waits for if no place is prepared."),
+    isLossRateStated: z.boolean().exactOptional().describe("True if the scenario says how often the place is lost."),
     isAutomatic: z.boolean().describe("True if no operator has to decide."),
     replica: z.enum(REPLICA_KINDS).exactOptional().describe("The kind of replica of a pilot light or a standby."),
     survivorsStop: z
@@ -57,5 +77,5 @@ export interface DisasterRecovery extends InferReadonlySchemaType<typeof disaste
 export const siteLossCostField = numberSchema
   .exactOptional()
   .describe(
-    "The expected annual cost of losing the site, at an assumed rate. It is part of total, but of no downtime. Present if downtime has a price, and the targets cover that loss or needs.countSiteLoss counts it.",
+    "The expected annual cost of losing the site, at the rate of needs.siteLossEvery. It is part of total, but of no downtime. Present if downtime has a price, and the targets cover that loss or needs.countSiteLoss counts it.",
   );

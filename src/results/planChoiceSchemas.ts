@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type InferReadonlySchemaType, numberSchema, stringSchema } from "../kernel/statistics/estimateSchemas.js";
+import { partsField } from "../metrics/messageSchemas.js";
 import { candidateName } from "./candidateNameSchema.js";
 
 /** The four choices, from the least protection to the most. */
@@ -30,6 +31,7 @@ const siteLossTurn = z
       .nullable()
       .describe("DR pays if losses are more frequent than this. Null if it pays without any."),
     text: stringSchema,
+    parts: partsField,
   })
   .describe(
     "The rate of lost sites at which DR starts to pay. Absent if the targets need DR, or no rate makes it pay.",

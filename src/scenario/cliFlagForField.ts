@@ -29,10 +29,12 @@ const FLAG_NAMES: Readonly<Record<string, string>> = {
   "recovery.place": "--recovery-place",
   "recovery.replica": "--replica-kind",
   "recovery.space": "--recovery-space",
+  "recovery.leadTime": "--new-servers-in",
   "needs.sites.max": "--max-sites",
   "needs.sites.third": "--third-site",
   "backup.every": "--backup-every",
   "backup.takes": "--backup-takes",
+  "backup.in": "--backup-in",
   "needs.backup.every": "--backup-every",
   "needs.backup.takes": "--backup-takes",
 };

@@ -22,6 +22,7 @@ import type { Measurement } from "./measureDesign.js";
 import { warnOfEpisodeFallback } from "./method/episodeMethod.js";
 import { settleDegradedTime } from "./platform/evictionStall.js";
 import { warnOfAssumedRestores, warnOfPilotLight } from "./siteLoss/clusterCaveats.js";
+import { listUnplacedBackupWarnings } from "./siteLoss/unplacedBackup.js";
 import { listModelingAssumptionNotes } from "./warnings/modelingAssumptionNotes.js";
 import { listResultWarnings, listUnmodeledEffects, qualifySlowDetection } from "./warnings/resultWarnings.js";
 import { warnOfUncountedIsolation } from "./warnings/safeguardWarnings.js";
@@ -79,6 +80,7 @@ export function assembleRunResult(
       given.objectives.lostPlaces?.length
         ? warnOfAssumedRestores({ scenario: given, design })
         : []),
+      ...listUnplacedBackupWarnings({ scenario: given, design }),
       ...warnOfPilotLight({ scenario: given, design }),
       ...warnOfSmallSample(rto, rpo),
     ],

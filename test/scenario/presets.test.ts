@@ -101,12 +101,13 @@ repairContract: ${id.startsWith("repair.") ? id.split(".")[1] : "four-hour"}
       ) &&
       !id.endsWith("onlyIfNamed") &&
       // Only a whole site has these, and badDays.test.ts plans one at both their ends.
-      !["recovery.startRate", "recovery.people"].includes(id),
+      // The rate of a lost region enters only a price, and unpreparedRecovery.test.ts tries both its ends.
+      !["recovery.regionLossEvery", "recovery.startRate", "recovery.people"].includes(id),
   );
   test.each(sampleCases(190, around))("%s is used, and is valid at its value, its low and its high", (id) => {
     const [section, kind = ""] = id.split(".");
     const strategy = ["pilot-light", "warm-standby", "hot-standby"].includes(kind) ? kind : "hot-standby";
-    const isForLoss = ["newRegion", "dailyChange", "writePeak", "diskLag"].includes(kind);
+    const isForLoss = ["newRegion", "newCloud", "dailyChange", "writePeak", "diskLag"].includes(kind);
     const own = {
       drbd: "architecture: active-passive\nnodes: 2\nreplication: {mode: drbd-c}\nvolume: drbd",
       managed: "architecture: pilot-light\nplatform: aurora",
@@ -115,7 +116,7 @@ repairContract: ${id.startsWith("repair.") ? id.split(".")[1] : "four-hour"}
       "recovery.steps.promote.success": "architecture: warm-standby\nplatform: aurora",
     };
     const text = isForLoss
-      ? `architecture: single\nprices: cloud\n${kind === "diskLag" ? "recovery: {strategy: pilot-light, replica: disk}" : ""}`
+      ? `architecture: single\nprices: ${kind === "newCloud" ? "own-hardware" : "cloud"}\n${kind === "diskLag" ? "recovery: {strategy: pilot-light, replica: disk}" : ""}`
       : (own[id] ??
         own[kind] ??
         `architecture: ${strategy}

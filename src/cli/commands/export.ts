@@ -10,7 +10,7 @@ import { generateMarkovChain } from "../../solvers/markov/stateSpace/generateCha
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { parseEvaluationMethodFlags } from "../flags/evaluationMethodFlags.js";
 import { choiceFlag, stringFlag } from "../flags/flagHelpers.js";
-import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
+import { LOSS_FLAG_NAMES, readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { writeOutputFile, writeOutputFiles } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { loadScenarioAndClusterDesign } from "../scenarioLoading.js";
@@ -26,7 +26,7 @@ const EXTENSIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const builder = (yargs: Argv): Argv =>
-  withScenarioFlags(yargs, { judgesSiteLoss: false })
+  withScenarioFlags(yargs, { judgesSiteLoss: false, without: LOSS_FLAG_NAMES })
     .option("to", {
       ...choiceFlag(Object.keys(EXTENSIONS)),
       demandOption: true,

@@ -6,7 +6,7 @@ import { formatSimulationTrace } from "../../report/drill/traceText.js";
 import { formatJson } from "../../results/json.js";
 import { stringFlag } from "../flags/flagHelpers.js";
 import { JSON_FLAG } from "../flags/formatFlag.js";
-import { readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
+import { LOSS_FLAG_NAMES, readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { formatCommandOutput } from "../outputs/writeFilesAndPrint.js";
 import { loadScenarioAndClusterDesign } from "../scenarioLoading.js";
 import { ExitCode } from "../terminal/exitCodes.js";
@@ -14,7 +14,7 @@ import { ExitCode } from "../terminal/exitCodes.js";
 export const command = "trace [scenario]";
 
 export const builder = (yargs: Argv): Argv =>
-  withScenarioFlags(yargs, { judgesSiteLoss: false })
+  withScenarioFlags(yargs, { judgesSiteLoss: false, without: LOSS_FLAG_NAMES })
     .option(
       "run",
       stringFlag("Outage:", "Simulation run to take the outage from. Default: the first run with a matching outage."),

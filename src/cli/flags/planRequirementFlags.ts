@@ -53,14 +53,6 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
     describe: "Price lists to choose from, such as own-hardware,cloud.",
     isList: true,
   },
-  "data-loss-cost": {
-    field: "needs.dataLossCost",
-    describe: "Cost of losing a given period of data, such as '$100/min'.",
-  },
-  "data-value": {
-    field: "needs.dataValue",
-    describe: "Cost of losing all the data to ransomware or silent corruption, such as '$2M'.",
-  },
   "immutable-copy": {
     field: "needs.immutableCopy",
     describe: "A quote for an immutable backup copy, such as '{price: $12k/y, retention: 90d}'.",
@@ -75,10 +67,6 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
     field: "needs.sites.distances",
     describe: "Distance from the primary site to each other site, such as 400km,900km.",
     isList: true,
-  },
-  "count-site-loss": {
-    field: "needs.countSiteLoss",
-    describe: "Whether the total counts the expected loss of the site. Default: true, unless you give failure data.",
   },
   "third-site": { field: "needs.sites.third", describe: "Whether a third site is available for a quorum witness." },
   "write-within": { field: "needs.sites.writeWithin", describe: writeLatencyObjective.flag },
@@ -104,7 +92,6 @@ const NEEDS_FLAGS: Readonly<Record<string, NeedFlag>> = {
     describe: "Platforms to consider, such as patroni.",
     isList: true,
   },
-  cloud: { field: "needs.constraints.cloud", describe: "Set to false to exclude options that need a cloud provider." },
   settings: {
     field: "needs.constraints.settings",
     describe:

@@ -53,6 +53,36 @@ interface ScenarioFlag {
 
 export const DISASTER_RECOVERY_GROUP = "Disaster recovery:";
 
+/** The flags for the losses that a total counts besides downtime. */
+const LOSS_FLAGS: Readonly<Record<string, ScenarioFlag>> = {
+  "data-loss-cost": {
+    field: "needs.dataLossCost",
+    describe: "Cost of losing a given period of writes, such as '$100/min'. Default: the cost of downtime.",
+  },
+  "data-value": { field: "needs.dataValue", describe: "Cost of losing all the data, such as '$2M'." },
+  "count-site-loss": {
+    field: "needs.countSiteLoss",
+    describe: "Whether the total counts the expected loss of the site, or of the region in a cloud. Default: true.",
+  },
+  "site-loss-every": {
+    field: "needs.siteLossEvery",
+    describe: "Mean time between losses of the site for good, or of the region in a cloud, such as 200y.",
+  },
+  "new-servers-in": {
+    field: "recovery.leadTime",
+    describe:
+      "Time to rent or buy servers after the loss of the site, if no place of recovery is prepared, such as 5d.",
+  },
+  cloud: {
+    field: "needs.constraints.cloud",
+    describe:
+      "Set to false if you cannot use a cloud provider. A lost site without a prepared place then waits for new hardware.",
+  },
+};
+
+/** The names of the flags that matter only to a command with a total. */
+export const LOSS_FLAG_NAMES = Object.keys(LOSS_FLAGS);
+
 /** The flags that each set one scenario field, by their group in the help. Values keep their units, so all are strings. */
 const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, ScenarioFlag>>>> = {
   "Design:": {
@@ -235,6 +265,10 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     "restore-rate": { field: "needs.data.restoreRate", describe: "Speed of a restore, such as 100MB/s or 500Mbit/s." },
     "backup-every": { field: "backup.every", describe: "Interval between the starts of backups, such as 24h." },
     "backup-takes": { field: "backup.takes", describe: "Duration of a backup, such as 2h." },
+    "backup-in": {
+      field: "backup.in",
+      describe: "Where the backup is kept: on-site, off-site, on-and-off-site or recovery-place.",
+    },
     partitions: {
       field: "network.partitions",
       describe: "How often the network cuts off one node, such as 4/y. Write 4/y,10m if each time lasts 10 minutes.",
@@ -267,6 +301,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
   },
   "Costs:": {
     "downtime-cost": { field: "downtimeCost", describe: "Cost of downtime, such as '$5000/min'." },
+    ...LOSS_FLAGS,
     prices: { field: "prices", describe: "Price list: own-hardware, or cloud (the list prices of AWS)." },
     "server-price": {
       field: "prices.server",

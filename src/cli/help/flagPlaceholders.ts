@@ -1,7 +1,8 @@
 /** The flags that take each kind of value. Help shows the kind after the flag: `--rto <duration>`. */
 const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   duration: `mtbf mttr detection failover-time heartbeat timeout horizon warmup rto rpo length max-time longer-than window for
-    forecast backup-every backup-takes write-within latency-p99 request-time delivery client-timeout restart-time checkpoint-every checkpoint-takes reboot-time start-time`,
+    forecast backup-every backup-takes write-within latency-p99 request-time delivery client-timeout restart-time checkpoint-every checkpoint-takes reboot-time start-time
+    site-loss-every new-servers-in`,
   n: `nodes gpus need spares zones sites regions crews years runs run trials outage max-events max-states max-nodes
     max-sites workers services concurrency client-retries people missed-heartbeats`,
   percent:
@@ -30,7 +31,7 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   "from-to": "hours",
   "i/n": "shard",
   order: "dates",
-  place: "recovery-place",
+  place: "recovery-place backup-in",
   scope: "covers scope",
   size: "data-size",
   text: "seed title",

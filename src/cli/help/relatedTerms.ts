@@ -69,7 +69,7 @@ export const RELATED_FLAGS: RelatedTerms = {
   "confidence, accuracy, tolerance": ["precision", "runs"],
   "inject, failure, fail, kill, crash, chaos, event": ["fault"],
   "headroom, buffer, margin": ["max-utilization", "spares"],
-  "lead-time, leadtime": ["delivery"],
+  "lead-time, leadtime": ["delivery", "new-servers-in"],
   "dr, disaster, disaster-recovery": ["survive", "recovery-strategy"],
   "assert, expect": ["threshold"],
   "param, parameter, setting, option, override": ["set", "vary"],

@@ -54,7 +54,7 @@ export const backupPlaceField = z
   .string()
   .optional()
   .describe(
-    "Where it is kept: on-site, off-site, recovery-place, or a failure domain in sites:. It is lost with that place, and comes back over the link from any other site. Default: readable both on site and at the place of recovery.",
+    "Where it is kept: on-site, off-site, on-and-off-site (stored twice), recovery-place, or a failure domain in sites:. It is lost with that place, and comes back over the link from any other site. Default: on-and-off-site for the backup of the safeguards. Otherwise it is taken to survive the site, and a target that rests on that is inconclusive.",
   );
 
 const copySchema = strictObjectSchema({

@@ -5,7 +5,7 @@ import { buildDistribution } from "../../input/distributions/buildFromNotation.j
 import { distributionSchema } from "../../input/distributions/notationSchema.js";
 import { durationSchema, fractionSchema, strictObjectSchema } from "../../input/document/quantityFieldSchemas.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
-import { BACKUP_SIDES } from "../backupPlace.js";
+import { BACKUP_SIDES, isMirrored } from "../backupPlace.js";
 import { type BackupSchedule, FURTHER_COPIES } from "../backupSchedule.js";
 import {
   type DataLocation,
@@ -196,7 +196,7 @@ function warnOfSharedDomain(spec: SpecFields): ScenarioWarning[] {
 function warnOfUnusedImmutableCopy({ backup, ransomware, silentCorruption }: SpecFields): ScenarioWarning[] {
   const text =
     "the immutable copy only adds cost, because the scenario has nothing that it protects against. Add ransomware: {}";
-  return backup.immutable && backup.side === undefined && !ransomware && !silentCorruption
+  return backup.immutable && (backup.side === undefined || isMirrored(backup)) && !ransomware && !silentCorruption
     ? [{ code: "immutable-copy-unused", text }]
     : [];
 }

@@ -80,7 +80,7 @@ const schema = strictObjectSchema({
   place: attachEnumValueSynonyms(z.enum(RECOVERY_PLACES), { "second-site": ["site", "own site", "dr site"] })
     .optional()
     .describe(
-      "Where it comes back: at your own second-site, in a cloud (for a cluster in a cloud, another region), or on new-hardware, for which nothing is prepared. Default: new-hardware for a restore; otherwise cloud for rented machines, and second-site for your own.",
+      "Where it comes back: at your own second-site, in a cloud (for a cluster in a cloud, another region), or on new-hardware that is bought after the loss. Default: a restore has no prepared place, and rents servers in a cloud unless needs.constraints.cloud is false. A replica is in a cloud for rented machines, and at a second-site for your own.",
     ),
   replica: attachEnumValueSynonyms(z.enum(REPLICA_KINDS), {
     database: ["db", "native"],
@@ -99,7 +99,7 @@ const schema = strictObjectSchema({
   leadTime: distributionSchema
     .optional()
     .describe(
-      "Time from the decision until the place is ready. Default: none for a prepared place. For new-hardware, {site.site.repair}, or {recovery.newRegion} to set up another cloud region.",
+      "Time from the decision until new servers are ready, if no place is prepared. Default: {recovery.newCloud} to rent them in a cloud, {site.site.repair} to buy them, or {recovery.newRegion} to set up another cloud region.",
     ),
   detect: distributionSchema
     .optional()

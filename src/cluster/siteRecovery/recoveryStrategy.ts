@@ -8,9 +8,23 @@ import type { ReplicaKind } from "./replicaKind.js";
 export const RECOVERY_STRATEGIES = ["none", "restore", "pilot-light", "warm-standby", "hot-standby"] as const;
 export type RecoveryStrategy = (typeof RECOVERY_STRATEGIES)[number];
 
-/** Where a cluster is recovered. With `new-hardware`, nothing is prepared. */
+/** Where a cluster is recovered. With `new-hardware`, nothing is prepared, and servers are bought or rented after the loss. */
 export const RECOVERY_PLACES = ["new-hardware", "cloud", "second-site"] as const;
 export type RecoveryPlace = (typeof RECOVERY_PLACES)[number];
+
+/** Where servers come from if no place is prepared: a cloud, another region of their cloud, or a purchase of hardware. */
+export const SERVER_SOURCES = ["cloud", "region", "hardware"] as const;
+export type ServerSource = (typeof SERVER_SOURCES)[number];
+
+/** The wait for servers after a loss for which no place is prepared. */
+export interface NewServers {
+  /** Absent if the scenario states only how long it takes. */
+  readonly from?: ServerSource;
+  /** The time from the decision until they are ready. */
+  readonly leadTime: Distribution;
+  /** True if that time is a default. */
+  readonly isAssumed?: boolean;
+}
 
 /** The kinds of place whose loss a design can be required to survive. */
 export const LOST_PLACES = ["site", "region", "zone"] as const;
@@ -32,10 +46,10 @@ export interface RecoveryStrategySpec
   readonly isStated: boolean;
   /** False if `steps` are the strategy's usual ones. */
   readonly hasOwnSteps: boolean;
-  /** The time from the decision until the place is ready. Absent if it is prepared. */
-  readonly leadTime?: Distribution | undefined;
-  /** True if any lead time is that of a new cloud region, which a recovery in the next zone does not need. */
-  readonly setsUpRegion?: true;
+  /** The fastest way to get servers. Absent if the place is prepared. */
+  readonly newServers?: NewServers | undefined;
+  /** The same if no copy of the data survives, so that there is nothing to move to a cloud. */
+  readonly newServersWithoutCopy?: NewServers | undefined;
   /** The kind of replica that it has as a pilot light. */
   readonly replica: ReplicaKind;
   /** True if a second site is a room that the user has. */
@@ -110,8 +124,8 @@ export function listRecoverySteps(
     strategy,
     steps,
     hasOwnSteps,
-    leadTime,
-  }: Pick<RecoveryStrategySpec, "strategy" | "steps" | "hasOwnSteps" | "leadTime">,
+    newServers,
+  }: Pick<RecoveryStrategySpec, "strategy" | "steps" | "hasOwnSteps" | "newServers">,
   { restore, servingNodes }: RecoveredWorkload,
 ): SiteRecoveryStepSpec[] {
   // A warm standby runs one node, which may be all that the load needs.
@@ -121,5 +135,5 @@ export function listRecoverySteps(
     const afterLaunch = listed.findIndex(({ name }) => name === "scaleUp") + 1;
     listed.splice(afterLaunch, 0, { name: "restore", takes: restore, success: 1 });
   }
-  return leadTime ? [{ name: "scaleUp", takes: leadTime, success: 1 }, ...listed] : listed;
+  return newServers ? [{ name: "scaleUp", takes: newServers.leadTime, success: 1 }, ...listed] : listed;
 }

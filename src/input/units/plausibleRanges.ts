@@ -25,7 +25,7 @@ export const SERVER_RENTS = between("amount of money per unit of time", 0.001 / 
 
 /** The ranges of a scenario's keys. A pattern matches the end of a path, or of its part above a distribution. */
 const RANGES_BY_KEY: readonly (readonly [keys: string, range: PlausibleRange])[] = [
-  ["mtbf|horizon|^warmup|work|retention|halfLife|standby.test", LONG_TIMES],
+  ["mtbf|siteLossEvery|horizon|^warmup|work|retention|halfLife|standby.test", LONG_TIMES],
   ["(failures|commonCause|tests|down|disruptions|stalls|stragglers|maintenance).every", LONG_TIMES],
   ["(corruption|silentCorruption|ransomware).every", LONG_TIMES],
   ["leadTime|reorder|dwell", WAITS],

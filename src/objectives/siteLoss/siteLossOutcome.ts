@@ -1,4 +1,9 @@
-import type { LostPlace, RecoveryPlace, RecoveryStrategy } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import type {
+  LostPlace,
+  NewServers,
+  RecoveryPlace,
+  RecoveryStrategy,
+} from "../../cluster/siteRecovery/recoveryStrategy.js";
 
 /** A recovery strategy, or a design that carries on at its other sites. */
 type DisasterRecoveryStrategy = RecoveryStrategy | "stretched" | "multi-site";
@@ -17,6 +22,8 @@ export interface SiteLossOutcome {
   readonly strategy: DisasterRecoveryStrategy;
   /** Where the service comes back; null if it does not. */
   readonly place: RecoveryPlace | null;
+  /** The servers that the service waits for if no place is prepared, with the mean wait in seconds. */
+  readonly newServers?: Omit<NewServers, "leadTime"> & { readonly meanTime: number };
   /** True if no operator has to decide. */
   readonly isAutomatic: boolean;
   /** True if nodes at other places keep the data but cannot carry on, so that only `strategy` helps. */
@@ -35,4 +42,18 @@ export interface SiteLossOutcome {
   readonly outages: Float64Array;
   /** The mean time of each step, if the service comes back. */
   readonly steps?: readonly { readonly name: string; readonly seconds: number }[];
+}
+
+/** Says where a service without a prepared place is restored: "on new hardware". */
+export function describeNewServers({
+  newServers,
+  lostPlace,
+}: Pick<SiteLossOutcome, "newServers" | "lostPlace">): string {
+  if (!newServers) return `in another ${lostPlace}`;
+  return {
+    cloud: "in a cloud that is set up on the day",
+    region: "in a region that is set up on the day",
+    hardware: "on new hardware",
+    unknown: "on new servers",
+  }[newServers.from ?? "unknown"];
 }

@@ -52,6 +52,8 @@ export function exportCandidateScenario(
     needs: omitIfEmpty<SectionFields<"needs">>({
       survive,
       countSiteLoss,
+      siteLossEvery: stated.siteLossEvery,
+      constraints: context.needs.constraints?.cloud === false ? { cloud: false } : undefined,
       data,
       safeguards: scenario.needs?.safeguards,
     }),

@@ -182,7 +182,7 @@ export function parsePlanRequest(given: PlanRequest): ParsedPlanRequest | Invali
 /**
  * Builds the request's scenario with some fields changed (undefined removes one) and its needs applied, or returns the
  * problems. Price lists, sites and constraints are dropped from the needs, because the changes already reflect a choice
- * among them.
+ * among them. Only the ban on a cloud stays, since it holds after the loss of the site too.
  */
 export function deriveCandidateScenario(
   context: ParsedPlanRequest,
@@ -196,7 +196,7 @@ export function deriveCandidateScenario(
     surviveRansomware: undefined,
     prices: undefined,
     sites: undefined,
-    constraints: undefined,
+    constraints: context.needs.constraints?.cloud === false ? { cloud: false } : undefined,
   };
   // The cluster model depends on the hours in which downtime counts or costs more.
   const { downtimeCost = context.document.downtimeCost, backup: schedule } = readBlock(context.document.needs);

@@ -86,7 +86,7 @@ function describeMissWithSiteOutages(choice: ComparedDesign, others: readonly Co
   return say`${describeWiderScope(choice.assessment, choice.name)[0]!} ${rest}${flagAside("--scope", "infrastructure")}.`;
 }
 
-/** Says that the choice counts as surviving its site only because no RTO limits the wait for new hardware. */
+/** Says that the choice counts as surviving its site only because no RTO limits the wait for new servers. */
 function describeSlowSurvival(choice: ComparedDesign): Message | undefined {
   if (survivesSiteLoss(choice) || !choice.objectives.some(({ name }) => name === "survive")) return undefined;
   return say`Without an RTO, its rebuild in ${formatSiteTime(choice)} counts as surviving${advice`. To limit that time, use ${flag("--rto", "site=8h")}`}.`;

@@ -33,6 +33,7 @@ import {
   describeLossyFailovers,
   describeLostWrites,
   describeOmittedLoss,
+  describeRecoveryWithoutDr,
   describeSemiSync,
 } from "../plan/recoveryText.js";
 import { describeWaivers } from "../plan/safeguardsText.js";
@@ -85,7 +86,8 @@ export function stagePlanAnswer({ summary, lookups }: SummarizedPlan): StagedAns
       ...describeDataRisks(plan),
       ...essential(recommendation?.writeLatency, recommendation?.cheaperWithRisk),
       ...essential(lookUp(lookups.findNextStep)?.text),
-      ...essential(lookUp(lookups.findSiteLossTurn)?.text ?? describeAssumedLossRate(plan), describeOmittedLoss(plan)),
+      ...essential(lookUp(lookups.findSiteLossTurn) ?? describeAssumedLossRate(plan), describeOmittedLoss(plan)),
+      ...essential(describeRecoveryWithoutDr(plan)),
       ...essential(recommendation?.cheaperWithoutStaff?.text),
       ...(plan.assessment ? describeWiderScope(plan.assessment).filter(({ isEssential }) => isEssential) : []),
       ...essential(

@@ -10,6 +10,7 @@ import { describeUncheckedRequirements } from "../format/uncheckedRequirements.j
 import { describeTodaysAssumptions } from "../plan/currentSetupText.js";
 import { describeIgnoredDesign } from "../plan/planText.js";
 import { buildPriceRangesTable } from "../plan/priceRangesTable.js";
+import { describeRecoveryWithoutDr } from "../plan/recoveryText.js";
 import { describeWaivers } from "../plan/safeguardsText.js";
 import { type Caveat, essential } from "./answer.js";
 import { DEPENDS_ON_PRICE } from "./planConclusion.js";
@@ -32,6 +33,7 @@ export function stagePriceRangesAnswer(
     },
     listFirstCaveats: () => [
       ...essential(describeTodaysAssumptions(plan), describeWaivers(plan.recommendation), describeIgnoredDesign(plan)),
+      ...essential(describeRecoveryWithoutDr(plan)),
       ...listWarnings(),
       ...essential(
         say`Give yours with ${flag("--downtime-cost")}${forTerminal(` ${quoteShellWord(price)}`)}, or set targets with ${flag("--rto")} and ${flag("--rpo")}.`,

@@ -106,7 +106,9 @@ function describeRecoveryCost({
   currency,
 }: SiteRecovery): string | undefined {
   if (!staffCostPerYear) return undefined;
-  const backups = sumBy(purchases, (one) => (["backupStorage", "backupCopy"].includes(one.item) ? one.costPerYear : 0));
+  const backups = sumBy(purchases, (one) =>
+    ["backupStorage", "backupCopy", "offSiteBackup"].includes(one.item) ? one.costPerYear : 0,
+  );
   const part =
     backups > 0 ? ` It includes ${formatRoughMoney(backups, currency)} for backups, which you may already pay.` : "";
   return `The recovery is ${describeCostSplit(costPerYear, staffCostPerYear, currency)}.${part}`;

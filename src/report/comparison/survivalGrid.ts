@@ -75,7 +75,7 @@ export function describeFaultEffect(row: FaultEffect): Omit<SurvivalCell, "row">
   const time = formatTimeBack(row);
   const loss = formatDataLost(row);
   const figures = time === "?" ? "not timed" : flattenAndDropFalsy(time, loss && `loses ${loss}`).join(", ");
-  // A rebuild that waits for new hardware is no better than a stop.
+  // A rebuild that takes weeks is no better than a stop.
   const tone = row.outcome === "rebuilt" && row.recoveryTime! > WEEK ? "bad" : TONES[row.outcome];
   return { outcome: formatOutcome(row), figures, tone };
 }

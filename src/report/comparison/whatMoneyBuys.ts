@@ -43,7 +43,7 @@ const LOST_WRITES: Term = {
       : `loses ${formatServerDataLoss(design)} of writes instead of ${formatServerDataLoss(choice)} when a server fails`,
 };
 
-/** A design that waits for new hardware survives its site too, if it meets a target for that. */
+/** A design that waits for new servers survives its site too, if it meets a target for that. */
 const countsAsSurviving = (design: ComparedDesign): boolean =>
   survivesSiteLoss(design) || design.objectives.some(({ lostPlace, verdict }) => lostPlace && verdict === "met");
 

@@ -6,6 +6,7 @@ import { REPLICAS } from "../../cluster/siteRecovery/replicaKind.js";
 import { formatDataSize, formatLinkSpeed } from "../../input/format/numbers.js";
 import { formatJudgedDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent, formatPercentile } from "../../input/units/fraction.js";
+import { describeNewServers } from "../../objectives/siteLoss/siteLossOutcome.js";
 import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import type { RecoveryTargets } from "../../results/planRecoverySchemas.js";
 import type { RunResult } from "../../results/runResult.js";
@@ -73,7 +74,7 @@ function describeRecoveryStrategy(recovery: DisasterRecovery): string {
   if (strategy === "stretched" || strategy === "multi-site")
     return `the remaining nodes take over ${trigger}${assumesThirdSite ? `, if the witness is at a third ${lostPlace}` : ""}`;
   const where = {
-    "new-hardware": lostPlace === "site" ? "on new hardware" : `in a ${lostPlace} that is set up on the day`,
+    "new-hardware": describeNewServers(recovery),
     cloud: lostPlace === "site" ? "in a cloud" : `in another ${lostPlace}`,
     "second-site": "at a second site",
   }[place!];

@@ -25,7 +25,7 @@ const KEYS_BY_GROUP: Readonly<Record<string, string>> = {
   "Servers, space and support": `server spareServer instance cloudInstance replicaReceiver witness fencing power colocation rack
     siteSpace support hardwareSupport repair`,
   "Storage and backups": `dataStorage sharedStorage volume cloudStorage backupStorage backupRetention backupCopy
-    remoteBackupStorage replicaJournal immutableStorage
+    offSiteBackup remoteBackupStorage replicaJournal immutableStorage
     immutableVault logArchive snapshots`,
   Network: `loadBalancer siteLine siteBackupLine siteNetwork smallSiteNetwork cloudNetwork cloudVpn
     crossZoneTraffic crossRegionTraffic trafficSteering`,

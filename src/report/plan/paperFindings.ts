@@ -48,7 +48,7 @@ export function listPlainReasons(plan: PlanResult, rows: readonly StrategyRow[])
   );
   return flattenAndDropFalsy(
     `Of ${count}, ${rank}${basis}.`,
-    nameCountedLoss(plan) && "That rate is a guess.",
+    nameCountedLoss(plan) && !plan.recommendation?.disasterRecovery?.isLossRateStated && "That rate is a guess.",
     objections,
   );
 }

@@ -134,6 +134,7 @@ const PURCHASE_LABELS: ReadonlyMap<string, string> = new Map([
   ["crossRegionTraffic", "cross-region traffic (TB)"],
   ["rack", "additional rack"],
   ["siteLine", "WAN link between sites"],
+  ["offSiteBackup", "off-site backup copy (TB)"],
   ["backupCopy", "further backup copy (TB)"],
   ["remoteBackupStorage", "backups in another region (TB)"],
   ["replicaJournal", "recovery points of the replica (TB)"],

@@ -79,7 +79,7 @@ export function buildPlanReport(plan: PlanResult): ReportDocument {
     ...(recommendation && chosen && !dependsOnPrice ? [keyFigures(listCostFigures(plan, recommendation, chosen))] : []),
     ...buildPriceRangesSection(plan),
     ...buildAvoidedLossSection(plan, rows),
-    ...flattenAndDropFalsy(listTurningFigures(plan).join(" ")).map((text) => paragraph(strong(text))),
+    ...flattenAndDropFalsy(joinMessages(listTurningFigures(plan), " ")).map((text) => paragraph(strong(text))),
     ...buildStrategyComparison(plan, rows),
   ];
   const paper: ReportDocument = {

@@ -12,7 +12,7 @@ import { findTodayId } from "./evaluatedOptions.js";
 /** Builds the table of the choice for each range of prices of downtime, with today's setup if the plan knows it. */
 export function buildPriceRangesTable(plan: PlanSummary, ranges: readonly PriceRange[]): Section {
   const { currency, comparison, recommendation } = plan;
-  const { lostPlace, share } = recommendation!.disasterRecovery!;
+  const { lostPlace, share, isLossRateStated } = recommendation!.disasterRecovery!;
   const limits = ranges.map(({ fromCostPerHour }) =>
     formatMoneyAmount(Number(fromCostPerHour.toPrecision(2)), currency),
   );
@@ -43,7 +43,7 @@ export function buildPriceRangesTable(plan: PlanSummary, ranges: readonly PriceR
     describePercentile(share),
     years === undefined
       ? `The ranges leave out the loss of the ${lostPlace}.`
-      : `The ranges assume a lost ${lostPlace} ${formatOnceIn(years)}.`,
+      : `The ranges ${isLossRateStated ? "count" : "assume"} a lost ${lostPlace} ${formatOnceIn(years)}.`,
   );
   return [
     table([...rows, ...todays], {

@@ -1,6 +1,6 @@
 import { DATA_THREAT_LABELS, DATA_THREAT_NAMES } from "../../cluster/disruption/dataThreatSections.js";
 import { formatOnceIn } from "../../input/format/frequency.js";
-import { advice, flag, type Message, say } from "../../input/format/messages/message.js";
+import { advice, flag, type Message, say, seeFlag } from "../../input/format/messages/message.js";
 import { formatDataSize, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatInterval, formatJudgedDuration } from "../../input/units/duration.js";
@@ -22,6 +22,7 @@ import {
   showsMiss,
   titleSiteLoss,
 } from "../format/recoveryPhrases.js";
+import { describeAssumedNewServers } from "../format/siteLossAssumptions.js";
 import { markVerdict } from "../format/verdictBlocks.js";
 import type { JudgedOption } from "./evaluatedOptions.js";
 
@@ -163,9 +164,20 @@ export function nameCountedLoss({ comparison }: PlanSummary): string | undefined
 }
 
 /** States the rate of disasters on which a plan's choice rests; undefined if it rests on none. */
-export function describeAssumedLossRate(plan: PlanSummary): string | undefined {
+export function describeAssumedLossRate(plan: PlanSummary): Message | undefined {
   const loss = nameCountedLoss(plan);
-  return loss && `The totals assume ${loss}.`;
+  if (!loss) return undefined;
+  const isStated = plan.comparison!.rows.some(({ disasterRecovery }) => disasterRecovery?.isLossRateStated);
+  return isStated ? `The totals count ${loss}.` : say`The totals assume ${loss}${seeFlag("--site-loss-every")}.`;
+}
+
+/** Says how a design without DR is assumed to get servers, if a total, a range of prices or a met RTO rests on that. */
+export function describeRecoveryWithoutDr(plan: PlanSummary): Message | undefined {
+  const { rows = [], recoveryTargets, dependsOnPrice } = plan.comparison ?? {};
+  const own = plan.recommendation?.disasterRecovery;
+  const priced = rows.flatMap((row) => (row.siteLossCost ? [row.disasterRecovery] : []));
+  const isTimed = typeof recoveryTargets?.siteLoss.rto === "number";
+  return describeAssumedNewServers(priced.length > 0 || isTimed || dependsOnPrice ? [own, ...priced] : []);
 }
 
 /** Says that the totals leave out the loss of the site, if only the user's failure data made them do so. */

@@ -203,6 +203,7 @@ const ITEM_LABELS: Readonly<Record<string, string>> = {
   diskReplication: "disk replication",
   replicaReceiver: "receivers of replicas",
   replicaJournal: "recovery points of replicas, TB",
+  offSiteBackup: "off-site copy of the backups, TB",
   backupCopy: "further copy of the backups, TB",
   remoteBackupStorage: "backups in another region, TB",
   logArchive: "archives of shipped logs",

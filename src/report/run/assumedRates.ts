@@ -2,11 +2,14 @@
 
 import { DATA_THREAT_LABELS, DATA_THREAT_NAMES } from "../../cluster/disruption/dataThreatSections.js";
 import { formatOnceIn } from "../../input/format/frequency.js";
-import { joinWithAnd } from "../../input/format/wordingHelpers.js";
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
+import { type Message, say, seeFlag } from "../../input/format/messages/message.js";
+import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { HOUR } from "../../input/units/timeConstants.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
 import type { ReportedAssumption } from "../../results/runResult.js";
+import { describeAssumedNewServers } from "../format/siteLossAssumptions.js";
 
 type Assumptions = readonly Pick<ReportedAssumption, "what" | "value">[];
 
@@ -35,8 +38,19 @@ export function describeGuessedDisasters(assumptions: Assumptions): string | und
   return rates[0] && `This rests on a guess: ${joinWithAnd(rates)}.`;
 }
 
-/** States the guessed rate at which the costs of these results count a lost site; undefined if none does. */
-export function describeGuessedSiteLoss(results: readonly Pick<ComparableResult, "cost">[]): string | undefined {
-  const [years] = results.flatMap(({ cost }) => cost.yearsBetweenSiteLosses ?? []);
-  return years === undefined ? undefined : `The expected costs rest on a guess: a lost site ${formatOnceIn(years)}.`;
+/** States the guesses by which the costs of these results count a lost site; undefined if none does, or if nothing is guessed. */
+export function describeGuessedSiteLoss(
+  results: readonly Pick<ComparableResult, "cost" | "disasterRecovery">[],
+): Message | undefined {
+  const counted = results.filter(({ cost }) => cost.yearsBetweenSiteLosses !== undefined);
+  const [first] = counted;
+  if (!first) return undefined;
+  const { lostPlace = "site", isLossRateStated } = first.disasterRecovery ?? {};
+  const rate = formatOnceIn(first.cost.yearsBetweenSiteLosses!);
+  const guesses = flattenAndDropFalsy<Message>(
+    !isLossRateStated &&
+      say`The expected costs rest on a guess: a lost ${lostPlace} ${rate}${seeFlag("--site-loss-every")}.`,
+    describeAssumedNewServers(counted.map(({ disasterRecovery }) => disasterRecovery)),
+  );
+  return guesses.length > 0 ? joinMessages(guesses, " ") : undefined;
 }

@@ -13,6 +13,7 @@ import {
   yearlyGrowthSchema,
 } from "../../input/document/quantityFieldSchemas.js";
 import { attachEnumValueSynonyms } from "../../input/document/synonyms.js";
+import { YEAR } from "../../input/units/timeConstants.js";
 import { costBudgetObjective } from "../../objectives/costBudget.js";
 import { p99LatencyObjective } from "../../objectives/latencyP99.js";
 import { objectivesSchema } from "../../objectives/objectivesSchema.js";
@@ -110,6 +111,12 @@ export const planRequirementsSchema = strictObjectSchema({
     .optional()
     .describe(
       "If true, the total cost includes the expected loss of the site, or of the region in a cloud, although the RTO and RPO do not cover it. Default: true in a plan for one cluster that adds the outages of an environment; otherwise false.",
+    ),
+  siteLossEvery: durationSchema
+    .refine((seconds) => seconds >= YEAR, "must be at least 1y; it is the time between losses for good, such as 200y")
+    .optional()
+    .describe(
+      "Mean time between losses of the site for good, or of the region in a cloud, such as 200y. Default: {site.site.life} for a site, and {recovery.regionLossEvery} for a region.",
     ),
   downtimeCost: downtimeCostSchema.optional(),
   slaCredit: slaCreditSchema.optional(),
@@ -209,7 +216,9 @@ export const planRequirementsSchema = strictObjectSchema({
     cloud: z
       .boolean()
       .optional()
-      .describe("If false, the plan uses no cloud instances or managed services. Default: true."),
+      .describe(
+        "If false, the plan uses no cloud instances or managed services, and a lost site without a prepared place waits for new hardware. Default: true.",
+      ),
     settings: z
       .boolean()
       .optional()
@@ -246,18 +255,20 @@ export const planRequirementsSchema = strictObjectSchema({
 }).describe("The requirements for hasim plan, such as {objectives: {availability: 99.95%, rto: 15min}}. Optional.");
 
 /** The keys of `needs:` that a simulation reads too, for the data, its safeguards and the loss of a site. */
-export const SIMULATED_NEEDS: readonly string[] = [
+const SIMULATED_NEEDS: readonly string[] = [
+  "constraints.cloud",
   "countSiteLoss",
   "data",
   "dataLossCost",
   "dataValue",
   "safeguards",
+  "siteLossEvery",
   "survive",
   "surviveRansomware",
 ];
 
 /** Checks whether a dotted path is that of such a key, or lies inside one. */
 export const isSimulatedNeed = (path: string): boolean =>
-  path.startsWith("needs.") && SIMULATED_NEEDS.includes(path.split(".")[1]!);
+  SIMULATED_NEEDS.some((key) => `${path}.`.startsWith(`needs.${key}.`));
 
 export type PlanRequirementsSection = z.output<typeof planRequirementsSchema>;

@@ -198,7 +198,8 @@ const appliesToLoad = (key: StatedKey, context: Context): boolean =>
   !NEVER_FOR_TABLES.test(key.path) && !DEMAND_KEYS.includes(key.path) && useInPlanning(key, context) !== "unused";
 
 function useInPlanning({ path, yaml }: StatedKey, { job, has, keepsTargets }: Context): KeyUse {
-  const isForPlan = isWithin(path, "needs.today") || (OF_RECOVERY.test(path) && yaml !== "zone");
+  const isTotaled = isWithin(path, "recovery.leadTime");
+  const isForPlan = isWithin(path, "needs.today") || (OF_RECOVERY.test(path) && yaml !== "zone" && !isTotaled);
   if (job === "capacity" && isForPlan && !keepsTargets) return "unused";
   // Outside `needs`, a load is checked against nodes that the job has yet to choose.
   return /^service\.(demand|capacityPerNode|minimum)$/.test(path) && !has("nodes", "nodeClasses", "gpus")

@@ -120,7 +120,9 @@ function findEnclosingDomain(sites: readonly FailureDomainFields[], nodes: numbe
   return domain && (findEnclosingDomain(domain.inside ?? [], nodes) ?? domain.name);
 }
 
-/** Adds a backup, keeping any settings that it has. */
+/** Adds a backup with a copy off site, keeping any settings that it has. */
 function addBackup({ catalog, document }: UnprotectedDesign): ScenarioFields {
-  return { backup: { every: getPreset(catalog, "backup.every").value, ...readBlock(document.backup) } };
+  return {
+    backup: { every: getPreset(catalog, "backup.every").value, in: "on-and-off-site", ...readBlock(document.backup) },
+  };
 }

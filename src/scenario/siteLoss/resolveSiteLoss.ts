@@ -5,7 +5,9 @@ import {
   isStandby,
   keepsReplica,
   listUsualSteps,
+  type NewServers,
   type RecoveryStrategySpec,
+  type ServerSource,
 } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import {
   getLagPreset,
@@ -19,6 +21,7 @@ import { buildDistribution, buildLifetimeDistribution } from "../../input/distri
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import type { PresetCatalog } from "../../input/presets/catalog.js";
 import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../../input/presets/defaultsTracker.js";
+import { minBy } from "../../kernel/collections.js";
 import type { Distribution } from "../../kernel/distributions/distribution.js";
 import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import { getDataRules } from "../../platforms/clusterRules/dataModes.js";
@@ -29,8 +32,9 @@ export interface SiteLossSpec {
   readonly recovery: RecoveryStrategySpec;
   /** What `recovery` would be if the scenario stated none. Absent if it does state none. */
   readonly usualRecovery?: RecoveryStrategySpec;
-  /** The assumed mean time between such losses, in seconds. It enters no yearly downtime. */
+  /** The mean time between such losses, in seconds: of the site, or of the region in a cloud. It enters no yearly downtime. */
   readonly mtbf: number;
+  readonly isMtbfStated: boolean;
   /** The share of the data that is rewritten each day. */
   readonly dailyChange: number;
   readonly isDailyChangeAssumed: boolean;
@@ -47,9 +51,15 @@ export interface SiteLossSpec {
   readonly assumptions: readonly AssumedDefault[];
 }
 
+interface SiteLossNeeds {
+  readonly siteLossEvery?: number | undefined;
+  readonly constraints?: { readonly cloud?: boolean | undefined } | undefined;
+}
+
 /** The parts of a scenario that say how it recovers from the loss of its site. */
 export interface SiteLossDocument extends DataFields {
   readonly recovery?: RawRecovery | undefined;
+  readonly needs?: (DataFields["needs"] & SiteLossNeeds) | undefined;
   readonly platform?: { readonly name: PlatformName } | undefined;
   /** Whether it is a managed database, if no platform says so. */
   readonly isManaged?: boolean | undefined;
@@ -61,6 +71,8 @@ interface SiteLossInput {
   readonly dailyChange: number | undefined;
   readonly writes: WritePatternFields;
   readonly isRented: boolean;
+  readonly allowsCloud: boolean;
+  readonly lossEvery: number | undefined;
   readonly rules: RemoteReplicaRules;
 }
 
@@ -68,7 +80,7 @@ interface SiteLossInput {
 const getCache = memoize((_: PresetCatalog) => new BoundedCache<SiteLossSpec>(), new WeakMap());
 
 /**
- * Resolves a scenario's recovery strategy. By default, it is a restore onto new hardware.
+ * Resolves a scenario's recovery strategy. By default, it is a restore onto the servers that can be had soonest.
  * @param isRented true if the cluster runs in a cloud.
  */
 export function resolveSiteLoss(document: SiteLossDocument, isRented: boolean, catalog: PresetCatalog): SiteLossSpec {
@@ -81,6 +93,8 @@ export function resolveSiteLoss(document: SiteLossDocument, isRented: boolean, c
     dailyChange: readStatedDailyChange(document),
     writes: { pattern: document.pattern, needs: { data: document.needs?.data, services: document.needs?.services } },
     isRented,
+    allowsCloud: document.needs?.constraints?.cloud !== false,
+    lossEvery: document.needs?.siteLossEvery,
     rules: { remoteLagPreset, replicaKinds, isManaged: document.isManaged ?? isManaged },
   };
   return getOrCompute(getCache(catalog), JSON.stringify(input), () => {
@@ -91,7 +105,7 @@ export function resolveSiteLoss(document: SiteLossDocument, isRented: boolean, c
     return {
       recovery,
       ...(recovery.isStated && { usualRecovery: resolveStrategy({ ...input, recovery: undefined }, facts) }),
-      mtbf: buildLifetimeDistribution(facts.life("site.site.life")).mean,
+      ...resolveLossRate(input, facts),
       dailyChange,
       isDailyChangeAssumed: input.dailyChange === undefined,
       linkUtilization: facts.fraction("line.used"),
@@ -114,10 +128,42 @@ export function resolveSiteLoss(document: SiteLossDocument, isRented: boolean, c
 export const restateDailyChange = ({ dailyChange, isDailyChangeAssumed }: SiteLossSpec): SiteLossDocument =>
   isDailyChangeAssumed ? {} : { backup: { dailyChange } };
 
-function resolveStrategy(
-  { recovery: raw = {}, data, isRented, rules }: SiteLossInput,
+function resolveLossRate(
+  { lossEvery, isRented }: SiteLossInput,
   defaults: PresetDefaultsTracker,
-): RecoveryStrategySpec {
+): Pick<SiteLossSpec, "mtbf" | "isMtbfStated"> {
+  if (lossEvery !== undefined) return { mtbf: lossEvery, isMtbfStated: true };
+  const preset = isRented ? "recovery.regionLossEvery" : "site.site.life";
+  const mtbf = isRented ? defaults.seconds(preset) : buildLifetimeDistribution(defaults.life(preset)).mean;
+  return { mtbf, isMtbfStated: defaults.isGiven(preset) };
+}
+
+const LEAD_TIME_PRESETS: Readonly<Record<ServerSource, string>> = {
+  cloud: "recovery.newCloud",
+  region: "recovery.newRegion",
+  hardware: "site.site.repair",
+};
+
+/** Lists where a design without a prepared place can get servers. A stated place of `new-hardware` rules out renting them. */
+function listServerSources({ recovery, isRented, allowsCloud }: SiteLossInput): ServerSource[] {
+  if (isRented) return ["region"];
+  return allowsCloud && recovery?.place === undefined ? ["cloud", "hardware"] : ["hardware"];
+}
+
+/** Resolves the wait for the source of servers with the shortest mean. A stated lead time replaces them all. */
+function resolveNewServers(input: SiteLossInput, defaults: PresetDefaultsTracker): NewServers {
+  const stated = input.recovery?.leadTime;
+  if (stated !== undefined) return { leadTime: buildDistribution(stated) };
+  const { unrecorded } = defaults;
+  const findMean = (source: ServerSource) => buildDistribution(unrecorded.law(LEAD_TIME_PRESETS[source])).mean;
+  const from = minBy(listServerSources(input), findMean);
+  const preset = LEAD_TIME_PRESETS[from];
+  const leadTime = buildDistribution(defaults.law("recovery.leadTime", preset));
+  return { from, leadTime, isAssumed: !defaults.isGiven(preset) };
+}
+
+function resolveStrategy(input: SiteLossInput, defaults: PresetDefaultsTracker): RecoveryStrategySpec {
+  const { recovery: raw = {}, data, isRented, rules } = input;
   const { strategy = "restore" } = raw;
   const hasReplica = keepsReplica(strategy);
   const { place = !hasReplica ? "new-hardware" : isRented ? "cloud" : "second-site" } = raw;
@@ -128,9 +174,7 @@ function resolveStrategy(
   const usualSteps = listUsualSteps(strategy, { isAutomatic: automatic, isManaged }, defaults);
   // A restore starts all its servers, as a pilot light does.
   const like = hasReplica ? strategy : "pilot-light";
-  const unprepared = isRented ? "recovery.newRegion" : "site.site.repair";
-  const leadTime =
-    raw.leadTime ?? (place === "new-hardware" ? defaults.law("recovery.leadTime", unprepared) : undefined);
+  const isPrepared = isPlacePrepared({ strategy, place });
   return {
     strategy,
     place,
@@ -141,11 +185,13 @@ function resolveStrategy(
     detect: buildDistribution(raw.detect ?? defaults.law("recovery.detect")),
     declare: buildDistribution(automatic ? "immediate" : (statedDeclare ?? defaults.law("recovery.declare"))),
     automatic,
-    leadTime: leadTime === undefined ? undefined : buildDistribution(leadTime),
-    ...(isRented && raw.leadTime === undefined && { setsUpRegion: true }),
+    ...(!isPrepared && {
+      newServers: resolveNewServers(input, defaults),
+      newServersWithoutCopy: resolveNewServers({ ...input, allowsCloud: false }, defaults.unrecorded),
+    }),
     steps: resolveRecoverySteps(raw, { usualSteps, like, isManaged, mayRush: isRented, data }, defaults),
     manual: buildDistribution(raw.manual ?? defaults.law("recovery.manual")),
-    failback: isPlacePrepared({ strategy, place }) ? resolveFailback(raw.failback, defaults) : undefined,
+    failback: isPrepared ? resolveFailback(raw.failback, defaults) : undefined,
     lag: hasReplica
       ? buildDistribution(raw.lag ?? defaults.law("recovery.lag", getLagPreset(replica, rules)))
       : undefined,

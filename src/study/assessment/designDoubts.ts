@@ -17,6 +17,7 @@ import { canHoldSyncStandbys, findConfirmingStandbys, warnOfLostSyncStandbys } f
 import { warnOfMissingDataMode } from "../platform/platformDataModes.js";
 import { explainUnknownRestart, listEnclosingOutages, warnOfFullStop } from "../platform/platformFullStop.js";
 import { warnOfBusyReplica } from "../siteLoss/clusterCaveats.js";
+import { warnOfUnplacedBackup } from "../siteLoss/unplacedBackup.js";
 import { COLLAPSE_WARNING_CODE, warnOfUnsafeLoad } from "../workload/loadHeadroom.js";
 
 type Objectives = Scenario["objectives"];
@@ -52,6 +53,7 @@ export const listDoubtsOfBuild = (scenario: Scenario): DesignDoubt[] => [
 /** Lists all doubts about a design. They depend on no target, so that a search can keep them. */
 export const listDesignDoubts = (subject: ScenarioWithDesign): DesignDoubt[] => [
   ...listDoubtsOfBuild(subject.scenario),
+  ...doubtBackupPlace(subject),
   ...doubtRestart(subject.scenario),
   ...doubtSyncStandbys(subject.scenario),
   ...toDoubts(
@@ -64,6 +66,14 @@ export const listDesignDoubts = (subject: ScenarioWithDesign): DesignDoubt[] => 
     (objective, targets) => objective === "rto" && covers(withoutSiteLoss(targets).rto, "node"),
   ),
 ];
+
+/** Denies the targets that cover a lost place, if they rest on a backup whose place is not stated. */
+const doubtBackupPlace = (subject: ScenarioWithDesign): DesignDoubt[] =>
+  toDoubts(warnOfUnplacedBackup(subject), (objective, targets) =>
+    objective === "rto" || objective === "rpo"
+      ? listSiteLossTargets(targets[objective], targets).length > 0
+      : objective === "survive",
+  );
 
 /** With another place to recover in, the service does not wait for its nodes to start again. */
 function doubtRestart(scenario: Scenario): DesignDoubt[] {

@@ -1,4 +1,4 @@
-import { isElsewhere } from "../../cluster/backupPlace.js";
+import { isElsewhere, isMirrored } from "../../cluster/backupPlace.js";
 import { type BackupSchedule, listCopies } from "../../cluster/backupSchedule.js";
 import type { RecoveryPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { REPLICAS, type ReplicaKind } from "../../cluster/siteRecovery/replicaKind.js";
@@ -121,7 +121,7 @@ export function countReplicaItems(
 
 /** A cloud keeps backups in their region, so a restore in another needs a copy of them, unless one is described. */
 export const countRegionalCopy = (backup: RetainedBackup & BackupSchedule, terabytes: number): Quantities =>
-  backup.copy || listCopies(backup).some(isElsewhere)
+  backup.copy || listCopies(backup).some((copy) => isElsewhere(copy) || isMirrored(copy))
     ? {}
     : { remoteBackupStorage: terabytes * findStoredShare(backup) };
 

@@ -1,7 +1,9 @@
+import { isMirrored } from "../../cluster/backupPlace.js";
 import type { FurtherCopy } from "../../cluster/backupSchedule.js";
 import type { BackupRetentionSpec } from "../../cluster/repair/backupRetention.js";
 import type { BackupSpec } from "../../cluster/repair/backupSection.js";
 import { DAY } from "../../input/units/timeConstants.js";
+import { sumBy } from "../../kernel/collections.js";
 import type { PriceList, PriceListItem } from "../../scenario/resolvedScenarioTypes.js";
 
 /** Something that the backups require, at an annual price. */
@@ -15,7 +17,7 @@ interface BackupProtectionItem {
 const SIZE_DIGITS = 4;
 
 /** What the stored size of backups depends on. */
-export type RetainedBackup = BackupRetentionSpec & Pick<BackupSpec, "every">;
+export type RetainedBackup = BackupRetentionSpec & Pick<BackupSpec, "every" | "side">;
 
 /**
  * Returns the stored size of the backups, or of one of their copies, as a multiple of the data. That is one full copy, and the
@@ -44,10 +46,15 @@ export function listBackupProtectionItems(
   const toSize = (share: number): number => Number((terabytes * share).toPrecision(SIZE_DIGITS));
   const item = (name: string, quantity: number, price = items[name]): BackupProtectionItem[] =>
     price ? [{ name, quantity, price }] : [];
+  const mirrored = sumBy([backup, copy, immutable], (one) =>
+    one && isMirrored(one) ? findStoredShare(backup, one) : 0,
+  );
   const history = [
     ...item("backupStorage", terabytes * full),
     ...item("backupRetention", toSize(findStoredShare(backup) - full), items.backupStorage),
     ...(copy ? item("backupCopy", toSize(findStoredShare(backup, copy)), items.backupStorage) : []),
+    // In a cloud, off site is another region, which has a price of its own.
+    ...(mirrored > 0 ? item("offSiteBackup", toSize(mirrored), items.remoteBackupStorage ?? items.backupStorage) : []),
   ];
   if (!immutable) return history;
   if (immutable.price === undefined)

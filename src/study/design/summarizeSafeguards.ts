@@ -1,6 +1,7 @@
 import type { ClusterDesign } from "../../architectures/architecture.js";
 import { createArchitectureTraitsLookup } from "../../architectures/registry.js";
 import { runsSingleJob } from "../../cluster/architectureTraits.js";
+import { isMirrored } from "../../cluster/backupPlace.js";
 import type { SharedStorageSpec } from "../../cluster/storage/storageSection.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -120,7 +121,10 @@ function describeStorage(scenario: Scenario, { recoveryPoint }: ClusterDesign): 
 }
 
 function describeBackup(scenario: Scenario, design: ClusterDesign): string[] | null {
-  const { every } = scenario.spec.backup;
+  const { backup } = scenario.spec;
   if (!paysForBackup(scenario, design)) return null;
-  return [every === DAY ? "a daily backup" : `a backup every ${formatDuration(every)}`];
+  return flattenAndDropFalsy(
+    backup.every === DAY ? "a daily backup" : `a backup every ${formatDuration(backup.every)}`,
+    isMirrored(backup) && "an off-site backup copy",
+  );
 }

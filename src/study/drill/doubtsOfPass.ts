@@ -7,6 +7,7 @@ import type { ChaosExperimentSpec, ExperimentFault } from "../../scenario/drill/
 import type { DrillThreshold } from "../../scenario/drill/passThresholds.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { listDoubtsOfBuild } from "../assessment/designDoubts.js";
+import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { BEYOND_PLATFORM_WARNING_CODE, explainDesignLimit } from "../platform/designLimits.js";
 import { findIsolatedWriteWindow } from "../platform/isolatedWrites.js";
 import {
@@ -17,9 +18,11 @@ import {
 import { warnOfSingleCopy } from "../platform/platformDataModes.js";
 import { explainUnknownRestart, FULL_STOP_WARNING_CODE } from "../platform/platformFullStop.js";
 import { PLATFORM_UNMODELED_WARNING_CODE } from "../platform/platformPartitionBehavior.js";
+import { warnOfUnplacedBackup } from "../siteLoss/unplacedBackup.js";
 import { PLATFORM_FAULT } from "./injectedFaults.js";
 import { countNodesLostWithPrimary, listHitNodes } from "./nodesLostTogether.js";
 import { PROXY_UNMODELED_WARNING_CODE } from "./requestNotes.js";
+import { losesWholeSite } from "./siteLossInDrill.js";
 import { holdsNeededVotes } from "./unmodeledReactions.js";
 
 /** A reason why some thresholds cannot be met. */
@@ -115,3 +118,12 @@ export const listDesignDoubtsOfDrill = (scenario: Scenario): Doubt[] =>
     ...warning,
     concerns: (threshold) => denies(concernsDataLoss(threshold) ? "rpo" : "rto", scenario.objectives),
   }));
+
+/** Doubts the recovery of an experiment that destroys the whole site, if it restores a backup whose place is not stated. */
+export const doubtRestoreInDrill = (subject: ScenarioWithDesign, { faults }: ChaosExperimentSpec): Doubt[] =>
+  faults.some((fault) => losesWholeSite(subject.scenario, fault))
+    ? warnOfUnplacedBackup(subject).map((warning) => ({
+        ...warning,
+        concerns: (threshold) => concernsDataLoss(threshold) || concernsService(threshold),
+      }))
+    : [];

@@ -43,7 +43,7 @@ import { findEndOfFaults } from "../requests/servingTimeline.js";
 import { describeUsualSafeguards, warnOfSplitBrain } from "../warnings/safeguardWarnings.js";
 import { assessOverload } from "./assessOverload.js";
 import { checkTargetedParts } from "./clusterParts.js";
-import { listDesignDoubtsOfDrill, listDoubts } from "./doubtsOfPass.js";
+import { doubtRestoreInDrill, listDesignDoubtsOfDrill, listDoubts } from "./doubtsOfPass.js";
 import { measureExperimentFaults } from "./experimentFailures.js";
 import { checkNoCollapse, checkSurvival, combineChecks, losesAll, testsSiteLoss } from "./experimentThresholds.js";
 import { judgeDrill, listDrillTargets } from "./judgeDrill.js";
@@ -132,7 +132,7 @@ export function runChaosExperiment(
     nodesDown === scenario.spec.nodes &&
     experiment.faults.some((fault) => fault.kind !== "freeze" && !losesWholeSite(scenario, fault));
   const ofFaults = listDoubts(scenario, experiment, stopsAll);
-  const ofDesign = listDesignDoubtsOfDrill(scenario);
+  const ofDesign = [...listDesignDoubtsOfDrill(scenario), ...doubtRestoreInDrill({ scenario, design }, experiment)];
   const allDoubts = [...ofFaults, ...ofDesign];
   const isInDoubt = (threshold: DrillThreshold): boolean => allDoubts.some(({ concerns }) => concerns(threshold));
   const scope = measureExperimentFaults(input, experiment, {

@@ -5,7 +5,7 @@ import { getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { getValueAtPath, withField } from "../../scenario/commandLineOverrides.js";
 import { findScenarioSource, type ScenarioParseResult, type ScenarioSource } from "../../scenario/parseScenario.js";
-import { SIMULATED_NEEDS } from "../../scenario/prices/planRequirementsSchema.js";
+import { isSimulatedNeed } from "../../scenario/prices/planRequirementsSchema.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import type { ComparedScenario } from "../compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
@@ -35,10 +35,8 @@ export const selectExaminedValues = (values: readonly StatedValue[]): StatedValu
 /** Checks whether a warning already says that a value, or the block around it, has no effect. */
 export function isWarnedOf({ path }: StatedValue, warnings: readonly ScenarioWarning[]): boolean {
   // The warning about `needs:` leaves out what a simulation reads there.
-  const isSimulatedNeed = path[0] === "needs" && SIMULATED_NEEDS.includes(path[1]!);
-  return warnings.some(
-    ({ field }) => `${path.join(".")}.`.startsWith(`${field}.`) && !(field === "needs" && isSimulatedNeed),
-  );
+  const isRead = isSimulatedNeed(path.join("."));
+  return warnings.some(({ field }) => `${path.join(".")}.`.startsWith(`${field}.`) && !(field === "needs" && isRead));
 }
 
 /**

@@ -64,6 +64,8 @@ function findReason(key: string, scenario: Scenario): Message | undefined {
   if (WHOLE_SITE_KEY.test(key)) return ONLY_FOR_WHOLE_SITE;
   if (key.startsWith("recovery.") && !asksAboutSiteLoss(scenario))
     return say`nothing is recovered at another site${seeFlag("--recovery-strategy")}`;
+  if (key === "recovery.leadTime") return "the recovery waits for no new servers";
+  if (key === "needs.siteLossEvery") return say`no total counts the loss of the site${seeFlag("--downtime-cost")}`;
   if (/^needs\.data\.(dailyChange|link|reduction)$/.test(key) && !asksAboutSiteLoss(scenario))
     return say`no data goes to another site${seeFlag("--survive")}`;
   if (key === "needs.data.dailyChange" && scenario.needs?.data?.writeRate) return "the write rate sizes the link";

@@ -78,7 +78,7 @@ const selectTimes = ({ objectives }: Scenario, { outages, steps }: RecoverySampl
 interface Recovery
   extends Pick<
     SiteLossOutcome,
-    "strategy" | "place" | "isAutomatic" | "survivorsStop" | "assumesThirdSite" | "slowLink"
+    "strategy" | "place" | "isAutomatic" | "survivorsStop" | "assumesThirdSite" | "slowLink" | "newServers"
   > {
   readonly sample: RecoverySample;
   /** The lag of a replica, or the seconds that are lost at most. */

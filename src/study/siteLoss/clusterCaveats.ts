@@ -20,6 +20,7 @@ import {
 } from "./recoveryCaveats.js";
 import { sizeRecoveryLink } from "./recoveryLink.js";
 import { findStandby } from "./standby.js";
+import { warnOfUnplacedBackup } from "./unplacedBackup.js";
 
 /** Says what the restores of a design rest on, if it meets a target with them. */
 export function warnOfAssumedRestores(subject: SiteLossSubject): ScenarioWarning[] {
@@ -38,7 +39,7 @@ export function warnOfAssumedRestores(subject: SiteLossSubject): ScenarioWarning
   const isSized = prices.items.siteLine && readStatedLinkSpeed(scenario) === undefined;
   const { data, plainRestore } = spec.backup;
   return flattenAndDropFalsy(
-    (isSiteLost || !plainRestore?.isStated) &&
+    (isSiteLost ? warnOfUnplacedBackup(subject).length === 0 : !plainRestore?.isStated) &&
       warnOfAssumedCopy({
         source,
         isSiteLost,

@@ -8,6 +8,7 @@ import {
   keepsReplica,
   type LostPlace,
   listRecoverySteps,
+  type NewServers,
 } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { sumDistributions } from "../../kernel/distributions/composite/convolution.js";
 import { mixture } from "../../kernel/distributions/composite/mixture.js";
@@ -29,7 +30,8 @@ export interface SiteLossSubject {
 export type RecoveryPhases = Pick<SiteRecoverySpec, "detect" | "declare" | "steps" | "manual">;
 
 /** How a design's recovery strategy brings it back. */
-export interface PlannedRecovery extends Pick<SiteLossOutcome, "strategy" | "place" | "isAutomatic" | "slowLink"> {
+export interface PlannedRecovery
+  extends Pick<SiteLossOutcome, "strategy" | "place" | "isAutomatic" | "slowLink" | "newServers"> {
   /** The last step starts the service, as a failover within the cluster does. */
   readonly phases: RecoveryPhases;
   /** The lag of a replica, or the greatest age of a backup in seconds; null if all data is lost. */
@@ -67,7 +69,9 @@ export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): Pl
   const slowLink = sendsCopy ? findSlowLink(scenario, design, source) : undefined;
   const age = source ? findRestoredAge(source, getIncidentShare(scenario.objectives.compliance)) : 0;
   const hasCopy = !hasData || (sendsCopy && slowLink?.delay !== null && Number.isFinite(age));
-  const leadTime = lostPlace === "zone" && recovery.setsUpRegion ? undefined : recovery.leadTime;
+  const offered = hasCopy ? recovery.newServers : recovery.newServersWithoutCopy;
+  // The next zone is in a region that is set up already.
+  const newServers = lostPlace === "zone" && offered?.from === "region" ? undefined : offered;
   // The services of a design share the link.
   const speed =
     source?.side === "off-site" && backup.link ? backup.link.speed / countStores(scenario, design) : undefined;
@@ -76,7 +80,7 @@ export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): Pl
     speed && step.name === "restore" ? { ...step, takes: restore({ time: step.takes, isStated: true }) } : step,
   );
   const steps = listRecoverySteps(
-    { ...recovery, leadTime, steps: own },
+    { ...recovery, newServers, steps: own },
     {
       restore: source && hasCopy ? restoreDistributionWithRetry(restore(backup.plainRestore!), backup) : undefined,
       servingNodes: countRecoveryNodes(subject),
@@ -93,9 +97,12 @@ export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): Pl
     phases,
     loses,
     source,
+    ...(newServers && { newServers: summarizeNewServers(newServers) }),
     ...(slowLink && { slowLink }),
   };
 }
+
+const summarizeNewServers = ({ leadTime, ...rest }: NewServers) => ({ ...rest, meanTime: leadTime.mean });
 
 /** Returns the lag of a replica at the moment when it is furthest behind on its link. */
 export const addLinkDelay = (lag: Distribution, delay: number | null | undefined): Distribution =>

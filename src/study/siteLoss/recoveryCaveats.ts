@@ -17,7 +17,7 @@ import type { SiteLossSpec } from "../../scenario/siteLoss/resolveSiteLoss.js";
 
 const toWarning = (code: string, text: Message): ScenarioWarning => ({ code, ...toTypedText(text) });
 
-const COPY_NAMES = { copy: "further copy", immutable: "immutable copy" } as const;
+export const COPY_NAMES = { copy: "further copy", immutable: "immutable copy" } as const;
 
 /** How a restore that meets a target gets its data. */
 interface AssumedRestore {

@@ -14,7 +14,8 @@ export function summarizeDisasterRecovery(
   lostPlace: LostPlace = findWidestLostPlace(subject.scenario),
 ): DisasterRecovery {
   const { scenario, design } = subject;
-  const { outages: _, meanDataLoss: ___, ...outcome } = assessSiteLoss(subject, lostPlace);
+  const { outages: _, meanDataLoss: ___, ...assessed } = assessSiteLoss(subject, lostPlace);
+  const outcome = { ...assessed, ...(scenario.siteLoss.isMtbfStated && { isLossRateStated: true }) };
   if (scenario.state === "stateless" || outcome.strategy === "none") return outcome;
   const restated = restateAsRecoveryStrategy(scenario);
   const spansSites = restated?.secondSite.isSynchronous ?? listOccupiedPlaces(scenario.spec, lostPlace).length > 0;

@@ -4,7 +4,7 @@ import { groupBy, maxBy } from "../../kernel/collections.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
 import { guessShare } from "../../objectives/failures/failureRow.js";
 import { identifyLostPlace } from "../../objectives/siteLoss/judgeSiteLoss.js";
-import type { SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
+import { describeNewServers, type SiteLossOutcome } from "../../objectives/siteLoss/siteLossOutcome.js";
 import type { FaultOutcome, SurvivalRow } from "../../results/survivalResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { findServerDataLoss } from "../dataLoss/serverDataLoss.js";
@@ -206,10 +206,11 @@ function describeLostPlace(subject: ScenarioWithDesign, place: LostPlace): Survi
   };
 }
 
-function explainLoss({ recoveryTime, survivorsStop, slowLink, strategy, place, isAutomatic }: SiteLossOutcome): string {
+function explainLoss(loss: SiteLossOutcome): string {
+  const { recoveryTime, survivorsStop, slowLink, strategy, place, isAutomatic } = loss;
   if (survivorsStop) return "the rest lack quorum or capacity";
   if (recoveryTime === null) return slowLink ? "the link is too slow for a copy" : "no copy is elsewhere";
   if (strategy === "restore")
-    return { "new-hardware": "on new hardware", cloud: "in a cloud", "second-site": "at a second site" }[place!];
+    return { "new-hardware": describeNewServers(loss), cloud: "in a cloud", "second-site": "at a second site" }[place!];
   return isAutomatic ? "another takes over" : "an operator decides";
 }

@@ -8,7 +8,7 @@ import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { advice, flag, forTerminal, say, seeFlag, toTypedText } from "../../input/format/messages/message.js";
 import { parseFraction } from "../../input/units/fraction.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
-import { SIMULATED_NEEDS } from "../../scenario/prices/planRequirementsSchema.js";
+import { isSimulatedNeed } from "../../scenario/prices/planRequirementsSchema.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { nameInput, type StatedInputs } from "../../scenario/statedInputs.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
@@ -21,9 +21,12 @@ export const NO_LOAD = say`no load is defined${advice` (it needs both ${flag("--
 
 /** Lists the rest of `needs:` as one unused input, if the scenario of a simulation has any of it. */
 export function listUnusedNeeds(stated: StatedInputs = {}): UnusedInput[] {
-  const keys = Object.keys(stated)
-    .flatMap((path) => /^needs\.(\w+)$/.exec(path)?.[1] ?? [])
-    .filter((key) => !SIMULATED_NEEDS.includes(key));
+  const paths = Object.keys(stated);
+  const isRead = (block: string): boolean => {
+    const inside = paths.filter((path) => path.startsWith(`${block}.`));
+    return isSimulatedNeed(block) || (inside.length > 0 && inside.every(isSimulatedNeed));
+  };
+  const keys = paths.flatMap((path) => /^needs\.(\w+)$/.exec(path)?.[1] ?? []).filter((key) => !isRead(`needs.${key}`));
   const remedy = keys.includes("objectives") ? ". To judge targets here, move objectives to the top level" : "";
   const reason = say`it is for ${forTerminal(`hasim plan${remedy}`, "a plan")}`;
   return keys.length > 0

@@ -1,6 +1,7 @@
 // What could turn the choice between HA and DR: the price of downtime, and the rate at which sites are lost.
 
 import { formatOnceIn } from "../../../input/format/frequency.js";
+import { advice, flag, say, toTypedText } from "../../../input/format/messages/message.js";
 import { HOUR, YEAR } from "../../../input/units/timeConstants.js";
 import { bisect, geometricMean } from "../../../kernel/math/bisection.js";
 import { memoize } from "../../../kernel/memoize.js";
@@ -124,23 +125,20 @@ export function findSiteLossTurn({ problem, chosen, feasible }: ChoiceQuery): Si
     return includesDr(findDeliveredChoice(winner ?? chosen));
   };
   const place = findPricedLoss(chosen, requirements);
-  const describeRate = (years: number): string => `${formatOnceIn(years)} (assumed: ${formatOnceIn(assumed)})`;
+  const counted = chosen.scenario.siteLoss.isMtbfStated
+    ? `(you gave ${formatOnceIn(assumed)})`
+    : say`(assumed: ${formatOnceIn(assumed)}${advice`; see ${flag("--site-loss-every")}`})`;
+  const toTurn = (yearsBetweenLosses: number | null, claim: string): SiteLossTurn => ({
+    yearsBetweenLosses,
+    ...toTypedText(say`${claim} ${counted}.`),
+  });
   if (!includesDr(findDeliveredChoice(chosen))) {
     const years = assumed > MIN_YEARS ? findTurn(assumed, MIN_YEARS, paysAt) : undefined;
     if (years === undefined) return undefined;
-    return {
-      yearsBetweenLosses: years,
-      text: `DR pays if the ${place} is lost more often than ${describeRate(years)}.`,
-    };
+    return toTurn(years, `DR pays if the ${place} is lost more often than ${formatOnceIn(years)}`);
   }
   const years = paysAt(MAX_YEARS) ? undefined : findTurn(assumed, MAX_YEARS, (one) => !paysAt(one));
   return years === undefined
-    ? {
-        yearsBetweenLosses: null,
-        text: `DR pays even if the ${place} is never lost (assumed: ${formatOnceIn(assumed)}).`,
-      }
-    : {
-        yearsBetweenLosses: years,
-        text: `DR pays unless the ${place} is lost less often than ${describeRate(years)}.`,
-      };
+    ? toTurn(null, `DR pays even if the ${place} is never lost`)
+    : toTurn(years, `DR pays unless the ${place} is lost less often than ${formatOnceIn(years)}`);
 }

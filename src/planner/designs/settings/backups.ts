@@ -26,6 +26,7 @@ import { readBlock, type ScenarioFields, type SectionFields } from "../../../sce
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { findCountedLoss } from "../../../study/siteLoss/planRecovery.js";
 import { findBackupAfterLoss } from "../../../study/siteLoss/recoveryLink.js";
+import { warnOfUnplacedBackup } from "../../../study/siteLoss/unplacedBackup.js";
 import { allowsDatabaseReplica } from "../choices/platforms.js";
 import type { PlanCandidate } from "../planCandidate.js";
 import { COMMON_BACKUP_INTERVALS, chooseBackupInterval, listLogSchedules } from "./backupIntervals.js";
@@ -131,8 +132,9 @@ export const backupIntervalSetting: TunableSetting = {
 
 export const offsiteBackupSetting: TunableSetting = {
   varies: "backup location: outside the failure domain that it protects",
-  costs: "none; the network link is assumed to exist",
-  helps: "data",
+  costs: "`backupStorage` for the second copy, per terabyte",
+  // A restore from a backup without a place can confirm neither an RTO nor an RPO.
+  helps: "both",
   apply(target) {
     const { spec } = target.candidate.scenario;
     const shared = findDomainOfAllCopies(spec);
@@ -141,8 +143,9 @@ export const offsiteBackupSetting: TunableSetting = {
       spec.backup.side === "on-site" &&
       ((shared !== undefined && domainHoldsAllData(spec, spec.nodes, shared)) ||
         target.requirements.objectives.lostPlaces?.some(isLost));
-    return isColocated
-      ? { features: [{ kind: "offsiteBackup" }], changes: withBackup(target, { in: undefined }) }
+    const isUnplaced = spec.backup.side === undefined && warnOfUnplacedBackup(target.candidate).length > 0;
+    return isColocated || isUnplaced
+      ? { features: [{ kind: "offsiteBackup" }], changes: withBackup(target, { in: "on-and-off-site" }) }
       : undefined;
   },
 };

@@ -31,7 +31,7 @@ export function simulateRansomware(
     ...timing.getStrategy("restore"),
     detect: immediate(),
     declare: timing.contain,
-    leadTime: timing.rebuildFirstTier,
+    newServers: { leadTime: timing.rebuildFirstTier },
     steps: [],
   };
   const getRestored = new TierSimulator(tiers, { ...timing, getStrategy: () => preparation }).simulate({
