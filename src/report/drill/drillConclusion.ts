@@ -11,6 +11,9 @@ import { getFaultedNodeNoun } from "./drillLabels.js";
 import { describeCollapse } from "./overloadText.js";
 import { getFiniteSeconds } from "./timeTables.js";
 
+/** The warnings that give their own reason for an inconclusive verdict. */
+const SELF_EXPLAINING_WARNINGS: readonly string[] = ["within-sampling-error", "disk-loss", "backup-place-unknown"];
+
 /**
  * Says what a drill means for users, in one sentence. Special outcomes, such as split brain, may add another.
  * @example "Clients recover in 33s on average, and within 38s in 99% of trials."
@@ -88,7 +91,7 @@ function describeUserImpact(result: ChaosExperimentResult): string[] {
     sentences.push(
       result.warnings?.some(({ code }) => code === COARSE_BATCHES_WARNING_CODE)
         ? "this is inconclusive, because there are too many requests to simulate"
-        : result.warnings?.some(({ code }) => code === "within-sampling-error" || code === "disk-loss")
+        : result.warnings?.some(({ code }) => SELF_EXPLAINING_WARNINGS.includes(code))
           ? "this is inconclusive"
           : "this is inconclusive, because hasim does not fully model how the platform reacts",
     );

@@ -18,21 +18,25 @@ export const combineChecks = (checks: readonly DrillThresholdCheck[]): Objective
 export const testsSiteLoss = ({ objectives }: Scenario, { faults }: Pick<ChaosExperimentSpec, "faults">): boolean =>
   Boolean(objectives.lostPlaces?.length) && faults.some(isPermanentLoss);
 
-/** A place that must be survived is not, if the service stays down or all data is lost. That needs no RTO or RPO. */
+/**
+ * A place that must be survived is not, if the service stays down or all data is lost. That needs no RTO or RPO.
+ * @param isInDoubt true if the copy that the trials restore may not survive.
+ */
 export function checkSurvival(
   checks: readonly DrillThresholdCheck[],
   trials: readonly ExperimentTrialMetrics[],
+  isInDoubt: boolean,
 ): DrillThresholdCheck[] {
   if (checks.some(({ metric }) => metric === "ttr")) return [];
   const value = trials.reduce((max, { ttr, dataLoss }) => Math.max(max, ...ttr, losesAll(dataLoss) ? dataLoss : 0), 0);
-  const passed = Number.isFinite(value);
+  const verdict = !Number.isFinite(value) ? "missed" : isInDoubt ? "inconclusive" : "met";
   return [
     {
       expression: "the service returns with its data",
       metric: "ttr",
       value,
-      passed,
-      verdict: passed ? "met" : "missed",
+      passed: verdict === "met",
+      verdict,
     },
   ];
 }

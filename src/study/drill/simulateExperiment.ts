@@ -132,7 +132,8 @@ export function runChaosExperiment(
     nodesDown === scenario.spec.nodes &&
     experiment.faults.some((fault) => fault.kind !== "freeze" && !losesWholeSite(scenario, fault));
   const ofFaults = listDoubts(scenario, experiment, stopsAll);
-  const ofDesign = [...listDesignDoubtsOfDrill(scenario), ...doubtRestoreInDrill({ scenario, design }, experiment)];
+  const ofRestore = doubtRestoreInDrill({ scenario, design }, experiment);
+  const ofDesign = [...listDesignDoubtsOfDrill(scenario), ...ofRestore];
   const allDoubts = [...ofFaults, ...ofDesign];
   const isInDoubt = (threshold: DrillThreshold): boolean => allDoubts.some(({ concerns }) => concerns(threshold));
   const scope = measureExperimentFaults(input, experiment, {
@@ -166,7 +167,7 @@ export function runChaosExperiment(
   const thresholds = [
     ...stated,
     ...checkNoCollapse([...steadyState, ...stated], runs),
-    ...(testsSiteLoss(scenario, experiment) ? checkSurvival(stated, metrics) : []),
+    ...(testsSiteLoss(scenario, experiment) ? checkSurvival(stated, metrics, ofRestore.length > 0) : []),
   ];
   const verdict = combineChecks([...steadyState, ...thresholds]);
   const { handling } = model.cluster.config.membership ?? {};

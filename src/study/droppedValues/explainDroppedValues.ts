@@ -24,7 +24,7 @@ const getKey = ({ path }: StatedValue): string =>
 /** The times that are part of the outage after a server fails, and of that after a site is lost. */
 const SERVER_OUTAGE_TIME =
   /^(detection|takeover|failover|restartTime|startTime|fencing\.(delay|action)|volume\.(attach|detach))$|failures\.[^.]+\.detection$|failures\.application\.(repair|mttr)$/;
-const SITE_OUTAGE_TIME = /^recovery\.(detect|declare|leadTime|steps\.[^.]+\.takes)$/;
+const SITE_OUTAGE_TIME = /^recovery\.(detect|declare|steps\.[^.]+\.takes)$/;
 const LAG = /^(replication|recovery)\.lag$/;
 
 const WHOLE_SITE_KEY = /^(recovery\.(people|startRate)|ransomware\.(contain|rebuildFirstTier|check))$/;

@@ -81,6 +81,8 @@ function listAllowedChoices(
           ...stated,
           strategy,
           place,
+          // A prepared place waits for no servers.
+          leadTime: undefined,
           ...declare,
         };
         const manual = { strategy, features, changes: { recovery } };

@@ -25,9 +25,13 @@ export function addRequiredSafeguards(
   nodes: number,
   chosen: ScenarioFields,
 ): ReturnType<typeof addSafeguards> {
-  if (context.addsNoSafeguards) return { changes: chosen, added: [] };
   const { base, needs, request } = context;
   const document = { ...context.document, ...chosen };
+  if (context.addsNoSafeguards) {
+    // A schedule in the needs says that there is a backup.
+    const isScheduled = document.backup === undefined && needs.backup !== undefined;
+    return { changes: { ...chosen, ...(isScheduled && { backup: readBlock(document.needs?.backup) }) }, added: [] };
+  }
   const { changes, added } = addSafeguards(
     { architecture, nodes, document, base, witnessKind: chooseWitnessKind(needs), catalog: request.catalog },
     findRequiredDataSafeguards(context),
