@@ -61,9 +61,14 @@ const MAX_HAZARD = 34.5;
 export const replicaLagRecoveryPointAge: (lag: Distribution) => RecoveryPointAge = memoize(ageFromLag, new WeakMap());
 
 function ageFromLag(lag: Distribution): RecoveryPointAge {
+  // A price needs only the mean, and the longest lag of a mixture takes a search.
+  let longest: number | undefined;
   return {
     mean: lag.mean,
-    longest: lag.inverseHazard(MAX_HAZARD),
+    get longest() {
+      longest ??= lag.inverseHazard(MAX_HAZARD);
+      return longest;
+    },
     quantile: memoize((q: number) => lag.inverseHazard(-log1p(-q))),
     survival: (seconds) => (lag.variance === 0 && lag.mean <= seconds ? 0 : exp(-lag.cumulativeHazard(seconds))),
   };

@@ -103,12 +103,27 @@ export function tuneCandidate(
   const helping = applicable.filter((setting) => mayHelp(setting, cluster, misses, requirements));
   if (helping.length === 0 || !coversAllMisses(helping, misses)) return null;
   if (!isWithinReach(helping, { ...untuned, byObjective: rto.byObjective }, requirements, max)) return null;
-  const affordable = helping.filter((setting) => {
+  const isAffordable = (setting: TunableSetting): boolean => {
     const tuned = tune([setting]);
-    return tuned && totalCostLowerBound(tuned, requirements) + boundSiteLossCostIfTuned(cluster, requirements) < max;
-  });
-  return affordable.length > 0 ? minimizeSettings(affordable, assess, requirements) : null;
+    const fixedLoss = boundSiteLossCostIfTuned(cluster, requirements);
+    return tuned !== undefined && totalCostLowerBound(tuned, requirements) + fixedLoss < max;
+  };
+  // Unless the RPO needs them, the settings that save only data come last, and only if the data is worth enough.
+  const isRpoMet = misses.every(({ objective }) => objective !== "rpo");
+  const forData = helping.filter((setting) => isRpoMet && savesOnlyData(setting, cluster));
+  const others = helping.filter((setting) => !forData.includes(setting) && isAffordable(setting));
+  let best = minimizeSettings([], others, assess, requirements);
+  if (best && forData.length > 0) {
+    const dataCost = sumDataCost(best.assessment, requirements);
+    const isWithinMax = conservativeTotalCost(best.assessment, requirements) - dataCost < max;
+    const paying = isWithinMax && dataCost > 0 ? forData.filter(isAffordable) : [];
+    best = minimizeSettings(best.kept, paying, assess, requirements) ?? best;
+  }
+  return best && best.kept.length > 0 ? best.assessment : null;
 }
+
+const savesOnlyData = (setting: TunableSetting, cluster: PlanCandidate): boolean =>
+  setting.helps === "data" || setting.savesOnlyData?.(cluster) === true;
 
 /** The first tuned candidate of each design, whatever its repair contract. */
 const tunedDesigns = memoize((_: ParsedPlanRequest) => new Map<string, PlanCandidate>(), new WeakMap());
@@ -148,7 +163,9 @@ function isWithinReach(
   max: number,
 ): boolean {
   const { candidate, metrics, byObjective } = untuned;
-  const limits = settings.filter(({ helps }) => helps !== "data").map((setting) => setting.limitEffect?.(candidate));
+  const limits = settings
+    .filter((setting) => !savesOnlyData(setting, candidate))
+    .map((setting) => setting.limitEffect?.(candidate));
   if (!limits.every((limit) => limit !== undefined)) return true;
   const { availability = 0, compliance } = requirements.objectives;
   const { phases } = metrics.cluster ?? metrics;
@@ -178,14 +195,16 @@ function coversAllMisses(settings: readonly TunableSetting[], misses: CandidateA
 /**
  * Applies all the settings, then removes those that are not needed, most expensive first (backward elimination).
  * Returns null if all together are not enough.
+ * @param fixed further settings, which stay.
  */
 function minimizeSettings(
+  fixed: readonly TunableSetting[],
   settings: readonly TunableSetting[],
   assess: (settings: readonly TunableSetting[]) => CandidateAssessment,
   requirements: PlanRequirements,
-): CandidateAssessment | null {
-  let best = assess(settings);
-  let kept = settings;
+): { readonly kept: readonly TunableSetting[]; readonly assessment: CandidateAssessment } | null {
+  let kept = TUNABLE_SETTINGS.filter((setting) => fixed.includes(setting) || settings.includes(setting));
+  let best = assess(kept);
   if (!best.feasible) return null;
   for (const setting of settings.toReversed()) {
     const others = kept.filter((other) => other !== setting);
@@ -195,7 +214,7 @@ function minimizeSettings(
     best = reduced;
     kept = others;
   }
-  return best;
+  return { kept, assessment: best };
 }
 
 /** Whether a setting addresses a missed objective or a priced loss. */

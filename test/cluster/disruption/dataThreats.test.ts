@@ -193,7 +193,7 @@ it.each([
   ["ransomware: {}\ndataValue: €1M", /dataValue.*EUR/],
   ["ransomware: {}\nbackup: no", /needs a backup/],
   ["ransomware: {}\nstate: stateless", /ransomware.*stateless/],
-  ["dataValue: $1M", /dataValue.*add ransomware/],
+  ["dataValue: $1M\nstate: stateless", /dataValue.*stateless/],
   ["silentCorruption: {destroysBackups: 5%}", /destroysBackups/],
 ])("rejects %s", (text, message) => {
   expect(listScenarioProblems(`${PAIR}${text}`).join("\n")).toMatch(message);

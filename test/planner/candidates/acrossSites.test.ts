@@ -74,18 +74,17 @@ describe("between regions", { tags: "deep" }, () => {
     expect(ask("0s", { sites: { writeWithin: "5ms" } }).candidate).toBeUndefined();
   });
 
-  test("the answer names the cheaper design that a tighter RTO gets, and a budget does not choose it", {
+  test("the answer names the cheaper design that an RPO admits, and a budget does not choose it", {
     tags: "release",
   }, () => {
-    const objectives = (rto: string) => ({ rto: { region: rto }, rpo: { region: "30s" } });
-    const [lax, tight] = ["1h", "15min"].map((rto) => search({ objectives: objectives(rto) }));
-    const { id, infrastructure } = tight!.candidate!;
-    expect(infrastructure).toBeLessThan(lax!.candidate!.infrastructure);
-    expect(lax!.findCheaper()).toMatchObject({ id, risk: "async-failover" });
-    expect(tight!.findCheaper()).toBeUndefined();
-    expect(
-      search({ objectives: objectives("1h"), budget: `$${Math.ceil(infrastructure)}/y` }).candidate,
-    ).toBeUndefined();
+    const rto = { region: "15min" };
+    const silent = search({ objectives: { rto } });
+    const consenting = search({ objectives: { rto, rpo: { region: "30s" } } });
+    const { id, infrastructure } = consenting.candidate!;
+    expect(infrastructure).toBeLessThan(silent.candidate!.infrastructure);
+    expect(silent.findCheaper()).toMatchObject({ id, risk: "async-failover" });
+    expect(consenting.findCheaper()).toBeUndefined();
+    expect(search({ objectives: { rto }, budget: `$${Math.ceil(infrastructure)}/y` }).candidate).toBeUndefined();
   });
 });
 

@@ -92,7 +92,10 @@ describe("the total cost", () => {
       { method: "episodes" },
     );
     expect(cost.siteLoss).toBeGreaterThan(1);
-    expect(assessment.annualCost).toBeCloseTo(cost.infrastructure + cost.outage.mean + cost.siteLoss, 6);
+    expect(assessment.annualCost).toBeCloseTo(
+      cost.infrastructure + cost.outage.mean + cost.dataLoss + cost.siteLoss,
+      6,
+    );
     expect(cost.total.mean).toBe(assessment.annualCost);
   });
 

@@ -204,6 +204,7 @@ export const shorterLogsSetting: TunableSetting = {
   costs: "none; backups are incremental",
   // The logs may themselves be a setting, for the RPO.
   helps: "both",
+  savesOnlyData: ({ scenario }) => scenario.spec.backup.logs === undefined,
   apply(target) {
     const { candidate, requirements } = target;
     const { scenario } = candidate;

@@ -29,6 +29,8 @@ export interface TunableSetting {
    * that is not known. The search then skips clusters that it cannot help enough.
    */
   limitEffect?(candidate: PlanCandidate): { readonly phase: DowntimePhase; readonly incidentShare: number } | undefined;
+  /** Whether it cannot shorten the outages of this candidate, although it `helps` both. */
+  savesOnlyData?(candidate: PlanCandidate): boolean;
   /** Returns the change to make; undefined if the setting does not apply or is already in effect. */
   apply(target: CandidateBeingTuned): DesignChoice | undefined;
 }
