@@ -24,5 +24,6 @@ backup:
   declare: {lognormal: {mean: 3h, sigma: 0.6}}
   provision: {lognormal: {mean: 1h, sigma: 0.5}}
   restore: {lognormal: {mean: 4h, sigma: 0.5}}
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {rto: 48h, rpo: 26h}
 downtimeCost: $20/h

@@ -17,5 +17,6 @@ failover: {lognormal: {mean: 15min, sigma: 0.4}}
 coverage: 95%
 standby: cold
 repairContract: next-business-day
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.9%, rto: 1h}
 downtimeCost: $1000/h

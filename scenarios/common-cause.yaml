@@ -22,5 +22,6 @@ detection: {heartbeat: {every: 1s, misses: 3}}
 failover: {lognormal: {mean: 10s, sigma: 0.5}}
 coverage: 100%
 repairContract: four-hour
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.99%}
 downtimeCost: $100/min

@@ -15,5 +15,6 @@ detection: {heartbeat: {every: 1s, misses: 3}}
 failover: {lognormal: {mean: 30s, sigma: 0.5}}
 standby: hot
 repairContract: four-hour
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.95%, rto: 2min}
 downtimeCost: $50/min

@@ -16,5 +16,6 @@ detection: {heartbeat: {every: 1s, misses: 10}}
 failover: {lognormal: {mean: 25s, sigma: 0.4}}
 standby: hot
 repairContract: next-business-day
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {rto: 60s, availability: 99.9%}
 downtimeCost: $500/h

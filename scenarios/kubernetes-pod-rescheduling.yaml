@@ -14,6 +14,7 @@ pods: {count: 12, perNode: 4, need: 8}
 node: {failures: {os: {mttr: 10min}}}
 platform: {name: kubernetes}
 state: stateless
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.99%, rtoAt: server}
 expect:
   - {figure: degraded, between: [4.2e-6, 4.9e-6], source: "three nodes with pods each fail once a year and stay in the endpoints for 47.5 s, so 3 × 47.5 s a year"}

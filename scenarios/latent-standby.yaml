@@ -24,5 +24,6 @@ detection: {heartbeat: {every: 1s, misses: 3}}
 failover: {lognormal: {mean: 30s, sigma: 0.5}}
 coverage: 100%
 repairContract: next-business-day
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.99%}
 downtimeCost: $100/min

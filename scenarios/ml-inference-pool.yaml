@@ -33,4 +33,5 @@ failover: {shifted: {by: 30s, distribution: {lognormal: {mean: 2min, sigma: 0.5}
 coverage: 100%
 crews: 2
 prices: {like: own-hardware, server: $300k, power: $10.5k/y, colocation: $18k/y}
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.9%}

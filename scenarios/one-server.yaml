@@ -9,5 +9,6 @@
 title: Single server without redundancy
 architecture: single
 repairContract: four-hour
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.9%, rto: 4h}
 downtimeCost: $200/h

@@ -32,5 +32,6 @@ failover: {lognormal: {mean: 15s, sigma: 0.5}}
 coverage: 99%
 standby: hot
 repairContract: four-hour
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.99%, rto: 2min}
 downtimeCost: $9000/min

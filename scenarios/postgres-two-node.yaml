@@ -24,5 +24,6 @@ detection: {heartbeat: {every: 10s, misses: 3}}
 failover: {lognormal: {p50: 1.5s, p95: 4s}}
 standby: hot
 repairContract: four-hour
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.99%, rto: 60s}
 downtimeCost: $9000/h

@@ -25,4 +25,5 @@ detection: {uniform: [0s, 2min]}
 failover: {lognormal: {mean: 20min, sigma: 0.4}}
 coverage: 100%
 horizon: 5y
+scope: cluster # leave out the outages of the network, the racks and the site
 downtimeCost: $400/h

@@ -19,5 +19,6 @@ sites:
   - {name: Dublin, kind: region, nodes: 3}
 recovery:
   tests: {every: 90d}
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {rto: 2h, rpo: 5s}
 downtimeCost: $500/min

@@ -22,5 +22,6 @@ detection: {heartbeat: {every: 2s, misses: 3}}
 failover: {lognormal: {mean: 30s, sigma: 0.5}}
 coverage: 100%
 repairContract: next-business-day
+scope: cluster # leave out the outages of the network, the racks and the site
 objectives: {availability: 99.99%}
 downtimeCost: $300/min

@@ -11,6 +11,7 @@
 title: What does a minute of downtime cost a web shop?
 architecture: active-passive
 repairContract: four-hour
+scope: cluster # leave out the outages of the network, the racks and the site
 downtimeCost:
   orders: {rate: 120/h, value: $35, lost: 40%}
   staff: {people: 12, each: $45/h, idle: 50%}

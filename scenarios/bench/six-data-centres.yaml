@@ -9,6 +9,7 @@ sites:
   - {name: west, kind: site, nodes: 0, mtbf: 5y, mttr: {exponential: 12h}}
   - {name: hill, kind: site, nodes: 0, mtbf: 8y, mttr: {exponential: 2d}}
   - {name: coast, kind: site, nodes: 0, mtbf: 15y, mttr: {exponential: 4d}}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   objectives: {rto: {node: 5min, zone: 1h}}
   downtimeCost: $50/min

@@ -11,6 +11,7 @@ detection: immediate
 failover: immediate
 coverage: 100%
 batch: {takes: 6h, deadline: 7h}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{kind: batch}]
   constraints: {architectures: [single, active-passive], repairContracts: [next-business-day], maxNodes: 2}

@@ -12,6 +12,7 @@ failover: immediate
 coverage: 100%
 mttr: {exponential: 24h}
 crews: unlimited
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   objectives: {availability: 99%}
   budget: $20k/y

@@ -10,6 +10,7 @@ architecture: training
 nodes: 16
 node: {failures: {gpu: {mtbf: {exponential: 250d}, mttr: {exponential: 6h}, crew: false}}}
 checkpoints: {every: 4h, takes: 20s}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: training, kind: training}]
   objectives: {rpo: 8h}

@@ -13,6 +13,7 @@ failover: immediate
 coverage: 100%
 mttr: {exponential: 24h}
 crews: unlimited
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   downtimeCost: {flat: $300/h, after: {8h: $1200/h}}
   constraints: {architectures: [single, active-passive], maxNodes: 2}

@@ -7,6 +7,7 @@
 title: Dispatch service that must meet its RTO in 98% of failures
 node: {failures: {hardware: {mtbf: {exponential: 0.5y}, mttr: {exponential: 30min}}}}
 takeoverFailed: waits for a person
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: dispatch, kind: stateful}]
   objectives: {rto: 10min, compliance: 98%}

@@ -13,6 +13,7 @@ coverage: 90%
 failover: {exponential: 30s}
 manualRecovery: {exponential: 90min}
 takeoverFailed: waits for a person
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   downtimeCost: $20k/min
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}

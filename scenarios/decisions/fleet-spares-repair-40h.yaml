@@ -10,6 +10,7 @@ node: {failures: {machine: {mtbf: {exponential: 1000h}, mttr: {exponential: 40h}
 detection: immediate
 failover: immediate
 coverage: 100%
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{kind: stateless, demand: 3000/s, capacityPerNode: 100/s, maxUtilization: 100%}]
   objectives: {availability: 99.9%}

@@ -5,6 +5,7 @@
 title: Kubernetes service with a 10-minute RTO
 node: {failures: {hardware: {mtbf: {exponential: 1y}}}}
 coverage: 100%
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: web, kind: stateless}]
   objectives: {rto: 10min}

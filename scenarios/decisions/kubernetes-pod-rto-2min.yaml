@@ -7,6 +7,7 @@
 title: Kubernetes service with a 2-minute RTO
 node: {failures: {hardware: {mtbf: {exponential: 1y}}}}
 coverage: 100%
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: web, kind: stateless}]
   objectives: {rto: 2min}

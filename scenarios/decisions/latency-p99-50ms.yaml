@@ -8,6 +8,7 @@ title: Is one server enough for a p99 latency of 50 ms?
 state: stateless
 node: {failures: {hardware: {mtbf: {exponential: 1y}}}}
 mttr: {exponential: 24h}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{demand: 900/s, capacityPerNode: 1000/s, maxUtilization: 100%, latencyP99: 50ms}]
   constraints: {architectures: [single, active-active]}

@@ -8,6 +8,7 @@ title: Is an on-site backup enough if the building can burn down?
 nodes: 1
 sites: [{name: house, kind: site, nodes: 1, destroys: true, mtbf: {exponential: 50y}, mttr: {exponential: 90d}}]
 backup: {every: 24h, takes: 2h, in: house}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: archive, kind: stateful}]
   objectives: {rpo: 26h}

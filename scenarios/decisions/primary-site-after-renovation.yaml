@@ -7,6 +7,7 @@ nodes: 2
 sites:
   - {name: old, kind: site, nodes: 1, mtbf: {exponential: 1000y}, mttr: {exponential: 24h}}
   - {name: new, kind: site, nodes: 1, mtbf: {exponential: 100y}, mttr: {exponential: 24h}}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: files, kind: stateful}]
   downtimeCost: $10k/h

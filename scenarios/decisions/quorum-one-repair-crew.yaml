@@ -11,6 +11,7 @@ crews: 1
 detection: immediate
 failover: immediate
 coverage: 100%
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{kind: stateful}]
   objectives: {availability: 99.95%}

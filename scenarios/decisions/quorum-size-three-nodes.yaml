@@ -8,6 +8,7 @@ crews: unlimited
 detection: immediate
 failover: immediate
 coverage: 100%
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: store, kind: stateful}]
   objectives: {availability: 99%}

@@ -8,6 +8,7 @@ crews: 3
 detection: immediate
 failover: immediate
 coverage: 100%
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{kind: stateful}]
   objectives: {availability: 99.95%}

@@ -10,6 +10,7 @@ failover: immediate
 coverage: 100%
 sites:
   - {name: left, kind: rack, nodes: 1, mtbf: {exponential: 2y}, mttr: {exponential: 4h}, detection: immediate, restart: immediate}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   objectives: {availability: 99.99%}
   constraints: {architectures: [single, active-passive], repairContracts: [four-hour], maxNodes: 2}

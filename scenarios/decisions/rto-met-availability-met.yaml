@@ -10,6 +10,7 @@ failover: immediate
 coverage: 100%
 mttr: {exponential: 6h}
 crews: 1
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   objectives: {rto: 48h, availability: 99.96%}
   constraints: {architectures: [single, active-passive], maxNodes: 2}

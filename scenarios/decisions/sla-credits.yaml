@@ -13,6 +13,7 @@ failover: immediate
 coverage: 100%
 mttr: {exponential: 24h}
 crews: unlimited
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   slaCredit: {fee: $40k/month, below: {99.99%: 10%, 99%: 30%, 95%: 100%}}
   constraints: {architectures: [single, active-passive], maxNodes: 2}

@@ -10,6 +10,7 @@ failover: immediate
 coverage: 100%
 mttr: {exponential: 24h}
 crews: unlimited
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   constraints: {architectures: [single, active-passive], maxNodes: 2}
 expect:

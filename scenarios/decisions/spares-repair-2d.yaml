@@ -11,6 +11,7 @@ failover: immediate
 coverage: 100%
 mttr: {exponential: 48h}
 crews: 1
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: shop service, kind: stateless, count: 5}]
   objectives: {availability: 99.99%}

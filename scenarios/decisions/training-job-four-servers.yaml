@@ -6,6 +6,7 @@ title: Does a training job on 4 servers need a spare?
 architecture: training
 nodes: 4
 node: {failures: {gpu: {mtbf: {exponential: 250d}, mttr: {exponential: 6h}, crew: false}}}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: training, kind: training}]
   downtimeCost: $100/h

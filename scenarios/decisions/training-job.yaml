@@ -9,6 +9,7 @@ title: Does a training job on 16 servers need a spare?
 architecture: training
 nodes: 16
 node: {failures: {gpu: {mtbf: {exponential: 250d}, mttr: {exponential: 6h}, crew: false}}}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   services: [{name: training, kind: training}]
   downtimeCost: $100/h

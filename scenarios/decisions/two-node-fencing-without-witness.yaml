@@ -7,6 +7,7 @@ architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {mtbf: {exponential: 3y}}}}
 network: {racks: [{name: left, nodes: 1}, {name: right, nodes: 1}]}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   objectives: {rto: 5min, rpo: 0s}
   sites: {third: false}

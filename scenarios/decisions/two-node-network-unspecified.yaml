@@ -8,6 +8,7 @@ title: Preventing split brain in a two-node cluster on an unspecified network
 architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {mtbf: {exponential: 3y}}}}
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   objectives: {rto: 5min, rpo: 0s}
   constraints: {architectures: [backup-and-restore, active-passive], repairContracts: [four-hour], maxNodes: 2}

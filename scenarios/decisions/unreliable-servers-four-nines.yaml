@@ -10,6 +10,7 @@ crews: unlimited
 detection: immediate
 failover: immediate
 coverage: 100%
+scope: cluster # leave out the outages of the network, the racks and the site
 needs:
   objectives: {availability: 99.99%}
   constraints: {architectures: [active-passive]}

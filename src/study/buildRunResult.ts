@@ -11,8 +11,9 @@ import { doubtDeniedTargets } from "./assessment/doubtTargets.js";
 import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
 import { computeAnnualCost } from "./cost/annualCost.js";
 import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
+import type { UnavailabilityByCause } from "./environment/environmentOutages.js";
 import { rtoAndRpoExcludeEnvironment } from "./environment/removeEnvironmentOutages.js";
-import { listSimulatedOutages, splitClusterDowntime } from "./forecast/clusterForecast.js";
+import { listCountedSimulatedOutages, splitClusterDowntime } from "./forecast/clusterForecast.js";
 import { forecastProductionDowntime } from "./forecast/productionForecast.js";
 import {
   type ClusterAlone,
@@ -78,7 +79,7 @@ function forecastScopes(
   const whole: EvaluatedService = {
     ...split,
     ...((isSwamped || alone) && { ownUnavailability: getAlone().unavailability }),
-    ...(alone && { simulatedCauses: listSimulatedOutages(scenario) }),
+    ...(alone && { simulatedCauses: listCausesInSeries(scenario) }),
     objectives: scenario.objectives,
     rows: objectives,
     unavailability: metrics.perService.unavailability,
@@ -94,4 +95,12 @@ function forecastScopes(
     assessment: assessSystem({ environment: scenario.environment, whole, cost }),
     ...(forecast && { forecast }),
   };
+}
+
+/** Lists the simulated causes of the environment. One that adds no downtime may still lose writes in a wider scope. */
+function listCausesInSeries(scenario: Scenario): UnavailabilityByCause[] {
+  const counted = listCountedSimulatedOutages(scenario);
+  return scenario.environment.simulatedCauses.map(
+    (cause) => counted.find((outage) => outage.cause === cause) ?? { cause, unavailability: 0 },
+  );
 }

@@ -16,7 +16,7 @@ import { coversEnvironment } from "../../scenario/environment/scope.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { getHourlyDowntimeCostProfile } from "../cost/outageCost.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { listSimulatedOutages } from "../forecast/clusterForecast.js";
+import { listCountedSimulatedOutages } from "../forecast/clusterForecast.js";
 import { type Measurement, measureDesign } from "../measureDesign.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
@@ -59,7 +59,10 @@ export function measureInSeries(
   alone: Measurement,
   sample: ModelMetrics | undefined,
 ): Measurement {
-  const outages = [...listOutageProcesses(scenario.environment.modeledOutages), ...listSimulatedOutages(scenario)];
+  const outages = [
+    ...listOutageProcesses(scenario.environment.modeledOutages),
+    ...listCountedSimulatedOutages(scenario),
+  ];
   const means = addOutages(scenario, alone.metrics, outages);
   return {
     metrics: sample ? addSampledFigures(means, sample) : means,

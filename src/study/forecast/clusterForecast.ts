@@ -8,6 +8,7 @@ import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findSplitBrainRisk } from "../../scenario/safeguards/splitBrain.js";
 import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
 import { identifyBehavior } from "../design/identifyBehavior.js";
 import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
@@ -90,6 +91,19 @@ export function listSimulatedOutages(scenario: Scenario): ExternalOutageProcess[
     const length = (combineOutageUnavailability(causes) * YEAR) / metrics.perService.outagesPerYear.mean!;
     return causes.filter(({ cause }) => simulatedCauses.includes(cause)).map((cause) => toOutageProcess(cause, length));
   });
+}
+
+export const PARTITION_CAUSE = "partition";
+
+/**
+ * Lists those of these outages that a total and an availability target count. A partition costs a design with a quorum or
+ * fencing one failover in several years, which is too little for a plan to simulate for each of its candidates.
+ */
+export function listCountedSimulatedOutages(scenario: Scenario): ExternalOutageProcess[] {
+  const canSplit = findSplitBrainRisk(scenario) !== undefined;
+  const isCounted = (cause: string): boolean => canSplit || cause !== PARTITION_CAUSE;
+  if (!scenario.environment.simulatedCauses.some(isCounted)) return [];
+  return listSimulatedOutages(scenario).filter(({ cause }) => isCounted(cause));
 }
 
 const toOutageProcess = ({ cause, unavailability }: UnavailabilityByCause, length: number): ExternalOutageProcess => ({

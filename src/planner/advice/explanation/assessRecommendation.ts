@@ -3,11 +3,10 @@ import { listSurvivalRows } from "../../../objectives/siteLoss/judgeSiteLoss.js"
 import type { Assessment } from "../../../results/assessmentSchema.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import { assessSystem } from "../../../study/assessment/assessSystem.js";
-import { listSimulatedOutages } from "../../../study/forecast/clusterForecast.js";
+import { listSimulatedOutages, PARTITION_CAUSE } from "../../../study/forecast/clusterForecast.js";
 import { moveInLongOutages } from "../../../study/siteLoss/addStandby.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { findStandby } from "../../../study/siteLoss/standby.js";
-import { PARTITION_CAUSE } from "../../designs/environment/splitBrainOutages.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import type { CandidateAssessment } from "../../judgment/assessCandidate.js";
 import { assessEachObjective, computeCandidateCost } from "../../judgment/assessCandidate.js";

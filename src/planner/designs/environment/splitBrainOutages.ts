@@ -1,10 +1,8 @@
 import type { HostingEnvironmentName } from "../../../scenario/environment/environmentSchema.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import type { ExternalOutageProcess } from "../../../study/environment/externalOutageCosts.js";
-import { listSimulatedOutages } from "../../../study/forecast/clusterForecast.js";
+import { listSimulatedOutages, PARTITION_CAUSE } from "../../../study/forecast/clusterForecast.js";
 import { deriveCandidateScenario, type ParsedPlanRequest } from "../../request/planRequest.js";
-
-export const PARTITION_CAUSE = "partition";
 
 /**
  * Estimates the outages that the environment's partitions cause in a design that can have two writers. It uses the short

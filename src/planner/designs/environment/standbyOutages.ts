@@ -1,4 +1,5 @@
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
+import { PARTITION_CAUSE } from "../../../study/forecast/clusterForecast.js";
 import { shortenOutage } from "../../../study/siteLoss/shortenOutages.js";
 import type { Standby } from "../../../study/siteLoss/standby.js";
 import type {
@@ -7,7 +8,6 @@ import type {
 } from "../../request/environment/externalOutageProfile.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import { sumExternalOutages } from "./computeExternalOutages.js";
-import { PARTITION_CAUSE } from "./splitBrainOutages.js";
 
 const shortenedSets = memoize(
   (_: ExternalOutagesUnderPractices) => new Map<string, ExternalOutagesUnderPractices>(),
