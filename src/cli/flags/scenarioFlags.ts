@@ -285,7 +285,7 @@ const SCENARIO_FLAG_GROUPS: Readonly<Record<string, Readonly<Record<string, Scen
     scope: {
       field: "scope",
       describe:
-        "Which causes of downtime decide: cluster (what the scenario describes), infrastructure (plus racks, zones, network and storage) or production (plus releases, config changes, overload and dependencies). Default: infrastructure for plan, capacity and folders, otherwise cluster.",
+        "Which causes of downtime decide: cluster (what the scenario describes), infrastructure (plus racks, zones, network and storage) or production (plus releases, config changes, overload and dependencies). Default: infrastructure for plan, capacity and folders, and for a cluster with a price of downtime or an availability target; otherwise cluster.",
     },
     ...objectiveFlags,
     covers: {

@@ -108,7 +108,7 @@ const hasDefaultSites = (query: ComparedScenario): boolean =>
   isMultiSiteArchitecture(findArchitecture(query.scenario.architecture)!) &&
   ["sites", "siteCount", "zones", "regions"].every((key) => !query.scenario.statedInputs?.[key]);
 
-/** Adds a warning to the results of designs without sites if other designs model the loss of a site. */
+/** Adds a warning to the results of designs that count no lost site, if other designs model the loss of one. */
 export function warnOfUnmodeledSiteLoss<Result extends ClusterOrStackResult>(
   queries: readonly ComparedScenario[],
   results: readonly Result[],
@@ -120,7 +120,9 @@ export function warnOfUnmodeledSiteLoss<Result extends ClusterOrStackResult>(
     ? [{ code: "spared-the-site", text }]
     : [];
   return results.map((result, i) =>
-    hasSites[i] ? result : { ...result, warnings: [...result.warnings, ...warnings] },
+    hasSites[i] || queries[i]!.scenario.countsSiteLoss
+      ? result
+      : { ...result, warnings: [...result.warnings, ...warnings] },
   );
 }
 

@@ -1,4 +1,4 @@
-// `compare` and `run` give one design the same figures.
+// `compare` and `run` give one design the same figures, the same total and the same verdicts.
 import { findArchitecture } from "../../../src/architectures/registry.js";
 import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
 import { sampleCases } from "../../releaseRun.js";
@@ -44,6 +44,7 @@ async function checkDesign(answer: Answer, purchase): Promise<Violation[]> {
     differs("disasterRecovery", "recoveryTime") && "the time for a lost site",
     differs("disasterRecovery", "dataLoss") && "the data that a lost site takes",
     !agree(compared.perService.downtimePerYear, run.perService.downtimePerYear) && "the downtime",
+    run.cost.total && !agree(compared.cost.total, run.cost.total) && "the total",
     listVerdicts(compared).some(contradicts) && "a verdict",
   ).map((figure) => ({ problem: `For ${purchase.name}, ${figure} differs.`, commands: [answer.command, command] }));
 }

@@ -52,6 +52,12 @@ function listWorseCauses(planned, simulated): string[] {
     });
 }
 
+const findWidth = (total): number => (total ? total.high - total.low : 0);
+
+/** The intervals of both totals, twice over as in a comparison. The lost writes have none, and rest on the run's sample of incidents. */
+const findLossTolerance = ({ result: { cost } }: Answer, run): number =>
+  findWidth(cost.total) + findWidth(run.cost.total) + PRECISION * (cost.dataLoss ?? 0) + 1;
+
 async function runExport(plan: Answer): Promise<Violation[]> {
   const { result: run } = await runCommand(RUN, { [FILE]: JSON.stringify(readExport(plan)) });
   const { assessment, outcome, failureTable = [] } = plan.result;
@@ -59,19 +65,25 @@ async function runExport(plan: Answer): Promise<Violation[]> {
   const cost = sumCopies(run, outcome?.chosen.candidate.copies ?? 1);
   const [planned, simulated] = [assessment, run.assessment].map(({ downtimePerYear }) => downtimePerYear[scope]);
   const tolerance = getTolerance(assessment, scope, true) + getTolerance(run.assessment, scope, false);
+  const losses = [assessment, run.assessment].map(
+    ({ annualCost, infrastructureCost }) => annualCost - infrastructureCost,
+  );
   const missed = run.assessment.targets.filter(({ verdict }) => verdict === "missed");
   return flattenAndDropFalsy(
     missed.map(({ name }) => `The plan meets ${name}, and the run misses it.`),
     listWorseCauses(failureTable, run.failureTable ?? []),
     !(Math.abs(cost - assessment.infrastructureCost) < 1) &&
       `The plan costs ${assessment.infrastructureCost} a year, and the run ${cost}.`,
+    outcome &&
+      !(Math.abs(losses[0] - losses[1]) <= findLossTolerance(plan, run)) &&
+      `The plan expects losses of ${losses[0]} a year, and the run of ${losses[1]}.`,
     !(Math.abs(planned - simulated) <= tolerance) &&
       `The plan is down for ${planned}s a year, and the run for ${simulated}s.`,
   ).map((problem) => ({ problem, commands: [`${plan.command} --out ${FILE}`, RUN] }));
 }
 
 /**
- * The scenario that a plan exports misses no target in `run`, and has the plan's cost, downtime and recoveries there. Each
+ * The scenario that a plan exports misses no target in `run`, and has the plan's cost, total, downtime and recoveries there. Each
  * design is run once, with the shortest RTO that it is recommended for.
  */
 export const checkExportedPlan: Law = ({ answers }) => {

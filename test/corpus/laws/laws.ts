@@ -5,6 +5,7 @@ import { checkDowntimePrice } from "./downtimePrice.js";
 import { checkExportedPlan, checkExportedTable } from "./exportedPlan.js";
 import { checkFaultTables } from "./faultTable.js";
 import { checkForcedChoice } from "./forcedChoice.js";
+import { checkAddedHazards, checkStatedRates } from "./hazards.js";
 import type { Law } from "./law.js";
 import { checkLaxerTarget } from "./laxerTarget.js";
 import { checkOtherLayouts, checkSpellings } from "./oneSystem.js";
@@ -36,6 +37,8 @@ export const LAWS: Readonly<Record<string, Law>> = {
   "no forced quote, storage or number of spares beats the free purchase": checkForcedPurchase,
   "a price of downtime removes no spare from a purchase, and loses no target": checkPricedPurchase,
   "compare and run give one design the same figures": checkComparedDesigns,
+  "stating the default of a failure rate changes no answer": checkStatedRates,
+  "adding a hazard never lowers a total": checkAddedHazards,
   "the shared search chooses what the command does": checkSharedSearch,
   "what a plan says to relax works": checkRelaxations,
   "another seed gets the same plan": checkSeed,
