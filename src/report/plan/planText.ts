@@ -50,12 +50,14 @@ export function listRelaxationsWithFlags({ obstacle }: PlanSummary): Message[] {
   return texts.map((text, i) =>
     obstacle?.waiver && i === texts.length - 1
       ? say`${text}${advice` ${setFlag("--waive", obstacle.waiver.safeguard, "Use")}.`}`
-      : say`${text}${adviseNarrowedTargets(obstacle!.relaxations[i]!)}`,
+      : say`${text}${adviseFlags(obstacle!.relaxations[i]!)}`,
   );
 }
 
-/** Names the flags that relax an RTO or RPO only for the causes that miss it. */
-function adviseNarrowedTargets(relaxation: RequirementRelaxation): Message {
+/** Names the flag that consents to a failover, or those that relax an RTO or RPO only for the causes that miss it. */
+function adviseFlags(relaxation: RequirementRelaxation): Message {
+  if (relaxation.objective === "constraints.automaticSiteFailover")
+    return advice` ${setFlag("--automatic-site-failover", "true", "Use")}.`;
   const [first, second] = relaxation.narrowed?.targets ?? [];
   if (!first) return "";
   const other = second ? say` ${flag(`--${second.objective}`, second.notation)}` : "";

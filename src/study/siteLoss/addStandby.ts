@@ -102,19 +102,28 @@ function stopsWithOneServer({ scenario: { spec, state }, design: { model } }: Si
 
 /**
  * Whether an operator starts the recovery when a server dies. It is abandoned if the repair ends first, so it is worth starting
- * unless a spare server is faster, or the place would restore older data than the site has.
+ * unless a spare server is faster, or the place would restore older data than the site has. Nobody gives up an intact disk for
+ * a backup if the repair is faster on average.
  */
 function isWorthStarting(subject: SiteLossSubject, { phases }: Standby): boolean {
   const { scenario, design } = subject;
   const { backup, takeover } = scenario.spec;
   const { source } = planRecovery(subject, findWidestLostPlace(scenario));
   if (source && source.every > findRestoreSourceAfterLoss(backup).every) return false;
-  if (!rebuildsServer(design)) return true;
+  const getMoveTime = (): number => toDistribution(sampleRecovery(phases).outages).mean;
+  if (!rebuildsServer(design)) return !source || !isRepairedWithin(scenario.spec, getMoveTime());
   const restore = addStartTime(restoreDistributionWithRetry(backup.restore, backup), takeover);
-  return (
-    toDistribution(sampleRecovery(phases).outages).mean < backup.declare.mean + backup.provision.mean + restore.mean
-  );
+  return getMoveTime() < backup.declare.mean + backup.provision.mean + restore.mean;
 }
+
+/** Whether every kind of repair takes less than this on average. One that waits for working hours may take days longer. */
+const isRepairedWithin = ({ classes, workingHours }: ClusterSpec, seconds: number): boolean =>
+  classes
+    .flatMap(({ modes }) => modes)
+    .every(
+      ({ repair, needsCrew, aroundTheClock }) =>
+        repair.mean < seconds && !(workingHours && needsCrew && !aroundTheClock),
+    );
 
 function replaceDeadServer({ scenario, design }: SiteLossSubject, standby: Standby): Partial<ClusterSpec> {
   const { spec, state, siteLoss } = scenario;

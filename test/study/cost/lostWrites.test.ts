@@ -76,6 +76,14 @@ describe("a total", () => {
     expect(priceOneLoss("dataValue: $1M") - priceOneLoss("dataValue: $1")).toBeCloseTo(1e6 - restore, 3);
   });
 
+  it("counts no lost writes for a server whose repair is faster than a restore elsewhere", () => {
+    const server = (mttr: string) =>
+      `architecture: single\nmtbf: 1y\nmttr: ${mttr}\nenvironment: none\n${BACKUP}\nrecovery: {strategy: restore, place: cloud}`;
+    expect(getCost(server("{exponential: {mean: 3h}}")).dataLoss).toBe(0);
+    // Each failure in a year moves the service, which loses 14 hours of writes.
+    expect(getCost(server("30d")).dataLoss).toBeGreaterThan(0.9 * 14 * 100);
+  });
+
   it("counts the lag of a replica in each failover", () => {
     const pair = "architecture: active-passive\nnode: {mtbf: 1y, mttr: 1h}\ncoverage: 100%\nenvironment: none";
     const { dataLoss, isDataPriceAssumed } = getCost(`${pair}\nreplication: {mode: async, lag: 6min}`);
