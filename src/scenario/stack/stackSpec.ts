@@ -88,6 +88,7 @@ export function extractServiceScenario(raw: RawScenario, name: string, service: 
   const isRented = raw.environment === "cloud" && (cluster.repairContract ?? raw.repairContract) === undefined;
   const needs = omitUndefined({
     data: raw.needs?.data,
+    constraints: raw.needs?.constraints?.cloud === false ? { cloud: false } : undefined,
     safeguards: raw.safeguards ? raw.needs?.safeguards : undefined,
   });
   return {

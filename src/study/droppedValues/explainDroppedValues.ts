@@ -62,9 +62,9 @@ function findReason(key: string, scenario: Scenario): Message | undefined {
   if (key.startsWith("prices.")) return "that item is not on the bill";
   if (/^(drill|experiment)\./.test(key)) return say`only ${forTerminal("hasim drill", "a drill")} reads it`;
   if (WHOLE_SITE_KEY.test(key)) return ONLY_FOR_WHOLE_SITE;
+  if (key === "recovery.leadTime") return "no target or total rests on a wait for new servers";
   if (key.startsWith("recovery.") && !asksAboutSiteLoss(scenario))
     return say`nothing is recovered at another site${seeFlag("--recovery-strategy")}`;
-  if (key === "recovery.leadTime") return "the recovery waits for no new servers";
   if (key === "needs.siteLossEvery") return say`no total counts the loss of the site${seeFlag("--downtime-cost")}`;
   if (/^needs\.data\.(dailyChange|link|reduction)$/.test(key) && !asksAboutSiteLoss(scenario))
     return say`no data goes to another site${seeFlag("--survive")}`;

@@ -38,7 +38,7 @@ const VALUES = Object.fromEntries(
   max-events=100000 max-states=5000 services=2 fault=kill people=3 max-sites=2 third-site=true max-nodes=6 cloud=false
   settings=false new-practices=false downgrades=true safeguards=true waive=fencing automatic-site-failover=false overcommit=3
   owned=2 delivery=8w order-every=quarter demand=400/s trials=50 rto=12h rpo=30h until=2024-12-31 impact=minor dates=dmy
-  count-site-loss=true arch=active-passive set=failures.os.mtbf=2y`
+  count-site-loss=true site-loss-every=200y new-servers-in=5d backup-in=off-site arch=active-passive set=failures.os.mtbf=2y`
     .split(/\s+/)
     .map((pair) => pair.split(/=(.*)/, 2)),
 );

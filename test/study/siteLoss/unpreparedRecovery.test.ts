@@ -66,7 +66,7 @@ describe("the rate of a loss", () => {
   });
 
   it.each(["200", "1/200y", "0y", "30d"])("cannot be %s", async (text) => {
-    expect((await runHasim(["run", "--arch", "single", "--site-loss-every", text])).exitCode).toBe(2);
+    expect((await runHasim(["run", "--arch", "single", "--site-loss-every", text])).code).toBe(2);
   });
 });
 
