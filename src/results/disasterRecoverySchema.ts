@@ -9,10 +9,23 @@ import { REPLICA_KINDS } from "../cluster/siteRecovery/replicaKind.js";
 import { type InferReadonlySchemaType, numberSchema } from "../kernel/statistics/estimateSchemas.js";
 import { meanStepsField } from "./arithmeticSchemas.js";
 
+const newServersSchema = z.object({
+  from: z
+    .enum(SERVER_SOURCES)
+    .exactOptional()
+    .describe("A cloud, another region, or hardware that is bought. Absent if recovery.leadTime is stated."),
+  isAssumed: z.boolean().exactOptional().describe("True if the time is a default."),
+  meanTime: numberSchema.describe("Seconds from the decision until they are ready."),
+});
+
 /** The schema of `disasterRecovery`: what happens when a place is gone for good, with its data. */
 export const disasterRecoverySchema = z
   .object({
     lostPlace: z.enum(LOST_PLACES),
+    pricedLoss: z
+      .object({ place: z.enum(LOST_PLACES), newServers: newServersSchema.exactOptional() })
+      .exactOptional()
+      .describe("The loss that the costs count, if it is that of a wider place than the targets cover."),
     strategy: z
       .enum([...RECOVERY_STRATEGIES, "stretched", "multi-site"])
       .describe("With none, the service does not come back. With the last two, the design's other sites carry on."),
@@ -20,15 +33,7 @@ export const disasterRecoverySchema = z
       .enum(RECOVERY_PLACES)
       .nullable()
       .describe("Where the service comes back; null for none. With new-hardware, no place is prepared."),
-    newServers: z
-      .object({
-        from: z
-          .enum(SERVER_SOURCES)
-          .exactOptional()
-          .describe("A cloud, another region, or hardware that is bought. Absent if recovery.leadTime is stated."),
-        isAssumed: z.boolean().exactOptional().describe("True if the time is a default."),
-        meanTime: numberSchema.describe("Seconds from the decision until they are ready."),
-      })
+    newServers: newServersSchema
       .exactOptional()
       .describe("The servers that the service waits for if no place is prepared."),
     isLossRateStated: z.boolean().exactOptional().describe("True if the scenario says how often the place is lost."),
@@ -79,3 +84,7 @@ export const siteLossCostField = numberSchema
   .describe(
     "The expected annual cost of losing the site, at the rate of needs.siteLossEvery. It is part of total, but of no downtime. Present if downtime has a price, and the targets cover that loss or needs.countSiteLoss counts it.",
   );
+
+/** Returns the place whose loss the costs beside a recovery count. */
+export const getPricedPlace = ({ pricedLoss, lostPlace }: Pick<DisasterRecovery, "pricedLoss" | "lostPlace">) =>
+  pricedLoss?.place ?? lostPlace;

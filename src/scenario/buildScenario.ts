@@ -156,6 +156,7 @@ export function buildScenario(
     staffHours: raw.staffHours,
     needs: raw.needs,
     ...((raw.needs?.countSiteLoss ?? (weighsSiteLoss && countsLostSite(raw))) && { countsSiteLoss: true }),
+    ...(raw.recovery?.otherRegion && { recoversInOtherRegion: true }),
     ...(raw.safeguards && { hasUsualSafeguards: true }),
     drill: resolveDrillSpec(raw, catalog, describeClusterSize(raw)),
     platform,

@@ -80,6 +80,8 @@ export interface Scenario {
   readonly needs?: PlanRequirementsSection | undefined;
   /** True if a total counts the loss of the site, or of the region in a cloud, whether or not the targets cover it. */
   readonly countsSiteLoss?: true | undefined;
+  /** True if the place of recovery in a cloud is another region, whichever loss the targets cover. */
+  readonly recoversInOtherRegion?: boolean | undefined;
   /** The fault to inject into a platform. A scenario with a drill needs no architecture. */
   readonly drill?: DrillSpec | undefined;
   /** The software that detects failures and fails over. If undefined, only the failure modes' distributions apply. */

@@ -82,6 +82,12 @@ const schema = strictObjectSchema({
     .describe(
       "Where it comes back: at your own second-site, in a cloud (for a cluster in a cloud, another region), or on new-hardware that is bought after the loss. Default: a restore has no prepared place, and rents servers in a cloud unless needs.constraints.cloud is false. A replica is in a cloud for rented machines, and at a second-site for your own.",
     ),
+  otherRegion: z
+    .boolean()
+    .optional()
+    .describe(
+      "If true, a cluster in a cloud comes back in another region even if its targets cover only the loss of a zone. By default it then comes back in another zone, which is lost with the region.",
+    ),
   replica: attachEnumValueSynonyms(z.enum(REPLICA_KINDS), {
     database: ["db", "native"],
     vm: ["periodic"],

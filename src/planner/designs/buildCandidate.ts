@@ -98,7 +98,8 @@ export function buildCandidate(
     countNodesForLoad(spec.load) >= nodes &&
     !spec.maintenance?.length;
   const patching = fillsAllNodes && getHostPatching(createPlanPresetReader(context));
-  const isUnasked = isForLoss && !scenario.objectives.lostPlaces?.length && !isMultiSiteAsNamed(context, architecture);
+  const isCovered = scenario.objectives.lostPlaces?.some((place) => place !== "zone" || own?.kind === "zone");
+  const isUnasked = isForLoss && !isCovered && !isMultiSiteAsNamed(context, architecture);
   const infrastructure = sumCostOfClusters(copyCount, scenario, design);
   return {
     ...identifyCandidate(

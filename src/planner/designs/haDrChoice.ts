@@ -1,10 +1,13 @@
 // The four answers to "do we need HA, DR, both or neither?".
 
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
-import { isPlacePrepared } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import { isPlacePrepared, type LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import type { HaDrChoice } from "../../results/planChoiceSchemas.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { assessSiteLoss } from "../../study/siteLoss/assessSiteLoss.js";
 import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
+import { findPricedPlace } from "../../study/siteLoss/pricedLoss.js";
+import { staysInRegion } from "../../study/siteLoss/standby.js";
 import type { PlanCandidate } from "./planCandidate.js";
 
 /** Whether another node takes over by itself when one fails. */
@@ -16,17 +19,21 @@ const combine = (hasHa: boolean, hasDr: boolean): HaDrChoice =>
 /** Whether a choice includes a second place that outlives the first. */
 export const includesDr = (choice: HaDrChoice): boolean => choice === "dr" || choice === "both";
 
+/** Returns the place that DR must outlive: the one whose loss has a price, or else the one that the targets cover. */
+const findPlaceToOutlive = (scenario: Scenario): LostPlace =>
+  scenario.downtimeCost ? findPricedPlace(scenario) : findWidestLostPlace(scenario);
+
 /** Returns the choice that a candidate is built for, without the drill that shows whether its other sites can carry on. */
 export function findIntendedChoice(candidate: PlanCandidate): HaDrChoice {
   const { scenario } = candidate;
-  const hasOtherPlace =
-    isPlacePrepared(scenario.siteLoss.recovery) ||
-    listOccupiedPlaces(scenario.spec, findWidestLostPlace(scenario)).length > 0;
+  const place = findPlaceToOutlive(scenario);
+  const hasStandby = isPlacePrepared(scenario.siteLoss.recovery) && (place === "zone" || !staysInRegion(scenario));
+  const hasOtherPlace = hasStandby || listOccupiedPlaces(scenario.spec, place).length > 0;
   return combine(hasLocalFailover(candidate), hasOtherPlace);
 }
 
 /** Returns the choice that a candidate delivers. A spare server or a second rack is no DR, since it is lost with the site. */
 export function findDeliveredChoice(candidate: PlanCandidate): HaDrChoice {
-  const { place } = assessSiteLoss(candidate, findWidestLostPlace(candidate.scenario));
+  const { place } = assessSiteLoss(candidate, findPlaceToOutlive(candidate.scenario));
   return combine(hasLocalFailover(candidate), place !== null && place !== "new-hardware");
 }

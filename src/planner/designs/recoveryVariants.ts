@@ -2,7 +2,11 @@ import { type Architecture, rebuildsServer } from "../../architectures/architect
 import { findArchitecture } from "../../architectures/registry.js";
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
 import { siteRecoverySection } from "../../cluster/siteRecovery/recoverySection.js";
-import { isPlacePrepared, STRATEGY_BY_SECOND_SITE } from "../../cluster/siteRecovery/recoveryStrategy.js";
+import {
+  isPlacePrepared,
+  type LostPlace,
+  STRATEGY_BY_SECOND_SITE,
+} from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { demandPatternSection } from "../../cluster/workload/demandPatternSection.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -10,7 +14,7 @@ import { resolveSiteLoss, restateDailyChange } from "../../scenario/siteLoss/res
 import { sumCostOfClusters } from "../../study/cost/annualCost.js";
 import { addStandby, listFailingHomes } from "../../study/siteLoss/addStandby.js";
 import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
-import { findStandby } from "../../study/siteLoss/standby.js";
+import { findStandby, staysInRegion } from "../../study/siteLoss/standby.js";
 import type { ParsedPlanRequest } from "../request/planRequest.js";
 import { listCountedLosses } from "../request/survivedPlace.js";
 import { identifyCandidate } from "./candidateNames.js";
@@ -54,7 +58,11 @@ export function addRecovery(context: ParsedPlanRequest, local: PlanCandidate, re
     pattern,
   };
   const siteLoss = resolveSiteLoss(document, prices.name === "cloud", context.request.catalog);
-  const subject = addStandby({ scenario: { ...local.scenario, siteLoss }, design: local.design });
+  const recoversInOtherRegion = document.recovery.otherRegion;
+  const subject = addStandby({
+    scenario: { ...local.scenario, siteLoss, recoversInOtherRegion },
+    design: local.design,
+  });
   const { scenario, design } = subject;
   const { outageProfile, cluster } = local;
   const features = [...local.features, ...recovery.features];
@@ -130,7 +138,10 @@ export function listRecoveryVariants(
   const [lostPlace] = listCountedLosses(context);
   const isStated = isPlacePrepared(scenario.siteLoss.recovery);
   if (!lostPlace && !isStated && !mayReplaceServerElsewhere(context, local)) return [local];
-  const choices = listRecoveryChoices(context, traits, local, lostPlace ?? findWidestLostPlace(scenario));
+  // Where the targets allow a place in another zone, it competes with one that also outlives the region.
+  const mayStayInRegion = staysInRegion(scenario) && lostPlace !== "zone";
+  const places: LostPlace[] = mayStayInRegion ? ["region", "zone"] : [lostPlace ?? findWidestLostPlace(scenario)];
+  const choices = places.flatMap((place) => listRecoveryChoices(context, traits, local, place));
   if (choices.length === 0) return [local];
   const [bare] = isStated ? dropRefusals([rebuild(WITHOUT_RECOVERY)]) : [local];
   const variants =

@@ -15,7 +15,7 @@ import {
 import { combineVerdicts } from "../../objectives/verdict.js";
 import { assessSiteLoss } from "../../study/siteLoss/assessSiteLoss.js";
 import { estimateYearlySiteLossCost, weighOutages } from "../../study/siteLoss/expectedLoss.js";
-import { findWidestLostPlace } from "../../study/siteLoss/planRecovery.js";
+import { findPricedPlace } from "../../study/siteLoss/pricedLoss.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { PlanRequirements } from "../request/planRequirements.js";
 
@@ -77,9 +77,11 @@ export function addSiteLossVerdicts(
   };
 }
 
-/** Returns the place whose loss a candidate's total counts: the one that the targets cover, or else its site. */
-export const findPricedLoss = ({ scenario }: PlanCandidate, { objectives }: PlanRequirements): LostPlace | undefined =>
-  objectives.lostPlaces?.[0] ?? (scenario.countsSiteLoss ? findWidestLostPlace(scenario) : undefined);
+/** Returns the place whose loss a candidate's total counts; undefined if it counts none. */
+export function findPricedLoss({ scenario }: PlanCandidate, { objectives }: PlanRequirements): LostPlace | undefined {
+  if (scenario.countsSiteLoss) return findPricedPlace(scenario);
+  return scenario.needs?.countSiteLoss === false ? undefined : objectives.lostPlaces?.[0];
+}
 
 /** Returns the expected yearly cost of that loss; null if the total counts none, or it has no price. */
 export function estimateSiteLossCost(candidate: PlanCandidate, requirements: PlanRequirements): number | null {

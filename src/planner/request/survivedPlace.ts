@@ -21,9 +21,7 @@ export const listPriceListNames = ({ needs, base }: ParsedPlanRequest): (string 
 export function withSurvivedPlace(context: ParsedPlanRequest, survive: LostPlace): ParsedPlanRequest {
   const { needs, base } = context;
   const objectives = { ...base.objectives, lostPlaces: listLostPlaces(survive, base.objectives) };
-  // A place of recovery in another zone is lost with its region.
-  const own = survive === "zone" && { countSiteLoss: undefined };
-  return { ...context, needs: { ...needs, survive, ...own }, base: { ...base, objectives } };
+  return { ...context, needs: { ...needs, survive }, base: { ...base, objectives } };
 }
 
 /** Returns the name of the widest place that a request can lose: a region in a cloud, and otherwise a site. */
@@ -50,16 +48,22 @@ export function withImpliedSurvival(context: ParsedPlanRequest): ParsedPlanReque
   return allowsSites ? withSurvivedPlace(context, widest) : context;
 }
 
-/** Lists the places whose loss a plan designs for: those that its targets cover, or else the one that it only counts. */
+/** Whether the targets cover the loss of the whole site or region, and not just that of a zone. */
+export const coversWholeSite = ({ base }: ParsedPlanRequest): boolean =>
+  (base.objectives.lostPlaces ?? []).some((place) => place !== "zone");
+
+/** Lists the places whose loss a plan designs for, the widest first: those that its targets cover, and the one that its totals count. */
 export function listCountedLosses(context: ParsedPlanRequest): readonly LostPlace[] {
   const { lostPlaces = [] } = context.base.objectives;
-  return lostPlaces.length === 0 && context.needs.countSiteLoss ? [nameWidestPlace(context)] : lostPlaces;
+  return context.needs.countSiteLoss && !coversWholeSite(context)
+    ? [nameWidestPlace(context), ...lostPlaces]
+    : lostPlaces;
 }
 
 /** Returns the request with the expected loss of its site in each total, and with designs that outlive the site, if it counts that loss. */
 export function withCountedSiteLoss(context: ParsedPlanRequest): ParsedPlanRequest {
   const { needs, document } = context;
-  const isStated = (needs.survive ?? needs.countSiteLoss) !== undefined;
-  if (isStated || isTrainingJob(context) || !countsLostSite({ ...document, needs })) return context;
+  const isSettled = needs.countSiteLoss !== undefined || coversWholeSite(context);
+  if (isSettled || isTrainingJob(context) || !countsLostSite({ ...document, needs })) return context;
   return { ...context, needs: { ...needs, countSiteLoss: true } };
 }

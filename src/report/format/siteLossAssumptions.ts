@@ -13,9 +13,9 @@ const WAYS_TO_SERVERS: Readonly<Record<ServerSource, string>> = {
 
 /** Says how the first of these designs that has no prepared place gets its servers; undefined unless that time is assumed. */
 export function describeAssumedNewServers(
-  recoveries: readonly (Pick<DisasterRecovery, "newServers"> | undefined)[],
+  recoveries: readonly (Pick<DisasterRecovery, "newServers" | "pricedLoss"> | undefined)[],
 ): Message | undefined {
-  const [servers] = recoveries.flatMap((recovery) => recovery?.newServers ?? []);
+  const [servers] = recoveries.flatMap((recovery) => recovery?.pricedLoss?.newServers ?? recovery?.newServers ?? []);
   if (!servers?.isAssumed || !servers.from) return undefined;
   const { from, meanTime } = servers;
   const alternative = from === "cloud" ? say` and ${flag("--cloud")}` : "";

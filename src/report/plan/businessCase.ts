@@ -8,6 +8,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy, unique } from "../../kernel/collections.js";
 import { roundEstimatedCost, roundTotalCost } from "../../planner/advice/explanation/roundedTotals.js";
 import type { CurrentSetup } from "../../results/currentSetupSchema.js";
+import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type {
   BillOfMaterialsItem,
   ComparedOption,
@@ -74,7 +75,7 @@ export function computeScheduledBusinessCase(
     avoidedLoss: isDowntimePriced(baseline) ? computeAvoidedLoss(own, baseline) : null,
     nominalSaving: saving,
     ...limitSavings({ extraCost, saving }, own, baseline, plan.currentSetup),
-    ...(perLoss > 0 && { disaster: { place: own.disasterRecovery!.lostPlace, saving: perLoss } }),
+    ...(perLoss > 0 && { disaster: { place: getPricedPlace(own.disasterRecovery!), saving: perLoss } }),
     buysTargets: Object.values(baseline.verdicts).some((verdict) => verdict !== "met"),
     purchases: recommendation.purchases
       .filter(({ every }) => every > YEAR)

@@ -6,6 +6,7 @@ import type { ObjectiveVerdict } from "../../objectives/objectiveResultSchemas.j
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import { type DesignFeature, isBackupProtection, isPlacement } from "../../planner/designs/choices/designFeature.js";
 import { describeRepairContract, getFeatures, subtractFeatures } from "../../planner/designs/settingLabels.js";
+import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type { CandidateIdentity, ComparedOption, PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { type Inline, muted, paragraph, type Section, table } from "../format/document.js";
@@ -149,7 +150,8 @@ export function selectMainRows(plan: PlanSummary, max: number): ComparisonRow[] 
 export function listCostColumns(rows: readonly ComparisonRow[], currency: string): OptionColumn<JudgedOption>[] {
   const column = (header: string, cell: (option: JudgedOption) => string) => ({ header, target: "", cell });
   const isPriced = rows.some(({ option }) => isDowntimePriced(option));
-  const place = rows.find(({ option }) => option.siteLossCost !== undefined)?.option.disasterRecovery?.lostPlace;
+  const priced = rows.find(({ option }) => option.siteLossCost !== undefined)?.option.disasterRecovery;
+  const place = priced && getPricedPlace(priced);
   return flattenAndDropFalsy<OptionColumn<JudgedOption>>(
     column("Cost/yr", ({ infrastructure }) => formatRoughMoney(infrastructure, currency)),
     isPriced && column("Outages", (option) => formatDowntimeCost(option, currency)),

@@ -2,6 +2,7 @@ import { formatOnceIn } from "../../input/format/frequency.js";
 import { formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import { unique } from "../../kernel/collections.js";
+import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type { PriceRange } from "../../results/planChoiceSchemas.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { muted, paragraph, type Section, table } from "../format/document.js";
@@ -12,7 +13,8 @@ import { findTodayId } from "./evaluatedOptions.js";
 /** Builds the table of the choice for each range of prices of downtime, with today's setup if the plan knows it. */
 export function buildPriceRangesTable(plan: PlanSummary, ranges: readonly PriceRange[]): Section {
   const { currency, comparison, recommendation } = plan;
-  const { lostPlace, share, isLossRateStated } = recommendation!.disasterRecovery!;
+  const recovery = recommendation!.disasterRecovery!;
+  const { lostPlace, share, isLossRateStated } = recovery;
   const limits = ranges.map(({ fromCostPerHour }) =>
     formatMoneyAmount(Number(fromCostPerHour.toPrecision(2)), currency),
   );
@@ -43,7 +45,7 @@ export function buildPriceRangesTable(plan: PlanSummary, ranges: readonly PriceR
     describePercentile(share),
     years === undefined
       ? `The ranges leave out the loss of the ${lostPlace}.`
-      : `The ranges ${isLossRateStated ? "count" : "assume"} a lost ${lostPlace} ${formatOnceIn(years)}.`,
+      : `The ranges ${isLossRateStated ? "count" : "assume"} a lost ${getPricedPlace(recovery)} ${formatOnceIn(years)}.`,
   );
   return [
     table([...rows, ...todays], {

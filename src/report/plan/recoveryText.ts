@@ -9,6 +9,7 @@ import { YEAR } from "../../input/units/timeConstants.js";
 import { groupBy, unique } from "../../kernel/collections.js";
 import { SEARCHED_SIZE_FACTORS } from "../../planner/advice/recovery/dataSizeBreakEvens.js";
 import { getFeatures } from "../../planner/designs/settingLabels.js";
+import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type { DataSizeBreakEven, OptionRecoveries, RecoveryTargets } from "../../results/planRecoverySchemas.js";
 import type { PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
@@ -158,9 +159,11 @@ export function describeRecommendedRecovery(plan: PlanResult): string[] {
 
 /** Names the loss of the site that a plan's totals count: "a lost site once in 50 years". Undefined if they count none. */
 export function nameCountedLoss({ comparison }: PlanSummary): string | undefined {
-  const { lostPlace, yearsBetweenLosses: years } =
-    comparison?.rows.find((row) => row.siteLossCost)?.disasterRecovery ?? {};
-  return lostPlace && `a lost ${lostPlace} ${years === undefined ? "at a default rate" : formatOnceIn(years)}`;
+  const recovery = comparison?.rows.find((row) => row.siteLossCost)?.disasterRecovery;
+  const years = recovery?.yearsBetweenLosses;
+  return (
+    recovery && `a lost ${getPricedPlace(recovery)} ${years === undefined ? "at a default rate" : formatOnceIn(years)}`
+  );
 }
 
 /** States the rate of disasters on which a plan's choice rests; undefined if it rests on none. */
@@ -177,7 +180,8 @@ export function describeRecoveryWithoutDr(plan: PlanSummary): Message | undefine
   const own = plan.recommendation?.disasterRecovery;
   const priced = rows.flatMap((row) => (row.siteLossCost ? [row.disasterRecovery] : []));
   const isTimed = typeof recoveryTargets?.siteLoss.rto === "number";
-  return describeAssumedNewServers(priced.length > 0 || isTimed || dependsOnPrice ? [own, ...priced] : []);
+  if (priced.length > 0 || dependsOnPrice) return describeAssumedNewServers([own, ...priced]);
+  return describeAssumedNewServers(isTimed && own?.newServers ? [{ newServers: own.newServers }] : []);
 }
 
 /** Says that the totals leave out the loss of the site, if only the user's failure data made them do so. */

@@ -3,6 +3,7 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { describeRepairContract } from "../../planner/designs/settingLabels.js";
+import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type { ComparedOption, PlanResult } from "../../results/planResultSchema.js";
 import type { PlanSummary } from "../../results/planSummary.js";
 import { describePlanCauses, SERVER_FAILURES } from "../assessment/countedCauses.js";
@@ -116,7 +117,8 @@ export function buildAvoidedLossSection(plan: PlanResult, rows: readonly Strateg
     ...(baseline ? [{ header: "Loss avoided", cell: formatAvoided }] : []),
     ...listCostColumns(rows, currency),
   ];
-  const place = rows.find(({ option }) => option.siteLossCost !== undefined)?.option.disasterRecovery?.lostPlace;
+  const priced = rows.find(({ option }) => option.siteLossCost !== undefined)?.option.disasterRecovery;
+  const place = priced && getPricedPlace(priced);
   const besides = flattenAndDropFalsy(
     rows.some(({ option }) => option.credits) && "refunds to customers (SLA credits)",
     rows.some(({ option }) => option.dataLossCost) && "lost data",
@@ -151,7 +153,7 @@ export function buildStrategyComparison(plan: PlanResult, rows: readonly Strateg
   const columns = listVerdictColumns(plan);
   const availability = comparison.targets.find(({ objective }) => objective === "availability")?.label;
   const priceLoss = ({ disasterRecovery }: JudgedOption, header: string): Span[] =>
-    disasterRecovery?.costPerLoss !== undefined && header === titleSiteLoss(disasterRecovery.lostPlace)
+    disasterRecovery?.costPerLoss !== undefined && header === titleSiteLoss(getPricedPlace(disasterRecovery))
       ? [
           { text: "\n" },
           muted(
@@ -197,7 +199,7 @@ function explainBadDays(plan: PlanResult): string[] {
     `The last two columns show how long the service is down, and how much recent work is lost; ${formatPercent(recovery.share)} of outages end sooner.`,
     describeYearlyRecovery(serverFailure),
     recovery.costPerLoss !== undefined &&
-      `A lost ${recovery.lostPlace} is gone for good, unlike one with an outage; ${siteLossCost === undefined ? "no yearly figure includes it" : "the totals include it, and the downtime per year does not"}.`,
+      `A lost ${getPricedPlace(recovery)} is gone for good, unlike one with an outage; ${siteLossCost === undefined ? "no yearly figure includes it" : "the totals include it, and the downtime per year does not"}.`,
   );
 }
 

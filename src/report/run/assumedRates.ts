@@ -8,6 +8,7 @@ import { flattenAndDropFalsy, joinWithAnd } from "../../input/format/wordingHelp
 import { HOUR } from "../../input/units/timeConstants.js";
 import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
+import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type { ReportedAssumption } from "../../results/runResult.js";
 import { describeAssumedNewServers } from "../format/siteLossAssumptions.js";
 
@@ -45,11 +46,12 @@ export function describeGuessedSiteLoss(
   const counted = results.filter(({ cost }) => cost.yearsBetweenSiteLosses !== undefined);
   const [first] = counted;
   if (!first) return undefined;
-  const { lostPlace = "site", isLossRateStated } = first.disasterRecovery ?? {};
+  const { disasterRecovery: recovery } = first;
+  const place = recovery ? getPricedPlace(recovery) : "site";
   const rate = formatOnceIn(first.cost.yearsBetweenSiteLosses!);
   const guesses = flattenAndDropFalsy<Message>(
-    !isLossRateStated &&
-      say`The expected costs rest on a guess: a lost ${lostPlace} ${rate}${seeFlag("--site-loss-every")}.`,
+    !recovery?.isLossRateStated &&
+      say`The expected costs rest on a guess: a lost ${place} ${rate}${seeFlag("--site-loss-every")}.`,
     describeAssumedNewServers(counted.map(({ disasterRecovery }) => disasterRecovery)),
   );
   return guesses.length > 0 ? joinMessages(guesses, " ") : undefined;

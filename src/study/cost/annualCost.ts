@@ -5,6 +5,7 @@ import {
   type FailureDomainKind,
   listSitesWithNodes,
 } from "../../cluster/failureDomains/failureDomainSpec.js";
+import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
 import { readSentShare } from "../../cluster/linkLoad.js";
 import { countShelfSpares } from "../../cluster/repair/spareParts/shelfStock.js";
 import { YEAR } from "../../input/units/timeConstants.js";
@@ -141,7 +142,7 @@ function listItems(scenario: Scenario, design: PricedDesign, secondSite?: Second
     ? findSentRate(scenario, design)
     : (needs?.data?.writeRate ?? 0) * readSentShare(scenario);
   const { priceFactor: linePrice } = sizeRecoveryLink(scenario, design, true);
-  const otherZones = countRemoteCopies("zone", spec);
+  const otherZones = countOtherZones(spec);
   const writtenTbPerYear = (writeRate * YEAR) / TERABYTE;
   const quantities: Readonly<Record<string, number>> = {
     clusterLicence: paysForClusterLicense(scenario) ? buys.clusteredNodes : 0,
@@ -225,6 +226,13 @@ const countSeparateSites = ({ sites = [] }: Scenario["spec"]): number =>
 /** Counts the failure domains of a kind that receive a copy of everything written in the first one. */
 const countRemoteCopies = (wanted: FailureDomainKind, { sites = [] }: Scenario["spec"]): number =>
   Math.max(0, listSitesWithNodes(sites).filter(({ kind }) => kind === wanted).length - 1);
+
+/** Counts the further zones that receive the writes, whether or not the scenario names the region around them. */
+function countOtherZones(spec: Scenario["spec"]): number {
+  const [home, other] = listSitesWithNodes(spec.sites ?? []);
+  if (home?.kind !== "region" || other) return countRemoteCopies("zone", spec);
+  return Math.max(0, listOccupiedPlaces(spec, "zone").length - 1);
+}
 
 /** Returns the price list's item for a node: a purchased server or a rented instance. */
 export const getMachinePriceListKey = ({ items }: Scenario["prices"]): "server" | "instance" =>

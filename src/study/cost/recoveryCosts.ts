@@ -62,16 +62,18 @@ type StoredDesign = Pick<ClusterDesign, "buys" | "recoveryPoint"> & Partial<Pick
 
 /**
  * Whether a recovery strategy has a price. The link for a mere
- * backup is counted only if the targets depend on it, or if a copy is placed elsewhere.
+ * backup is counted only if the targets depend on it, or if a copy is placed elsewhere. A cloud's backups reach its other
+ * zones without one.
  */
-function paysForRecovery({ siteLoss: { recovery }, spec, objectives }: Scenario, { buys }: StoredDesign): boolean {
+function paysForRecovery(scenario: Scenario, { buys }: StoredDesign): boolean {
+  const { spec, objectives } = scenario;
+  const { recovery } = scenario.siteLoss;
   if (recovery.strategy === "none" || spec.recovery) return false;
   if (listCopies(spec.backup).some(isElsewhere)) return true;
   const [lostPlace] = objectives.lostPlaces ?? [];
   const hasBackup = spec.backup.isKept === true || buys.backup;
-  return (
-    recovery.isStated || (lostPlace !== undefined && hasBackup && listOccupiedPlaces(spec, lostPlace).length === 0)
-  );
+  const needsLink = lostPlace !== undefined && hasBackup && !staysInRegion(scenario);
+  return recovery.isStated || (needsLink && listOccupiedPlaces(spec, lostPlace).length === 0);
 }
 
 /** Lists the staff hours for testing a recovery at another site, and for running this many of them. */

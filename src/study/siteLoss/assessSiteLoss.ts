@@ -31,6 +31,7 @@ import { drillSiteLoss, screenSiteLoss } from "./drillSiteLoss.js";
 import { addLinkDelay, findWidestLostPlace, planRecovery, type SiteLossSubject } from "./planRecovery.js";
 import { findSlowLink } from "./recoveryLink.js";
 import { type RecoverySample, readRecoveryTime, sampleRecovery } from "./sampleRecovery.js";
+import { staysInRegion } from "./standby.js";
 
 /** Returns the share of incidents that a recovery time has to cover. */
 export const getRecoveryShare = ({ objectives: { compliance } }: Scenario): number => getIncidentShare(compliance);
@@ -185,8 +186,16 @@ function stopsWithPlaceOfCoordinators(
   );
 }
 
+/** A place of recovery in another zone is lost with its region, which leaves the design unprepared. */
+function dropLostStandby(subject: SiteLossSubject, lostPlace: LostPlace): SiteLossSubject {
+  const { scenario, design } = subject;
+  const { usualRecovery, ...siteLoss } = scenario.siteLoss;
+  if (lostPlace === "zone" || !usualRecovery || !staysInRegion(scenario)) return subject;
+  return { scenario: { ...scenario, siteLoss: { ...siteLoss, recovery: usualRecovery } }, design };
+}
+
 function recoverByStrategy(subject: SiteLossSubject, lostPlace: LostPlace): Recovery {
-  const { phases, ...recovery } = planRecovery(subject, lostPlace);
+  const { phases, ...recovery } = planRecovery(dropLostStandby(subject, lostPlace), lostPlace);
   return { ...recovery, sample: sampleRecovery(phases) };
 }
 

@@ -5,7 +5,8 @@ import type { DisasterRecovery } from "../../results/disasterRecoverySchema.js";
 import { readLossPrices } from "../../scenario/prices/dataPrices.js";
 import { assessSiteLoss } from "./assessSiteLoss.js";
 import { estimateYearlySiteLossCost } from "./expectedLoss.js";
-import { asksAboutSiteLoss, findCountedLoss, findWidestLostPlace, type SiteLossSubject } from "./planRecovery.js";
+import { asksAboutSiteLoss, findWidestLostPlace, type SiteLossSubject } from "./planRecovery.js";
+import { findPricedPlace, isLossPriced } from "./pricedLoss.js";
 import { summarizeDisasterRecovery } from "./summarizeRecovery.js";
 
 /** What the loss of a site adds to the result of a design. */
@@ -20,13 +21,12 @@ export interface EvaluatedSiteLoss {
 export function evaluateSiteLoss(subject: SiteLossSubject): EvaluatedSiteLoss {
   const { scenario } = subject;
   const { objectives } = scenario;
-  const lostPlace = findCountedLoss(scenario);
   const prices = readLossPrices(scenario);
   return {
     disasterRecovery: asksAboutSiteLoss(scenario) ? summarizeDisasterRecovery(subject) : undefined,
     rows: listSiteLossRows(objectives, (place) => assessSiteLoss(subject, place)),
-    yearlyCost: lostPlace
-      ? estimateYearlySiteLossCost(scenario, () => assessSiteLoss(subject, lostPlace), prices)
+    yearlyCost: isLossPriced(scenario)
+      ? estimateYearlySiteLossCost(scenario, () => assessSiteLoss(subject, findPricedPlace(scenario)), prices)
       : null,
   };
 }
@@ -38,8 +38,9 @@ const RESTORE_DEFAULTS = /^(backup\.(every|takes|logs|restore)|needs\.data\.|dat
 export function listSiteLossDefaults(subject: SiteLossSubject): AssumedDefault[] {
   const { scenario } = subject;
   if (!asksAboutSiteLoss(scenario) || scenario.spec.recovery) return [];
-  const { strategy } = assessSiteLoss(subject, findWidestLostPlace(scenario));
-  if (strategy !== scenario.siteLoss.recovery.strategy) return [];
+  const { strategy } = scenario.siteLoss.recovery;
+  const places = [findWidestLostPlace(scenario), findPricedPlace(scenario)];
+  if (places.every((place) => assessSiteLoss(subject, place).strategy !== strategy)) return [];
   const restores = strategy === "restore" && scenario.state === "stateful";
   const ofBackup = scenario.assumptions.filter(({ what }) => restores && RESTORE_DEFAULTS.test(what));
   return [...scenario.siteLoss.assumptions, ...ofBackup];

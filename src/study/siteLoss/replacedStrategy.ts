@@ -1,13 +1,15 @@
 import { buildClusterDesign } from "../../architectures/registry.js";
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
 import { assessSiteLoss } from "./assessSiteLoss.js";
-import { findWidestLostPlace, type SiteLossSubject } from "./planRecovery.js";
+import type { SiteLossSubject } from "./planRecovery.js";
+import { findPricedPlace } from "./pricedLoss.js";
+import { staysInRegion } from "./standby.js";
 
 /** Checks whether a design's own nodes at another site take over, so that it follows no recovery strategy. */
 export function takesOverElsewhere(subject: SiteLossSubject): boolean {
   const { scenario } = subject;
   if (scenario.spec.recovery) return true;
-  const lostPlace = findWidestLostPlace(scenario);
+  const lostPlace = staysInRegion(scenario) ? "zone" : findPricedPlace(scenario);
   if (listOccupiedPlaces(scenario.spec, lostPlace).length === 0) return false;
   const { strategy } = assessSiteLoss(subject, lostPlace);
   return strategy === "stretched" || strategy === "multi-site";

@@ -45,6 +45,6 @@ export function findStandby(subject: SiteLossSubject, survived?: LostPlace): Sta
 
 /** Whether the place of recovery is another zone of the same cloud region, which shares its network. */
 export const staysInRegion = (
-  { prices, objectives }: Pick<Scenario, "prices" | "objectives">,
+  { prices, objectives, recoversInOtherRegion }: Pick<Scenario, "prices" | "objectives" | "recoversInOtherRegion">,
   survived = objectives.lostPlaces?.[0],
-): boolean => prices.name === "cloud" && survived === "zone";
+): boolean => prices.name === "cloud" && survived === "zone" && !recoversInOtherRegion;

@@ -11,7 +11,7 @@ import type { OptionRecoveries, RecoveryTargets } from "../../../results/planRec
 import { findServerDataLoss } from "../../../study/dataLoss/serverDataLoss.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { estimateYearlySiteLossCost, findMeanOutage } from "../../../study/siteLoss/expectedLoss.js";
-import { findWidestLostPlace } from "../../../study/siteLoss/planRecovery.js";
+import { findPricedPlace } from "../../../study/siteLoss/pricedLoss.js";
 import { summarizeDisasterRecovery } from "../../../study/siteLoss/summarizeRecovery.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
@@ -52,7 +52,7 @@ function priceLoss(
   requirements: PlanRequirements,
 ): Pick<OptionRecoveries["disasterRecovery"], "costPerLoss" | "meanTime" | "yearsBetweenLosses"> {
   const { scenario } = candidate;
-  const findOutcome = () => assessSiteLoss(candidate, findWidestLostPlace(scenario));
+  const findOutcome = () => assessSiteLoss(candidate, findPricedPlace(scenario));
   const perYear = estimateYearlySiteLossCost(scenario, findOutcome, requirements);
   if (perYear === null) return {};
   const yearsBetweenLosses = scenario.siteLoss.mtbf / YEAR;

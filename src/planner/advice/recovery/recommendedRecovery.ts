@@ -7,7 +7,7 @@ import type { RecommendedRecovery } from "../../../results/planRecoverySchemas.j
 import type { RecoverySummary } from "../../../results/planSummary.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { priceSiteLoss } from "../../../study/siteLoss/expectedLoss.js";
-import { findWidestLostPlace } from "../../../study/siteLoss/planRecovery.js";
+import { findPricedPlace } from "../../../study/siteLoss/pricedLoss.js";
 import { summarizeDisasterRecovery } from "../../../study/siteLoss/summarizeRecovery.js";
 import { listRecoveryChoices } from "../../designs/choices/recoveryStrategies.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
@@ -55,7 +55,7 @@ export function findRecoveryBreakEven({
   chosen,
 }: SizedPlan): RecommendedRecovery["breakEven"] {
   if (!(requirements.downtimeCost > 0)) return undefined;
-  const place = findWidestLostPlace(chosen.scenario);
+  const place = findPricedPlace(chosen.scenario);
   const local = { ...requirements, objectives: withoutSiteLoss(requirements.objectives), siteLossFactor: 0 };
   const compare = (prepared: PlanCandidate, unprepared: PlanCandidate) => {
     const [extraCostPerYear, savingPerLoss] = [

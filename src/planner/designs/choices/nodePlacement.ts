@@ -18,7 +18,7 @@ import {
   listSpreadDomainKinds,
 } from "../../request/environment/assumedHostingEnvironment.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
-import { listCountedLosses, listPriceListNames } from "../../request/survivedPlace.js";
+import { coversWholeSite, listCountedLosses, listPriceListNames } from "../../request/survivedPlace.js";
 import { type DesignChoice, NO_CHANGE_DESIGN_CHOICE } from "./designChoice.js";
 import type { DesignFeature } from "./designFeature.js";
 import { countUsualZones } from "./platforms.js";
@@ -106,7 +106,7 @@ function placeInDomains(
 
 /**
  * Spreads nodes over the zones or racks of the environment, unless the request has its own failure domains: over two,
- * or three for a quorum. It also spreads them over as many regions or buildings.
+ * or three for a quorum. It also spreads them over as many regions or buildings, and over the zones of a described region.
  * @param enough if several nodes must serve, the sizes that survive the loss of one domain, fewest domains first. A
  * smaller cluster is not spread, since that would only add ways to fail.
  */
@@ -121,16 +121,16 @@ export function listZoneOrRackPlacements(
     design.majorityDecides ? USUAL_SPREAD_DOMAIN_COUNT : countUsualZones(context) || 2,
   );
   const count = enough.length === 0 ? defaultCount : (enough.find((size) => size.nodes <= nodes)?.domainCount ?? 0);
-  if (context.document.sites) return [];
   const near = listSpreadDomainKinds(
     context,
     design,
     findSpreadDomainKind,
     countUsualZones(context) > 0 ? "cloud" : undefined,
   );
-  const lost = context.base.objectives.lostPlaces ?? [];
+  if (context.document.sites)
+    return near.includes("zone") && count > 1 ? spreadWithinRegions(context, design, nodes, count) : [];
   // Designs that are stretched over sites to survive the loss of one leave no need for others.
-  const spreadsWide = context.spreadsWide && lost.every((place) => place === "zone");
+  const spreadsWide = context.spreadsWide && !coversWholeSite(context);
   const wide = spreadsWide ? listSpreadDomainKinds(context, design, findWideDomainKind) : [];
   return unique([...near, ...wide])
     .filter((kind) => !listKindsToSurvive(context).includes(kind))
@@ -139,17 +139,43 @@ export function listZoneOrRackPlacements(
         count > 1 && (!FACILITY_DOMAIN_KINDS.includes(kind) || count <= countAllowedDomains(context, design, kind)),
     )
     .map((kind) => {
-      const domains = ORDINALS.slice(0, count).map((ordinal) => ({ name: `${ordinal} ${kind}`, kind }));
-      return { ...buildPlacement(domains, domains, nodes, domains), isSpread: near.includes(kind) };
+      return { ...spreadEvenly(kind, count, nodes), isSpread: near.includes(kind) };
     });
+}
+
+function spreadEvenly(kind: FailureDomainKind, count: number, nodes: number): NodePlacement {
+  const domains = ORDINALS.slice(0, count).map((ordinal) => ({ name: `${ordinal} ${kind}`, kind }));
+  return buildPlacement(domains, domains, nodes, domains);
+}
+
+/** Spreads nodes over the zones of one of the regions that a request describes. Naming regions does not take their zones away. */
+function spreadWithinRegions(
+  context: ParsedPlanRequest,
+  design: ArchitectureTraits,
+  nodes: number,
+  zones: number,
+): NodePlacement[] {
+  if (context.needs.sites?.max === 1) return [];
+  const inZones = spreadEvenly("zone", zones, nodes);
+  return listNodePlacements(context, design, nodes).flatMap(({ changes: { sites = [] }, features }) => {
+    if (sites.length !== 1 || sites[0]!.kind !== "region") return [];
+    const { nodes: _, ...region } = sites[0]!;
+    return {
+      ...inZones,
+      features: [...features.filter(({ kind }) => kind === "namedDomains"), ...inZones.features],
+      changes: { sites: [{ ...region, inside: [...inZones.changes.sites!] }] },
+      isSpread: true,
+    };
+  });
 }
 
 /** Counts the facilities of a kind that a design may use. If a region can be lost, or a provider runs the cluster, zones are not sites of their own. */
 function countAllowedDomains(context: ParsedPlanRequest, design: ArchitectureTraits, kind?: FailureDomainKind): number {
-  const isWithinSite =
-    kind === "zone" &&
-    context.needs.sites?.max !== 1 &&
-    (listKindsToSurvive(context).includes("region") || countUsualZones(context) > 0);
+  const { max } = context.needs.sites ?? {};
+  // Beside targets for a zone alone, a limit on the sites is one on the zones.
+  const limitsZones = max !== undefined && context.base.objectives.lostPlaces?.[0] === "zone";
+  const hasRegions = listKindsToSurvive(context).includes("region") && !limitsZones;
+  const isWithinSite = kind === "zone" && max !== 1 && (hasRegions || countUsualZones(context) > 0);
   return isWithinSite ? USUAL_SPREAD_DOMAIN_COUNT : findMaxAllowedSites(context, design).max;
 }
 

@@ -54,7 +54,9 @@ function listAllowedChoices(
   // A stated strategy or place wins over the limit of one site. A target for the site still gets a restore in a cloud.
   const isInOneSite = max === 1 && (stated.strategy ?? stated.place) === undefined;
   if (isInOneSite && !context.base.objectives.lostPlaces?.length) return [];
-  if (cloud !== false) places.push(["cloud", !isRented ? "cloud" : lostPlace === "zone" ? "zone" : "region"]);
+  const isInRegion = lostPlace === "zone" && !stated.otherRegion;
+  const leavesRegion = isRented && !isInRegion && context.base.objectives.lostPlaces?.[0] === "zone";
+  if (cloud !== false) places.push(["cloud", !isRented ? "cloud" : isInRegion ? "zone" : "region"]);
   if (!isRented && !isInOneSite) places.push(["second-site", "second-site"]);
   const strategies = STRATEGIES.filter(
     (one) =>
@@ -81,6 +83,7 @@ function listAllowedChoices(
           ...stated,
           strategy,
           place,
+          ...(leavesRegion && { otherRegion: true }),
           // A prepared place waits for no servers.
           leadTime: undefined,
           ...declare,
@@ -126,9 +129,10 @@ export function listRecoveryChoices(
   const isStrategyStated = context.document.recovery?.strategy !== undefined;
   // Where one node carries the load, a warm standby is as fast as a hot one.
   const needsHot = countRecoveryNodes(local) > 1 || isStrategyStated;
-  // A standby is a further node. Only a target for the site, or a stated strategy, takes it beyond the limit on nodes.
+  // A standby is a further node. Only a target that needs it, or a stated strategy, takes it beyond the limit on nodes.
   const { maxNodes = Number.POSITIVE_INFINITY } = context.needs.constraints ?? {};
-  const hasRoom = spec.nodes < maxNodes || isStrategyStated || Boolean(context.base.objectives.lostPlaces?.length);
+  const isNeeded = context.base.objectives.lostPlaces?.some((place) => listOccupiedPlaces(spec, place).length === 0);
+  const hasRoom = spec.nodes < maxNodes || isStrategyStated || isNeeded;
   return allowed.filter(
     ({ strategy }) => (needsHot || strategy !== "hot-standby") && (hasRoom || !isStandby(strategy)),
   );

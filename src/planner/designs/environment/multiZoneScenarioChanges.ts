@@ -36,10 +36,12 @@ export function addMultiZoneStaffHours(
   design: ArchitectureTraits,
   placement: NodePlacement,
 ): NodePlacement {
-  const [first, ...further] = placement.changes.sites ?? [];
+  const { sites = [] } = placement.changes;
+  const [first, ...further] = sites[0]?.inside ?? sites;
+  const isAdded = placement.isSpread || !context.document.sites;
   const isCloud = placement.isSpread || resolveHostingEnvironment(context, context.base.prices.name) === "cloud";
   const isPriced = first?.kind === "zone";
-  if (!isCloud || !isPriced || further.length === 0 || context.document.sites || design.secondSite) return placement;
+  if (!isCloud || !isPriced || further.length === 0 || !isAdded || design.secondSite) return placement;
   const hours = createPlanPresetReader(context).count("hours a year for a further zone", "settings.places.zone.hours");
   const staffHours = Number(context.document.staffHours ?? 0) + further.length * hours;
   return { ...placement, changes: { ...placement.changes, staffHours } };

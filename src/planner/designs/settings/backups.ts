@@ -24,7 +24,7 @@ import { getIncidentShare } from "../../../objectives/verdict.js";
 import { findDataPrices } from "../../../scenario/prices/dataPrices.js";
 import { readBlock, type ScenarioFields, type SectionFields } from "../../../scenario/scenarioFields.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
-import { findCountedLoss } from "../../../study/siteLoss/planRecovery.js";
+import { findPricedPlace, isLossPriced } from "../../../study/siteLoss/pricedLoss.js";
 import { findBackupAfterLoss } from "../../../study/siteLoss/recoveryLink.js";
 import { warnOfUnplacedBackup } from "../../../study/siteLoss/unplacedBackup.js";
 import { allowsDatabaseReplica } from "../choices/platforms.js";
@@ -58,9 +58,10 @@ function createRpoTest(
   const local = [...listRtoRpoTargets(withoutSiteLoss(objectives).rpo), ...further].filter(({ of }) =>
     restoresAfter(candidate)(of),
   );
-  const counted = objectives.lostPlaces?.length
-    ? objectives.lostPlaces
-    : flattenAndDropFalsy(findCountedLoss(candidate.scenario));
+  const counted = flattenAndDropFalsy<LostPlace>(
+    objectives.lostPlaces,
+    isLossPriced(candidate.scenario) && findPricedPlace(candidate.scenario),
+  );
   const remote = [
     ...listSiteLossTargets(objectives.rpo, objectives),
     ...counted.flatMap((place) => further.map(({ seconds }) => ({ place, seconds }))),
