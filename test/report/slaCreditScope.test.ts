@@ -8,7 +8,8 @@ const TERMS = `slo: {target: 99.95%, window: month}
 slaCredit: {fee: $1000/month, below: {99.95%: 100%}}`;
 
 describe.each([
-  ["cluster", "architecture: active-passive"],
+  // The credits of a split brain rest on an approximate length, so the pair is one that cannot split.
+  ["cluster", "architecture: active-passive\nsafeguards: true"],
   ["stack", "stack: {services: {db: {architecture: active-passive}}}"],
 ])("the SLA credits of a %s", (_, design) => {
   const files = {
