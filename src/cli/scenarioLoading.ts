@@ -3,7 +3,11 @@ import type { ScenarioSource } from "../jobs/compare/alternativeBuilder.js";
 import type { PeekedFields, StatedScenario } from "../jobs/question/statedScenario.js";
 import { parseStatedDesign, parseStatedScenario, peekStatedScenario } from "../jobs/question/statedScenario.js";
 import type { ParsedValidScenario } from "../jobs/requests/resolveScenarioDesigns.js";
-import { resolveClusterOrStackOrThrow, resolveDesignOrThrow } from "../jobs/requests/resolveScenarioDesigns.js";
+import {
+  resolveClusterOrStackOrThrow,
+  resolveDesignOrThrow,
+  withStatedScope,
+} from "../jobs/requests/resolveScenarioDesigns.js";
 import type { ScenarioOverrides } from "../scenario/commandLineOverrides.js";
 import { parseAndNormalizeScenario } from "../scenario/parseNormalizedDocument.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
@@ -66,14 +70,14 @@ export function printScenarioInputWarnings(text: string, fileName: string, overr
 }
 
 /**
- * Reads a scenario and resolves its design.
+ * Reads a scenario and resolves its design, for a command that has no total.
  * @throws InputError listing every problem, including settings that do not fit the design.
  */
 export function loadScenarioAndClusterDesign(
   file: string | undefined,
   overrides: ScenarioOverrides,
 ): ScenarioWithDesign {
-  return resolveDesignOrThrow(readDesignScenario(file, overrides));
+  return resolveDesignOrThrow(withStatedScope(readDesignScenario(file, overrides)));
 }
 
 /**

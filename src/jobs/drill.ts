@@ -9,7 +9,7 @@ import type { ProgressCallback } from "../study/method/solverRunOptions.js";
 import type { JobOutcome } from "./jobOutcome.js";
 import type { DrillRequest } from "./question/drillRequest.js";
 import { parsePlatformDrill } from "./question/drillRequest.js";
-import { resolveStatedCluster } from "./question/statedScenario.js";
+import { resolveDrilledCluster } from "./question/statedScenario.js";
 
 /** What the front ends do differently. */
 interface DrillJobOptions {
@@ -31,7 +31,7 @@ export function drillJob(
 }
 
 function drillCluster(request: DrillRequest, { progress }: DrillJobOptions): ChaosExperimentResult {
-  const { scenario, design } = resolveStatedCluster(request.scenario, request.overrides);
+  const { scenario, design } = resolveDrilledCluster(request.scenario, request.overrides);
   return simulateChaosExperiment(scenario, design, scenario.experiment!, undefined, progress);
 }
 

@@ -1,13 +1,13 @@
 import { listRepairsNeedingCrew } from "../cluster/repair/repairsNeedingCrew.js";
 import type { PresetCatalog } from "../input/presets/catalog.js";
-import { createPresetDefaultsTracker, type PresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
+import { createPresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
 import { listLostPlaces } from "../objectives/siteLoss/siteLossTargets.js";
 import { buildClusterSpec, resolveDefaultDetectionTime } from "./buildClusterSpec.js";
 import { resolveDrillSpec } from "./drill/drillSection.js";
 import { withDefaultSites } from "./drill/experimentChecks.js";
 import { resolveChaosExperimentSpec } from "./drill/experimentSpec.js";
 import { expandEnvironmentToSections } from "./environment/expandIntoSections.js";
-import { countsLostSite, weighsDowntime } from "./environment/hazards.js";
+import { countsLostSite, countsPartitions, weighsDowntime } from "./environment/hazards.js";
 import { hasFasterGpuRepairs, hasGpuServerFailures } from "./gpuJob/gpuFailures.js";
 import { countGpusPerServer, withGpuServerPrices, withServerPriceOf } from "./gpuJob/gpuServers.js";
 import { findPlatformDataDefaults, resolvePlatformSection } from "./platformSection.js";
@@ -25,6 +25,7 @@ import {
 } from "./prices/priceLists.js";
 import { resolveRepairPrices, withoutCharge } from "./prices/repairPrices.js";
 import type { Scenario, ServiceStackSpec } from "./resolvedScenarioTypes.js";
+import { findSplitBrainRisk } from "./safeguards/splitBrain.js";
 import type { RawScenario } from "./schema.js";
 import {
   countTotalNodes,
@@ -76,22 +77,26 @@ export function buildScenario(
     { nodes, isStateful, isRented, usesManagedServices: stack?.usesManagedServices },
     catalog,
   );
-  const { scope, modeledOutages, simulatedCauses } = expansion.environment;
+  const { scope, modeledOutages } = expansion.environment;
   const gpusPerServer = countGpusPerServer(raw);
   const defaultModes = listDefaultFailureModes(catalog, gpusPerServer);
   const isModeled = scope !== "cluster";
   const platform = resolvePlatformSection(raw, catalog, describeClusterSize(raw));
-  const buildSpec = (withAdditions: boolean, from: PresetDefaultsTracker) =>
-    buildClusterSpec(withAdditions ? { ...raw, ...expansion.sections } : raw, nodes, {
+  const architecture = resolveArchitectureName(raw);
+  const buildSpec = (additions: typeof expansion.sections, from = createPresetDefaultsTracker(catalog)) =>
+    buildClusterSpec({ ...raw, ...additions }, nodes, {
       defaults: from,
       defaultModes,
       contract: getContract,
       platformData: platform && findPlatformDataDefaults(platform, nodes, raw.replication),
       isRented: list === "cloud",
     });
-  const spec = buildSpec(isModeled, defaults);
-  const otherSpec =
-    simulatedCauses.length > 0 ? buildSpec(!isModeled, createPresetDefaultsTracker(catalog)) : undefined;
+  const { network, ...sites } = expansion.sections;
+  const canSplit = (): boolean =>
+    findSplitBrainRisk({ spec: buildSpec({}), state: "stateful", platform, architecture }) !== undefined;
+  const additions = network && countsPartitions(raw, scope, canSplit) ? expansion.sections : sites;
+  const spec = buildSpec(isModeled ? additions : {}, defaults);
+  const otherSpec = Object.keys(additions).length > 0 ? buildSpec(isModeled ? {} : additions) : undefined;
   /** A field is used if omitting it would make the model need its default. */
   const isUsed = (field: "detection" | "mttr") => {
     const others = createPresetDefaultsTracker(catalog);
@@ -129,7 +134,7 @@ export function buildScenario(
   return {
     title: raw.title ?? fileName,
     description: raw.description,
-    architecture: resolveArchitectureName(raw),
+    architecture,
     ...(raw.gpus !== undefined && spec.checkpoints && { gpus: raw.gpus }),
     ...(gpusPerServer > 0 && { gpusPerServer }),
     spec: modeledOutages.length > 0 ? { ...spec, disruptions: [...(spec.disruptions ?? []), ...modeledOutages] } : spec,

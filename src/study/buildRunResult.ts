@@ -11,9 +11,8 @@ import { doubtDeniedTargets } from "./assessment/doubtTargets.js";
 import type { EvaluatedService } from "./assessment/evaluatedSystem.js";
 import { computeAnnualCost } from "./cost/annualCost.js";
 import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
-import type { UnavailabilityByCause } from "./environment/environmentOutages.js";
 import { rtoAndRpoExcludeEnvironment } from "./environment/removeEnvironmentOutages.js";
-import { listCountedSimulatedOutages, splitClusterDowntime } from "./forecast/clusterForecast.js";
+import { splitClusterDowntime } from "./forecast/clusterForecast.js";
 import { forecastProductionDowntime } from "./forecast/productionForecast.js";
 import {
   type ClusterAlone,
@@ -72,14 +71,13 @@ function forecastScopes(
 ): Pick<RunResult, "assessment" | "forecast"> {
   const scenario = withLongRunTargets(cluster.scenario);
   const hours = resolveServiceHours(scenario.objectives);
-  const { presetShare, ...split } = splitClusterDowntime(scenario, metrics);
+  const { presetShare, ...split } = splitClusterDowntime(scenario, metrics, alone !== undefined);
   // A sample that suffices for the environment's outages is too small for those of the cluster, which are far shorter.
   const isSwamped =
     metrics.solver !== "markov" && scenario.environment.scope !== "cluster" && scenario.environment.name !== "none";
   const whole: EvaluatedService = {
     ...split,
     ...((isSwamped || alone) && { ownUnavailability: getAlone().unavailability }),
-    ...(alone && { simulatedCauses: listCausesInSeries(scenario) }),
     objectives: scenario.objectives,
     rows: objectives,
     unavailability: metrics.perService.unavailability,
@@ -95,12 +93,4 @@ function forecastScopes(
     assessment: assessSystem({ environment: scenario.environment, whole, cost }),
     ...(forecast && { forecast }),
   };
-}
-
-/** Lists the simulated causes of the environment. One that adds no downtime may still lose writes in a wider scope. */
-function listCausesInSeries(scenario: Scenario): UnavailabilityByCause[] {
-  const counted = listCountedSimulatedOutages(scenario);
-  return scenario.environment.simulatedCauses.map(
-    (cause) => counted.find((outage) => outage.cause === cause) ?? { cause, unavailability: 0 },
-  );
 }

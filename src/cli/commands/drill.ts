@@ -9,7 +9,7 @@ import type { DrillQuestion, DrillRequest } from "../../jobs/question/drillReque
 import { createDrillRequest, parsePlatformDrill } from "../../jobs/question/drillRequest.js";
 import type { Flags } from "../../jobs/question/flagValues.js";
 import { MEASURED_FLAG_NAMES, prepareMeasuredDrill } from "../../jobs/question/measuredDrill.js";
-import { resolveStatedCluster } from "../../jobs/question/statedScenario.js";
+import { resolveDrilledCluster } from "../../jobs/question/statedScenario.js";
 import { drillsAllFaults, resolveSurvivalSubject } from "../../jobs/question/survivalSubject.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
 import { formatDrillAnswer } from "../../report/answer/drillAnswer.js";
@@ -137,7 +137,7 @@ export const parseCommandInputs = (flags: Flags) =>
       if (drillsAllFaults(flags)) return resolveSurvivalSubject(question);
       const request = createDrillRequest(question);
       return request.onCluster
-        ? resolveStatedCluster(request.scenario, request.overrides)
+        ? resolveDrilledCluster(request.scenario, request.overrides)
         : parsePlatformDrill(request);
     },
     () => parseOutputFlags(flags),

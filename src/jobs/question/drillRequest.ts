@@ -10,7 +10,7 @@ import { findChoice, listRepeatedFlagValues } from "./flagValues.js";
 import { createNodeFaultExperiment } from "./nodeFaultDrill.js";
 import { createSiteLossExperiment } from "./siteLossDrill.js";
 import type { PeekedFields, StatedScenario } from "./statedScenario.js";
-import { parseStatedScenario, peekStatedScenario, resolveStatedCluster } from "./statedScenario.js";
+import { parseStatedScenario, peekStatedScenario, resolveDrilledCluster } from "./statedScenario.js";
 
 /** What is stated for a drill. */
 export interface DrillQuestion {
@@ -57,7 +57,7 @@ export function createDrillRequest({ scenario, flags, readOverrides, note }: Dri
   const implied = onCluster ? {} : inferOverrides(document, flags);
   const given = onCluster ? { ...readOverrides(), ...(lostPlace && { "needs.survive": lostPlace }) } : {};
   const experiment = losesSite
-    ? createSiteLossExperiment(resolveStatedCluster(scenario, given), note)
+    ? createSiteLossExperiment(resolveDrilledCluster(scenario, given), note)
     : losesNode && createNodeFaultExperiment(flags);
   const overrides = onCluster
     ? { ...given, ...experiment, ...readTrialOverrides(flags, "experiment") }

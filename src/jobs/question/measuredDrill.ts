@@ -7,7 +7,7 @@ import type { ProgressCallback } from "../../study/method/solverRunOptions.js";
 import type { DrillRequest } from "./drillRequest.js";
 import type { Flags } from "./flagValues.js";
 import { listRepeatedFlagValues } from "./flagValues.js";
-import { resolveStatedCluster } from "./statedScenario.js";
+import { resolveDrilledCluster } from "./statedScenario.js";
 
 /** The flags that describe the request log of a real drill. */
 export const MEASURED_FLAG_NAMES = ["measured", "fault-at", "time-unit", "latency-unit"];
@@ -40,7 +40,7 @@ export function prepareMeasuredDrill(request: DrillRequest, flags: Flags): Measu
       "needs a scenario with an experiment section, which says when the fault happened",
       "experiment: {lasts: 5min, faults: [{at: 30s, kind: shutdown, for: 1min}]}",
     );
-  const { scenario, design } = resolveStatedCluster(request.scenario, request.overrides);
+  const { scenario, design } = resolveDrilledCluster(request.scenario, request.overrides);
   return {
     logFile,
     columns: listRepeatedFlagValues(flags.columns).join(),

@@ -6,7 +6,7 @@ import { parseScenario } from "../../scenario/parseScenario.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import type { ScenarioSource } from "../compare/alternativeBuilder.js";
 import type { ParsedValidScenario } from "../requests/resolveScenarioDesigns.js";
-import { resolveDesignOrThrow, withTitleOfDesign } from "../requests/resolveScenarioDesigns.js";
+import { resolveDesignOrThrow, withStatedScope, withTitleOfDesign } from "../requests/resolveScenarioDesigns.js";
 
 /** The scenario of a question, which a job may parse several times with other overrides. */
 export interface StatedScenario {
@@ -65,6 +65,13 @@ export function parseStatedScenario(
  */
 export const resolveStatedCluster = (stated: StatedScenario, overrides: ScenarioOverrides): ScenarioWithDesign =>
   resolveDesignOrThrow(parseStatedDesign(stated, overrides));
+
+/**
+ * Does the same for a drill.
+ * @throws InputError
+ */
+export const resolveDrilledCluster = (stated: StatedScenario, overrides: ScenarioOverrides): ScenarioWithDesign =>
+  resolveDesignOrThrow(withStatedScope(parseStatedDesign(stated, overrides)));
 
 /** The contents of a scenario, with normalized keys. Nothing in them is validated. */
 export interface PeekedFields {

@@ -6,7 +6,7 @@ import type { DrillQuestion } from "./drillRequest.js";
 import type { Flags } from "./flagValues.js";
 import { listRepeatedFlagValues } from "./flagValues.js";
 import type { StatedScenario } from "./statedScenario.js";
-import { peekStatedScenario, resolveStatedCluster } from "./statedScenario.js";
+import { peekStatedScenario, resolveDrilledCluster } from "./statedScenario.js";
 
 /** Whether the flags ask for every fault. */
 export const drillsAllFaults = ({ fault }: Flags): boolean =>
@@ -27,7 +27,7 @@ export function resolveSurvivalSubject({ scenario, flags, readOverrides }: Drill
     );
   if (listRepeatedFlagValues(flags.fault).length > 1)
     throw createInputError("--fault", "all cannot be combined with another fault; keep one of them");
-  return resolveStatedCluster(scenario, { ...inferDrilledDesign(scenario), ...readOverrides() });
+  return resolveDrilledCluster(scenario, { ...inferDrilledDesign(scenario), ...readOverrides() });
 }
 
 /** Gives a scenario that has only a `drill:` section the usual cluster of its platform. */

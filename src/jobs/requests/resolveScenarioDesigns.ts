@@ -1,10 +1,11 @@
 import type { DesignValidationError } from "../../architectures/architecture.js";
-import { InputError } from "../../input/diagnostics/inputError.js";
+import { InputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { unique } from "../../kernel/collections.js";
 import { quoteShellWord } from "../../report/format/assumptionsAndProvenance.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import type { ScenarioParseResult } from "../../scenario/parseScenario.js";
 import type { Scenario, ServiceStackSpec } from "../../scenario/resolvedScenarioTypes.js";
+import { toScenarioFields } from "../../scenario/scenarioFields.js";
 import type { ComparedScenario } from "../../study/compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../../study/design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
@@ -28,6 +29,17 @@ export function withTitleOfDesign(
   const { scenario } = parsed;
   const title = (architecture === undefined && scenario.platform?.name) || scenario.architecture;
   return { ...parsed, scenario: { ...scenario, title } };
+}
+
+/**
+ * Takes back the infrastructure scope that a price or an availability target brings by default. A drill, a trace and an
+ * exported model have no total and judge no availability, so they have only what the scenario states.
+ */
+export function withStatedScope(parsed: ParsedValidScenario): ParsedValidScenario {
+  const { scope, isScopeStated } = parsed.scenario.environment;
+  if (scope !== "infrastructure" || isScopeStated) return parsed;
+  const bare = unwrapOrThrowInputError(parsed.withDocument({ ...toScenarioFields(parsed.document), scope: "cluster" }));
+  return { ...bare, scenario: { ...bare.scenario, title: parsed.scenario.title } };
 }
 
 /** Lists the services of a stack that are clusters with nodes of their own. */

@@ -67,7 +67,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
     (code === USUAL_SAFEGUARDS_CODE && !includesStack(designs)) ||
     (isSplitBrainCode(code) && choice !== undefined && describeUnguardedDesigns(designs) !== undefined);
   return {
-    conclusion: describeChoice(comparison, choice).concat(describeGuessedSiteLoss(designs) ?? []),
+    conclusion: describeChoice(comparison, choice),
     tables: [
       ...buildTables(designs, choice, buildLegend(comparison, designs)),
       ...buildServiceDifferenceSections(comparison, MAX_LISTED_SERVICES),
@@ -82,6 +82,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
         describeUnpreparedSiteLoss(designs) ?? (!hasSiteTarget(designs) && describeSiteDataLosses(designs)),
         describeSharedThreats(designs) ?? describeWorseDataLosses(designs),
         describeHiddenDowntime(designs),
+        describeGuessedSiteLoss(designs),
         describeUncoveredPlace(
           designs,
           designs.find(preparesForSiteLoss)?.purchase.recovery?.disasterRecovery?.lostPlace,

@@ -76,7 +76,6 @@ export function buildRunAnswer(result: RunResult): Answer {
       `${isCluster(result) ? describeModeledDesign(result) : capitalize(result.understood)}: ${isJob(result) ? describeUsefulTime(result) : describeDowntime(result)}.`,
       assessment.targets.length === 0 && !isJob(result) && describeOutageLengths(result),
       !isJob(result) && describeMainCause(result),
-      describeGuessedSiteLoss([result]),
     ),
     tables: [
       showsDowntime ? [buildCausesTable(assessment, nameClusterFailures(result), describePlacement(result))] : [],
@@ -93,7 +92,7 @@ export function buildRunAnswer(result: RunResult): Answer {
       ),
       ...describeUncoveredFailures(result.failureTable),
       ...essential(describeUncoveredPlace([result], result.disasterRecovery?.lostPlace)),
-      ...essential(describeDataThreats(result.dataThreats)),
+      ...essential(describeDataThreats(result.dataThreats), describeGuessedSiteLoss([result])),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
       ...listWarningCaveats(dropWarningsCoveredByForecast(result)),
       ...essential(

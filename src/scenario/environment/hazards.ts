@@ -2,7 +2,7 @@
 
 import type { FailureDomainFields } from "../../cluster/failureDomains/sitesSection.js";
 import type { RawScenario } from "../schema.js";
-import { type DowntimeScope, resolveScope } from "./scope.js";
+import { coversEnvironment, type DowntimeScope, resolveScope } from "./scope.js";
 
 /** Whether downtime has a price or a limit, so that leaving out a cause of it would change the answer. */
 export const weighsDowntime = ({ downtimeCost, slaCredit, objectives }: RawScenario): boolean =>
@@ -37,3 +37,10 @@ export function countsLostSite(question: SiteLossQuestion): boolean {
 
 const listsSite = (domains: readonly FailureDomainFields[]): boolean =>
   domains.some(({ kind = "site", inside = [] }) => kind === "site" || listsSite(inside));
+
+/**
+ * Whether the model of a design has the partitions of its environment. They cost a design with a quorum or fencing one
+ * failover in several years, which is too little for a plan to simulate for each candidate, so no total counts that.
+ */
+export const countsPartitions = (raw: RawScenario, scope: DowntimeScope, canSplit: () => boolean): boolean =>
+  scope !== "infrastructure" || coversEnvironment(raw.objectives ?? {}, scope) || canSplit();

@@ -21,7 +21,7 @@ export interface HostingEnvironment {
   readonly otherOutages: readonly ScopedOutage[];
   /**
    * Causes whose effect depends on the design, so that they have to be simulated: partitions, and the zone of each of
-   * several sites. They are modeled unless the scope is the cluster.
+   * several sites. They are modeled unless the scope is the cluster, or `countsPartitions` leaves the partitions out.
    */
   readonly simulatedCauses: readonly string[];
   /**

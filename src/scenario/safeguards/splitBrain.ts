@@ -19,7 +19,12 @@ export const EVERY_NODE_WRITES =
 const inherent = (why: string): SplitBrainRisk => ({ why, isPreventable: false });
 
 /** Returns how a design can have split brain; undefined if it cannot, or has no data. */
-export function findSplitBrainRisk({ spec, state, platform, architecture }: Scenario): SplitBrainRisk | undefined {
+export function findSplitBrainRisk({
+  spec,
+  state,
+  platform,
+  architecture,
+}: Pick<Scenario, "spec" | "state" | "platform" | "architecture">): SplitBrainRisk | undefined {
   const { design } = createArchitectureTraitsLookup(architecture);
   const { nodes, quorum, fencing } = spec;
   if (state === "stateless" || nodes === 1 || runsSingleJob(design) || design.secondSite) return undefined;

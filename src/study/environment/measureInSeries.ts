@@ -16,7 +16,7 @@ import { coversEnvironment } from "../../scenario/environment/scope.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { getHourlyDowntimeCostProfile } from "../cost/outageCost.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
-import { listCountedSimulatedOutages } from "../forecast/clusterForecast.js";
+import { listSimulatedOutages } from "../forecast/clusterForecast.js";
 import { type Measurement, measureDesign } from "../measureDesign.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
 import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
@@ -35,9 +35,16 @@ export function canAddEnvironmentInSeries({ scenario, design }: ScenarioWithDesi
     name !== "none" &&
     scope === "infrastructure" &&
     !coversEnvironment(scenario.objectives, scope) &&
-    buildWorkloadTrackers(scenario, design).length === 0
+    // A job's useful time shrinks with the time that it is up. A backlog or a deadline depends on single outages.
+    buildWorkloadTrackers(scenario, design).length === (scenario.spec.checkpoints ? 1 : 0)
   );
 }
+
+/** Lists all outages that the environment adds to a cluster in its scope. */
+export const listOutagesInSeries = (scenario: Scenario): ExternalOutageProcess[] => [
+  ...listOutageProcesses(scenario.environment.modeledOutages),
+  ...listSimulatedOutages(scenario),
+];
 
 /** Enough for the percentiles of outages and years. No mean, price or verdict comes from this sample. */
 const SAMPLE_BUDGET = { maxEvents: 150_000, mttfEvents: 1_000 } as const;
@@ -59,11 +66,7 @@ export function measureInSeries(
   alone: Measurement,
   sample: ModelMetrics | undefined,
 ): Measurement {
-  const outages = [
-    ...listOutageProcesses(scenario.environment.modeledOutages),
-    ...listCountedSimulatedOutages(scenario),
-  ];
-  const means = addOutages(scenario, alone.metrics, outages);
+  const means = addOutages(scenario, alone.metrics, listOutagesInSeries(scenario));
   return {
     metrics: sample ? addSampledFigures(means, sample) : means,
     choice: alone.choice,
@@ -79,6 +82,7 @@ const addSampledFigures = (means: ModelMetrics, sample: ModelMetrics): ModelMetr
   ...(means.replications > 0 && { replications: means.replications, simulatedYears: means.simulatedYears }),
   effectiveSampleSize: means.effectiveSampleSize,
   splitBrain: sample.splitBrain,
+  work: { ...sample.work, ...means.work },
   notes: [...means.notes, SAMPLED_NOTE],
   warnings: means.warnings,
 });
@@ -144,6 +148,7 @@ function addOutages(scenario: Scenario, own: ModelMetrics, outages: readonly Ext
       // The reward is in units of the peak price, and these outages strike at any hour.
       ...(weighted && hourly && { [COST_WEIGHTED_DOWNTIME_REWARD]: add(weighted, down / hourly.peakFactor) }),
     },
+    ...(own.work && { work: slowDownJob(own.work, 1 - down) }),
     dearer: dearer && downtimeCost ? add(dearer, computeLongOutageSurcharge(outages, downtimeCost)) : dearer,
     credits: credits && slaCredit ? add(credits, computeAddedSlaCredits(outages, slaCredit, ownOutages)) : credits,
     notes: [...own.notes, ADDED_NOTE],
@@ -159,3 +164,15 @@ function listPhaseShares({ unavailability, disruption }: ExternalOutageProcess):
     [mending, unavailability * (1 - undetected)],
   ];
 }
+
+/** The figures of a job that are shares of the time or rates. The others are the same whenever it runs, apart from its length. */
+const JOB_RATES: readonly string[] = ["effectiveTime", "checkpointTime", "lostTime", "slowTime", "interruptionsPerDay"];
+
+/** Returns the figures of a job that can run only for this share of the time. */
+const slowDownJob = (work: Readonly<Record<string, Estimate>>, up: number): Record<string, Estimate> =>
+  Object.fromEntries(
+    Object.entries(work).map(([name, figure]) => [
+      name,
+      scaleEstimate(figure, JOB_RATES.includes(name) ? up : name === "jobTakes" ? 1 / up : 1),
+    ]),
+  );

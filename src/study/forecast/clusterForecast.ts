@@ -7,8 +7,8 @@ import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { computeMonteCarloMetrics } from "../../metrics/fromMonteCarlo.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
+import { NO_HOSTING_ENVIRONMENT } from "../../scenario/environment/hostingEnvironment.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
-import { findSplitBrainRisk } from "../../scenario/safeguards/splitBrain.js";
 import type { EvaluatedService } from "../assessment/evaluatedSystem.js";
 import { identifyBehavior } from "../design/identifyBehavior.js";
 import type { UnavailabilityByCause } from "../environment/environmentOutages.js";
@@ -19,14 +19,23 @@ import { buildMeasurementSpec } from "../method/buildMeasurementSpec.js";
 import { startEqualLengthMonteCarloRuns } from "../method/runMonteCarlo.js";
 import { DEFAULT_RUN_OPTIONS } from "../method/solverRunOptions.js";
 
+export const PARTITION_CAUSE = "partition";
+
 /** A cluster's downtime, divided between its own failures and those causes of the environment that are simulated. */
 interface ClusterDowntimeSplit extends Pick<EvaluatedService, "ownUnavailability" | "simulatedCauses"> {
   /** The share of its own downtime that comes from causes whose failure rates are presets. */
   readonly presetShare: number;
 }
 
-/** Divides one service's downtime by cause. The environment's causes that the model lacks get a short simulation. */
-export function splitClusterDowntime(scenario: Scenario, metrics: ModelMetrics): ClusterDowntimeSplit {
+/**
+ * Divides one service's downtime by cause. The environment's causes that the model lacks get a short simulation.
+ * @param isInSeries true if the metrics have those causes from that simulation.
+ */
+export function splitClusterDowntime(
+  scenario: Scenario,
+  metrics: ModelMetrics,
+  isInSeries = false,
+): ClusterDowntimeSplit {
   const { name, scope, modeledOutages, simulatedCauses } = scenario.environment;
   if (name === "none") return { presetShare: 1 };
   const isSimulated = ({ cause }: UnavailabilityByCause): boolean => simulatedCauses.includes(cause);
@@ -35,12 +44,18 @@ export function splitClusterDowntime(scenario: Scenario, metrics: ModelMetrics):
   const isBare = scope === "cluster";
   const own = causes.filter((cause) => isBare || !isSimulated(cause));
   const total = combineOutageUnavailability(own);
+  const simulated = isBare || isInSeries ? listSimulatedOutages(scenario) : causes.filter(isSimulated);
+  // Partitions that the scope leaves out may still lose writes in a wider one.
+  const unmodeled =
+    isBare || scenario.spec.network?.partitions?.length
+      ? []
+      : simulatedCauses.filter((cause) => cause === PARTITION_CAUSE);
 
   return {
     ownUnavailability: isBare && shared.length === 0 ? undefined : exactEstimate(total),
     presetShare:
       total > 0 ? combineOutageUnavailability(own.filter(({ cause }) => hasPresetRate(scenario, cause))) / total : 1,
-    simulatedCauses: isBare ? listSimulatedOutages(scenario) : causes.filter(isSimulated),
+    simulatedCauses: [...simulated, ...unmodeled.map((cause) => ({ cause, unavailability: 0 }))],
   };
 }
 
@@ -82,7 +97,14 @@ const addedCauses = new BoundedCache<ExternalOutageProcess[]>(32);
 export function listSimulatedOutages(scenario: Scenario): ExternalOutageProcess[] {
   const { scope, otherSpec, simulatedCauses } = scenario.environment;
   if (otherSpec === undefined) return [];
-  return getOrCompute(addedCauses, identifyBehavior(scenario), () => {
+  // Neither the lifetimes of the nodes nor the other outages of the environment are in the simulation.
+  const [own, other] = [scenario.spec, otherSpec].map(stopNodeFailures);
+  const key = identifyBehavior({
+    ...scenario,
+    spec: own,
+    environment: { ...NO_HOSTING_ENVIRONMENT, scope, otherSpec: other },
+  });
+  return getOrCompute(addedCauses, key, () => {
     const metrics = simulateWithoutNodeFailures(
       scope === "cluster" ? replaceSpecAndReapplyPlatform(scenario, otherSpec) : scenario,
     );
@@ -91,19 +113,6 @@ export function listSimulatedOutages(scenario: Scenario): ExternalOutageProcess[
     const length = (combineOutageUnavailability(causes) * YEAR) / metrics.perService.outagesPerYear.mean!;
     return causes.filter(({ cause }) => simulatedCauses.includes(cause)).map((cause) => toOutageProcess(cause, length));
   });
-}
-
-export const PARTITION_CAUSE = "partition";
-
-/**
- * Lists those of these outages that a total and an availability target count. A partition costs a design with a quorum or
- * fencing one failover in several years, which is too little for a plan to simulate for each of its candidates.
- */
-export function listCountedSimulatedOutages(scenario: Scenario): ExternalOutageProcess[] {
-  const canSplit = findSplitBrainRisk(scenario) !== undefined;
-  const isCounted = (cause: string): boolean => canSplit || cause !== PARTITION_CAUSE;
-  if (!scenario.environment.simulatedCauses.some(isCounted)) return [];
-  return listSimulatedOutages(scenario).filter(({ cause }) => isCounted(cause));
 }
 
 const toOutageProcess = ({ cause, unavailability }: UnavailabilityByCause, length: number): ExternalOutageProcess => ({

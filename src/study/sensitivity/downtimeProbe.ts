@@ -2,6 +2,7 @@ import { lazily } from "../../kernel/memoize.js";
 import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import type { RunResult } from "../../results/runResult.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
+import { canAddEnvironmentInSeries } from "../environment/measureInSeries.js";
 import type { WallClockLimit } from "../method/solverRunOptions.js";
 import {
   type BoundedValue,
@@ -10,6 +11,7 @@ import {
   isReportable,
   summarizeReadings,
 } from "./downtimeReadings.js";
+import { createSeriesReading } from "./seriesReadings.js";
 import { createMonteCarloReader, createRareEventReader, type DowntimeReader } from "./simulatedReadings.js";
 import { readEpisodes, readJobClosedForm, readMarkovChain } from "./solvedReadings.js";
 
@@ -47,13 +49,16 @@ export function createDowntimeProbe(
   limit: WallClockLimit,
   effort = 1,
 ): DowntimeProbe | null {
-  const readers: DowntimeReader[] = [
+  const inSeries = canAddEnvironmentInSeries(baseline) ? createSeriesReading() : undefined;
+  const measured = inSeries?.isolate(baseline) ?? baseline;
+  const methods: DowntimeReader[] = [
     ({ scenario, design }) => (result.isClosedForm ? readJobClosedForm(scenario.spec, design.model) : null),
     ({ design }) => (result.solver === "markov" ? readMarkovChain(design.model) : null),
-    createEpisodeReader(baseline, effort),
-    ...(result.solver === "monte-carlo" ? [] : [createRareEventReader(baseline, effort)]),
-    createMonteCarloReader(baseline, effort, limit),
+    createEpisodeReader(measured, effort),
+    ...(result.solver === "monte-carlo" ? [] : [createRareEventReader(measured, effort)]),
+    createMonteCarloReader(measured, effort, limit),
   ];
+  const readers = inSeries ? methods.map(inSeries.addEnvironment) : methods;
   for (const [index, read] of readers.entries()) {
     const base = read(baseline);
     if (!base) continue;
