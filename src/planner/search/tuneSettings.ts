@@ -1,8 +1,12 @@
+import { maxBackupAge } from "../../cluster/backupSchedule.js";
+import { listDataThreats } from "../../cluster/disruption/dataThreatSections.js";
+import { computeDataThreatOutcome } from "../../cluster/repair/cleanCopy.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { listSubsets, sumBy } from "../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../kernel/memoize.js";
-import { findDataPrices } from "../../scenario/prices/dataPrices.js";
+import { findDataPrices, priceLostWrites } from "../../scenario/prices/dataPrices.js";
 import type { ScenarioFields } from "../../scenario/scenarioFields.js";
+import { priceDataThreat } from "../../study/dataThreats/dataLossCost.js";
 import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "../designs/choices/designChoice.js";
 import { applyTuningToCandidate } from "../designs/deriveCandidate.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
@@ -114,9 +118,9 @@ export function tuneCandidate(
   const others = helping.filter((setting) => !forData.includes(setting) && isAffordable(setting));
   let best = minimizeSettings([], others, assess, requirements);
   if (best && forData.length > 0) {
-    const dataCost = sumDataCost(best.assessment, requirements);
-    const isWithinMax = conservativeTotalCost(best.assessment, requirements) - dataCost < max;
-    const paying = isWithinMax && dataCost > 0 ? forData.filter(isAffordable) : [];
+    const maxSaving = boundDataSaving(best.assessment, requirements);
+    const isWithinMax = conservativeTotalCost(best.assessment, requirements) - maxSaving < max;
+    const paying = isWithinMax && maxSaving > 0 ? forData.filter(isAffordable) : [];
     best = minimizeSettings(best.kept, paying, assess, requirements) ?? best;
   }
   return best && best.kept.length > 0 ? best.assessment : null;
@@ -176,14 +180,35 @@ function isWithinReach(
   if (typeof compliance === "number" && kept < compliance) return false;
   const { downtimeCost: shape } = candidate.scenario;
   if (shape?.later || shape?.profile || requirements.slaCredit) return true;
-  const maxSaving = savedSeconds * requirements.downtimeCost + sumDataCost(untuned, requirements);
+  const maxSaving = savedSeconds * requirements.downtimeCost + boundDataSaving(untuned, requirements);
   return conservativeTotalCost(untuned, requirements) - maxSaving < max;
 }
 
-/** Returns the part of a total that is due to lost data, including that of a lost site. */
-function sumDataCost({ candidate, metrics }: CandidateAssessment, requirements: PlanRequirements): number {
+/** Returns the most that fresher backups could save of a total: the cost of its lost data, including that of a lost site. */
+function boundDataSaving({ candidate, metrics }: CandidateAssessment, requirements: PlanRequirements): number {
   const { dataLoss, siteLoss } = computeCandidateCost(candidate, metrics, requirements);
-  return (dataLoss ?? 0) + (siteLoss ?? 0) - estimateSiteDowntimeCost(candidate, requirements);
+  return (
+    (dataLoss ?? 0) +
+    (siteLoss ?? 0) -
+    estimateSiteDowntimeCost(candidate, requirements) -
+    boundUnnoticedLoss(candidate, requirements)
+  );
+}
+
+/**
+ * Returns the yearly cost of data threats that is left with the freshest backups, which save at most the age of today's.
+ * It is 0 with a stated price of data, since a slightly smaller chance of losing all of it may then be worth more.
+ */
+function boundUnnoticedLoss({ scenario }: PlanCandidate, requirements: PlanRequirements): number {
+  const prices = findDataPrices(scenario, requirements);
+  if (!prices?.isAssumed || scenario.dataValue !== undefined) return 0;
+  const { spec } = scenario;
+  return sumBy(listDataThreats(spec), (threat) => {
+    const outcome = computeDataThreatOutcome(threat, spec.backup);
+    const { lostWrites, allData } = priceDataThreat(outcome, prices);
+    const maxSaving = outcome.incidentsPerYear * priceLostWrites(prices, maxBackupAge(spec.backup));
+    return Math.max(0, lostWrites + allData - maxSaving);
+  });
 }
 
 /** Whether every missed objective can be helped by one of these settings. */
