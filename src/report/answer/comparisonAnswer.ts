@@ -29,6 +29,7 @@ import {
   explainServerCounts,
 } from "../comparison/summaryText.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
+import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { type Block, type Inline, muted, paragraph, type Section } from "../format/document.js";
 import { formatTargetName } from "../format/labels.js";
@@ -83,6 +84,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
         describeSharedThreats(designs) ?? describeWorseDataLosses(designs),
         describeHiddenDowntime(designs),
         describeGuessedSiteLoss(designs),
+        describeAssumedDataPrice(designs.find(({ cost }) => cost.isDataPriceAssumed)?.cost),
         describeUncoveredPlace(
           designs,
           designs.find(preparesForSiteLoss)?.purchase.recovery?.disasterRecovery?.lostPlace,

@@ -74,8 +74,7 @@ function describeRecommendedDesign(plan: PlanSummary): string {
   if (plan.comparison?.dependsOnPrice) return `${DEPENDS_ON_PRICE} If that is next to nothing, use ${design}.`;
   const { choice } = plan.recommendation!;
   // Neither a job with spares nor a standby in another zone of the site is HA or DR, but both are redundancy.
-  const isRedundant = candidate.nodes > 1 || getFeatures(candidate).some(({ kind }) => kind === "recovery");
-  return choice === "neither" && isRedundant ? `Use ${design}.` : `${OPENINGS[choice]} ${design}.`;
+  return choice === "neither" && candidate.nodes > 1 ? `Use ${design}.` : `${OPENINGS[choice]} ${design}.`;
 }
 
 /** Adds to the name of the recommended design where it runs, and a witness that it needs elsewhere. */

@@ -15,6 +15,7 @@ import { nameCountedCauses, nameOwnFailures } from "../assessment/countedCauses.
 import { buildJobBill, describeJobOrder } from "../capacity/jobOrder.js";
 import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { dropWarningsCoveredByForecast, getServiceMetrics } from "../forecast/phrases.js";
+import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { type Inline, table } from "../format/document.js";
 import { capitalize, formatCauseLabel, formatWholePercent } from "../format/labels.js";
@@ -92,7 +93,11 @@ export function buildRunAnswer(result: RunResult): Answer {
       ),
       ...describeUncoveredFailures(result.failureTable),
       ...essential(describeUncoveredPlace([result], result.disasterRecovery?.lostPlace)),
-      ...essential(describeDataThreats(result.dataThreats), describeGuessedSiteLoss([result])),
+      ...essential(
+        describeDataThreats(result.dataThreats),
+        describeGuessedSiteLoss([result]),
+        describeAssumedDataPrice(result.cost),
+      ),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
       ...listWarningCaveats(dropWarningsCoveredByForecast(result)),
       ...essential(

@@ -45,7 +45,7 @@ export const listLeadingColumns = (designs: readonly ComparedDesign[]): TableCol
 export function describeCostScope(results: readonly Pick<ComparableResult, "cost">[]): Message {
   const priced = results.filter(({ cost }) => cost.total).length;
   if (priced === 0) return say`Costs leave out downtime${advice`; add it with ${flag("--downtime-cost")}`}.`;
-  return `Costs include infrastructure and expected losses${priced < results.length ? ", where its cost is set" : ""}.`;
+  return `Costs include infrastructure and expected losses${priced < results.length ? ", where downtime has a price" : ""}.`;
 }
 
 /** Describes the workload that all designs are sized for, without a period. */

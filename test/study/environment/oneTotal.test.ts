@@ -42,7 +42,8 @@ describe("the environment in series", () => {
     const loads = parseValidScenario(text).environment.modeledOutages.map(
       ({ every, found, mended }) => (found.mean + mended.mean) / every.mean,
     );
-    const expected = 1 - loads.reduce((up, load) => up / (1 + load), 1000 / 1010);
+    const alone = evaluateScenarioText(SERVER, { method: "exact" }).availability.mean;
+    const expected = 1 - loads.reduce((up, load) => up / (1 + load), alone);
     const { unavailability, cost } = evaluateScenarioText(text);
     expect(loads.length).toBeGreaterThan(1);
     // The environment is over a hundredth of the downtime, and the solver's error is under a ten-thousandth.
