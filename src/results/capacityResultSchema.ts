@@ -9,6 +9,7 @@ import { messagesField } from "../metrics/messageSchemas.js";
 import { sizingAssessmentField } from "./assessmentSchema.js";
 import { defaultCountsField } from "./assumptionSchemas.js";
 import { budgetField } from "./budgetSchema.js";
+import { disasterRecoverySchema } from "./disasterRecoverySchema.js";
 import { columnsField, purchaseSchema } from "./purchaseSchema.js";
 import { runResultSchema } from "./runResult.js";
 import { unusedInputWarningsField } from "./unusedInputWarnings.js";
@@ -32,6 +33,17 @@ export const capacityPlanResultSchema = z.object({
     "At the last step and in the scope that decides, simulated or solved, without patching.",
   ),
   assessment: sizingAssessmentField.describe("Of purchase.hosts nodes at today's load, with patching."),
+  losses: runResultSchema.shape.cost
+    .pick({ siteLoss: true, yearsBetweenSiteLosses: true, isDataPriceAssumed: true })
+    .extend({
+      lacksBackup: z
+        .boolean()
+        .exactOptional()
+        .describe("True if siteLoss prices the loss of all data, because no copy survives the site."),
+    })
+    .exactOptional()
+    .describe("What the total in assessment rests on, if it counts a lost site or assumes the price of lost writes."),
+  disasterRecovery: disasterRecoverySchema.exactOptional().describe("Present if that total counts a lost site."),
   solver: runResultSchema.shape.solver
     .exactOptional()
     .describe("The solver that gave the downtime in assessment. The queue of a fleet counts as markov."),

@@ -29,7 +29,7 @@ const totalCost = numberSchema.describe("All orders, plus the yearly costs until
 const downtimePerYear = numberSchema.describe("Seconds per year for one VM or service, in the scope that decides.");
 const downtimeCostPerYear = numberSchema
   .nullable()
-  .describe("For one cluster, it includes lost data. Null if downtime has no price.");
+  .describe("For a load, it includes lost data, SLA credits and a lost site. Null if no loss has a price.");
 
 const order = z.object({
   after,

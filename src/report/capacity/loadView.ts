@@ -1,4 +1,5 @@
 import { formatPointEstimate } from "../../input/format/estimates.js";
+import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { advice, flag, flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
@@ -17,15 +18,18 @@ import type {
   ValueWithPresetBounds,
   ZoneLossHeadroomAnalysis,
 } from "../../results/capacityResultSchema.js";
+import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
 import { essential, optional } from "../answer/answer.js";
 import { buildCausesTable, describeTargetsAtRisk, findAvailabilityTarget } from "../answer/downtimeByScope.js";
 import { listTargetRows } from "../answer/targetRows.js";
 import { SERVER_FAILURES } from "../assessment/countedCauses.js";
+import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { list, paragraph, type Section, table, titledSection, verdictMark } from "../format/document.js";
 import { capitalize, formatCauseLabel } from "../format/labels.js";
 import { chart } from "../html/reportDocument.js";
 import { getAdviceTone } from "../html/sharedReportParts.js";
+import { describeGuessedSiteLoss } from "../run/assumedRates.js";
 import { describeLatency } from "./latencyText.js";
 import {
   concludeLoad,
@@ -58,6 +62,7 @@ export function viewLoad(result: CapacityPlanResult): PurchaseView {
       outOfReach ? explainOutOfReach(result) : describeGrowth(result),
       describeLatency(result),
       assessment && [...describeTargetsAtRisk(assessment), describeCapacityCost(result)],
+      describeLossAssumptions(result),
       LOAD_SHARING_EXPLANATIONS[spread],
     ),
     groups: purchase ? [{ introduction: [], purchase, sizes: buildLoadSizes(result, purchase), chart: "demand" }] : [],
@@ -155,6 +160,21 @@ function describeCapacityCost({ architecture, assessment, purchase }: CapacityPl
   const total =
     annualCost > infrastructureCost ? `, or about ${formatRoughMoney(annualCost, currency)} with downtime` : "";
   return `The ${architecture} cluster costs ${formatMoneyAmount(infrastructureCost, currency)} a year${total}.`;
+}
+
+/** Says what the total with downtime rests on. A quoted purchase shows no such total. */
+function describeLossAssumptions({ losses, disasterRecovery, purchase, currency }: CapacityPlanResult): Message[] {
+  if (!losses || isQuotedPurchase(purchase)) return [];
+  const { siteLoss, lacksBackup } = losses;
+  const flags = advice` (see ${flag("--backup-every")}, or ${flag("--state", "stateless")})`;
+  const sentences = flattenAndDropFalsy<Message>(
+    lacksBackup &&
+      Boolean(siteLoss) &&
+      say`Of that total, ${formatRoughMoney(siteLoss!, currency)} is for a lost ${getPricedPlace(disasterRecovery!)}, because the nodes are taken to hold data that has no backup elsewhere${flags}.`,
+    describeGuessedSiteLoss([{ cost: losses, disasterRecovery }]),
+    describeAssumedDataPrice(losses),
+  );
+  return sentences.length > 0 ? [joinMessages(sentences, " ")] : [];
 }
 
 /** Says what growth means if no later order does. Without a purchase, it names the last step. */

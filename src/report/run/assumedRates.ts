@@ -39,10 +39,13 @@ export function describeGuessedDisasters(assumptions: Assumptions): string | und
   return rates[0] && `This rests on a guess: ${joinWithAnd(rates)}.`;
 }
 
+interface SiteLossBasis {
+  readonly cost: Pick<ComparableResult["cost"], "yearsBetweenSiteLosses">;
+  readonly disasterRecovery?: ComparableResult["disasterRecovery"] | undefined;
+}
+
 /** States the guesses by which the costs of these results count a lost site; undefined if none does, or if nothing is guessed. */
-export function describeGuessedSiteLoss(
-  results: readonly Pick<ComparableResult, "cost" | "disasterRecovery">[],
-): Message | undefined {
+export function describeGuessedSiteLoss(results: readonly SiteLossBasis[]): Message | undefined {
   const counted = results.filter(({ cost }) => cost.yearsBetweenSiteLosses !== undefined);
   const [first] = counted;
   if (!first) return undefined;

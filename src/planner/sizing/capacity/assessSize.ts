@@ -12,12 +12,11 @@ import type { ObjectiveRow } from "../../../objectives/objectiveResultSchemas.js
 import type { ObjectiveName } from "../../../objectives/registry.js";
 import { getObjectiveDefinition } from "../../../objectives/registry.js";
 import { judgeDowntimeWithFewMeasurements } from "../../../objectives/smallSampleVerdicts.js";
-import type { Assessment } from "../../../results/assessmentSchema.js";
+import { type Assessment, sumAnnualCost } from "../../../results/assessmentSchema.js";
 import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
-import type { RunResult } from "../../../results/runResult.js";
+import type { CostResult, RunResult } from "../../../results/runResult.js";
 import { changeScope } from "../../../scenario/environment/hostingEnvironment.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
-import { isWithinScope } from "../../../scenario/environment/scope.js";
 import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { assessSystem } from "../../../study/assessment/assessSystem.js";
@@ -25,8 +24,14 @@ import { moveToScope } from "../../../study/assessment/judgeInScope.js";
 import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import type { UnavailabilityByCause } from "../../../study/environment/environmentOutages.js";
-import { combineUnavailability, listEnvironmentOutages } from "../../../study/environment/environmentOutages.js";
-import { computeLongOutageSurcharge } from "../../../study/environment/externalOutageCosts.js";
+import { combineUnavailability } from "../../../study/environment/environmentOutages.js";
+import {
+  computeAddedSlaCredits,
+  computeLongOutageSurcharge,
+  type ExternalOutageProcess,
+  listOutageProcesses,
+} from "../../../study/environment/externalOutageCosts.js";
+import { listSimulatedOutages } from "../../../study/forecast/clusterForecast.js";
 import type { HostPatching } from "../../../study/stack/pools/hostMaintenance.js";
 import { listOverloadRows } from "../../../study/workload/loadHeadroom.js";
 import { computePeakLoadMetrics } from "../../designs/peakLoadLatency.js";
@@ -131,6 +136,35 @@ export function boundUnavailability(
   return moveToScope({ ...environment, modeledOutages: [] }, { unavailability }, scope).mean!;
 }
 
+/** Returns the annual costs of a size, with the outages that a scope adds to those of its cluster. */
+export function priceSizeInScope(size: EvaluatedSize, scope: DowntimeScope): CostResult {
+  const { scenario, result } = size;
+  const { downtimeCost, slaCredit } = scenario;
+  const { outage, credits } = result.cost;
+  const { unavailability, outagesPerYear } = result.perService;
+  const added = getKnownShare(size, scope) - (unavailability.mean ?? size.patching ?? 0);
+  const own = { perYear: outagesPerYear.mean ?? 0, unavailability: unavailability.mean ?? 0 };
+  // Only these prices depend on the lengths of single outages, which can take a simulation.
+  const outages = (downtimeCost?.later ?? slaCredit) ? listAddedOutages(scenario, scope) : [];
+  const add = (cost: Estimate, amount: number): Estimate => shiftEstimate({ ...cost, mean: cost.mean ?? 0 }, amount);
+  return {
+    ...result.cost,
+    outage:
+      outage &&
+      add(outage, added * YEAR * downtimeCost!.perSecond + computeLongOutageSurcharge(outages, downtimeCost!)),
+    credits: credits && add(credits, computeAddedSlaCredits(outages, slaCredit!, own)),
+  };
+}
+
+const listAddedOutages = (scenario: Scenario, scope: DowntimeScope): ExternalOutageProcess[] => [
+  ...listOutageProcesses(changeScope(scenario.environment, scope).modeledOutages),
+  ...(scope === "cluster" ? [] : listSimulatedOutages(scenario)),
+];
+
+/** Returns all that the total of a size adds to its bill each year; null if no loss has a price. */
+export const sumExpectedLoss = (size: EvaluatedSize, scope: DowntimeScope): number | null =>
+  sumAnnualCost({ ...priceSizeInScope(size, scope), infrastructure: 0 })?.mean ?? null;
+
 /**
  * Assesses the size that a capacity plan recommends, against every target of the request.
  * @param load the load that its nodes share; undefined if it is sharded.
@@ -173,8 +207,6 @@ export function assessSize(
       : [{ name, asked: "as stated", got: "not evaluated; use hasim plan", verdict: "inconclusive" }];
   };
   const environment = changeScope(scenario.environment, scope);
-  const added = getKnownShare(size, scope) - (result.perService.unavailability.mean ?? size.patching ?? 0);
-  const { outage } = result.cost;
   return assessSystem({
     environment,
     whole: {
@@ -188,11 +220,7 @@ export function assessSize(
       inputs: scenario.spec,
       rto: result.rto,
     },
-    cost: {
-      ...result.cost,
-      infrastructure,
-      outage: outage && shiftEstimate({ ...outage, mean: outage.mean ?? 0 }, priceAddedOutages(scenario, scope, added)),
-    },
+    cost: { ...priceSizeInScope(size, scope), infrastructure },
   });
 }
 
@@ -206,14 +234,3 @@ const NO_OTHER_METRICS = {
   rto: null,
   rpo: null,
 };
-
-/** Returns the annual cost of the share of time that a scope adds to the cluster's downtime. */
-function priceAddedOutages({ environment, downtimeCost }: Scenario, scope: DowntimeScope, added: number): number {
-  const outages = listEnvironmentOutages({ environment }).flatMap(({ cause, rate, unavailability }) => {
-    const disruption = environment.otherOutages.find(({ origin }) => origin === cause);
-    return disruption && isWithinScope(disruption.scope, scope)
-      ? { cause, perYear: rate * YEAR, unavailability, disruption }
-      : [];
-  });
-  return added * YEAR * downtimeCost!.perSecond + computeLongOutageSurcharge(outages, downtimeCost!);
-}

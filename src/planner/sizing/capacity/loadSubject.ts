@@ -11,7 +11,7 @@ import { sizeForLoad } from "../../designs/safeSizes.js";
 import type { ParsedPlanRequest } from "../../request/planRequest.js";
 import type { Redundancy, SizeCosts, SizingSubject } from "../purchase/chooseSize.js";
 import type { EvaluatedSize } from "./assessSize.js";
-import { boundBySmallerSize, estimateSizeInScope, getKnownShare, toUpperBound } from "./assessSize.js";
+import { boundBySmallerSize, estimateSizeInScope, getKnownShare, sumExpectedLoss, toUpperBound } from "./assessSize.js";
 import { derateLoad } from "./demandGrowthSteps.js";
 import { isSolvedAsQueue } from "./evaluateSize.js";
 import type { RequiredSizes } from "./requiredSizes.js";
@@ -109,17 +109,18 @@ export function createLoadSubject(
         hostDowntimePerYear: Math.min(downtimePerYear, getKnownShare(size, "cluster") * YEAR),
         ...(!isSampled && { maxDowntimePerYear: Math.min(1, estimate.high) * YEAR }),
         maintenanceDowntimePerYear: (size.patching ?? 0) * YEAR,
-        downtimeCostPerYear: downtimeCost
-          ? downtimePerYear * downtimeCost.perSecond + (size.result.cost.dataLoss ?? 0)
-          : null,
+        downtimeCostPerYear: sumExpectedLoss(size, scope),
         meetsTarget: verdict === "met",
         verdict,
         ...describeAllowedDowntime(objectives),
       };
     },
     getCostError(nodes) {
-      const { low, high } = estimateSizeInScope(evaluate(nodes), scope);
-      return ((high - low) / 2) * YEAR * downtimeCost!.perSecond;
+      const size = evaluate(nodes);
+      const { low, high } = estimateSizeInScope(size, scope);
+      const { credits } = size.result.cost;
+      const ofCredits = credits?.mean ? credits.high - credits.low : 0;
+      return ((high - low) * YEAR * (downtimeCost?.perSecond ?? 0) + ofCredits) / 2;
     },
     // The cost of downtime counts neither a collapse nor slow requests, and a shard's design decides its standbys.
     isSpareWorthPriced: spread === "shared" && !spec.requestsWithTimeout && !hasLatencyTarget,

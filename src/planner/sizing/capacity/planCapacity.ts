@@ -11,6 +11,7 @@ import type { CapacityPlanResult, NodeCountMilestone } from "../../../results/ca
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { listDefaultPricesOfDesign } from "../../../study/cost/defaultPrices.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
+import { listUnplacedBackupWarnings } from "../../../study/siteLoss/unplacedBackup.js";
 import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
 import { assumeAvailability } from "../../request/assumedInputs.js";
@@ -29,6 +30,7 @@ import { derateLoad, findCurrentLoad } from "./demandGrowthSteps.js";
 import { exportSize } from "./exportSize.js";
 import { judgeHeadroom } from "./judgeHeadroom.js";
 import { createLoadSubject } from "./loadSubject.js";
+import { describeLossBasis } from "./lossBasis.js";
 import { priceNodes } from "./nodePrices.js";
 import { findRequiredSizes, flagProblem, sizeInZones } from "./requiredSizes.js";
 import { assessLatency } from "./sizeLatency.js";
@@ -181,6 +183,7 @@ export function planCapacity(
       assessSize(context, now, scope, isShared ? today : undefined, chosen.rule.spares > 0),
       affordable?.verdict,
     ),
+    ...describeLossBasis(now),
     solver: now.result.solver,
     ...(unmetScope && {
       outOfReach: {
@@ -207,6 +210,7 @@ export function planCapacity(
     zoneLoss: lost?.zoneLoss ?? null,
     warnings: [
       ...context.assumed.map(({ warning }) => warning),
+      ...(now.result.cost.siteLoss ? listUnplacedBackupWarnings(now) : []),
       ...warnOfUnusedInputs(listUnusedLoadInputs(context, purchase, now)),
     ],
     ...storeMessages({
@@ -223,7 +227,7 @@ export function planCapacity(
       ...(purchase.models[0]?.price ? [] : listDefaultPricesOfDesign(now.scenario, now.design)),
     ]),
   };
-  const nodesWithoutSpare = findSizeWithoutSpare(result);
+  const nodesWithoutSpare = findSizeWithoutSpare(result, base.downtimeCost?.perSecond);
   return {
     result: judgeHeadroom({ ...result, ...(nodesWithoutSpare && { nodesWithoutSpare }) }),
     document: exportSize(context, now, isShared ? 1 : subject.locate(hosts)[0], scope),
