@@ -3,16 +3,17 @@
 import { isClusterModel } from "../cluster/clusterModel.js";
 import { warnIfNeverWorks } from "../cluster/disruption/neverWorksSection.js";
 import type { ScenarioWarning } from "../cluster/scenarioSection.js";
+import type { LostPlace } from "../cluster/siteRecovery/recoveryStrategy.js";
 import { createInputError } from "../input/diagnostics/inputError.js";
 import { flattenAndDropFalsy } from "../input/format/wordingHelpers.js";
 import { RECOVERY_OBJECTIVES } from "../objectives/failures/failureRow.js";
-import { doubtFailureTable, findWorstRowVerdict } from "../objectives/failures/failureTable.js";
+import { findWorstRowVerdict } from "../objectives/failures/failureTable.js";
 import { isServerFailureSolved, measureServerFailure } from "../planner/advice/recovery/serverFailure.js";
 import type { AssessedTarget } from "../results/assessmentSchema.js";
 import type { StackComparisonResult } from "../results/comparisonResultSchema.js";
 import type { SurvivalResult, SurvivalRow } from "../results/survivalResult.js";
-import { listDeniedRecoveries, listDesignDoubts } from "../study/assessment/designDoubts.js";
-import { doubtTargets } from "../study/assessment/doubtTargets.js";
+import { isPartDenied, listDesignDoubts } from "../study/assessment/designDoubts.js";
+import { doubtFailures, doubtTargets } from "../study/assessment/doubtTargets.js";
 import type { ComparedScenario } from "../study/compare/comparedScenario.js";
 import { isCluster } from "../study/compare/comparedScenario.js";
 import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
@@ -60,10 +61,11 @@ export function surviveJob(
   const faults = tabulateSurvival(installed, server?.recoveryTime, progress);
   const table = applyVerdicts(installed.scenario, faults, run?.failureTable ?? []);
   const doubts = listDesignDoubts(subject);
-  const denied = [
-    ...listDeniedRecoveries(doubts, scenario.objectives),
-    ...RECOVERY_OBJECTIVES.filter((name) => isInDoubt(name, dropped)),
-  ];
+  const isDenied = (name: string, lostPlace?: LostPlace): boolean =>
+    isPartDenied(doubts, name, scenario.objectives, lostPlace) || isInDoubt(name, dropped);
+  const hasDoubt = RECOVERY_OBJECTIVES.some((name) =>
+    [undefined, ...lostPlaces].some((place) => isDenied(name, place)),
+  );
   const verdict = findWorstRowVerdict(
     [...targets.filter(concernsFailure), ...table.failureTable].map((one) => one.verdict),
   );
@@ -79,7 +81,7 @@ export function surviveJob(
     passed: verdict === null || verdict === "met",
     verdict,
     ...table,
-    failureTable: doubtFailureTable(table.failureTable, denied),
+    failureTable: doubtFailures(table.failureTable, isDenied),
     warnings: flattenAndDropFalsy<ScenarioWarning>(
       warnOfUnusedInputs(dropped),
       describeUsualSafeguards(scenario, design),
@@ -95,7 +97,7 @@ export function surviveJob(
         text: "ransomware has no row here. For its recovery, use hasim run",
       },
       !isShown &&
-        denied.length === 0 &&
+        !hasDoubt &&
         targets
           .filter((target) => concernsFailure(target) && target.verdict !== "met")
           .map(({ name, got }) => ({

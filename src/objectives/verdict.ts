@@ -48,6 +48,8 @@ export interface ObjectiveComplianceOptions {
 export interface ObjectiveShortfall {
   readonly text: string;
   readonly unclear?: boolean;
+  /** The warning that makes it inconclusive, for a sentence that has already given the verdict. */
+  readonly doubt?: string;
   /** True if it is inconclusive for lack of measurements, which more simulation cannot make up for. */
   readonly hasFewObservations?: boolean;
   /** True if it is inconclusive although its estimate is precise and meets the target. */

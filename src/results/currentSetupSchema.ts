@@ -7,12 +7,22 @@ import {
 } from "../kernel/statistics/estimateSchemas.js";
 import { verdictSchema } from "../objectives/objectiveResultSchemas.js";
 
+/** The two recoveries that a plan shows for each option. */
+export const RECOVERY_HALVES = ["serverFailure", "disasterRecovery"] as const;
+export type RecoveryHalf = (typeof RECOVERY_HALVES)[number];
+
 /** What the figures of the current setup assume, and how it does with only what the user has stated. */
 export const currentSetupSchema = z
   .object({
     verdict: verdictSchema.describe("Whether it meets the requirements as stated, without assumed safeguards."),
     why: stringListSchema.describe("What it misses as stated."),
     assumedSafeguards: stringListSchema.describe("The safeguards that its figures include, and that were not stated."),
+    unconfirmed: z
+      .array(z.enum(RECOVERY_HALVES))
+      .exactOptional()
+      .describe(
+        "The recoveries whose targets it is not known to meet without those safeguards. Absent if there are none.",
+      ),
     isContractAssumed: z.boolean().describe("True if its figures include a repair contract that was not stated."),
     slowerContract: stringSchema
       .nullable()

@@ -12,7 +12,12 @@ import { withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
 import { combineVerdicts, type ObjectiveShortfall } from "../../objectives/verdict.js";
 import { sumAnnualCost } from "../../results/assessmentSchema.js";
 import { findDataPrices } from "../../scenario/prices/dataPrices.js";
-import { type DesignDoubt, listDenyingDoubts, listDesignDoubts } from "../../study/assessment/designDoubts.js";
+import {
+  concernsPart,
+  type DesignDoubt,
+  listDenyingDoubts,
+  listDesignDoubts,
+} from "../../study/assessment/designDoubts.js";
 import { estimateYearlyDataLossCost } from "../../study/dataThreats/dataLossCost.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import type { CandidateEvaluator, CandidateMetrics } from "../evaluation/candidateEvaluator.js";
@@ -89,16 +94,23 @@ function judgeObjective(
     afterLoss.length === 0
       ? judgeLocally()
       : addSiteLossVerdicts(target === undefined ? undefined : judgeLocally(), afterLoss);
-  const [doubt] = judged.verdict === "missed" ? [] : listDenyingDoubts(getDoubts(), name, requirements.objectives);
-  return doubt ? doubtAssessedObjective(judged, doubt) : judged;
+  const doubts = judged.verdict === "missed" ? [] : listDenyingDoubts(getDoubts(), name, requirements.objectives);
+  return doubts.length > 0 ? doubtAssessedObjective(judged, doubts) : judged;
 }
 
 /** Makes a verdict that is not missed inconclusive, as a run of the same design does. */
-const doubtAssessedObjective = (judged: ObjectiveAssessment, { warning }: DesignDoubt): ObjectiveAssessment => ({
+const doubtAssessedObjective = (judged: ObjectiveAssessment, doubts: readonly DesignDoubt[]): ObjectiveAssessment => ({
   ...judged,
   verdict: "inconclusive",
-  misses: [createObjectiveShortfall(warning.text, "inconclusive")],
-  rows: () => judged.rows().map((row) => (row.verdict === "met" ? { ...row, verdict: "inconclusive" } : row)),
+  misses: [{ ...createObjectiveShortfall(doubts[0]!.warning.text, "inconclusive"), doubt: doubts[0]!.warning.text }],
+  rows: () =>
+    judged
+      .rows()
+      .map((row) =>
+        row.verdict === "met" && doubts.some((doubt) => concernsPart(doubt, row.lostPlace))
+          ? { ...row, verdict: "inconclusive" }
+          : row,
+      ),
   reasons: () => [],
   kept: null,
 });

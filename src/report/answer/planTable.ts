@@ -18,6 +18,7 @@ import {
   listComparisonRows,
   listCostColumns,
   selectMainRows,
+  withoutAssumedPasses,
 } from "../plan/comparisonTable.js";
 import { findRecommendedResult } from "../plan/decision.js";
 import type { JudgedOption } from "../plan/evaluatedOptions.js";
@@ -47,7 +48,7 @@ export function selectRows(plan: PlanSummary): ComparisonRow[] {
   const all = listComparisonRows(plan);
   const today = all.find(({ option }) => option.id === findTodayId(plan));
   return [
-    ...(today ? [{ ...today, name: "Today", isRecommended: false }] : []),
+    ...(today ? [{ ...withoutAssumedPasses(plan, today), name: "Today", isRecommended: false }] : []),
     ...choices.map(({ choice, option: { id } }) => ({
       ...all.find(({ option }) => option.id === id)!,
       name: CHOICE_NAMES[choice],
@@ -155,7 +156,9 @@ export function buildOptionsTable(plan: PlanSummary): Section {
   const legend = flattenAndDropFalsy(
     describeChoices(plan),
     explainTie(rows),
-    rows.some(({ verdicts }) => verdicts.includes("inconclusive")) && "? is inconclusive.",
+    rows.some(({ verdicts, option }) =>
+      [...verdicts, option.serverFailure?.verdict, option.disasterRecovery?.verdict].includes("inconclusive"),
+    ) && "? is inconclusive.",
     explainOtherMisses(plan, rows, unquantified),
     describeTimes(plan, rows),
     costs.length > 1 && "Losses are per year.",

@@ -73,6 +73,21 @@ export function listComparisonRows(plan: PlanSummary): ComparisonRow[] {
   }));
 }
 
+/**
+ * Returns the row of the current setup for a table that calls it only "Today". Its figures assume safeguards, so a
+ * recovery that is met only with them is shown as inconclusive.
+ */
+export function withoutAssumedPasses({ currentSetup }: PlanSummary, row: ComparisonRow): ComparisonRow {
+  const halves = (currentSetup?.unconfirmed ?? []).filter((half) => row.option[half]?.verdict === "met");
+  if (halves.length === 0) return row;
+  const lowered = halves.map((half) => [half, { ...row.option[half], verdict: "inconclusive" }]);
+  const verdict = row.option.verdict === "met" ? "inconclusive" : row.option.verdict;
+  return {
+    ...row,
+    option: { ...row.option, ...Object.fromEntries(lowered), verdict },
+  };
+}
+
 /** Leaves out the times of an option's settings if it has several, whose names would fill several lines. */
 const abridge = (features: DesignFeature[]): DesignFeature[] =>
   features.filter(shortenSetting).length < 2 ? features : features.map((one) => shortenSetting(one) ?? one);

@@ -28,6 +28,7 @@ import {
   listComparisonRows,
   listCostColumns,
   listVerdictColumns,
+  withoutAssumedPasses,
 } from "./comparisonTable.js";
 import { toOptionLetter } from "./costDowntimeChart.js";
 import { findTodayId, type JudgedOption } from "./evaluatedOptions.js";
@@ -65,7 +66,7 @@ export function selectStrategyRows(plan: PlanResult): StrategyRow[] {
   return (choices.length > 0 ? [...todays, ...choices] : selectBestOfStrategies(plan, all)).map((row) => {
     const name = STRATEGY_NAMES[row.option.choice];
     return {
-      ...row,
+      ...(todays.includes(row) ? withoutAssumedPasses(plan, row) : row),
       label: todays.includes(row) ? "Today" : `${name}${row.option.id === today ? ", as today" : ""}`,
       isRecommended: row.isRecommended && !plan.comparison!.dependsOnPrice,
     };

@@ -6,7 +6,6 @@ import { type FailureDomainSpec, getCauseOfDomain } from "../../cluster/failureD
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
-import { RECOVERY_OBJECTIVES, type RecoveryObjectiveName } from "../../objectives/failures/failureRow.js";
 import { findCoveringTarget, identifyCause, type RtoRpoObjective } from "../../objectives/rtoRpoTargets.js";
 import { listSiteLossTargets, withoutSiteLoss } from "../../objectives/siteLoss/siteLossTargets.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -17,7 +16,7 @@ import { canHoldSyncStandbys, findConfirmingStandbys, warnOfLostSyncStandbys } f
 import { warnOfMissingDataMode } from "../platform/platformDataModes.js";
 import { explainUnknownRestart, listEnclosingOutages, warnOfFullStop } from "../platform/platformFullStop.js";
 import { warnOfBusyReplica } from "../siteLoss/clusterCaveats.js";
-import { warnOfUnplacedBackup } from "../siteLoss/unplacedBackup.js";
+import { listPlacesWithUnplacedBackup, warnOfUnplacedBackup } from "../siteLoss/unplacedBackup.js";
 import { COLLAPSE_WARNING_CODE, warnOfUnsafeLoad } from "../workload/loadHeadroom.js";
 
 type Objectives = Scenario["objectives"];
@@ -27,7 +26,16 @@ export interface DesignDoubt {
   readonly warning: ScenarioWarning;
   /** @param objective its name without a class, such as "rto". */
   denies(objective: string, targets: Objectives): boolean;
+  /** If present, it denies only the part of an objective that covers the loss of one of these places. */
+  readonly lostPlaces?: readonly LostPlace[];
 }
+
+/**
+ * Whether a doubt that denies an objective concerns one part of it.
+ * @param lostPlace the place whose loss that part judges; undefined for the failures of the cluster.
+ */
+export const concernsPart = ({ lostPlaces }: DesignDoubt, lostPlace: LostPlace | undefined): boolean =>
+  lostPlaces?.some((place) => place === lostPlace) ?? true;
 
 const toDoubts = (warnings: readonly ScenarioWarning[], denies: DesignDoubt["denies"]): DesignDoubt[] =>
   warnings.map((warning) => ({ warning, denies }));
@@ -68,12 +76,15 @@ export const listDesignDoubts = (subject: ScenarioWithDesign): DesignDoubt[] => 
 ];
 
 /** Denies the targets that cover a lost place, if they rest on a backup whose place is not stated. */
-const doubtBackupPlace = (subject: ScenarioWithDesign): DesignDoubt[] =>
-  toDoubts(warnOfUnplacedBackup(subject), (objective, targets) =>
+function doubtBackupPlace(subject: ScenarioWithDesign): DesignDoubt[] {
+  const lostPlaces = listPlacesWithUnplacedBackup(subject);
+  if (lostPlaces.length === 0) return [];
+  return toDoubts(warnOfUnplacedBackup(subject), (objective, targets) =>
     objective === "rto" || objective === "rpo"
       ? listSiteLossTargets(targets[objective], targets).length > 0
       : objective === "survive",
-  );
+  ).map((doubt) => ({ ...doubt, lostPlaces }));
+}
 
 /** With another place to recover in, the service does not wait for its nodes to start again. */
 function doubtRestart(scenario: Scenario): DesignDoubt[] {
@@ -108,6 +119,10 @@ function doubtSyncStandbys(scenario: Scenario): DesignDoubt[] {
 export const listDenyingDoubts = (doubts: readonly DesignDoubt[], target: string, targets: Objectives): DesignDoubt[] =>
   doubts.filter(({ denies }) => denies(target.split(" ")[0]!, targets));
 
-/** Says which of the RTO and the RPO some doubts deny. */
-export const listDeniedRecoveries = (doubts: readonly DesignDoubt[], targets: Objectives): RecoveryObjectiveName[] =>
-  RECOVERY_OBJECTIVES.filter((name) => listDenyingDoubts(doubts, name, targets).length > 0);
+/** Whether some doubts deny a target for the loss of a place or, without one, for the failures of the cluster. */
+export const isPartDenied = (
+  doubts: readonly DesignDoubt[],
+  target: string,
+  targets: Objectives,
+  lostPlace: LostPlace | undefined,
+): boolean => listDenyingDoubts(doubts, target, targets).some((doubt) => concernsPart(doubt, lostPlace));

@@ -35,6 +35,10 @@ const adviseOnPlace = ({ of }: RestoreSource): Message =>
     ? say`. State it in backup.${of}.in`
     : say`. State it in backup.in${advice`, as with ${flag("--backup-in", "off-site")}`}`;
 
+/** Lists the places whose loss the targets cover, and whose recovery rests on such a copy. */
+export const listPlacesWithUnplacedBackup = (subject: SiteLossSubject): LostPlace[] =>
+  (subject.scenario.objectives.lostPlaces ?? []).filter((place) => findUnplacedCopy(subject, place));
+
 /** Warns that the targets for a lost place rest on a copy whose place is not stated. */
 export function warnOfUnplacedBackup(subject: SiteLossSubject): ScenarioWarning[] {
   for (const place of subject.scenario.objectives.lostPlaces ?? []) {

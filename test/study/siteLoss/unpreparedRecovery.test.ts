@@ -125,3 +125,26 @@ it.each([
   // One full copy, and the changes of ten days.
   expect(findCost("on-and-off-site") - findCost("on-site")).toBeCloseTo(2 * (1 + 10 * 0.05) * perTerabyte);
 });
+
+describe("a backup without a place leaves only the lost site in doubt", () => {
+  const PAIR = "--arch active-passive --backup-every 1d --rto node=5m,site=30d";
+  const listOpenCauses = ({ failureTable }) =>
+    failureTable.filter(({ verdict }) => verdict === "inconclusive").map(({ cause }) => cause);
+
+  it("in a run", async () => {
+    const result = await runJson(`run ${PAIR}`);
+    expect(result.answer.targets.map(({ verdict }) => verdict)).toEqual(["met", "inconclusive"]);
+    expect([result.answer.verdict, result.rto.verdict]).toEqual(["inconclusive", "inconclusive"]);
+    expect(listOpenCauses(result)).toEqual(["site"]);
+  });
+
+  it("in the table of faults", { tags: "deep" }, async () => {
+    expect(listOpenCauses(await runJson(`drill ${PAIR} --fault all`))).toEqual(["site"]);
+  });
+
+  it("in the row for today's setup", async () => {
+    const plan = await runJson("plan --today single --architectures single --backup-every 1d --rpo site=30h");
+    expect(plan.currentSetup.unconfirmed).toEqual(["disasterRecovery"]);
+    expect(plan.answer.rows.find(({ name }) => name === "Today").verdict).toBe("inconclusive");
+  });
+});

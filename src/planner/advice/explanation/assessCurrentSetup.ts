@@ -6,6 +6,7 @@ import { withOperatingPractices } from "../../judgment/practiceVariants.js";
 import type { PlanRequirements } from "../../request/planRequirements.js";
 import type { CandidatesWithEvaluator } from "../../search/candidateSet.js";
 import type { CurrentDeployment } from "../../search/currentDeployment.js";
+import { listUnmetRecoveries } from "../recovery/describeRecoveries.js";
 import { findLongestMeanRepair } from "./changesFromToday.js";
 
 interface Search {
@@ -25,6 +26,11 @@ export function assessCurrentSetup(
 ): CurrentSetup {
   const assessment = asStated && assessCandidate(evaluator, withOperatingPractices(asStated), requirements);
   const stated = asStated?.safeguards.included.map(({ text }) => text) ?? [];
+  const assumedSafeguards = shown.safeguards.included.flatMap(({ text }) => (stated.includes(text) ? [] : text));
+  const unconfirmed =
+    assessment && assessment.verdict !== "met" && assumedSafeguards.length > 0
+      ? listUnmetRecoveries(evaluator, assessment.candidate, requirements)
+      : [];
   const possible = [shown, ...(onOtherContracts ?? [])].map((candidate) => withOperatingPractices(candidate));
   const priceWithDowntime = (candidate: PlanCandidate): number => {
     const { total, siteLoss } = computeCandidateCost(candidate, evaluator.measure(candidate), requirements);
@@ -35,8 +41,9 @@ export function assessCurrentSetup(
     next && next.repairContract !== shown.repairContract && findLongestMeanRepair(next) > findLongestMeanRepair(shown);
   return {
     verdict: assessment?.verdict ?? "inconclusive",
-    why: assessment?.misses.map(({ text }) => text) ?? [],
-    assumedSafeguards: shown.safeguards.included.flatMap(({ text }) => (stated.includes(text) ? [] : text)),
+    why: assessment?.misses.map(({ text, doubt }) => doubt ?? text) ?? [],
+    assumedSafeguards,
+    ...(unconfirmed.length > 0 && { unconfirmed }),
     isContractAssumed: onOtherContracts !== undefined,
     slowerContract: isSlower ? next.repairContract : null,
     // A contract costs the same with and without the safeguards.

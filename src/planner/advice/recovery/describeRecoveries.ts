@@ -7,12 +7,14 @@ import { getRecoveryTargetForDisruption, isOverridingKey } from "../../../object
 import { explainSiteLossVerdict, tabulateSiteLosses } from "../../../objectives/siteLoss/judgeSiteLoss.js";
 import { listSiteLossTargets, withoutSiteLoss } from "../../../objectives/siteLoss/siteLossTargets.js";
 import { combineVerdicts } from "../../../objectives/verdict.js";
+import { RECOVERY_HALVES, type RecoveryHalf } from "../../../results/currentSetupSchema.js";
 import type { OptionRecoveries, RecoveryTargets } from "../../../results/planRecoverySchemas.js";
 import { findServerDataLoss } from "../../../study/dataLoss/serverDataLoss.js";
 import { assessSiteLoss } from "../../../study/siteLoss/assessSiteLoss.js";
 import { estimateYearlySiteLossCost, findMeanOutage } from "../../../study/siteLoss/expectedLoss.js";
 import { findPricedPlace } from "../../../study/siteLoss/pricedLoss.js";
 import { summarizeDisasterRecovery } from "../../../study/siteLoss/summarizeRecovery.js";
+import { listPlacesWithUnplacedBackup } from "../../../study/siteLoss/unplacedBackup.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 import type { CandidateEvaluator } from "../../evaluation/candidateEvaluator.js";
 import { assessCandidate } from "../../judgment/assessCandidate.js";
@@ -27,8 +29,6 @@ export function describeRecoveries(
   candidate: PlanCandidate,
   requirements: PlanRequirements,
 ): OptionRecoveries {
-  const afterLoss = (["rto", "rpo"] as const).flatMap((name) => listSiteLossVerdicts(candidate, name, requirements));
-  const miss = afterLoss.find(({ isMet }) => !isMet);
   const { listFailures } = createCandidateWithMetrics(evaluator, candidate);
   const server = describeServerFailure(candidate, requirements.objectives.rto, listFailures);
   return {
@@ -39,11 +39,36 @@ export function describeRecoveries(
     },
     disasterRecovery: {
       ...summarizeDisasterRecovery(candidate),
-      verdict: afterLoss.length === 0 ? null : miss ? "missed" : "met",
-      ...(miss && { missReason: explainSiteLossVerdict(miss) }),
+      ...judgeLostPlaces(candidate, requirements),
       ...priceLoss(candidate, requirements),
     },
   };
+}
+
+/** Judges the RTO and RPO for the loss of a place. The verdict is null if neither covers one. */
+function judgeLostPlaces(
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): Pick<OptionRecoveries["disasterRecovery"], "verdict" | "missReason"> {
+  const afterLoss = (["rto", "rpo"] as const).flatMap((name) => listSiteLossVerdicts(candidate, name, requirements));
+  if (afterLoss.length === 0) return { verdict: null };
+  const miss = afterLoss.find(({ isMet }) => !isMet);
+  if (miss) return { verdict: "missed", missReason: explainSiteLossVerdict(miss) };
+  const unsure = listPlacesWithUnplacedBackup(candidate);
+  return { verdict: afterLoss.some(({ target }) => unsure.includes(target.place)) ? "inconclusive" : "met" };
+}
+
+/** Lists the halves of an option whose targets it is not known to meet. */
+export function listUnmetRecoveries(
+  evaluator: CandidateEvaluator,
+  candidate: PlanCandidate,
+  requirements: PlanRequirements,
+): RecoveryHalf[] {
+  const judged = {
+    serverFailure: judgeClusterFailures(evaluator, candidate, requirements, null),
+    disasterRecovery: judgeLostPlaces(candidate, requirements),
+  };
+  return RECOVERY_HALVES.filter((half) => (judged[half].verdict ?? "met") !== "met");
 }
 
 /** Prices one loss of the site, and names the rate at which a total counts it. */
