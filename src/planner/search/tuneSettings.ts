@@ -11,7 +11,8 @@ import { type DesignChoice, mergeDesignChoices, NO_CHANGE_DESIGN_CHOICE } from "
 import { applyTuningToCandidate } from "../designs/deriveCandidate.js";
 import type { PlanCandidate } from "../designs/planCandidate.js";
 import { formatSettingsLabel } from "../designs/settingLabels.js";
-import { backupProtectionSetting } from "../designs/settings/backupProtection.js";
+import { backupProtectionSetting, boundDataThreatDowntimeCost } from "../designs/settings/backupProtection.js";
+import { offsiteBackupSetting, snapshotSetting } from "../designs/settings/backups.js";
 import { TUNABLE_SETTINGS } from "../designs/settings/registry.js";
 import type { TunableSetting } from "../designs/settings/tunableSetting.js";
 import type { CandidateEvaluator } from "../evaluation/candidateEvaluator.js";
@@ -66,6 +67,7 @@ export function tuneCandidate(
   max: number,
 ): CandidateAssessment | null {
   if (isNoticedTooLate(cluster, requirements)) return null;
+  if (boundTotalUnderThreats(context, cluster, requirements) > max) return null;
   if (
     missesByDataThreats(cluster, requirements) &&
     missesByDataThreats(applyAllTunableSettings(context, cluster, requirements) ?? cluster, requirements)
@@ -124,6 +126,29 @@ export function tuneCandidate(
     best = minimizeSettings(best.kept, paying, assess, requirements) ?? best;
   }
   return best && best.kept.length > 0 ? best.assessment : null;
+}
+
+/** The settings that add a copy to restore, and so can change the recovery from a data threat in any way. */
+const SETTINGS_FOR_COPIES = [offsiteBackupSetting, snapshotSetting];
+
+/**
+ * Returns a lower bound on the total of a cluster with any settings, from the losses to data threats that are left with
+ * and without the protection of its backups. It is 0 if those losses have no bound, or if other settings could hasten a restore.
+ */
+export function boundTotalUnderThreats(
+  context: ParsedPlanRequest,
+  cluster: PlanCandidate,
+  requirements: PlanRequirements,
+): number {
+  const { spec } = cluster.scenario;
+  if (boundUnnoticedLoss(cluster, requirements) === 0 || spec.backup.logs || spec.backup.isWaived) return 0;
+  if (mergeSettings(context, cluster, requirements, SETTINGS_FOR_COPIES).features.length > 0) return 0;
+  const bound = (candidate: PlanCandidate): number =>
+    totalCostLowerBound(candidate, requirements) +
+    boundDataThreatDowntimeCost(candidate, requirements) +
+    boundUnnoticedLoss(candidate, requirements);
+  const withProtection = applySettings(context, cluster, requirements, [backupProtectionSetting]) ?? cluster;
+  return Math.min(bound(cluster), bound(withProtection)) + boundSiteLossCostIfTuned(cluster, requirements);
 }
 
 const savesOnlyData = (setting: TunableSetting, cluster: PlanCandidate): boolean =>
@@ -259,21 +284,45 @@ function mayHelp(
   return isPaid || misses.some(({ objective }) => helped.includes(objective));
 }
 
+/** A candidate with some settings merged in order, and what each further setting makes of that. */
+interface MergedSettings {
+  readonly choice: DesignChoice;
+  readonly document: ScenarioFields;
+  readonly next: Map<TunableSetting, MergedSettings>;
+}
+
+/** A search tries many lists of settings that begin alike, so each candidate keeps them in a trie. */
+const mergedSettings = memoize(
+  (context: ParsedPlanRequest) =>
+    memoize(
+      (_: PlanRequirements) =>
+        memoize(
+          (untuned: PlanCandidate): MergedSettings => ({
+            choice: NO_CHANGE_DESIGN_CHOICE,
+            document: getOrCompute(documents(context), untuned, () => ({ ...context.document, ...untuned.changes })),
+            next: new Map(),
+          }),
+          new WeakMap(),
+        ),
+      new WeakMap(),
+    ),
+  new WeakMap(),
+);
+
 function mergeSettings(
   context: ParsedPlanRequest,
   untuned: PlanCandidate,
   requirements: PlanRequirements,
   settings: readonly TunableSetting[],
 ): DesignChoice {
-  let merged = NO_CHANGE_DESIGN_CHOICE;
-  let document = getOrCompute(documents(context), untuned, () => ({ ...context.document, ...untuned.changes }));
-  for (const setting of settings) {
-    const change = setting.apply({ context, requirements, candidate: untuned, document });
-    if (!change) continue;
-    merged = mergeDesignChoices(merged, change);
-    document = { ...document, ...merged.changes };
-  }
-  return merged;
+  const add = (merged: MergedSettings, setting: TunableSetting): MergedSettings =>
+    getOrCompute(merged.next, setting, () => {
+      const change = setting.apply({ context, requirements, candidate: untuned, document: merged.document });
+      if (!change) return merged;
+      const choice = mergeDesignChoices(merged.choice, change);
+      return { choice, document: { ...merged.document, ...choice.changes }, next: new Map() };
+    });
+  return settings.reduce(add, mergedSettings(context)(requirements)(untuned)).choice;
 }
 
 /** The raw scenario of each candidate. Every search tries every setting on it. */

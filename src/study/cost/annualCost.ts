@@ -10,6 +10,7 @@ import { readSentShare } from "../../cluster/linkLoad.js";
 import { countShelfSpares } from "../../cluster/repair/spareParts/shelfStock.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { sumBy } from "../../kernel/collections.js";
+import { memoize } from "../../kernel/memoize.js";
 import { shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ModelMetrics } from "../../metrics/solverMetricsResult.js";
 import { getPlatform } from "../../platforms/registry.js";
@@ -275,7 +276,7 @@ export function annualizeItems(items: readonly Purchase[]): CostLine[] {
  * Returns the annual cost of one more node: its machine, power, rack space and repair contract. Licenses and staff are
  * not included.
  */
-export function computeAnnualCostPerNode(scenario: Scenario): number {
+export const computeAnnualCostPerNode = memoize((scenario: Scenario): number => {
   const buys = { clusteredNodes: 0, servingNodes: 0, loadBalancers: 0, dataCopies: 0, backup: false };
   // A spare adds nothing at the place of recovery.
   const siteLoss = { ...scenario.siteLoss, recovery: { ...scenario.siteLoss.recovery, isStated: false } };
@@ -288,7 +289,7 @@ export function computeAnnualCostPerNode(scenario: Scenario): number {
       annualize,
     );
   return total(scenario.spec.nodes + 1) - total(scenario.spec.nodes);
-}
+}, new WeakMap());
 
 /** Returns the part of the annual infrastructure cost that is proportional to the price of a machine. */
 export const sumCostTiedToMachinePrice = (scenario: Scenario, design: PricedDesign): number =>

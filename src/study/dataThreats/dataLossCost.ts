@@ -68,6 +68,19 @@ const cachedOutageCosts = memoize(
 /** The part of a cluster's evaluation that says how often failovers and storage failures lose data. */
 interface CountedDataLosses extends Pick<ModelMetrics, "dataLosses">, Pick<ClusterDesign, "recoveryPoint"> {}
 
+/** The ways of losing data depend on no price, and a search prices each design many times. */
+const cachedModes = memoize(
+  (dataLosses: CountedDataLosses["dataLosses"]) =>
+    memoize(
+      (scenario: Scenario) =>
+        memoize((recoveryPoint: CountedDataLosses["recoveryPoint"]) =>
+          listDataLossModes({ scenario }, recoveryPoint, dataLosses),
+        ),
+      new WeakMap(),
+    ),
+  new WeakMap(),
+);
+
 /**
  * Estimates the expected annual cost of lost data, without the downtime and without the loss of the site. Each way of losing
  * data counts at its own rate, with the age of the copy that is left.
@@ -97,7 +110,7 @@ export function estimateYearlyDataLossCost(
     : 0;
   if (!counted) return threats + corrupted;
   // A job loses time rather than data, and has no such mode here.
-  const modes = listDataLossModes({ scenario }, counted.recoveryPoint, counted.dataLosses);
+  const modes = cachedModes(counted.dataLosses)(scenario)(counted.recoveryPoint);
   const failures = sumBy(modes, ({ cause, perYear, age }) =>
     cause === "corruption" ? 0 : (perYear.mean ?? 0) * price(age),
   );

@@ -54,9 +54,14 @@ export const getBackupLossPrices = ({ scenario }: PlanCandidate, requirements: P
 const OVERLAP_FACTOR = 0.99;
 
 /** Returns a lower bound on the annual loss from a candidate's data threats, with its backups as they are. */
-export function boundDataThreatLoss(candidate: PlanCandidate, requirements: PlanRequirements): number {
-  const { spec } = candidate.scenario;
-  const prices = getBackupLossPrices(candidate, requirements);
+export const boundDataThreatLoss = (candidate: PlanCandidate, requirements: PlanRequirements): number =>
+  boundLossAtPrices(candidate, getBackupLossPrices(candidate, requirements));
+
+/** Returns the part of that bound which is due to downtime. */
+export const boundDataThreatDowntimeCost = (candidate: PlanCandidate, requirements: PlanRequirements): number =>
+  boundLossAtPrices(candidate, { ...getBackupLossPrices(candidate, requirements), data: undefined });
+
+function boundLossAtPrices({ scenario: { spec } }: PlanCandidate, prices: BackupLossPrices): number {
   return sumBy(listDataThreats(spec), (threat) =>
     computeExpectedLoss(computeDataThreatOutcome(threat, spec.backup), {
       ...prices,

@@ -170,9 +170,15 @@ export const snapshotSetting: TunableSetting = {
   },
 };
 
+/** Every search asks for these with every candidate. */
+const getLogSchedules = memoize(
+  (context: CandidateBeingTuned["context"]) => listLogSchedules(createPlanPresetReader(context)),
+  new WeakMap(),
+);
+
 /** Returns the age that restored data can have under the most frequent log shipping that a plan proposes. */
 export const findLeastLogAge = (context: CandidateBeingTuned["context"]): number =>
-  maxBackupAge(listLogSchedules(createPlanPresetReader(context)).at(-1)!);
+  maxBackupAge(getLogSchedules(context).at(-1)!);
 
 export const logShippingSetting: TunableSetting = {
   varies: "log shipping, for point-in-time recovery",
@@ -180,7 +186,7 @@ export const logShippingSetting: TunableSetting = {
   helps: "data",
   apply(target) {
     if (!allowsDatabaseReplica(target.context)) return undefined;
-    const schedules = listLogSchedules(createPlanPresetReader(target.context));
+    const schedules = getLogSchedules(target.context);
     // If data loss is priced, reducing it may pay off regardless of the RPO.
     const isPriced = Boolean(findDataPrices(target.candidate.scenario, target.requirements)?.perSecond);
     const limit = isPriced ? maxBackupAge(schedules[0]!) : undefined;
