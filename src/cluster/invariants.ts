@@ -184,6 +184,11 @@ function checkMembership({ config }: CompiledCluster, { nodes, membership }: Clu
       next[node]! < 0 || follower === CLAIMING || follower === RIVAL_WRITER,
       node,
     );
+    assert(
+      "node: has followers only while it holds or claims a slot",
+      next[node]! < 0 || nodes.slotOf[node]! >= 0 || next.includes(node),
+      node,
+    );
     // A platform has its own rules for a node that is cut off.
     const mustStop = whenLost === "stop" && !isolation && (commits ? able : may)[node] === 0;
     assert(

@@ -59,6 +59,8 @@ export interface ClusterMechanismSignals extends ModelLifecycleSignals {
   resumeStarted(node: NodeId): void;
   /** A node has recovered and no slot is waiting for it, so it takes any slot whose takeover is stuck. */
   spareReturned(node: NodeId): void;
+  /** A recovered node has taken the slot of a node whose takeover was stuck. */
+  takeoverRescued(stuck: NodeId, rescuer: NodeId): void;
   /** A takeover that the limit on failovers refused may now proceed. */
   failoverAdmitted(node: NodeId): void;
   /** A slot's earlier failovers no longer count: their window has ended, or an operator has cleared them. */

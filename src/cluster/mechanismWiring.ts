@@ -184,6 +184,7 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
     claimStarted: ["takeover"],
     resumeStarted: ["takeover"],
     spareReturned: ["takeover"],
+    takeoverRescued: ["groups"],
     failoverAdmitted: ["takeover"],
     failoverWindowEnded: ["restartLimit"],
     failuresCleared: ["failoverLimit"],

@@ -127,6 +127,7 @@ function rescueTakeover({ cluster, nodes, work, signals }: Takeover, node: NodeI
   unassignWorkSlotFromNode(nodes, holder);
   setNodeRole(nodes, holder, IDLE);
   assignWorkSlotToNode(nodes, node, slot);
+  signals.takeoverRescued(holder, node);
   signals.resumeStarted(node);
 }
 

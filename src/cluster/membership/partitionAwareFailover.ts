@@ -14,6 +14,7 @@ import { attributePartitionAwareDowntime } from "./failover/downtimeAttribution.
 import {
   completeWorkSlotFailover,
   freeWorkSlotOfPoweredOffNode,
+  moveClaimants,
   relinquishWorkSlot,
   stopServingOnQuorumLoss,
 } from "./failover/workSlotClaims.js";
@@ -111,6 +112,7 @@ export const partitionAwareFailoverMechanism: ClusterMechanism = {
             workAbandoned: (node, origin) => relinquishWorkSlot(context, node, origin),
             nodeDeclaredDown: (node) => setNodeRole(base.nodes, node, NodeRole.BROKEN),
             takeoverSucceeded: (node) => onTakeoverSucceeded(context, node),
+            takeoverRescued: (stuck, rescuer) => moveClaimants(context, stuck, rescuer),
             nodeRecovered: (node, asBefore) => onNodeRecovered(context, node, asBefore),
             nodeConfirmedOff: (node) => onNodeFenced(context, node),
             connectivityChanged: (timelines, port) =>

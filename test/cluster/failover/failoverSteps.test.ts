@@ -111,3 +111,12 @@ it("evictions stop if most of a small zone is lost, but not if all of it is", ()
   const listStopped = (size: number) => range(size, 1).filter((lost) => !mayEvictFromZone(guard, { size, lost }));
   expect([3, 6, 51].map(listStopped)).toEqual([[], [4, 5], []]);
 });
+
+it("a node that is cut off keeps claiming a slot that a repaired node takes from a stuck takeover", () => {
+  const { play, branches } = scriptCluster({ nodes: 4, quorum: "none", network: { nic: { mtbf: "30d" } } });
+  branches.coverage = 1;
+  expect(play("fail 0, detect 0, takeover 1, fail 2, detect 2")).toBe("BROKEN MANUAL BROKEN IDLE");
+  expect(play("unplug 3, regroup 0")).toBe("BROKEN MANUAL BROKEN CLAIMING");
+  expect(play("repair 2, takeover 2")).toBe("BROKEN IDLE ACTIVE CLAIMING");
+  expect(play("takeover 3, manual 3")).toBe("BROKEN IDLE ACTIVE RIVAL_WRITER");
+});

@@ -89,18 +89,23 @@ function unlink(context: PartitionAwareFailoverContext, node: NodeId): void {
   next[node] = -1;
 }
 
+/** Puts the claimants of a slot behind its new holder, which must be in no list. */
+export function moveClaimants(context: PartitionAwareFailoverContext, oldHolder: NodeId, newHolder: NodeId): void {
+  const { next } = context.state;
+  next[newHolder] = next[oldHolder]!;
+  next[oldHolder] = -1;
+}
+
 /**
  * Hands the holder's slot to a claimant that serves it, or else to the first one. Returns false, and leaves the slot
  * with the holder, if there is none.
  */
 function handOverSlot(context: PartitionAwareFailoverContext, holder: NodeId): boolean {
-  const { next } = context.state;
   const successor = findSuccessor(context, holder);
   if (successor < 0) return false;
   const slot = context.nodes.slotOf[holder]!;
   unlink(context, successor);
-  next[successor] = next[holder]!;
-  next[holder] = -1;
+  moveClaimants(context, holder, successor);
   unassignWorkSlotFromNode(context.nodes, holder);
   assignWorkSlotToNode(context.nodes, successor, slot);
   const pending = context.gates.isFailoverRefused(successor) ? MANUAL : TAKING_OVER;
