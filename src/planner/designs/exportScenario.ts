@@ -81,7 +81,7 @@ const EXPORTED_DEFAULTS: Readonly<
 function writeOutDefaults(
   document: ScenarioFields,
   { changes, scenario }: Pick<PlanCandidate, "changes" | "scenario">,
-  { request: { catalog } }: ParsedPlanRequest,
+  { request: { catalog }, document: stated }: ParsedPlanRequest,
 ): ScenarioFields {
   let written = document;
   for (const [id, path] of Object.entries(EXPORTED_DEFAULTS)) {
@@ -94,6 +94,8 @@ function writeOutDefaults(
       continue;
     }
     const [section, key] = path;
+    // The user's own schedule is no safeguard that the plan has added.
+    if (changes[section] === stated.needs?.backup) continue;
     // Every restore has a rate of success, which is not listed as an assumption.
     if (changes[section] === undefined || !(isAssumed || section === "backup")) continue;
     written = { ...written, [section]: { ...written[section], [key]: getValueAtPath(written, path) ?? value } };

@@ -14,9 +14,9 @@ downtimeCost: $1M/min
 needs: {objectives: {availability: 99.99%}, downtimeCost: $1/min, dataLossCost: $5/min, data: {writeRate: 9MB/s}, ${PAIR}}`;
   // The time to declare a disaster is used, because it prolongs the loss of the site. That loses writes, which logs could save.
   expect(listIgnored(text)).toEqual(["downtimeCost", "nodes", "horizon"]);
-  expect(listIgnored(`needs: {objectives: {availability: 99.99%}, backup: {every: 14d}, ${PAIR}}`)).toEqual([
-    "needs.backup.every",
-  ]);
+  expect(
+    listIgnored(`state: stateless\nneeds: {objectives: {availability: 99.99%}, backup: {every: 14d}, ${PAIR}}`),
+  ).toEqual(["needs.backup.every"]);
 });
 
 it("a plan does not name fields that have an effect", () => {

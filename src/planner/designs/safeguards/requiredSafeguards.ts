@@ -27,17 +27,18 @@ export function addRequiredSafeguards(
 ): ReturnType<typeof addSafeguards> {
   const { base, needs, request } = context;
   const document = { ...context.document, ...chosen };
-  if (context.addsNoSafeguards) {
-    // A schedule in the needs says that there is a backup.
-    const isScheduled = document.backup === undefined && needs.backup !== undefined;
-    return { changes: { ...chosen, ...(isScheduled && { backup: readBlock(document.needs?.backup) }) }, added: [] };
-  }
+  // A schedule in the needs says that there is a backup, even if no safeguard adds one.
+  const isScheduled = document.backup === undefined && needs.backup !== undefined;
+  const scheduled = isScheduled && { backup: readBlock(document.needs?.backup) };
+  if (context.addsNoSafeguards) return { changes: { ...chosen, ...scheduled }, added: [] };
+  const required = findRequiredDataSafeguards(context);
   const { changes, added } = addSafeguards(
     { architecture, nodes, document, base, witnessKind: chooseWitnessKind(needs), catalog: request.catalog },
-    findRequiredDataSafeguards(context),
+    required,
   );
   // A schedule in the needs takes precedence, unless the plan has tuned it.
   const needed = chosen.backup === undefined && readBlock(document.needs?.backup);
   const backup = changes.backup !== undefined && { backup: { ...readBlock(changes.backup), ...needed } };
-  return { changes: { ...chosen, ...changes, ...backup }, added };
+  const own = !required && base.state === "stateful" && scheduled;
+  return { changes: { ...chosen, ...own, ...changes, ...backup }, added };
 }
