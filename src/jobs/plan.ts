@@ -118,7 +118,7 @@ function planSite(
     stated,
     (scenario, omitted) =>
       plan({ ...request, scenario, ...(omitted && { recovery: { ...options, [omitted]: undefined } }) }),
-    alwaysUsed,
+    { alwaysUsed },
   );
   const recovery = outcome.kind === "recoveryPlan" ? outcome.result.disasterRecovery : undefined;
   // The second plan keeps the place and the model of host that the first has chosen.

@@ -98,15 +98,21 @@ function warnOfUnjudgedTarget({ field, name, disasters }: UnjudgedTarget): Scena
   };
 }
 
+/** The fields about lost data and a lost site. A run of the recommended size may count these where a purchase does not. */
+const LOSS_FIELDS = /^(needs\.(dataLossCost|dataValue|countSiteLoss|siteLossEvery|constraints\.cloud)$|recovery\.)/;
+
 /** Sizes the subject, and warns of the stated values that have no effect and of the tables that are in doubt. */
 function sizeAndCheckInputs(given: SubjectRequest): SizeOutcome {
   const resolved = unwrapOrThrowInputError(resolveRequestKeys(given.scenario));
-  const outcome = answerAndReportDroppedValues(resolved, (scenario, omitted) =>
-    size({
-      ...given,
-      scenario,
-      purchase: { ...given.purchase, ...(omitted && { [omitted]: undefined }) },
-    } as SubjectRequest),
+  const outcome = answerAndReportDroppedValues(
+    resolved,
+    (scenario, omitted) =>
+      size({
+        ...given,
+        scenario,
+        purchase: { ...given.purchase, ...(omitted && { [omitted]: undefined }) },
+      } as SubjectRequest),
+    { alwaysRepeated: LOSS_FIELDS },
   );
   if (given.kind !== "inventoryCapacity" || outcome.kind !== "inventoryCapacity") return outcome;
   const purchase = { ...given.purchase, quotes: selectChosenQuotes(given.purchase.quotes, outcome.result) };

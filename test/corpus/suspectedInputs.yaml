@@ -66,6 +66,7 @@ reasons:
     needs.sites.third: PLAN PAIR <--set needs.sites.third=true|>
     repairContracts: "PLAN ONE --mttr 9h <--set 'repairContracts={gold: {mttr: 1h, price: $1/y}}'|>"
     cascade: "PLAN PAIR <--set 'cascade={power: 4}'|>"
+    needs.constraints.cloud: PLAN PAIR <--cloud false|>
     needs.constraints.platforms: PLAN ONE <--platforms patroni|>
     objectives.hours: PLAN ONE --mttr 9h --downtime-cost $900/h <--hours 09:00-17:00|>
     objectives.days: PLAN ONE --mttr 9h <--days 5|>
@@ -116,6 +117,7 @@ reasons:
     prices.server: capacity vms.csv --host cores=32,memory=256GB,price=$9k <--server-price $90k|>
     prices.instance: capacity vms.csv --host cores=32,memory=256GB,price=$9k --set prices=cloud <--set prices.instance=$9/h|>
     standby: capacity vms.csv <--standby cold|>
+    backup.in: capacity vms.csv <--backup-in off-site|>
     downtimeCost: capacity two.csv <--downtime-cost $9000/h|>
   planner/recovery/recoveryWarnings.ts:
     needs.safeguards.waive: SITE <--waive backup|>

@@ -6,6 +6,7 @@ import { runHasim } from "../cli/runCli.js";
 const FILES = {
   "fenced.yaml": "architecture: active-active\nhorizon: 1y\nfencing: {action: 20m}",
   "stack.yaml": "stack: {services: {db: {architecture: active-passive, mtbf: 1y, restartTime: 2h}}}",
+  "pool.yaml": "stack: {pools: {p: {hosts: 3, dataLoss: {node: 0s}}}, services: {a: {pool: p}}}",
   "vms.csv": "Name,Type,Count,CPUs,Memory (GB),Disk (GB)\nh,host,3,32,256,\nv,vm,40,4,8,200\n",
 };
 const PLAN = "plan --architectures active-passive --environment none --settings false --mtbf 1y";
@@ -30,6 +31,11 @@ test.each([
   ["run --arch single --survive ransomware --set ransomware.check=2h", ["ransomware.check"]],
   [`${PLAN} --people 3`, ["recovery.people"]],
   ["run stack.yaml", ["stack.services.db.restartTime"]],
+  ["run pool.yaml --set stack.pools.p.minHosts=5", ["stack.pools.p.minHosts"]],
+  ["run pool.yaml --set stack.pools.p.dataLoss.zone=1m", ["stack.pools.p.dataLoss.zone"]],
+  ["run pool.yaml --set stack.pools.p.dataLoss.zone=1m --rpo 1h", []],
+  ["run --arch active-passive --set replication={mode:\tsync,distance:\t9km} --set replication.writeWithin=2s", []],
+  [`${LOAD} --data-value $1M`, ["needs.dataValue"]],
   ["compare --arch single,pilot-light --runs 20 --set recovery.declare=3m", []],
   ["sweep --arch single --runs 20 --vary manualRecovery=1h,2h", ["manualRecovery"]],
   [`${PLAN} --rto 5m --restart-time 1m --set manualRecovery=9m`, ["restartTime"]],
@@ -40,6 +46,13 @@ test.each([
   const { code, warnings } = await ask(command);
   expect(warnings.map(({ field }) => field)).toEqual(fields);
   expect(code).toBe(0);
+});
+
+test("a plan keeps a stated backup, although it requires no safeguards", async () => {
+  const listWaived = async (flags: string) =>
+    (await ask(`${PLAN} --availability 90%${flags}`)).result.recommendation.safeguards.waived.map(({ name }) => name);
+  expect(await listWaived("")).toContain("backup");
+  expect(await listWaived(" --backup-every 12h")).not.toContain("backup");
 });
 
 test.each([

@@ -133,15 +133,22 @@ interface AdviceOutcome {
   readonly document?: ScenarioFields | undefined;
 }
 
+/** The fields for which the scenario of a recommendation does not tell whether the answer depends on them. */
+interface ProbeExceptions {
+  /** Matches the fields that need no test. */
+  readonly alwaysUsed?: RegExp | undefined;
+  /** Matches the fields whose flags are tested by repeating the answer, even if that scenario uses them. */
+  readonly alwaysRepeated?: RegExp;
+}
+
 /**
  * Answers a request, and warns of each stated value that the answer does not depend on.
  * @param request with resolved keys.
- * @param alwaysUsed matches the fields that need no such test.
  */
 export function answerAndReportDroppedValues<Request extends RequestWithOverrides, Outcome extends AdviceOutcome>(
   request: Request,
   answer: AnswerFn<Request, Outcome>,
-  alwaysUsed?: RegExp,
+  { alwaysUsed, alwaysRepeated }: ProbeExceptions,
 ): Outcome {
   const outcome = answer(request);
   const { result, document } = outcome;
@@ -150,16 +157,17 @@ export function answerAndReportDroppedValues<Request extends RequestWithOverride
   const probe = createDesignProbe(request, () => document);
   const isDropped = (value: StatedValue): boolean => {
     const field = getField(value);
-    if (alwaysUsed?.test(field)) return false;
-    const path = request.overrides?.[field] === undefined ? joinOverridePath(value.path) : field;
-    const use = isWarnedOf(value, warnings) ? "used" : probe(value);
-    // The planner explains its own flags.
-    const isOpen = /^(prices|defaults)\b/.test(path) || value.name.startsWith(SET_FLAG) || isServerOutageTime(value);
-    if (use === "used" || (use === "unknown" && !(value.isFlag && isOpen))) return false;
+    if (alwaysUsed?.test(field) || isWarnedOf(value, warnings)) return false;
     const isSame = (other: unknown): boolean | undefined => {
       const again = answerAgain(withValue(request, value, other), (one) => answer(one).result);
       return again && haveSameFigures(again, result);
     };
+    if (value.isFlag && alwaysRepeated?.test(field)) return tryAlternatives(value, isSame) === "dropped";
+    const path = request.overrides?.[field] === undefined ? joinOverridePath(value.path) : field;
+    const use = probe(value);
+    // The planner explains its own flags.
+    const isOpen = /^(prices|defaults)\b/.test(path) || value.name.startsWith(SET_FLAG) || isServerOutageTime(value);
+    if (use === "used" || (use === "unknown" && !(value.isFlag && isOpen))) return false;
     return tryAlternatives(value, isSame) === "dropped";
   };
   const dropped = listRequestValues(request).filter(isDropped);

@@ -39,7 +39,7 @@ const omitCoordinatorPlaces = (design: ScenarioFields): ScenarioFields =>
 
 /** What the planner reads itself, to build and to choose designs. A finished design need not depend on it. */
 const READ_BY_PLANNER =
-  /^(needs(?!\.data\.(dailyChange|link|reduction))|replication|requests|dataLossCost|dataValue|changes|repairContracts)\b|^defaults\.(settings|safeguards|practice|rollout|licenses|hosts\.(horizon|availability)|backup\.(every|restore)$|recovery\.lag|fencing\.success)/;
+  /^(needs(?!\.data\.(dailyChange|link|reduction)|\.siteLossEvery)|replication|requests|dataLossCost|dataValue|changes|repairContracts)\b|^defaults\.(settings|safeguards|practice|rollout|licenses|hosts\.(horizon|availability)|backup\.(every|restore)$|recovery\.lag|fencing\.success)|\.minHosts$/;
 
 /**
  * Lists the values that none of a plan's designs uses, and the times that the first one drops although they would miss a target.

@@ -69,6 +69,7 @@ function findReason(key: string, scenario: Scenario): Message | undefined {
   if (/^needs\.data\.(dailyChange|link|reduction)$/.test(key) && !asksAboutSiteLoss(scenario))
     return say`no data goes to another site${seeFlag("--survive")}`;
   if (key === "needs.data.dailyChange" && scenario.needs?.data?.writeRate) return "the write rate sizes the link";
+  if (key === "minHosts") return "it limits only the number of hosts that hasim chooses";
   if (stack) return undefined;
   if (key === "needs.data.restoreRate") return "no modeled failure needs a restore from backup";
   if (key.endsWith("detection") && platform)

@@ -6,6 +6,7 @@ import { range } from "../../kernel/collections.js";
 import { memoize } from "../../kernel/memoize.js";
 import type { Model } from "../../kernel/stochasticModel.js";
 import type { Objectives } from "../../objectives/objectivesSchema.js";
+import type { StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { hashRandomWalk } from "../../solvers/randomWalk.js";
 import { buildRunResult } from "../buildRunResult.js";
 import { type ComparedScenario, isCluster } from "../compare/comparedScenario.js";
@@ -18,6 +19,7 @@ import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunO
 import { findClusterInEnvironment, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { getPoolFailures, listWorkloadFailures } from "../stack/pools/poolAnalysis.js";
 import { listStackCosts } from "../stack/stackCost.js";
+import { findPlaceToSurvive } from "../stack/stackSiteLoss.js";
 import { buildWorkloadTrackers } from "../workload/workloadTrackers.js";
 import { haveSameFigures } from "./haveSameFigures.js";
 import { saysNoEffect } from "./probeSuspects.js";
@@ -27,12 +29,16 @@ const WALKS = 48;
 /** A sample that is large enough to have outages to judge and to price. */
 const SHORT_RUN: SolverRunOptions = { ...DEFAULT_RUN_OPTIONS, method: "crude", maxEvents: 10_000, mttfEvents: 1 };
 
-/** Creates a comparison by one aspect. A scenario that is compared with many others is described once. */
+/**
+ * Creates a comparison by one aspect. A scenario that is compared with many others is described once.
+ * @param ignored the keys to leave out of a description.
+ */
 function compareBy<Subject extends object>(
   describe: (subject: Subject) => unknown,
+  ignored?: readonly string[],
 ): (a: Subject, b: Subject) => boolean {
   const describeOnce = memoize(describe, new WeakMap());
-  return (a, b) => haveSameFigures(describeOnce(a), describeOnce(b));
+  return (a, b) => haveSameFigures(describeOnce(a), describeOnce(b), ignored);
 }
 
 const getWalks = memoize((model: Model) => memoize((walk: number) => hashRandomWalk(model, walk)), new WeakMap());
@@ -98,6 +104,8 @@ const getResultComparison = memoize((base: ScenarioWithDesign) => {
     const disasterRecovery = { ...recovery, data: recovery?.data?.size };
     return [
       { ...result, disasterRecovery },
+      // A target is in use even if it is met by far.
+      result.objectives.map(({ asked }) => asked),
       result.warnings.filter((warning) => !saysNoEffect(warning)).map(({ code }) => code),
       findServerDataLoss({ scenario, design }),
     ];
@@ -120,6 +128,18 @@ function areClustersAlike(base: ScenarioWithDesign, other: ScenarioWithDesign, i
   );
 }
 
+/**
+ * The keys of a stack that are not compared as they stand. `minHosts` acts through the number of hosts, and
+ * `describeStatedLosses` selects from `losses`.
+ */
+const INDIRECT_KEYS: readonly string[] = ["minHosts", "losses"];
+
+/** Returns the data that a service's pool is stated to lose. Only an RPO or a site to survive asks about a lost zone. */
+function describeStatedLosses(query: ServiceStackWithDesigns, { store, objectives }: StackServiceSpec): unknown {
+  const asksAboutZone = objectives?.rpo !== undefined || findPlaceToSurvive(query) !== undefined;
+  return asksAboutZone ? store?.losses : { ...store?.losses, zone: undefined };
+}
+
 /** Compares all of two stacks but their clusters. */
 const haveSameFrame = compareBy((query: ServiceStackWithDesigns) => {
   const { objectives, slo, downtimeCost, slaCredit, dataLossCost, dataValue, environment } = query.scenario;
@@ -127,8 +147,10 @@ const haveSameFrame = compareBy((query: ServiceStackWithDesigns) => {
   const costs = listStackCosts(query).map(({ perYear }) => perYear);
   const hasOwnTargets = query.stack.members.some(({ objectives: own }) => (own?.rto ?? own?.rpo) !== undefined);
   const targets = hasOwnTargets ? objectives : describeTargets(objectives);
-  return [targets, slo, downtimeCost, slaCredit, dataLossCost, dataValue, environment, query.stack, pools, costs];
-});
+  const losses = query.stack.members.map((member) => describeStatedLosses(query, member));
+  const terms = [targets, slo, downtimeCost, slaCredit, dataLossCost, dataValue, environment];
+  return [terms, query.stack, losses, pools, costs];
+}, INDIRECT_KEYS);
 
 function areStacksAlike(base: ServiceStackWithDesigns, other: ServiceStackWithDesigns): boolean {
   if (!haveSameFrame(base, other)) return false;

@@ -4,7 +4,6 @@ import { listDataThreats } from "../../../cluster/disruption/dataThreatSections.
 import { listSitesWithNodes } from "../../../cluster/failureDomains/failureDomainSpec.js";
 import type { RawDataReplication } from "../../../cluster/replication/replicationSchema.js";
 import { advice, flag, forTerminal, say, seeFlag } from "../../../input/format/messages/message.js";
-import { DAY } from "../../../input/units/timeConstants.js";
 import type { ObjectiveVerdict } from "../../../objectives/objectiveResultSchemas.js";
 import type { PlanResult } from "../../../results/planResultSchema.js";
 import type { CandidateSummary, PlanSummary } from "../../../results/planSummary.js";
@@ -52,7 +51,7 @@ const getMode = ({ replication }: ScenarioFields): unknown => replication?.mode;
 
 /** Explains the fields that the plan decides by itself, or that none of its candidates has a use for. */
 function explainUnusedByCandidates(
-  { original: raw, document, needs, base }: ParsedPlanRequest,
+  { original: raw, document, needs, base, environment }: ParsedPlanRequest,
   candidates: readonly PlanCandidate[],
 ): ReasonsForNoEffect {
   const isJob = runsSingleJob(createArchitectureTraitsLookup(base.architecture).design);
@@ -104,6 +103,8 @@ function explainUnusedByCandidates(
     cascade:
       candidates.every(({ architecture }) => !findArchitecture(architecture)!.sharesLoad) &&
       "no option shares the load among its nodes",
+    "needs.constraints.cloud":
+      !environment && !isRecovered && "the plan uses no cloud for its servers, a witness or a recovery",
     "needs.constraints.platforms":
       candidates.length > 0 && candidates.every(({ scenario }) => !scenario.platform) && "no option runs on a platform",
     "objectives.hours": isSameAtAnyHour,
@@ -114,7 +115,7 @@ function explainUnusedByCandidates(
 }
 
 /** Explains the fields about data and backups that cannot affect the plan. */
-function explainUnusedDataFields({ needs, base }: ParsedPlanRequest, losesData: boolean): ReasonsForNoEffect {
+function explainUnusedDataFields({ base }: ParsedPlanRequest, losesData: boolean): ReasonsForNoEffect {
   const hasThreat = listDataThreats(base.spec).length > 0;
   const isStateless = base.state === "stateless" && "the service is stateless";
   const isLossIgnored =
@@ -129,8 +130,7 @@ function explainUnusedDataFields({ needs, base }: ParsedPlanRequest, losesData: 
     "needs.immutableCopy": hasThreat
       ? base.spec.backup.immutable !== undefined && "the backup already has an immutable copy"
       : "nothing threatens the backups (see ransomware)",
-    // Backups so far apart that each is a full copy store less.
-    "needs.backup.every": (needs.backup?.every ?? 0) * base.spec.backup.dailyChange! <= DAY && isLossIgnored,
+    "needs.backup.every": isLossIgnored,
     "needs.backup.takes": isLossIgnored,
     "objectives.rpo": isStateless,
   };

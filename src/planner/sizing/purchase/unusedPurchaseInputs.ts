@@ -72,6 +72,7 @@ export const listUnusedInventoryInputs = (
     { ...listStatedInputs({}, overrides), ...listPurchaseInputs(request) },
     {
       standby: "every host runs workloads, and none stands by",
+      "backup.in": "the hosts are sized without a recovery from the loss of their site",
       ...explainUnusedSimulationFields(false),
       ...explainUnusedPurchaseOptions(request, request.growth ?? 0),
       ...explainUnusedServerPrice(request),
