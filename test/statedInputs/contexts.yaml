@@ -34,8 +34,10 @@ failures\.hardware\.mttrIsOutage: {architecture: single, nodes: 1}
 ^network\.loss\.(good|bad|to): {detection: &beat {heartbeat: {every: 1s, misses: 5}}, network: {loss: {good: 1%, bad: 10%, toBad: 0.01%, toGood: 50%}}}
 ^network\.jitter: {detection: *beat, network: {latency: 1s}}
 ^network\.(loss|latency): {detection: *beat, network: {loss: {share: 1%, burst: 1.07}, latency: 1ms}}
-^quorum\.(twoNode|waitForAll|auto|allow): {network: &pair {racks: [{name: a, nodes: 1}, {name: b, nodes: 1}], partitions: [{kind: split, between: [a, b], mtbf: 9d}]}, quorum: {policy: votequorum}}
-^quorum\.last: {nodes: 5, quorum: {policy: votequorum, lastManStanding: true}}
+^quorum\.(twoNode|waitForAll|auto): {network: &pair {racks: [{name: a, nodes: 1}, {name: b, nodes: 1}], partitions: [{kind: split, between: [a, b], mtbf: 9d}]}, quorum: {policy: votequorum}}
+^quorum\.(last|allow): {nodes: 5, quorum: {policy: votequorum, lastManStanding: true}}
+# In a pair, both algorithms give the device one vote.
+^quorum\.device(\.algorithm)?$: {nodes: 4, quorum: {policy: votequorum, device: {algorithm: ffsplit, mtbf: 9d}}}
 ^quorum\.device: {network: *pair, quorum: {policy: votequorum, device: {algorithm: ffsplit, mtbf: 9d}}}
 ^quorum\.(stab|redundancy): {architecture: quorum, nodes: 3, quorum: {policy: autopilot}}
 ^quorum\.witness: {network: *pair, quorum: {witness: {mtbf: 9d}}}
@@ -102,12 +104,14 @@ failures\.hardware\.mttrIsOutage: {architecture: single, nodes: 1}
 ^slaCredit: {slaCredit: {fee: $900/month, below: {99.9%: 1%}}}
 ^needs\.data\.: {recovery: {strategy: restore}, backup: {logs: 5min}}
 ^needs\.services: {needs: {services: [*load]}}
+^stack\.pools\.p\.dataLoss:
+  stack: {pools: {p: {hosts: 3, dataLoss: {node: 1min}}}, services: {a: {pool: p}}}
 ^stack\.(pools|services\.a\.(cores|memory|priority|replicas|perHost|pin|need|spread|minAv|restart)):
   stack: {pools: {p: {hosts: 3, cores: 8, memory: 64GB}}, services: {a: {pool: p, cores: 1, memory: 2GB, replicas: 2}, b: {pool: p, cores: 1, memory: 2GB}}}
 ^stack\.services\.a\.dependsOn\.0\.(failover|need|atLeast):
   stack: {services: {a: {dependsOn: [{anyOf: [b, c], failover: 1min}]}, b: {availability: 99%}, c: {availability: 99%}}}
 ^stack\.services\.a\.dependsOn\.0\.takesDown: {stack: {services: {a: {availability: 99%, dependsOn: [{name: b, soft: true}]}, b: {availability: 99%}}}}
-^stack\.services\.a\.(availability|outage): {stack: {services: {a: {availability: 99%}}}}
+^stack\.services\.a\.(availability|outage|isStorage): {stack: {services: {a: {availability: 99%}}}}
 ^stack:
   stack:
     sites: [{name: z, kind: zone, mtbf: 30d}, {name: y, kind: zone}]

@@ -23,7 +23,7 @@ const QUESTIONS = [
 
 const EXEMPT_GROUPS = /Input|Output|Simulation|Method|Parallel|History|Help/i;
 
-/** The kinds of value that are names, files or blocks of keys. The test of the schema has those keys. */
+/** The kinds of value that are names, files or blocks of keys. Such a flag is tried only if `VALUES` names it. */
 const NO_NUMBERS = /^(name|file|list|kind|event|spec|design|place|scope|true\|false|name=values?|text|date)$/;
 
 /** By command and flag, by flag or else by kind, two values that are far apart. */
@@ -51,6 +51,10 @@ const VALUES = {
   "host-overhead": ["2%", "60%"],
   gpus: ["8", "32"],
   "start-rate": ["5/h", "5000/h"],
+  "site-loss-every": ["2y", "900y"],
+  "backup-in": ["on-site", "off-site"],
+  ...Object.fromEntries(["cloud", "count-site-loss"].map((flag) => [flag, ["true", "false"]])),
+  "request-time": ["20ms", "3s"],
   "exchange-rate": ["0.5EUR", "2EUR"],
 };
 
@@ -65,14 +69,13 @@ const REFUSALS: [commandAndFlag: RegExp, reason: string][] = [
   [/^(plan|capacity) --(overcommit|memory-overcommit|host-overhead|array-price)$/, "applies only to an inventory"],
   [/^plan --latency-p99$/, "requires demand"],
   [/^(run|plan) --request-time$/, "service.demand"],
-  [/^plan --data-value$/, "applies only if ransomware"],
   [/^plan vms.csv --max-sites$/, "takes a second place"],
   [/^capacity --power-price$/, "needs the price of a node"],
   [/^capacity( vms.csv)? --regions$/, "sizes the cluster of one region"],
   [/^capacity vms.csv --(nodes|season|peak|latency-p99|request-time)$/, "is not supported when sizing an inventory"],
   [/^capacity vms.csv --(gpus$|checkpoint-)/, "is not allowed at the top level"],
   [
-    /^capacity vms.csv --(need|demand|capacity-per-node|minimum|data-size|restore-rate|hours|days|degraded|rto|rpo|compliance)$/,
+    /^capacity vms.csv --(need|demand|capacity-per-node|minimum|data-size|restore-rate|hours|days|degraded|data-loss-cost|data-value|site-loss-every|count-site-loss|new-servers-in|cloud)$/,
     "does not apply to an inventory",
   ],
 ];
@@ -86,7 +89,7 @@ for (const [command, flags] of QUESTIONS)
     await loadCommand(command.split(" ")[0]),
   )) {
     const kind = getFlagPlaceholder(key);
-    if (takesValue && !isPositional && !EXEMPT_GROUPS.test(group) && !NO_NUMBERS.test(kind))
+    if (takesValue && !isPositional && !EXEMPT_GROUPS.test(group) && (key in VALUES || !NO_NUMBERS.test(kind)))
       cases.push({
         command,
         flags,

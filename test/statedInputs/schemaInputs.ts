@@ -46,6 +46,7 @@ const OWN_VALUES = [
   [/^needs\.services\.0\.maxUtilization$/, ["60%", "97%"]],
   [/^maintenance\.0\.moves$/, ["2s", "50min"]],
   [/capacityPerNode$/, ["90/s", "900/s"]],
+  [/^needs\.siteLossEvery$/, ["2y", "900y"]],
   [/^slo\.window$/, ["7d", "90d"]],
 ];
 
