@@ -58,7 +58,7 @@ test("a plan keeps a stated backup, although it requires no safeguards", async (
 test.each([
   ["run fenced.yaml --rto 5m", "fencing.action"],
   // Five failures of 20 minutes are more than the 53 minutes that this allows.
-  ["run fenced.yaml --availability 99.99%", "fencing.action"],
+  ["run fenced.yaml --availability 99.99% --scope cluster", "fencing.action"],
   ["run --platform vsphere --detection 10m --rto 8m", "detection"],
   ["run stack.yaml --rto 1h", "stack.services.db.restartTime"],
   ["compare --arch active-passive,quorum --mtbf 1y --restart-time 2h --rto 1h", "restartTime"],
