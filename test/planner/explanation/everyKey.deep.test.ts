@@ -126,6 +126,7 @@ needs.safeguards: {required: true}
 needs.survive: site
 needs.surviveRansomware: true
 needs.countSiteLoss: true
+needs.siteLossEvery: 2y
 needs.data.dailyChange: 90%
 needs.data.writePeak: 20
 needs.data.link: 1Mbit/s
