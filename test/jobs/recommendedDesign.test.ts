@@ -10,7 +10,7 @@ import { buildComparisonReport } from "../../src/report/html/comparisonReport.js
 import { withRecommendation } from "../../src/study/compare/recommendDesign.js";
 
 const solveAll = (scenarios: object[]) =>
-  compare(scenarios, { "objectives.availability": "99.999%" }, { method: "episodes" });
+  compare(scenarios, { "objectives.availability": "99.999%", scope: "cluster" }, { method: "episodes" });
 const tie = solveAll([
   { architecture: "n+1", nodes: 2 },
   { architecture: "active-passive" },

@@ -19,9 +19,9 @@ it.each([
   ["", true],
   ["--max-sites 1", true],
   ["--prices cloud --zones 3", true],
-  ["--mtbf 2y --count-site-loss true", true],
+  ["--mtbf 2y", true],
+  ["--scope cluster --count-site-loss true", true],
   ["--survive none", false],
-  ["--mtbf 2y", false],
   ["--scope cluster", false],
   ["--gpus 64", false],
 ])("a plan counts the loss of its site unless the request says otherwise: %s", async (flags, isCounted) => {

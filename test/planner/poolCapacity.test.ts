@@ -15,7 +15,7 @@ function size(text: string) {
 }
 
 const stack = (pool: string, service: string, rest = "") =>
-  `stack:\n  pools: {p: {${pool}}}\n  services: {a: {${service}}}\n${rest}`;
+  `scope: cluster\nstack:\n  pools: {p: {${pool}}}\n  services: {a: {${service}}}\n${rest}`;
 
 describe("the capacity of a pool", () => {
   it.each([

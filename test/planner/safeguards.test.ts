@@ -71,7 +71,8 @@ describe("safeguards", () => {
     // The replica takes the place of the shared storage that a bare pair needs.
     const witness = 180;
     const terabyte = 80;
-    const backup = 1.25 * 280;
+    // One copy on site, and one off site.
+    const backup = 2 * 1.25 * 280;
     const sharedStorage = 3000;
     const bare = findPair("environment: none");
     expect(findPair().infrastructure - bare.infrastructure).toBeCloseTo(
@@ -82,7 +83,7 @@ describe("safeguards", () => {
 
   it("keep what the user wrote, and are not added twice", () => {
     const { out, safeguards } = findPair(
-      "fencing: {action: 3s}\nquorum: {witness: node}\nstorage: {kind: nas}\nbackup: {every: 6h, success: 100%}",
+      "fencing: {action: 3s}\nquorum: {witness: node}\nstorage: {kind: nas}\nbackup: {every: 6h, success: 100%, in: off-site}",
     );
     expect(out).toMatchObject({
       fencing: { action: "3s" },
@@ -135,7 +136,7 @@ describe("safeguards", () => {
   it("are listed as changes to an existing cluster", () => {
     const { options } = cachedPlan(buildRequest("single", "", "today: {architecture: single}"), REQUIRED);
     expect(options.find(({ is }) => is.includes("today"))!.changes).toEqual([
-      "provide RAID storage and a daily backup",
+      "provide RAID storage, a daily backup and an off-site backup copy",
     ]);
   });
 });

@@ -80,7 +80,7 @@ describe("safeguards: true", () => {
       nodes: 4,
       storage: "san",
       fencing: { action: "9s" },
-      backup: { every: "6h" },
+      backup: { every: "6h", in: "on-site" },
     };
     const { spec } = protect({ ...stated, quorum: { witness: "disk" } });
     const own = build({ ...stated, quorum: { witness: "disk" } }).spec;

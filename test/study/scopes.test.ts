@@ -25,7 +25,13 @@ const runJson = async (command: string, files = {}) =>
 describe.each(SCOPES)("if the %s scope decides", (scope) => {
   const hours = { cluster: 1, infrastructure: 1 + ONE_ZONE_HOURS, production: 1 + ONE_ZONE_HOURS + OPERATIONS_HOURS };
   // 99.98% allows 1h 45m a year, and 99.95% allows 4h 23m.
-  const common = { scope, prices: "cloud", downtimeCost: "$100/h", objectives: { availability: "99.98%" } };
+  const common = {
+    scope,
+    prices: "cloud",
+    downtimeCost: "$100/h",
+    objectives: { availability: "99.98%" },
+    needs: { countSiteLoss: false },
+  };
 
   it.each([
     ["cluster", () => solve({ ...common, ...SERVER })],

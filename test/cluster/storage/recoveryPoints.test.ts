@@ -115,7 +115,7 @@ sites:
   it("rejects impossible backup settings", () => {
     const of = (backup: string) =>
       listScenarioProblems(`architecture: backup-and-restore\nbackup: {${backup}}`).join("\n");
-    expect(of("in: cellar")).toContain("on-site, off-site, recovery-place");
+    expect(of("in: cellar")).toContain("on-site, off-site, on-and-off-site, recovery-place");
     expect(of("logs: 0s")).toContain("must be greater than 0");
     expect(of("logs: {every: 0s}")).toContain("must be greater than 0");
     expect(of("snapshots: 0s")).toContain("must be greater than 0");

@@ -101,7 +101,7 @@ describe("the key of a decision map", () => {
     expect(
       buildMapKey([tuned, pair, { ...pair, infrastructure: 900, risks: ["async-failover"] }], "USD"),
     ).toMatchObject([
-      { number: "1", cost: "$900", caution: expect.stringContaining("loses the last writes") },
+      { number: "1", cost: "$900", caution: expect.stringContaining("can lose the last writes") },
       { number: "2", cost: "$2,000 to $2,500", caution: "" },
     ]);
   });

@@ -226,6 +226,7 @@ failover: ${takeover}
 coverage: 100%
 crews: unlimited
 state: stateless
+scope: cluster
 downtimeCost: ${GROWING}`;
   const SINGLE = failing("single", "{exponential: 4h}", "immediate");
   const each = 4 * 60 * (100 + 400 * exp(-1 / 4) + 1500 * exp(-6));

@@ -73,7 +73,7 @@ describe("independent copies of a design", () => {
   });
 
   it("multiply the infrastructure cost but not the outage cost, since one of five down costs a fifth", () => {
-    const priced = solved(independent("single", 1, "downtimeCost: $100/min"));
+    const priced = solved(independent("single", 1, "downtimeCost: $100/min\nscope: cluster"));
     const { cost } = evaluateIdenticalClusters(copiesSpec(5), [priced]);
     expect(cost.infrastructure).toBe(5 * priced.cost.infrastructure);
     expect(cost.outage).toEqual(priced.cost.outage);

@@ -49,6 +49,7 @@ failover: immediate
 coverage: 100%
 crews: unlimited
 state: stateless
+scope: cluster
 ${CREDIT}`;
 const perYear =
   12 *

@@ -40,7 +40,7 @@ it.each([
   ["node: {failures: {application: {recovery: in-place}}}", "in-place"],
 ])("the scope does not change how a platform recovers a crash, with %j", (failures, recovery) => {
   const text = `architecture: active-passive\nplatform: patroni\nenvironment: datacenter\n${failures}\nscope:`;
-  const [cluster, wider] = ["cluster", "infrastructure"].map((scope) => toQuery(`${text} ${scope}`).scenario);
+  const [cluster, wider] = ["cluster", "production"].map((scope) => toQuery(`${text} ${scope}`).scenario);
   expect(wider.environment.otherSpec).toBeDefined();
   expect(findMode(cluster, "application").recovery).toBe(recovery);
   expect(findMode(withoutHostingEnvironment(wider), "application").recovery).toBe(recovery);

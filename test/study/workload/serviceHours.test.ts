@@ -8,7 +8,7 @@ import { listScenarioProblems } from "../../scenario/fixtures.js";
 const HOUR = 3600;
 
 const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
-  evaluateLongRun(`architecture: single\ndetection: immediate\nfailover: immediate\ncoverage: 100%\n${text}`, {
+  evaluateLongRun(`architecture: single\ndetection: immediate\nfailover: immediate\ncoverage: 100%\nscope: cluster\n${text}`, {
     method: "crude",
     replications: 40,
     ...how,
