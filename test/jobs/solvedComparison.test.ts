@@ -160,7 +160,7 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
   it("does not pass a target that lies within its range", async () => {
     const { results } = await readJson(DESIGNS);
     const target = (100 * (1 - results[0].unavailability.mean * 1.001)).toFixed(8);
-    const judged = await readJson(`${DESIGNS} --availability ${target}%`);
+    const judged = await readJson(`${DESIGNS} --scope cluster --availability ${target}%`);
     expect(judged.results[0].objectives[0].verdict).toBe("inconclusive");
   });
 

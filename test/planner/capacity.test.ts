@@ -37,6 +37,7 @@ detection: immediate
 failover: immediate
 mttr: {exponential: 24h}
 crews: unlimited
+scope: cluster
 service: {spares: 0}
 needs: {services: [{maxUtilization: 100%, ${services}}], horizon: 2y, objectives: {availability: 99.9%}}`,
   fileName: "x.yaml",

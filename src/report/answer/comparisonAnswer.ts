@@ -29,14 +29,13 @@ import {
   explainServerCounts,
 } from "../comparison/summaryText.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
-import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { type Block, type Inline, muted, paragraph, type Section } from "../format/document.js";
 import { formatTargetName } from "../format/labels.js";
 import { describePercentile, describeRecoveryOutcome, describeYearlyRecovery } from "../format/recoveryPhrases.js";
 import { buildColumnTable } from "../format/tableColumns.js";
 import { markVerdict, nameByLostPlace } from "../format/verdictBlocks.js";
-import { describeGuessedSiteLoss } from "../run/assumedRates.js";
+import { describeGuessedLosses } from "../run/assumedRates.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
 import { buildSloSections } from "../sloSections.js";
 import { type Answer, type Caveat, createAnswerFormatter, essential, optional } from "./answer.js";
@@ -68,7 +67,7 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
     (code === USUAL_SAFEGUARDS_CODE && !includesStack(designs)) ||
     (isSplitBrainCode(code) && choice !== undefined && describeUnguardedDesigns(designs) !== undefined);
   return {
-    conclusion: describeChoice(comparison, choice),
+    conclusion: [...describeChoice(comparison, choice), ...describeGuessedLosses(designs)],
     tables: [
       ...buildTables(designs, choice, buildLegend(comparison, designs)),
       ...buildServiceDifferenceSections(comparison, MAX_LISTED_SERVICES),
@@ -83,8 +82,6 @@ export function buildComparisonAnswer(comparison: StackComparisonResult): Answer
         describeUnpreparedSiteLoss(designs) ?? (!hasSiteTarget(designs) && describeSiteDataLosses(designs)),
         describeSharedThreats(designs) ?? describeWorseDataLosses(designs),
         describeHiddenDowntime(designs),
-        describeGuessedSiteLoss(designs),
-        describeAssumedDataPrice(designs.find(({ cost }) => cost.isDataPriceAssumed)?.cost),
         describeUncoveredPlace(
           designs,
           designs.find(preparesForSiteLoss)?.purchase.recovery?.disasterRecovery?.lostPlace,

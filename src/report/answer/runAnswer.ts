@@ -15,7 +15,6 @@ import { nameCountedCauses, nameOwnFailures } from "../assessment/countedCauses.
 import { buildJobBill, describeJobOrder } from "../capacity/jobOrder.js";
 import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { dropWarningsCoveredByForecast, getServiceMetrics } from "../forecast/phrases.js";
-import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { describeEstimatedDefaults } from "../format/assumptionsAndProvenance.js";
 import { type Inline, table } from "../format/document.js";
 import { capitalize, formatCauseLabel, formatWholePercent } from "../format/labels.js";
@@ -26,7 +25,7 @@ import {
   findLimits,
   SERVER_FAILURE_TITLE,
 } from "../format/recoveryPhrases.js";
-import { describeGuessedSiteLoss, describeRareFailure } from "../run/assumedRates.js";
+import { describeGuessedLosses, describeRareFailure } from "../run/assumedRates.js";
 import { describeSloVerdict, findEnclosure } from "../run/conclusion.js";
 import { describeWorstDataLoss, losesNoData } from "../run/dataLossPhrases.js";
 import { describeDataThreats } from "../run/dataThreatsText.js";
@@ -77,6 +76,7 @@ export function buildRunAnswer(result: RunResult): Answer {
       `${isCluster(result) ? describeModeledDesign(result) : capitalize(result.understood)}: ${isJob(result) ? describeUsefulTime(result) : describeDowntime(result)}.`,
       assessment.targets.length === 0 && !isJob(result) && describeOutageLengths(result),
       !isJob(result) && describeMainCause(result),
+      describeGuessedLosses([result]),
     ),
     tables: [
       showsDowntime ? [buildCausesTable(assessment, nameClusterFailures(result), describePlacement(result))] : [],
@@ -93,11 +93,7 @@ export function buildRunAnswer(result: RunResult): Answer {
       ),
       ...describeUncoveredFailures(result.failureTable),
       ...essential(describeUncoveredPlace([result], result.disasterRecovery?.lostPlace)),
-      ...essential(
-        describeDataThreats(result.dataThreats),
-        describeGuessedSiteLoss([result]),
-        describeAssumedDataPrice(result.cost),
-      ),
+      ...essential(describeDataThreats(result.dataThreats)),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential),
       ...listWarningCaveats(dropWarningsCoveredByForecast(result)),
       ...essential(

@@ -20,7 +20,6 @@ import { isSplitBrainCode, USUAL_SAFEGUARDS_CODE } from "../../results/safeguard
 import type { SweepCoordinates, SweepResult } from "../../results/sweepResultSchema.js";
 import { describeMetricScope, describeRisk, listOtherScopeColumns } from "../forecast/designComparison.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
-import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { buildFooter } from "../format/assumptionsAndProvenance.js";
 import { type Block, headline, type Inline, list, paragraph, type Section, titledSection } from "../format/document.js";
 import { POINT_FORMATTERS } from "../format/metricRows.js";
@@ -35,7 +34,7 @@ import {
   type TableColumn,
 } from "../format/tableColumns.js";
 import { buildWarningsSection, markVerdict } from "../format/verdictBlocks.js";
-import { describeGuessedSiteLoss } from "../run/assumedRates.js";
+import { describeGuessedLosses } from "../run/assumedRates.js";
 import { formatTotalCost, getMeanTotalCost } from "../run/costText.js";
 import { buildSloSections } from "../sloSections.js";
 import { buildApplicationsSection, isPortfolioRow } from "./applicationsTable.js";
@@ -302,8 +301,7 @@ export function buildSweepCaveatSections(sweep: SweepResult): Section[] {
           rows.some(({ perService }) => perService.services > 1),
         ),
     describeCostScope(rows),
-    describeGuessedSiteLoss(rows),
-    describeAssumedDataPrice(rows.find(({ cost }) => cost.isDataPriceAssumed)?.cost),
+    ...describeGuessedLosses(rows),
     common.some(isAboutSafeguards) && "Each combination has its usual safeguards, and pays for them.",
   );
   const invalid = sweep.points.flatMap(({ at, why }) => (why === null ? [] : [`${formatPoint(at)}: ${why}`]));

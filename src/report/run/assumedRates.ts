@@ -10,6 +10,7 @@ import type { Estimate } from "../../kernel/statistics/estimateArithmetic.js";
 import type { ComparableResult } from "../../results/comparableResult.js";
 import { getPricedPlace } from "../../results/disasterRecoverySchema.js";
 import type { ReportedAssumption } from "../../results/runResult.js";
+import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { describeAssumedNewServers } from "../format/siteLossAssumptions.js";
 
 type Assumptions = readonly Pick<ReportedAssumption, "what" | "value">[];
@@ -59,3 +60,10 @@ export function describeGuessedSiteLoss(results: readonly SiteLossBasis[]): Mess
   );
   return guesses.length > 0 ? joinMessages(guesses, " ") : undefined;
 }
+
+/** States everything that the expected losses of these results assume: about a lost site, and about the price of lost writes. */
+export const describeGuessedLosses = (results: Parameters<typeof describeGuessedSiteLoss>[0]): Message[] =>
+  flattenAndDropFalsy<Message>(
+    describeGuessedSiteLoss(results),
+    describeAssumedDataPrice(results.find(({ cost }) => cost.isDataPriceAssumed)?.cost),
+  );

@@ -80,7 +80,7 @@ const SAMPLED_NOTE = "The lengths of outages, and how years vary, come from a sh
 const addSampledFigures = (means: ModelMetrics, sample: ModelMetrics): ModelMetrics => ({
   ...mergeExactAndSimulated(means, sample),
   ...(means.replications > 0 && { replications: means.replications, simulatedYears: means.simulatedYears }),
-  effectiveSampleSize: means.effectiveSampleSize,
+  effectiveSampleSize: means.effectiveSampleSize ?? sample.effectiveSampleSize,
   splitBrain: sample.splitBrain,
   work: { ...sample.work, ...means.work },
   notes: [...means.notes, SAMPLED_NOTE],

@@ -87,9 +87,10 @@ const hasPresetRate = ({ assumptions }: Scenario, cause: string): boolean =>
 
 /**
  * The added causes make up a few percent of a forecast, and a few hundred events estimate them to about 10%. The
- * limit on events matters where nodes keep fencing one another throughout a partition.
+ * limit on events matters where nodes keep fencing one another throughout a partition. The seed is fixed, because a
+ * solved total includes these causes, and must not depend on the scenario's.
  */
-const SHORT_RUN = { years: 100, replications: 20, minReplications: 2, maxEvents: 100_000 } as const;
+const SHORT_RUN = { years: 100, replications: 20, minReplications: 2, maxEvents: 100_000, seed: "1" } as const;
 
 const addedCauses = new BoundedCache<ExternalOutageProcess[]>(32);
 
@@ -137,7 +138,7 @@ export function simulateWithoutNodeFailures(scenario: Scenario): ModelMetrics {
   const { model } = buildClusterDesign(scenario.architecture, quiet.spec);
   const { replications, minReplications, maxEvents } = SHORT_RUN;
   const [run] = startEqualLengthMonteCarloRuns(
-    [{ model, observation: buildMeasurementSpec(quiet), seed: scenario.seed }],
+    [{ model, observation: buildMeasurementSpec(quiet), seed: SHORT_RUN.seed }],
     { ...DEFAULT_RUN_OPTIONS, replications },
   );
   while (run.done < minReplications || (run.done < replications && run.events < maxEvents)) run.advance();
