@@ -24,12 +24,11 @@ import { essential, optional } from "../answer/answer.js";
 import { buildCausesTable, describeTargetsAtRisk, findAvailabilityTarget } from "../answer/downtimeByScope.js";
 import { listTargetRows } from "../answer/targetRows.js";
 import { SERVER_FAILURES } from "../assessment/countedCauses.js";
-import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { list, paragraph, type Section, table, titledSection, verdictMark } from "../format/document.js";
 import { capitalize, formatCauseLabel } from "../format/labels.js";
 import { chart } from "../html/reportDocument.js";
 import { getAdviceTone } from "../html/sharedReportParts.js";
-import { describeGuessedSiteLoss } from "../run/assumedRates.js";
+import { describeGuessedLosses } from "../run/assumedRates.js";
 import { describeLatency } from "./latencyText.js";
 import {
   concludeLoad,
@@ -171,8 +170,7 @@ function describeLossAssumptions({ losses, disasterRecovery, purchase, currency 
     lacksBackup &&
       Boolean(siteLoss) &&
       say`Of that total, ${formatRoughMoney(siteLoss!, currency)} is for a lost ${getPricedPlace(disasterRecovery!)}, because the nodes are taken to hold data that has no backup elsewhere${flags}.`,
-    describeGuessedSiteLoss([{ cost: losses, disasterRecovery }]),
-    describeAssumedDataPrice(losses),
+    describeGuessedLosses([{ cost: losses, disasterRecovery }]),
   );
   return sentences.length > 0 ? [joinMessages(sentences, " ")] : [];
 }

@@ -40,13 +40,14 @@ export function describeGuessedDisasters(assumptions: Assumptions): string | und
   return rates[0] && `This rests on a guess: ${joinWithAnd(rates)}.`;
 }
 
-interface SiteLossBasis {
-  readonly cost: Pick<ComparableResult["cost"], "yearsBetweenSiteLosses">;
+/** The parts of a result that say what its expected losses rest on. */
+interface LossBasis {
+  readonly cost: Pick<ComparableResult["cost"], "yearsBetweenSiteLosses" | "isDataPriceAssumed">;
   readonly disasterRecovery?: ComparableResult["disasterRecovery"] | undefined;
 }
 
 /** States the guesses by which the costs of these results count a lost site; undefined if none does, or if nothing is guessed. */
-export function describeGuessedSiteLoss(results: readonly SiteLossBasis[]): Message | undefined {
+function describeGuessedSiteLoss(results: readonly LossBasis[]): Message | undefined {
   const counted = results.filter(({ cost }) => cost.yearsBetweenSiteLosses !== undefined);
   const [first] = counted;
   if (!first) return undefined;
@@ -62,7 +63,7 @@ export function describeGuessedSiteLoss(results: readonly SiteLossBasis[]): Mess
 }
 
 /** States everything that the expected losses of these results assume: about a lost site, and about the price of lost writes. */
-export const describeGuessedLosses = (results: Parameters<typeof describeGuessedSiteLoss>[0]): Message[] =>
+export const describeGuessedLosses = (results: readonly LossBasis[]): Message[] =>
   flattenAndDropFalsy<Message>(
     describeGuessedSiteLoss(results),
     describeAssumedDataPrice(results.find(({ cost }) => cost.isDataPriceAssumed)?.cost),
