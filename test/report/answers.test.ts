@@ -176,7 +176,7 @@ describe("ordinary questions", { tags: "deep" }, () => {
   });
 
   it("says that a pass ends where more causes count, and that data can be lost", async () => {
-    const text = unwrap(await ask("run --arch single --availability 99.99%"));
+    const text = unwrap(await ask("run --arch single --availability 99.99% --scope cluster"));
     expect(text).toMatch(/^PASS: .*which misses 99\.99%\..*no backup or replica/);
   });
 

@@ -100,17 +100,17 @@ describe("the conclusion gives the limits of a pass", { tags: "deep" }, () => {
   it.each([
     [
       "--survive site --services 1",
-      /Without an RTO, its rebuild in \d+d counts as surviving.* warm-standby is back in 2h instead of/,
+      /Without an RTO, its rebuild in [\d.]+d counts as surviving.* warm-standby is back in 2h instead of/,
     ],
     [
       "--platform pacemaker,keepalived --rto 60s",
       /check the targets again with them\. pacemaker cannot have split brain, and costs the same/,
     ],
-    ["--arch single,multi-site --availability 99.99%", /which misses 99\.99%\. multi-site would meet it/],
+    ["--arch single,multi-site --availability 99.99% --scope cluster", /which misses 99\.99%\. multi-site would meet it/],
   ])("%s", { tags: "release" }, async (flags, expected) => expect((await ask(flags)).conclusion).toMatch(expected));
 
-  it("and the answer says that run counts a lost site", async () =>
+  it("and the answer says that no pass covers a lost site", async () =>
     expect((await ask("--arch single,warm-standby --rto 2m")).text).toContain(
-      "For warm-standby alone, hasim run counts that loss.",
+      "No ✓ here covers a lost site",
     ));
 });
