@@ -75,7 +75,8 @@ describe("a lost site is gone for good", () => {
   test("unless --survive none leaves a plain limit on sites", () => {
     const chosen = choose({ survive: "none", objectives: { rpo: "0s" }, sites: { max: 2 } });
     expect(chosen.place).toBe("new-hardware");
-    expect(chosen.recoveryTime).toBeGreaterThan(30 * DAY);
+    // Renting servers in a cloud that nobody prepared takes three days on average.
+    expect(chosen.recoveryTime).toBeGreaterThan(3 * DAY);
   });
 });
 

@@ -133,10 +133,10 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
       });
       await waitForFinalMetrics(page);
       expect(await readInnerText(page, ".scopes")).toMatch(/Cluster.*✓.*Infrastructure.*✗.*Production.*✗/s);
-      expect(await readInnerText(page, ".answer .badge")).toMatch(/^PASS/);
-      await page.getByRole("radio", { checked: true }).press("ArrowDown");
-      await page.locator(".answer .badge", { hasText: "FAIL" }).waitFor();
-      expect(await page.getByLabel("Scenario text").inputValue()).toContain("scope: infrastructure");
+      expect(await readInnerText(page, ".answer .badge")).toMatch(/^FAIL/);
+      await page.getByRole("radio", { checked: true }).press("ArrowUp");
+      await page.locator(".answer .badge", { hasText: "PASS" }).waitFor();
+      expect(await page.getByLabel("Scenario text").inputValue()).toContain("scope: cluster");
       await expectReadable(page);
     });
 

@@ -71,7 +71,7 @@ const LOSS_FLAGS: Readonly<Record<string, ScenarioFlag>> = {
   "new-servers-in": {
     field: "recovery.leadTime",
     describe:
-      "Time to rent or buy servers after the loss of the site, if no place of recovery is prepared, such as 5d.",
+      "Time to rent or buy servers after the loss of the site, if no place of recovery is prepared, such as 5d. Your time is taken as exact, whereas the default varies around its mean.",
   },
   cloud: {
     field: "needs.constraints.cloud",

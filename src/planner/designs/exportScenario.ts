@@ -28,9 +28,10 @@ export function exportCandidateScenario(
   const data = omitIfEmpty({ ...stated.data, writePeak: scenario.state === "stateful" ? writePeak : undefined });
   const { downtimeCost, slaCredit, horizon, objectives } = stated;
   const { survive } = context.needs;
-  // The key prices the loss, and keeps it out of the long-run model of a design in several sites.
-  const hasEffect =
-    (scenario.downtimeCost ?? scenario.dataValue) !== undefined || listSeparateSites(scenario.spec.sites).length > 0;
+  // The key prices the loss, and keeps it out of the long-run model of a design in several sites. With a price of downtime,
+  // `run` counts that loss by itself, and an unstated key would keep `--scope cluster` from leaving it out.
+  const isPricedByKey = scenario.downtimeCost ? stated.countSiteLoss !== undefined : scenario.dataValue !== undefined;
+  const hasEffect = isPricedByKey || listSeparateSites(scenario.spec.sites).length > 0;
   const countSiteLoss = hasEffect ? context.needs.countSiteLoss : undefined;
   const cluster = omitUndefined<ScenarioFields>({
     ...document,

@@ -110,7 +110,7 @@ export const planRequirementsSchema = strictObjectSchema({
     .boolean()
     .optional()
     .describe(
-      "If true, the total cost includes the expected loss of the site, or of the region in a cloud, although the RTO and RPO do not cover it. Default: true in a plan for one cluster that adds the outages of an environment; otherwise false.",
+      "If true, the total cost includes the expected loss of the site, or of the region in a cloud, although the RTO and RPO do not cover it. Default: true for one cluster, unless the scope is cluster, survive is none, or sites lists a site.",
     ),
   siteLossEvery: durationSchema
     .refine((seconds) => seconds >= YEAR, "must be at least 1y; it is the time between losses for good, such as 200y")

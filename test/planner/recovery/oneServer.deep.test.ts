@@ -178,7 +178,10 @@ it("says if staff time decides the choice", { tags: "release" }, async () => {
 });
 
 it("a dead server that is restored beyond a slow link loses what has not arrived", async () => {
-  const { rpo } = await ask("run --arch single --recovery-place cloud --data-size 10TB --link 100Mbit/s --rpo 30h");
+  // With a repair that is faster than the restore, the service would wait for it instead.
+  const { rpo } = await ask(
+    "run --arch single --mttr 60d --recovery-place cloud --data-size 10TB --link 100Mbit/s --rpo 30h",
+  );
   expect(rpo).toMatchObject({ verdict: "missed", causes: { storage: { longest: expect.closeTo(86400 + 40000, 3) } } });
 });
 

@@ -79,6 +79,7 @@ describe("one design has one total", { tags: "deep" }, () => {
     const run = await ask("run a.yaml", files);
     const compared = await ask("compare a.yaml", files);
     expect(run.cost.siteLoss).toBeGreaterThan(0);
+    expect((await ask("run a.yaml --scope cluster", files)).cost.siteLoss).toBeUndefined();
     expect(compared.results[0].cost.total.mean).toBe(run.cost.total.mean);
     expect(run.answer.totalPerYear / plan.answer.totalPerYear).toBeCloseTo(1, 3);
   });
