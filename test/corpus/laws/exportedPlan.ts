@@ -58,8 +58,14 @@ const findWidth = (total): number => (total ? total.high - total.low : 0);
 const findLossTolerance = ({ result: { cost } }: Answer, run): number =>
   findWidth(cost.total) + findWidth(run.cost.total) + PRECISION * (cost.dataLoss ?? 0) + 1;
 
+/** A short run may see too few incidents of a rare cause, so a run of the usual precision has to confirm what it finds. */
 async function runExport(plan: Answer): Promise<Violation[]> {
-  const { result: run } = await runCommand(RUN, { [FILE]: JSON.stringify(readExport(plan)) });
+  const suspected = await compareWithRun(plan, RUN);
+  return suspected.length > 0 ? compareWithRun(plan, `run ${FILE}`) : [];
+}
+
+async function compareWithRun(plan: Answer, command: string): Promise<Violation[]> {
+  const { result: run } = await runCommand(command, { [FILE]: JSON.stringify(readExport(plan)) });
   const { assessment, outcome, failureTable = [] } = plan.result;
   const { scope } = assessment;
   const cost = sumCopies(run, outcome?.chosen.candidate.copies ?? 1);
@@ -79,7 +85,7 @@ async function runExport(plan: Answer): Promise<Violation[]> {
       `The plan expects losses of ${losses[0]} a year, and the run of ${losses[1]}.`,
     !(Math.abs(planned - simulated) <= tolerance) &&
       `The plan is down for ${planned}s a year, and the run for ${simulated}s.`,
-  ).map((problem) => ({ problem, commands: [`${plan.command} --out ${FILE}`, RUN] }));
+  ).map((problem) => ({ problem, commands: [`${plan.command} --out ${FILE}`, command] }));
 }
 
 /**

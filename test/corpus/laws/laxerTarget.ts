@@ -1,7 +1,7 @@
 // The exceptions are those of "A stricter target can get a cheaper plan" in docs/reference/limits.md.
 import { minBy } from "../../../src/kernel/collections.js";
 import { findCheaperWithRisk } from "../../../src/planner/advice/explanation/cheaperWithRisk.js";
-import { listUnacceptedRisks, losesWritesBetweenSites } from "../../../src/planner/judgment/designRisks.js";
+import { listUnacceptedRisks } from "../../../src/planner/judgment/designRisks.js";
 import type { Answer } from "../answerSystem.js";
 import { isClusterPlan, isLaxer } from "../questions.js";
 import { INDIFFERENCE, type Law } from "./law.js";
@@ -22,6 +22,14 @@ function readExactTotal({ recommended, purchases, assessment, disasterRecovery }
   return disasterRecovery?.costPerYear ?? assessment?.annualCost ?? assessment?.infrastructureCost;
 }
 
+/** Whether the stricter question's design needs the consent of its RPO, and the laxer one states none. */
+const isAdmittedByRpo = (lax: Answer, strict: Answer): boolean =>
+  isClusterPlan(lax.question) &&
+  lax.question.targets.rpo === undefined &&
+  listUnacceptedRisks(strict.result.outcome.chosen.candidate, lax.result.outcome.requirements).includes(
+    "async-failover",
+  );
+
 /** Whether the stricter target admits a design with a risk, and the answer to the laxer one names a design as cheap. */
 function isExplainedByRisk(lax: Answer, strict: Answer): boolean {
   if (!isClusterPlan(lax.question)) return false;
@@ -29,8 +37,6 @@ function isExplainedByRisk(lax: Answer, strict: Answer): boolean {
   const laxer = lax.result.outcome;
   const risks = listUnacceptedRisks(candidate, laxer.requirements);
   if (risks.length === 0) return false;
-  // Without an RPO, a plan does not even build an async replica within a site.
-  if (risks.includes("async-failover") && !losesWritesBetweenSites(candidate)) return true;
   const named = laxer.chosen && findCheaperWithRisk(laxer.space, laxer.chosen, laxer.requirements);
   return Boolean(named) && named.totalPerYear <= INDIFFERENCE * readTotal(strict)!.high;
 }
@@ -42,7 +48,8 @@ export const checkLaxerTarget: Law = ({ answers }) =>
   answers.flatMap((lax) => {
     const stricter = answers
       .filter((other) => other.isMet && isLaxer(lax.question, other.question))
-      .filter((strict) => isStretchedEstate(lax) || !isStretchedEstate(strict));
+      .filter((strict) => isStretchedEstate(lax) || !isStretchedEstate(strict))
+      .filter((strict) => !isAdmittedByRpo(lax, strict));
     if (stricter.length === 0) return [];
     if (!lax.isMet)
       return [

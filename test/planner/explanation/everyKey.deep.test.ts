@@ -154,8 +154,6 @@ const REFUSALS = {
   requests: "requires service.demand",
   pattern: "requires service.demand",
   stack: "applies only to a single cluster",
-  dataValue: "applies only if ransomware",
-  "needs.dataValue": "applies only if ransomware",
   "needs.upgrades": "applies only to a stack",
   "objectives.rtoAt": "requires a platform",
 };
