@@ -73,6 +73,7 @@ reasons:
     standby: PLAN ONE <--standby cold|>
     coverage: PLAN ONE <--failover-success 50%|>
     dataLossCost: PLAN PAIR --state stateless <--data-loss-cost $9000/min|>
+    dataValue: PLAN PAIR <--data-value $9M|>
     needs.immutableCopy: "PLAN ONE <--set 'needs.immutableCopy={price: $900/y}'|>"
     needs.backup.every: PLAN PAIR --state stateless <--backup-every 1h|>
     needs.backup.takes: PLAN PAIR --state stateless <--set needs.backup.takes=9h|>

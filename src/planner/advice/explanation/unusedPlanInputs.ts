@@ -61,8 +61,8 @@ function explainUnusedByCandidates(
   const isUnusedByAll = (field: string): boolean =>
     candidates.length > 0 &&
     candidates.every(({ scenario, design }) => explainUnusedFailoverFields(scenario, design)[field]);
-  const mayShipLogs =
-    (base.spec.backup.logs ?? base.objectives.rpo ?? base.dataLossCost ?? base.downtimeCost) !== undefined;
+  const mayAddLogs = needs.constraints?.settings !== false && base.downtimeCost !== undefined;
+  const mayShipLogs = mayAddLogs || (base.spec.backup.logs ?? base.objectives.rpo ?? base.dataLossCost) !== undefined;
   const noTransfer =
     isSingleSite && !isRecovered && !mayShipLogs && "no option replicates data to another failure domain";
   const countsNoSite =
@@ -127,6 +127,7 @@ function explainUnusedDataFields({ base }: ParsedPlanRequest, losesData: boolean
   return {
     // A price of zero replaces the assumed one.
     dataLossCost: !losesData && base.dataLossCost !== 0 && "none of the options loses data",
+    dataValue: !hasThreat && "none of the options can lose all its data",
     "needs.immutableCopy": hasThreat
       ? base.spec.backup.immutable !== undefined && "the backup already has an immutable copy"
       : "nothing threatens the backups (see ransomware)",
