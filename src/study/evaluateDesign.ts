@@ -3,7 +3,12 @@ import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
 import { buildRunResult } from "./buildRunResult.js";
 import type { ScenarioWithDesign } from "./design/scenarioWithDesign.js";
-import { canAddEnvironmentInSeries, measureInSeries, sampleWithEnvironment } from "./environment/measureInSeries.js";
+import {
+  addSampledYears,
+  canAddEnvironmentInSeries,
+  measureInSeries,
+  sampleWithEnvironment,
+} from "./environment/measureInSeries.js";
 import { isolateCluster } from "./judgeDesign.js";
 import { type Measurement, measureDesign, resolveSolverMethod } from "./measureDesign.js";
 import type { SolverMethodChoice } from "./method/chooseSolverMethod.js";
@@ -25,7 +30,10 @@ export function evaluateDesignWithSolver(
   design: ClusterDesign,
   options: SolverRunOptions,
 ): RunResult {
-  return buildRunResult(scenario, design, measureDesign(choice, scenario, design, options), options);
+  const measurement = measureDesign(choice, scenario, design, options);
+  const lacksYears = options.method === "exact" && canAddEnvironmentInSeries({ scenario, design });
+  const completed = lacksYears ? addSampledYears({ scenario, design }, measurement, options) : measurement;
+  return buildRunResult(scenario, design, completed, options);
 }
 
 /**

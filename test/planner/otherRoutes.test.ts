@@ -87,7 +87,7 @@ describe("a plan for a cluster", () => {
     expect(simulate({ ...today, objectives }, {}, QUICK).assessment.targets[0].verdict).toBe("missed");
     expect(bare).toContain("no replica or backup to recover from");
     expect(text).toMatch(/As stated, the current setup does not meet .* no replica or backup to recover from/);
-    expect(text).toContain("Add RAID storage and a daily backup.");
+    expect(text).toContain("Add RAID storage, a daily backup and an off-site backup copy.");
   });
 
   it("keeps the nodes of a training job that a file describes", () => {

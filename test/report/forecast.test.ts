@@ -246,7 +246,7 @@ it.each([
   ["a cluster", "architecture: active-passive\n"],
   ["a stack without a cluster", "stack: {services: {api: {availability: 99.999%}}}\n"],
 ])("choosing a scope on the web page changes the verdict on %s, but not the playback", (_, design) => {
-  const scenario = `${design}objectives: {availability: 99.99%}\n`;
+  const scenario = `${design}objectives: {availability: 99.99%}\nscope: cluster\n`;
   const before = simulateExperimentPlayback({ scenario })!;
   const wider = applyDesignControlToScenario(scenario, undefined, before.drill, "scope", "infrastructure").scenario;
   const after = simulateExperimentPlayback({ scenario: wider })!;

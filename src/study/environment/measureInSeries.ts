@@ -56,6 +56,17 @@ export function sampleWithEnvironment({ scenario, design }: ScenarioWithDesign, 
   return measureDesign({ method: "crude", sampling: "crude", why: "" }, scenario, design, options).metrics;
 }
 
+/** Gives a solved chain the variation of its years, which it cannot compute with the environment in series. */
+export function addSampledYears(
+  subject: ScenarioWithDesign,
+  solved: Measurement,
+  options: SolverRunOptions,
+): Measurement {
+  const { yearly } = sampleWithEnvironment(subject, options);
+  const notes = [...solved.metrics.notes, "How downtime varies from year to year comes from a short simulation."];
+  return { ...solved, metrics: { ...solved.metrics, yearly, notes } };
+}
+
 /**
  * Puts the outages of a design's environment in series with its cluster.
  * @param sample gives the figures of single outages and years, which have no closed form. Without it, they are null.

@@ -70,14 +70,14 @@ describe("the environment is left out", () => {
   const own = "node: {failures: {hardware: {mtbf: 1y, mttr: 4h, detection: immediate}}}";
 
   it.each([
-    ["with the user's own failure data", own],
+    ["in the cluster scope", `${own}\nscope: cluster`],
     ["with environment: none", `${own}\nenvironment: none`],
   ])("%s, and the plan says what it would add", (_, more) => {
     const planned = plan(buildRequest("objectives: {availability: 99%}", more, "single"));
     expect(findChosen(planned).downtimePerYear.mean! / (4 * 3600)).toBeCloseTo(1, 2);
     const typical = listEnvironmentOutages(parseValidScenario("architecture: single\nstate: stateless\nprices: cloud"));
     expect(planned.environment!.downtimePerYear).toBeCloseTo(YEAR * combineOutageUnavailability(typical), 3);
-    expect(unwrap(brief(planned))).toMatch(more === own ? /Production ~\d+h/ : /all three scopes are equal/);
+    expect(unwrap(brief(planned))).toMatch(more.includes("scope") ? /Production ~\d+h/ : /all three scopes are equal/);
     expect(unwrap(formatPlanDetails(planned, { color: false, width: 80 }))).toMatch(
       /cluster only\. In production, a typical cloud environment would add .*\/year\./,
     );

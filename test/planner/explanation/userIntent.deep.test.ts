@@ -49,7 +49,7 @@ describe("every given input is used", () => {
 describe("failure domains that only an objective names", () => {
   it("a pair in one region meets a region RPO only by shipping logs elsewhere", () => {
     const { candidate } = planFor("objectives: {rpo: {region: 15min}}, sites: {max: 1}").recommendation!;
-    expect(candidate.settings).toBe("logs shipped every 5 min");
+    expect(candidate.settings).toBe("the backup at another place, logs shipped every 5 min");
   });
 
   it("a restore is enough if the RTO for a lost region is long, but waiting never is", { tags: "release" }, () => {

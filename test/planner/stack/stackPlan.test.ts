@@ -143,6 +143,7 @@ describe("an upgrade", () => {
   const sites = [{ name: "a", mtbf: "5y", mttr: { exponential: "5h" } }];
   const withUpgrades = (...upgrades: object[]) => ({
     stack: { sites, services },
+    scope: "cluster",
     downtimeCost: "$1M/h",
     needs: { constraints: { keep: "all" }, upgrades: upgrades.map((upgrade, i) => ({ name: `u${i}`, ...upgrade })) },
   });

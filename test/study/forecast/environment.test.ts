@@ -90,7 +90,7 @@ describe("the production forecast", () => {
   it("marks targets that only the cluster meets as at risk", () => {
     const atRisk = (objectives: object) =>
       simulate(
-        { architecture: "active-passive", ...SIMPLE, objectives },
+        { architecture: "active-passive", ...SIMPLE, objectives, scope: "cluster" },
         {},
         { replications: 100, method: "crude", mttfEvents: 1 },
       ).forecast!.atRisk.map(({ name }) => name);

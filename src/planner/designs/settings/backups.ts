@@ -140,11 +140,13 @@ export const offsiteBackupSetting: TunableSetting = {
     const { spec } = target.candidate.scenario;
     const shared = findDomainOfAllCopies(spec);
     const isLost = (place: LostPlace) => assessSiteLoss(target.candidate, place).strategy === "none";
+    const losesAllCopies = (): boolean => target.requirements.objectives.lostPlaces?.some(isLost) === true;
     const isColocated =
       spec.backup.side === "on-site" &&
-      ((shared !== undefined && domainHoldsAllData(spec, spec.nodes, shared)) ||
-        target.requirements.objectives.lostPlaces?.some(isLost));
-    const isUnplaced = spec.backup.side === undefined && warnOfUnplacedBackup(target.candidate).length > 0;
+      ((shared !== undefined && domainHoldsAllData(spec, spec.nodes, shared)) || losesAllCopies());
+    // A design without any backup gets one from this setting, or from another that then needs this place for it.
+    const isUnplaced =
+      spec.backup.side === undefined && (warnOfUnplacedBackup(target.candidate).length > 0 || losesAllCopies());
     return isColocated || isUnplaced
       ? { features: [{ kind: "offsiteBackup" }], changes: withBackup(target, { in: "on-and-off-site" }) }
       : undefined;
