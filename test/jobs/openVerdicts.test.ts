@@ -40,7 +40,7 @@ it("calls a pass in production a rough guess", async () => {
 
 it("names a method that decides a target within the solver's error", async () => {
   const { unavailability } = await solve("run --arch single");
-  const target = `--availability ${(100 * (1 - 1.005 * unavailability.mean)).toFixed(8)}%`;
+  const target = `--scope cluster --availability ${(100 * (1 - 1.005 * unavailability.mean)).toFixed(8)}%`;
   const question = `compare --arch single,active-passive ${target}`;
   expect(await ask(question)).toMatchObject({ code: 1, text: expect.stringContaining("use --method exact") });
   expect(await ask(`${question} --method exact`)).toMatchObject({
@@ -53,7 +53,7 @@ it("names a method that decides a target within the solver's error", async () =>
 
 it("offers a way out that works if every target must be relaxed, and settings tuned", async () => {
   const plan = "plan --arch active-passive --max-nodes 2";
-  const { text } = await ask(`${plan} --rto 1s --rpo 0s --availability 99.9999% --budget $10k/y`);
+  const { text } = await ask(`${plan} --rto 1s --rpo 1ms --availability 99.9999% --budget $10k/y`);
   const [, availability, rto, rpo, budget] =
     /availability of (\S+), an RTO of (\S+), an RPO of (\S+) and a budget of (\S+)/.exec(text)!;
   const relaxed = `--availability ${availability} --rto ${rto} --rpo ${rpo} --budget ${budget}/y`;

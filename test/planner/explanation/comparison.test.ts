@@ -47,8 +47,10 @@ needs: {objectives: {availability: 99%, rto: 15min}, constraints: {maxNodes: 2, 
       listComparisonRows(plan()).map(({ name, verdicts, isRecommended }) => [name, ...verdicts, isRecommended]),
     ).toEqual([
       ["Single server", "met", "missed", false],
-      ["One server, warm standby at a second site, witness at a third site", "met", "met", false],
+      // A standby that took over by itself would meet the RTO, but no RPO consents to the writes that it loses.
+      ["One server, restore in a cloud", "met", "missed", false],
       ["2-node active-passive", "met", "met", true],
+      ["2-node active-passive, in 2 sites, sync replica", "met", "met", false],
     ]);
   });
 
@@ -107,7 +109,9 @@ describe("a plan with a current setup", () => {
   it("says once which safeguards its cost includes", () => {
     const text = formatPlanDetails(plan(), { color: false, width: 80 }).replaceAll(/\s+/g, " ");
     expect(
-      text.match(/figures assume RAID storage, a daily backup and 4-hour hardware support, which you did not state/g),
+      text.match(
+        /figures assume RAID storage, a daily backup, an off-site backup copy and 4-hour hardware support, which you did not state/g,
+      ),
     ).toHaveLength(1);
   });
 });

@@ -24,7 +24,7 @@ describe("the current setup meets the requirements only if run passes it as stat
 it("names what it assumes and what to add, and claims no saving from an assumed contract", async () => {
   const text = await read(`${PLAN} --today active-passive/2 --rto 55s`);
   expect(text).toContain("As stated, the current setup does not meet the requirements");
-  expect(text).toContain("Add a witness, self-fencing, a sync replica and a daily backup.");
+  expect(text).toContain("Add a witness, self-fencing, a sync replica, a daily backup and an off-site backup copy.");
   expect(text).toMatch(/assume these and 4-hour hardware support, which you did not state/);
   expect(text).toContain("next-business-day hardware support, which is slower than 4-hour");
   expect(text).not.toMatch(/less than today|also meets/);
@@ -56,7 +56,7 @@ it("never calls it doing nothing in the paper if safeguards must be added", asyn
   const result = plan({ rto: "24h", downtimeCost: "$100/h", needs: { today: { architecture: "single" } } });
   const text = (await report(result)).replace(/<[^>]+>/g, " ").replace(/\s+/g, " ");
   expect(text).not.toMatch(/Do nothing|The recommendation is the current setup/);
-  expect(text).toMatch(/Added RAID storage and a daily backup/);
+  expect(text).toMatch(/Added RAID storage, a daily backup and an off-site backup copy/);
 });
 
 it("is inconclusive if a requirement was not checked", async () => {
