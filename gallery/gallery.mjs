@@ -48,13 +48,15 @@ function compareTwentyDesigns() {
   const multiSite = ["pilot-light", "warm-standby", "hot-standby", "multi-site"];
   const designs = [...singleSite, ...multiSite].flatMap((architecture) => {
     const nodes = { single: [1, 1], "backup-and-restore": [1, 1] }[architecture] ?? [4, 6];
-    // With spare nodes, a cluster in which every node serves rarely has an outage in so short a run.
-    const service = (count) =>
-      ["active-active", "multi-site"].includes(architecture) ? { service: { need: count } } : {};
+    // With spare nodes, an active-active cluster rarely has an outage in so short a run.
+    const service = (count) => (architecture === "active-active" ? { service: { need: count } } : {});
+    // Nor has one in two sites, unless its servers are very unreliable.
+    const failures = architecture === "multi-site" ? { mtbf: "90d", mttr: { exponential: "3d" } } : {};
     return nodes.map((count, i) => ({
       architecture,
       nodes: count,
       ...service(count),
+      ...failures,
       downtimeCost: "$200/min",
       seed: String(i),
     }));

@@ -106,11 +106,12 @@ describe("the conclusion gives the limits of a pass", { tags: "deep" }, () => {
       "--platform pacemaker,keepalived --rto 60s",
       /check the targets again with them\. pacemaker cannot have split brain, and costs the same/,
     ],
-    ["--arch single,multi-site --availability 99.99% --scope cluster", /which misses 99\.99%\. multi-site would meet it/],
+    [
+      "--arch single,multi-site --availability 99.99% --scope cluster",
+      /which misses 99\.99%\. multi-site would meet it/,
+    ],
   ])("%s", { tags: "release" }, async (flags, expected) => expect((await ask(flags)).conclusion).toMatch(expected));
 
   it("and the answer says that no pass covers a lost site", async () =>
-    expect((await ask("--arch single,warm-standby --rto 2m")).text).toContain(
-      "No ✓ here covers a lost site",
-    ));
+    expect((await ask("--arch single,warm-standby --rto 2m")).text).toContain("No ✓ here covers a lost site"));
 });

@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { identifyBehavior } from "../../src/study/design/identifyBehavior.js";
 import { parseScenarioOrThrow } from "../../src/web/engine/parseScenarioText.js";
 
-const identify = (line = "") => identifyBehavior(parseScenarioOrThrow(`architecture: n+1\nscope: cluster\n${line}\n`).scenario);
+const identify = (line = "") =>
+  identifyBehavior(parseScenarioOrThrow(`architecture: n+1\nscope: cluster\n${line}\n`).scenario);
 
 it.each(["downtimeCost: $2000/h", "objectives: {availability: 99.99%}"])("ignores %s", (line) => {
   expect(identify(line)).toBe(identify());

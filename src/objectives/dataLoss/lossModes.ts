@@ -248,7 +248,7 @@ export function listDataLossModes(
  * Lists the losses from promoting a lagging replica. One that lags more than `maxLag` is not promoted automatically. An
  * operator promotes those, and also replicas whose failover failed for another reason.
  */
-export function listReplicaPromotionLosses(
+function listReplicaPromotionLosses(
   { replication, takeover: { coverage } }: Pick<ClusterSpec, "replication" | "takeover">,
   perYear: (cause: DataLossCounterCause) => ConfidenceInterval,
 ): DataLossRateAndAge[] {
@@ -285,7 +285,7 @@ const losesUnreplicatedWrites = ({ replication, sites = [] }: ClusterSpec): bool
  * Returns the distribution of the time that a primary has been writing without its standby when it fails too, over all
  * causes of node loss.
  */
-export const timeWithoutStandbyDistribution: (spec: ClusterSpec) => Distribution = memoize(
+const timeWithoutStandbyDistribution: (spec: ClusterSpec) => Distribution = memoize(
   computeUnreplicatedAge,
   new WeakMap(),
 );

@@ -15,7 +15,7 @@ const PRICE = / ?--downtime-cost \S+/;
 
 /** A plan for a lost site also chooses a recovery, which the cost of its hosts leaves out. */
 const isPurchase = ({ result, question }: Answer): boolean =>
-  result.purchase !== undefined && !result.disasterRecovery && !question.edge;
+  result.purchase !== undefined && !result.disasterRecovery?.tiers && !question.edge;
 
 /** The orders and the downtime until the horizon. */
 const addUpCost = ({ totalCost, horizon, quotes: [chosen] }): number =>

@@ -83,6 +83,6 @@ function compareHosts(first: Reply, again: Reply): string[] {
 
 /** The scenario that `capacity`, or the plan for a failed host of an inventory, exports gets the same purchase from `capacity`. */
 export const checkExportedPurchase: Law = ({ answers }) => {
-  const cases = answers.filter(({ result }) => !result.disasterRecovery && listPurchases(result).length > 0);
+  const cases = answers.filter(({ result }) => !result.disasterRecovery?.tiers && listPurchases(result).length > 0);
   return checkEach(sampleCases(6, cases), ({ command }) => reopen(command, ["--out", "capacity"], compareHosts));
 };

@@ -8,11 +8,14 @@ import { listScenarioProblems } from "../../scenario/fixtures.js";
 const HOUR = 3600;
 
 const evaluate = (text: string, how: Partial<SolverRunOptions> = {}) =>
-  evaluateLongRun(`architecture: single\ndetection: immediate\nfailover: immediate\ncoverage: 100%\nscope: cluster\n${text}`, {
-    method: "crude",
-    replications: 40,
-    ...how,
-  });
+  evaluateLongRun(
+    `architecture: single\ndetection: immediate\nfailover: immediate\ncoverage: 100%\nscope: cluster\n${text}`,
+    {
+      method: "crude",
+      replications: 40,
+      ...how,
+    },
+  );
 
 describe("availability in service hours", () => {
   it("counts the service seconds of any span as an hour-by-hour count does", () => {

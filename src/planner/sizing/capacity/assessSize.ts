@@ -137,7 +137,7 @@ export function boundUnavailability(
 }
 
 /** Returns the annual costs of a size, with the outages that a scope adds to those of its cluster. */
-export function priceSizeInScope(size: EvaluatedSize, scope: DowntimeScope): CostResult {
+function priceSizeInScope(size: EvaluatedSize, scope: DowntimeScope): CostResult {
   const { scenario, result } = size;
   const { downtimeCost, slaCredit } = scenario;
   const { outage, credits } = result.cost;
