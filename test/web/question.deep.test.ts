@@ -49,7 +49,8 @@ async function expectAnswer(
   const { stdout } = await runHasim(line.split(" "), { ...TABLES, "q.yaml": question });
   const shown = squeeze(await readInnerText(page, selector)).replace(/^(PASS|FAIL|INCONCLUSIVE)/, "");
   expect(shown.length).toBeGreaterThan(20);
-  expect(squeeze(stdout).replace(",sotheexitcodeis1", "")).toContain(shown);
+  // Only the terminal names its exit code, and points to flags.
+  expect(squeeze(stdout).replace(/,sotheexitcodeis1|\((see)?--[a-z-]+\)/g, "")).toContain(shown);
 }
 
 describe("the question of the page, in Chromium", { tags: "chromium", timeout: 600_000 }, () => {
