@@ -7,7 +7,7 @@ import { openDroppedFiles } from "../state/pageState.js";
 import { currentPlayback } from "../state/playbackState.js";
 import { saveQuestion } from "../state/questionState.js";
 import { pendingScenarioEditCount } from "../state/scenarioAndFaultActions.js";
-import { copyLink, savePage } from "../state/takeAway.js";
+import { copyLink, savePage } from "../state/sharing.js";
 import { whenParsed } from "../whenParsed.js";
 import { BuyTab } from "./tabs/buyTab.js";
 import { CompareTab } from "./tabs/compareTab.js";
