@@ -7,12 +7,14 @@ import { scenarioSchema } from "./schema.js";
 import { findSchemaPathsForKey } from "./schemaKeyPaths.js";
 
 const SCENARIO_KEY = /(^|^\{\s*)["']?(architecture|needs|stack|drill|experiment|title)["']?\s*:/m;
+/** The section of a job, with a key that other programs do not have there. */
+const JOB_SECTION = /^(?:run|plan|compare):.{0,2000}?\b(?:architecture|stack|subject|budget|designs):/ms;
 
 /** The maximum number of lines and keys to examine. */
 const SAMPLE_SIZE = 2000;
 
 /** Checks, without parsing, whether a text has a top-level key that marks it as a scenario. */
-export const textHasScenarioMarkerKey = (text: string): boolean => SCENARIO_KEY.test(text);
+export const textHasScenarioMarkerKey = (text: string): boolean => SCENARIO_KEY.test(text) || JOB_SECTION.test(text);
 
 /**
  * Checks whether a text is meant as a scenario, valid or not: it is empty, has a key that marks a scenario, or at least
@@ -29,9 +31,9 @@ export function resemblesScenario(text: string, fileName: string, catalog: Prese
   const isShort = lines.length <= 2;
   // For a short text without keys, a syntax error is more helpful, and it quotes none of the text.
   if (keys.length === 0) return data === undefined ? isShort : data instanceof Object;
-  // Every package manifest has a license, and many config files have a host.
+  // Every package manifest has a license, and many config files have a host, a run or a plan.
   const topLevel = Object.keys({ ...scenarioSchema.shape, ...QUESTION_FIELDS })
-    .filter((key) => key !== "license" && key !== "host")
+    .filter((key) => !["license", "host", "run", "plan"].includes(key))
     .map(foldCaseAndSeparators);
   const isMisspelled = (key: string) => findClosestMatch(key, topLevel) !== undefined;
   const known = keys.filter((key) => topLevel.includes(key) || (key.length > 6 && isMisspelled(key)));

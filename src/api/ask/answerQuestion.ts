@@ -9,7 +9,7 @@ import type { ScenarioInput } from "../argumentValidation.js";
 import { createArgumentError, ScenarioError, toScenarioText } from "../argumentValidation.js";
 import { loadPresetCatalog } from "../presetCatalog.js";
 import type { AskedQuestion, Machine } from "./askedQuestion.js";
-import { divideQuestion, locateProblem, QUESTION_NAME } from "./askedQuestion.js";
+import { checkTables, divideQuestion, locateProblem, QUESTION_NAME } from "./askedQuestion.js";
 import { askCapacity, askPlan } from "./askPlanning.js";
 import { askCompare, askDrill, askRun } from "./askSimulation.js";
 import type { TableContents } from "./givenTables.js";
@@ -57,7 +57,9 @@ export async function answerQuestion<Job extends AskJob>(
   try {
     const peek = (): object => Object(parseAndNormalizeScenario(text, QUESTION_NAME, loadPresetCatalog()).data);
     const answering = (job === "capacity" && findJobForTraining({}, peek)) || job;
-    asked = { ...(await divideQuestion(text, answering, store)), machine };
+    const divided = { ...divideQuestion(text, answering), store, machine };
+    await checkTables(divided);
+    asked = divided;
     const outcome = await ANSWERS[answering](asked, answering !== job);
     const { kind, areTargetsMet } = outcome;
     const result = toAnsweredResult(outcome);

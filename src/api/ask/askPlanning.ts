@@ -17,13 +17,13 @@ import {
 } from "../../jobs/question/planInputs.js";
 import type { QuestionTables } from "../../jobs/question/questionTables.js";
 import { createSizeRequest, rejectSeveralRegions } from "../../jobs/question/sizeRequest.js";
-import { sizeJob } from "../../jobs/size.js";
+import { type SizeRequest, sizeJob } from "../../jobs/size.js";
 import { addPlannedHosts } from "../../results/convertPlanFormats.js";
 import { isSubjectTable } from "../../scenario/question/keysAsFlags.js";
 import { omitSpreadOverrides } from "../../scenario/spreadOverFailureDomains.js";
 import { loadPresetCatalog } from "../presetCatalog.js";
 import { readCapacityTables, readRecoveryTables } from "../readQuestionTables.js";
-import type { AskedQuestion } from "./askedQuestion.js";
+import type { AskedQuestion, DividedQuestion } from "./askedQuestion.js";
 import { createSource, describeAsStack, listOverrides } from "./askedQuestion.js";
 import type { OutcomesByJob } from "./outcomes.js";
 
@@ -47,13 +47,20 @@ export async function askPlan(question: AskedQuestion, ordersServers = false): P
     : outcome;
 }
 
-function readScenarioInputs(question: AskedQuestion, tables: QuestionTables, text: string): PlanInputs {
+/** Collects the inputs of the plan for a service, a stack or applications. */
+export function readScenarioInputs(question: DividedQuestion, tables: QuestionTables, text: string): PlanInputs {
   const source = createSource(question, text, listOverrides(question, ["storage"]));
   return readPlanInputs(question.flags, tables, withClusterStorage(source, question.flags, false));
 }
 
 const planScenario = (inputs: PlanInputs, flags: Flags): OutcomesByJob["plan"] =>
   planJob({ ...inputs, kind: chooseScenarioPlan(inputs, flags).kind });
+
+/** Collects the inputs of the plan for an inventory. */
+export function readInventoryInputs(question: DividedQuestion, tables: QuestionTables): PlanInputs {
+  const source = createSource(question, NO_SCENARIO, listOverrides(question, ["storage", "host", "power-price"]));
+  return readPlanInputs(question.flags, tables, { ...source, fileName: "plan" });
+}
 
 /** Plans a recovery, or the hosts. Without the terms of a purchase, the hosts come with the changes to their VMs as a stack. */
 function planForInventory(
@@ -62,8 +69,7 @@ function planForInventory(
   inventory: Inventory,
 ): OutcomesByJob["plan"] {
   const { flags } = question;
-  const source = createSource(question, NO_SCENARIO, listOverrides(question, ["storage", "host", "power-price"]));
-  const inputs = readPlanInputs(flags, tables, { ...source, fileName: "plan" });
+  const inputs = readInventoryInputs(question, tables);
   if (asksForSiteRecovery(flags)) return planJob({ ...inputs, kind: "recoveryPlan" });
   const readAsStack = (): PlanInputs => readScenarioInputs(question, tables, describeAsStack(inventory, flags));
   const hosts = planInventoryInputs(inputs, flags);
@@ -79,13 +85,16 @@ function planForInventory(
 }
 
 /** Answers as `hasim capacity` does for anything but a training job. */
-export async function askCapacity(question: AskedQuestion): Promise<OutcomesByJob["capacity"]> {
-  const { flags, split, store } = question;
-  const tables = await readCapacityTables(store, selectTableFlags(question));
+export const askCapacity = async (question: AskedQuestion): Promise<OutcomesByJob["capacity"]> =>
+  sizeJob(readSizeRequest(question, await readCapacityTables(question.store, selectTableFlags(question))));
+
+/** @throws InputError */
+export function readSizeRequest(question: DividedQuestion, tables: QuestionTables): SizeRequest {
+  const { flags, split } = question;
   rejectSeveralRegions(flags);
   const overrides = omitSpreadOverrides(
     listOverrides(question, ["storage", "host", "power-price", "license", "budget"]),
   );
   const source = createSource(question, tables.replacesScenario ? NO_SCENARIO : split.text, overrides);
-  return sizeJob(createSizeRequest(flags, tables, withClusterStorage(source, flags, tables.inventory !== undefined)));
+  return createSizeRequest(flags, tables, withClusterStorage(source, flags, tables.inventory !== undefined));
 }

@@ -7,7 +7,6 @@ import { runStepsCollectingProblems, unwrapOrThrowInputError } from "../../input
 import { compareJob } from "../../jobs/compare.js";
 import { drillJob } from "../../jobs/drill.js";
 import { addPurchaseToRun, addSparesForTarget } from "../../jobs/orderJobServers.js";
-import { createCompareRequest } from "../../jobs/question/compareRequest.js";
 import { createDrillRequest } from "../../jobs/question/drillRequest.js";
 import { listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import { prepareMeasuredDrill } from "../../jobs/question/measuredDrill.js";
@@ -18,7 +17,6 @@ import { drillsAllFaults, resolveSurvivalSubject } from "../../jobs/question/sur
 import { createRunRequest, runJob } from "../../jobs/run.js";
 import { surviveJob } from "../../jobs/survive.js";
 import type { ServiceHours } from "../../objectives/availability.js";
-import { findProduct } from "../../platforms/products.js";
 import { stackComparisonResultSchema } from "../../results/comparisonResultSchema.js";
 import { drillResultSchema } from "../../results/drillResult.js";
 import { toPublicResult } from "../../results/json.js";
@@ -35,7 +33,8 @@ import { parseOutageHistorySources } from "../../study/history/parseOutageHistor
 import { loadPresetCatalog } from "../presetCatalog.js";
 import { readMachineFiles } from "../readQuestionTables.js";
 import type { AskedQuestion } from "./askedQuestion.js";
-import { createSource, describeAsStack, listOverrides, QUESTION_NAME } from "./askedQuestion.js";
+import { describeAsStack, listOverrides, QUESTION_NAME, toStatedScenario } from "./askedQuestion.js";
+import { readCompareRequest } from "./comparedDesigns.js";
 import { readGivenLog } from "./givenTables.js";
 import type { OutcomesByJob } from "./outcomes.js";
 
@@ -45,7 +44,7 @@ async function openAskedScenario(question: AskedQuestion): Promise<StatedScenari
   const paths = [flags.scenario, flags.files].flatMap(listRepeatedFlagValues);
   const inventory = split.subject === "inventory" && (await readMachineFiles(store, paths, flags));
   const text = inventory ? describeAsStack(inventory, flags) : split.text;
-  return { file: String(flags.scenario), read: (_, overrides) => createSource(question, text, overrides) };
+  return toStatedScenario(question, text);
 }
 
 /** Reads the outage history of a question, if it has one, and returns the function that compares a result with it. */
@@ -96,15 +95,7 @@ export async function askRun(question: AskedQuestion, ordersServers = false): Pr
 export async function askCompare(question: AskedQuestion): Promise<OutcomesByJob["compare"]> {
   const scenario = await openAskedScenario(question);
   const [request, method] = runStepsCollectingProblems(
-    () =>
-      createCompareRequest({
-        scenarios: [scenario],
-        overrides: listOverrides(question),
-        services: question.flags.services,
-        peak: question.flags.peak,
-        extent: "all",
-        choosePlatform: (name) => findProduct(name)?.name,
-      }),
+    () => readCompareRequest(question, "all", scenario),
     () => parseMethodOptions(question.flags, question.machine),
   );
   const outcome = compareJob(request, method);

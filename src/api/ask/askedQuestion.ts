@@ -6,6 +6,7 @@ import { parseYesOrNo } from "../../input/document/coerceScalar.js";
 import type { ScenarioSource } from "../../jobs/compare/alternativeBuilder.js";
 import type { Flags } from "../../jobs/question/flagValues.js";
 import { parseSetFlagOverrides } from "../../jobs/question/flagValues.js";
+import type { StatedScenario } from "../../jobs/question/statedScenario.js";
 import { findProduct } from "../../platforms/products.js";
 import { buildImportSummaryAndScenario } from "../../review/study/systemToScenario.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
@@ -40,33 +41,33 @@ export interface Machine {
 }
 
 /** A saved question, in the form in which a job takes the flags and files of a command. */
-export interface AskedQuestion {
+export interface DividedQuestion {
   readonly job: Job;
   readonly split: SplitQuestion;
   /** The keys that the job takes as flags. */
   readonly taken: readonly StatedKey[];
   /** Their values. `scenario` and `files` hold the inventory or the history of load, if that is the subject. */
   readonly flags: Flags;
+  readonly unused: readonly string[];
+}
+
+/** A question with the tables that it names. */
+export interface AskedQuestion extends DividedQuestion {
   readonly store: TableStore;
   readonly machine: Machine;
-  readonly unused: readonly string[];
 }
 
 /**
  * Divides a question for one job.
- * @throws InputError if a key is unknown, or if a table that the job needs is missing or holds something else.
+ * @param name what messages call it.
+ * @throws InputError if a key is unknown.
  */
-export async function divideQuestion(
-  text: string,
-  job: Job,
-  store: TableStore,
-): Promise<Omit<AskedQuestion, "machine">> {
-  const split = splitQuestion(text, QUESTION_NAME, { job, flags: {} });
+export function divideQuestion(text: string, job: Job, name = QUESTION_NAME): DividedQuestion {
+  const split = splitQuestion(text, name, { job, flags: {} });
   // A drill prices nothing.
   const idle = split.flagged.filter(({ path }) => job === "drill" && isWithin(path, "purchase"));
   const taken = split.flagged.filter((key) => !idle.includes(key));
-  await checkTables(taken.filter(namesTables), split, job, store);
-  const [scenario = QUESTION_NAME, ...files] = taken.find(isSubjectTable)?.values ?? [];
+  const [scenario = name, ...files] = taken.find(isSubjectTable)?.values ?? [];
   const stated = taken.flatMap((key) => {
     const flag = findFlagForJob(key, job);
     return flag === undefined ? [] : [[flag, toFlagValue(key)]];
@@ -79,14 +80,7 @@ export async function divideQuestion(
     unjudgedTargets: split.unjudgedTargets,
     hasOtherTables: namesOtherTables(split.keys, taken),
   };
-  return {
-    job,
-    split,
-    taken,
-    flags,
-    store,
-    unused: [...split.unused, ...idle.map(({ path }) => path)],
-  };
+  return { job, split, taken, flags, unused: [...split.unused, ...idle.map(({ path }) => path)] };
 }
 
 const SWITCH = /^(measured-use|planned|skip-incomplete|thorough)$/;
@@ -98,12 +92,9 @@ function toFlagValue({ flag = "", values, yaml }: StatedKey): unknown {
   return REPEATABLE.test(flag) && values.length > 1 ? values : values.join();
 }
 
-async function checkTables(
-  keys: readonly StatedKey[],
-  split: SplitQuestion,
-  job: Job,
-  store: TableStore,
-): Promise<void> {
+/** @throws InputError if a table that the job needs is missing, or holds something else. */
+export async function checkTables({ taken, split, job, store }: AskedQuestion): Promise<void> {
+  const keys = taken.filter(namesTables);
   const missing = keys.flatMap((key) =>
     key.values.flatMap((path) => {
       const file = catchInputProblems(
@@ -132,14 +123,14 @@ async function checkTables(
 
 /** The keys of a question that also set a field of the scenario. */
 const SETS_FIELD =
-  /^(zones|regions|sites|compare\.(?!services)\w+|purchase\.(host|license|powerPrice|budget|growth|horizon|spares|maxUtilization|zones|platform|witness))$/;
+  /^(zones|regions|sites|(compare|plan|capacity)\.(?!services)\w+|purchase\.(host|license|powerPrice|budget|growth|horizon|spares|maxUtilization|zones|platform|witness))$/;
 
 /** Finds the field of the scenario that the flag of a key sets. */
 function findField(key: StatedKey, job: Job): string | undefined {
   const flag = findFlagForJob(key, job);
   if (flag === undefined || (key.isOfQuestion && !SETS_FIELD.test(key.path))) return undefined;
   // Two fields share each of these flags.
-  if (flag === "server-price" || flag === "safeguards") return key.path;
+  if (flag === "server-price" || flag === "safeguards") return key.isOfQuestion ? flag : key.path;
   const field = findFieldOfFlag(flag);
   return job === "plan" && field?.startsWith("backup.") ? `needs.${field}` : field;
 }
@@ -148,12 +139,17 @@ function findField(key: StatedKey, job: Job): string | undefined {
  * Converts the keys that a job takes as flags to overrides of its scenario.
  * @param terms the flags that the job takes only as terms of a purchase.
  */
-export function listOverrides({ job, taken, flags }: AskedQuestion, terms: readonly string[] = []): ScenarioOverrides {
+export function listOverrides(
+  { job, taken, flags }: DividedQuestion,
+  terms: readonly string[] = [],
+): ScenarioOverrides {
   const entries = taken.flatMap((key) => {
     const field = findField(key, job);
     if (field === undefined || terms.includes(key.flag!)) return [];
-    const text =
-      key.isOfQuestion || key.flag === "platform" ? String(toFlagValue(key)) : flagValueToYaml(field, key.yaml);
+    const text = flagValueToYaml(
+      field,
+      key.isOfQuestion || key.flag === "platform" ? String(toFlagValue(key)) : key.yaml,
+    );
     if (key.flag === "power-price") return [[field, text.replace(/\s*\/\s*kWh$/i, "")]];
     return [[field, key.flag === "host" || key.flag === "license" ? JSON.stringify(text) : text]];
   });
@@ -161,7 +157,7 @@ export function listOverrides({ job, taken, flags }: AskedQuestion, terms: reado
 }
 
 /** Moves a problem of a flag to the key that stands for that flag. */
-export function locateProblem(problem: Problem, { job, taken, split }: AskedQuestion): Problem {
+export function locateProblem(problem: Problem, { job, taken, split }: DividedQuestion): Problem {
   const toName = (path: string): string => path.replace(/^(defaults|platform\.settings)\.|\\/g, "");
   const isCause = (key: StatedKey): boolean =>
     key.flag === undefined
@@ -176,9 +172,19 @@ export const describeAsStack = (inventory: Inventory, flags: Flags): string =>
   buildImportSummaryAndScenario(convertInventory(inventory, flags)).scenario;
 
 /** Returns a scenario of a question with some overrides, in the form that the jobs parse. */
-export const createSource = ({ flags }: AskedQuestion, text: string, overrides: ScenarioOverrides): ScenarioSource => ({
+export const createSource = (
+  { flags }: DividedQuestion,
+  text: string,
+  overrides: ScenarioOverrides,
+): ScenarioSource => ({
   text,
   fileName: String(flags.scenario),
   catalog: loadPresetCatalog(),
   overrides,
+});
+
+/** Returns a scenario of a question, for a job that parses it with several overrides. */
+export const toStatedScenario = (question: DividedQuestion, text: string): StatedScenario => ({
+  file: String(question.flags.scenario),
+  read: (_, overrides) => createSource(question, text, overrides),
 });

@@ -5,7 +5,12 @@ import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { migrateResult } from "../../jobs/migration/migrateResult.js";
 import { checkStackPlanRequest } from "../../jobs/plan/checkStackPlanRequest.js";
 import { type Flags, parseSetFlagOverrides } from "../../jobs/question/flagValues.js";
-import { resolveStackDesignsOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
+import { openSectionDesigns } from "../../jobs/question/sectionDesigns.js";
+import { parseStatedDesign } from "../../jobs/question/statedScenario.js";
+import {
+  resolveClusterOrStackOrThrow,
+  resolveStackDesignsOrThrow,
+} from "../../jobs/requests/resolveScenarioDesigns.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { sha256Hex } from "../../parallel/serializedTask.js";
 import { formatPlatformName } from "../../platforms/productNames.js";
@@ -219,6 +224,8 @@ function checkQuestion(file: string, isNamed: boolean): void {
   const text = readInputText(file);
   const split = splitQuestion(text, file, { job: "check", flags: {} });
   if (isNamed && !isServingMcp()) findNamedTables(file, split.keys, split);
+  for (const design of split.sections.length > 0 ? openSectionDesigns(split.sections, file, loadPresetCatalog()) : [])
+    resolveClusterOrStackOrThrow(parseStatedDesign(design, {}));
   selectPartOfScenario(file, applyQuestion(text, file, "check"));
 }
 

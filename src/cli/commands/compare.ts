@@ -1,9 +1,11 @@
 import type { Argv } from "yargs";
+import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { runStepsCollectingProblemsAsync } from "../../input/diagnostics/inputError.js";
 import type { CompareRequest } from "../../jobs/compare.js";
 import { compareJob } from "../../jobs/compare.js";
 import { createCompareRequest } from "../../jobs/question/compareRequest.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
+import { openSectionDesigns } from "../../jobs/question/sectionDesigns.js";
 import { addSurvival } from "../../jobs/survive.js";
 import { formatComparisonAnswer } from "../../report/answer/comparisonAnswer.js";
 import { formatComparisonCsv } from "../../report/comparison/comparisonCsv.js";
@@ -103,8 +105,12 @@ const listScenarioFiles = (flags: Flags): string[] => [
  */
 function readCompareRequest(flags: Flags): CompareRequest {
   const [first, ...others] = listScenarioFiles(flags);
+  const sections = listRepeatedFlagValues(flags.sections);
   return createCompareRequest({
-    scenarios: [openScenario(first), ...others.map(openScenario)],
+    scenarios:
+      sections.length > 0
+        ? openSectionDesigns(sections, first!, loadPresetCatalog())
+        : [openScenario(first), ...others.map(openScenario)],
     overrides: readOverridesWithHost(flags),
     services: flags.services,
     peak: flags.peak,

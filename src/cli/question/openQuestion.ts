@@ -113,6 +113,7 @@ export async function openQuestion(
     flags: {
       ...(first !== undefined && { scenario: first, files: others }),
       ...passTargets(split.unjudgedTargets),
+      ...(job === "compare" && split.sections.length > 0 && { sections: split.sections }),
       questionFiles: [file, ...split.keys.filter(namesTables).flatMap(resolve)],
       ...(namesOtherTables(split.keys, taken) && { hasOtherTables: true }),
     },

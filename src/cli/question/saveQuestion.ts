@@ -5,6 +5,7 @@ import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { findSubjectKind } from "../../api/readQuestionTables.js";
 import { createInputError } from "../../input/diagnostics/inputError.js";
+import { parseYaml } from "../../input/yaml/parseYaml.js";
 import { createDrillRequest } from "../../jobs/question/drillRequest.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import type { QuestionTables } from "../../jobs/question/questionTables.js";
@@ -12,7 +13,7 @@ import { drillsAllFaults } from "../../jobs/question/survivalSubject.js";
 import { omitUndefined } from "../../kernel/collections.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
-import { findKeyOfFlag } from "../../scenario/question/flagsOfKeys.js";
+import { findKeyOfFlag, isOfOneJob } from "../../scenario/question/flagsOfKeys.js";
 import { namesTables } from "../../scenario/question/keysAsFlags.js";
 import type { Job } from "../../scenario/question/keyUses.js";
 import { writeQuestion } from "../../scenario/question/writeQuestion.js";
@@ -82,12 +83,19 @@ export function composeQuestion(
   for (const [flag, value] of Object.entries(stated)) {
     // Under `purchase`, these make `capacity` pass a training job on to `plan` again.
     const leadsToPlan = isPurchase && job === "plan" && (flag === "budget" || flag === "growth");
-    const path = leadsToPlan ? findKeyOfFlag("purchase", flag) : findKey(flag, stated, job, subject);
+    // A key in the job's own section would override the new value anywhere else.
+    const ofJob = scenario?.split.flagged.find((key) => isOfOneJob(key.path) && key.flag === flag)?.path;
+    const path = ofJob ?? (leadsToPlan ? findKeyOfFlag("purchase", flag) : findKey(flag, stated, job, subject));
     if (path === undefined) others[flag] = value;
     else keys[path] = toValue(path, value, toPath);
   }
   const text = isImported ? readInputText(file) : scenario?.text;
   const overrides = readOverrides(job === "drill" ? keepValidDrillFlags(others, flags, text) : others, job);
+  if (scenario?.split.subject === "sections" && job !== "compare") {
+    const design = writeQuestion({ text: scenario.split.sections[0], overrides, keys: {} }, loadPresetCatalog());
+    const run = parseYaml(design, "").data;
+    return writeQuestion({ text, overrides: {}, keys: { ...keys, run } }, loadPresetCatalog());
+  }
   return writeQuestion(
     {
       text,

@@ -1,4 +1,4 @@
-import { type Document, isMap, isNode, isPair, isScalar, isSeq, type Node } from "yaml";
+import { type Document, isMap, isNode, isPair, isScalar, isSeq, type Node, stringify, visit } from "yaml";
 import type { FieldPathSegment } from "../diagnostics/inputProblem.js";
 
 type Path = readonly FieldPathSegment[];
@@ -18,7 +18,7 @@ export function omitYamlKeys(
   const root = document.contents;
   const { ranges, isEmpty } = findRanges(root, paths, text);
   const rest = ranges.reduce(
-    (all, [start, end]) => all.slice(0, start) + all.slice(start, end).replace(/[^\r\n]/g, " ") + all.slice(end),
+    (all, [start, end]) => all.slice(0, start) + toSpaces(all.slice(start, end)) + all.slice(end),
     text,
   );
   if (!isMap(root)) return added.length > 0 ? `${text}\n${added.join("\n")}\n` : text;
@@ -31,6 +31,19 @@ export function omitYamlKeys(
   const indent = " ".repeat(start - text.lastIndexOf("\n", start) - 1);
   const lines = (isEmpty && added.length === 0 ? ["{}"] : added).map((line) => `\n${indent}${line}`);
   return `${rest.slice(0, end)}${lines.join("")}\n${rest.slice(end)}`;
+}
+
+const toSpaces = (text: string): string => text.replace(/[^\r\n]/g, " ");
+
+/** Returns the text of a block, after as many lines and columns as stand before it. One that refers to anchors is written out. */
+export function isolateYamlNode(document: Document.Parsed, text: string, path: Path): string {
+  const node = document.getIn(path, true);
+  const aliases: Node[] = [];
+  if (isNode(node)) visit(node, { Alias: (_, alias) => void aliases.push(alias) });
+  if (!isMap(node) || aliases.length > 0)
+    return stringify(path.reduce((block, key) => Object(block)[key], document.toJS()));
+  const [start, end] = node.range!;
+  return `${toSpaces(text.slice(0, start))}${text.slice(start, end)}\n`;
 }
 
 function findRanges(node: unknown, paths: readonly Path[], text: string): { ranges: Range[]; isEmpty: boolean } {

@@ -12,7 +12,7 @@ import { diagnoseYamlError } from "./diagnoseSyntaxError.js";
 import { fixMisparsedYaml } from "./fixMisparsed.js";
 import { repairYamlWhitespace } from "./invalidWhitespace.js";
 import { findYamlFieldOffset, getYamlNodeOffset, getYamlScalarSourceText } from "./nodeLocations.js";
-import { omitYamlKeys } from "./omitKeys.js";
+import { isolateYamlNode, omitYamlKeys } from "./omitKeys.js";
 import { checkYamlSizeLimits, SCENARIO_YAML_SIZE_LIMITS, type YamlSizeLimits } from "./sizeLimits.js";
 import { findYamlStructureErrors } from "./structureChecks.js";
 
@@ -28,6 +28,8 @@ export interface ParsedYaml {
   textAt(path: readonly FieldPathSegment[]): string | undefined;
   /** Returns the text without some keys, and with more at its top level. All others keep their lines and columns. */
   omit(paths: readonly (readonly FieldPathSegment[])[], added: readonly string[]): string;
+  /** Returns the text of one block, in its original lines and columns. */
+  isolate(path: readonly FieldPathSegment[]): string;
   /** Returns a copy of the syntax tree, with its comments. */
   copyDocument(): Document;
 }
@@ -45,6 +47,7 @@ export function parseYaml(raw: string, file: string, limits: YamlSizeLimits = SC
     locate: (finding) => getFull().locate(finding),
     textAt: (path) => getFull().textAt(path),
     omit: (paths, added) => getFull().omit(paths, added),
+    isolate: (path) => getFull().isolate(path),
     copyDocument: () => getFull().copyDocument(),
   };
 }
@@ -136,6 +139,7 @@ function parseText(text: string, file: string, limits: YamlSizeLimits): ParsedYa
     locate,
     textAt: (path) => getYamlScalarSourceText(document, path),
     omit: (paths, added) => omitYamlKeys(document, text, paths, added),
+    isolate: (path) => isolateYamlNode(document, text, path),
     copyDocument: () => document.clone(),
   };
 }
@@ -148,6 +152,7 @@ export function createFailedYamlParse(problems: readonly Problem[]): ParsedYaml 
     locate: () => problems[0],
     textAt: () => undefined,
     omit: () => "",
+    isolate: () => "",
     copyDocument: () => new Document(),
   };
 }

@@ -33,7 +33,14 @@ export function findPathInNeeds(path: string): string | undefined {
 const OTHER_FLAGS: Readonly<Record<string, string | undefined>> = {
   "tables.inventory": undefined,
   "tables.load": undefined,
+  "tables.applications": "tiers",
   "tables.outages": "history",
+  run: undefined,
+  "compare.subject": undefined,
+  "compare.designs": undefined,
+  "capacity.subject": undefined,
+  // Its value "site" says the same as that flag.
+  "plan.subject": "survive",
   "history.service": "history-service",
   "compare.architectures": "arch",
   "compare.platforms": "platform",
@@ -76,4 +83,10 @@ export const hasFlaggedKeys = (path: string): boolean =>
 
 /** Finds the key for a flag in one section of a question. */
 export const findKeyOfFlag = (section: string, flag: string): string | undefined =>
-  QUESTION_PATHS.find((path) => isWithin(path, section) && FLAGS_BY_PATH.get(path) === flag);
+  QUESTION_PATHS.find((path) => isWithin(path, section) && !namesSubject(path) && FLAGS_BY_PATH.get(path) === flag);
+
+/** Checks whether a key chooses among the subjects of a job. */
+export const namesSubject = (path: string): boolean => /^(compare|plan|capacity)\.subject$/.test(path);
+
+/** Checks whether a key is in the section of one job, where it overrides the rest of the file. */
+export const isOfOneJob = (path: string): boolean => /^(compare|plan|capacity)\./.test(path) && !namesSubject(path);

@@ -2,14 +2,17 @@
 
 import { findProduct } from "../../platforms/products.js";
 import { isSimulatedNeed } from "../prices/planRequirementsSchema.js";
-import { findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
+import { findPathOutsideNeeds, isWithin, namesSubject } from "./flagsOfKeys.js";
 import type { StatedKey } from "./statedKeys.js";
 
 /** `check` reads the whole model, and takes no option. */
 export type Job = "run" | "compare" | "drill" | "plan" | "capacity" | "check";
 
-/** What a job answers for. A service is one that has no stated architecture. */
-export type Subject = "inventory" | "load" | "stack" | "design" | "service";
+/**
+ * What a job answers for. A service is one that has no stated architecture. Sections are the designs under `run` or
+ * `compare.designs`, each of which is a scenario of its own.
+ */
+export type Subject = "inventory" | "load" | "applications" | "sections" | "stack" | "design" | "service";
 
 /** What is asked of a scenario. */
 export interface Request {
@@ -34,6 +37,8 @@ export type KeyUse = "read" | "flag" | "unused" | "replaced";
 /** A request, and what the scenario states. */
 interface Context extends Request {
   readonly subject: Subject;
+  /** The value of the job's key `subject`, unless a flag or a table on the command line decides. */
+  readonly wanted: string | undefined;
   /** Whether the scenario has one of these keys or blocks. */
   has(...paths: string[]): boolean;
   /** Whether the scenario describes a service beside its tables. */
@@ -57,30 +62,74 @@ const isPlatformOfService = ({ path, flag, yaml }: StatedKey): boolean =>
   !isWithin(path, "purchase") &&
   findProduct(yaml)?.platforms.some((name) => HOST_PLATFORMS.includes(name)) === false;
 
-/** Chooses the subject. A plan and a purchase prefer a table, and a simulation prefers a design. */
-export function chooseSubject(stated: readonly StatedKey[], { job, flags, table }: Request): Subject {
-  const has = createHas(stated);
-  if (table) return table;
-  const asksForService = ["demand", "today", "gpus"].some((flag) => flag in flags);
-  if (job === "capacity" && has("tables.load") && !asksForService) return "load";
-  const prefersTable = isPlanning(job)
-    ? !asksForService
-    : !has(...DESIGN_KEYS, "platform", "compare", "drill") && !("arch" in flags || "platform" in flags);
-  if (has("tables.inventory") && prefersTable) return "inventory";
-  return has("stack") ? "stack" : has("architecture", "drill.platform") ? "design" : "service";
+/** Whether the command line says what a job is to answer for. */
+function isSubjectGiven({ job, flags, table }: Request): boolean {
+  const deciding = isPlanning(job) ? ["demand", "today", "gpus"] : job === "compare" ? ["arch", "platform"] : [];
+  return table !== undefined || deciding.some((flag) => flag in flags);
 }
+
+/** Returns the value of a job's key `subject`. */
+export const findStatedSubject = (stated: readonly StatedKey[], job: Job): string | undefined =>
+  stated.find(({ path }) => path === `${job}.subject`)?.yaml.toLowerCase();
+
+const findWantedSubject = (stated: readonly StatedKey[], request: Request): string | undefined =>
+  isSubjectGiven(request) ? undefined : findStatedSubject(stated, request.job);
+
+/**
+ * Chooses the subject. A plan and a purchase prefer a table, and a simulation prefers a design. The key `subject` changes
+ * that order, and has no effect if the file lacks what it names.
+ */
+export function chooseSubject(stated: readonly StatedKey[], request: Request): Subject {
+  const { job, flags, table } = request;
+  if (table) return table;
+  const has = createHas(stated);
+  const wanted = findWantedSubject(stated, request);
+  const isOpen = !isSubjectGiven(request);
+  const ofCluster = has("architecture", "drill.platform") ? "design" : "service";
+  const ofModel = has("stack") ? "stack" : ofCluster;
+  if (job === "plan") {
+    if (!isOpen || wanted === "service") return ofModel;
+    const prefersApplications = wanted === "applications" || !has("tables.inventory");
+    if (has("tables.applications") && prefersApplications) return "applications";
+    return has("tables.inventory") ? "inventory" : ofModel;
+  }
+  if (job === "capacity") {
+    if (!isOpen) return has("capacity.demand") ? ofCluster : ofModel;
+    if (wanted === "inventory" && has("tables.inventory")) return "inventory";
+    if (has("tables.load")) return "load";
+    if (has("capacity.demand") || (wanted === "load" && has("capacity.capacityPerNode", ...DEMAND_KEYS)))
+      return ofCluster;
+    return has("tables.inventory") ? "inventory" : ofModel;
+  }
+  if (job === "compare") {
+    if (has("compare.designs") && isOpen && wanted !== "architectures") return "sections";
+    if (has("compare.architectures")) return ofCluster;
+  } else if (has("run") && job !== "check") return "sections";
+  const prefersTable =
+    !has(...DESIGN_KEYS, "platform", "compare", "drill") && !("arch" in flags || "platform" in flags);
+  return has("tables.inventory") && prefersTable ? "inventory" : ofModel;
+}
+
+/** Checks whether a key is a target or a price, which holds for every design of a file. */
+export const isSharedKey = (path: string): boolean =>
+  /^(objectives|downtimeCost|slaCredit|prices|scope)(\.|$)/.test(findPathOutsideNeeds(path) ?? path) ||
+  isWithin(path, "needs.survive");
 
 /** Returns the function that says what a job does with each key of a scenario. */
 export function findKeyUses(stated: readonly StatedKey[], request: Request): (key: StatedKey) => KeyUse {
   const has = createHas(stated);
   const describesService = has(...DESIGN_KEYS, ...DEMAND_KEYS) || stated.some(isPlatformOfService);
-  const context: Context = { ...request, subject: chooseSubject(stated, request), has, describesService };
+  const wanted = findWantedSubject(stated, request);
+  const context: Context = { ...request, subject: chooseSubject(stated, request), wanted, has, describesService };
   const { subject, job } = context;
   return (key) => {
     if (job === "check") return key.isOfQuestion ? flagIf(/^(zones|regions|sites)$/.test(key.path)) : "read";
     if (key.isOfQuestion) return useQuestionKey(key, context);
+    if (subject === "sections") return flagIf(isSharedKey(key.path) && (job !== "drill" || !isSimulatedNeed(key.path)));
+    if (subject === "applications") return appliesToApplications(key, context) ? useInPlanning(key, context) : "unused";
     if (subject === "inventory") return appliesToInventory(key, context) ? "flag" : "unused";
     if (subject === "load") return appliesToLoad(key, context) ? "flag" : "unused";
+    if (key.path === "stack" && subject !== "stack") return "unused";
     if (subject !== "service") return "read";
     return isPlanning(job) ? useInPlanning(key, context) : useInSimulation(key, context);
   };
@@ -91,16 +140,26 @@ const flagIf = (isUsed: boolean): KeyUse => (isUsed ? "flag" : "unused");
 function useQuestionKey(key: StatedKey, context: Context): KeyUse {
   const { job, subject, flags, has } = context;
   const [section, name = ""] = key.path.split(".");
+  if (namesSubject(key.path)) return section === job ? useSubjectKey(context) : "unused";
   const isOfInventory = section === "purchase" || /^tables\.(inventory|quotes|tiers|restores|cluster)$/.test(key.path);
   if (isOfInventory && has("tables.inventory") && subject !== "inventory" && subject !== "load")
-    return isPlanning(job) ? "replaced" : "unused";
+    return isPlanning(job) && isSubjectGiven(context) ? "replaced" : "unused";
+  if (subject === "sections" && !/^(simulation|history|drill|tables)$/.test(section))
+    return useBesideSections(key, job);
   switch (section) {
+    case "run":
+      return "unused";
+    case "plan":
+      return flagIf(job === "plan");
+    case "capacity":
+      if (job !== "capacity" || subject === "inventory" || subject === "stack") return "unused";
+      return flagIf(name !== "demand" || subject !== "load");
     case "tables":
       return useTable(name, context);
     case "purchase":
       return flagIf(appliesToPurchase(name, key, context));
     case "compare":
-      if (job !== "compare") return "unused";
+      if (job !== "compare" || name === "designs") return "unused";
       return /^(architectures|platforms)$/.test(name) && /,/.test(`${flags.arch}${flags.platform}`)
         ? "replaced"
         : "flag";
@@ -118,20 +177,35 @@ function useQuestionKey(key: StatedKey, context: Context): KeyUse {
   }
 }
 
+/** The subject "site" stands for `--survive site`, unless something else asks for a recovery. */
+function useSubjectKey(context: Context): KeyUse {
+  const { subject, wanted, flags, has } = context;
+  if (isSubjectGiven(context)) return "replaced";
+  return flagIf(wanted === "site" && subject === "inventory" && !has("needs.survive") && !("survive" in flags));
+}
+
+const useBesideSections = ({ path }: StatedKey, job: Job): KeyUse =>
+  path === (job === "compare" ? "compare.designs" : "run") ? "read" : "unused";
+
 function useTable(name: string, context: Context): KeyUse {
-  const { job, subject, table } = context;
+  const { job, subject, table, wanted } = context;
   const hasHosts = subject === "inventory" || subject === "stack";
   switch (name) {
     case "inventory":
     case "load":
       if (subject === name) return table ? "replaced" : "flag";
-      return job === "capacity" && name === "load" ? "replaced" : "unused";
+      return job === "capacity" && name === "load" && isSubjectGiven(context) ? "replaced" : "unused";
+    case "applications":
+      return flagIf(subject === "applications");
     case "quotes":
       return flagIf(job === "capacity" ? hasHosts : job === "plan" && subject === "inventory");
     case "tiers":
-      return flagIf(job === "plan");
+      return flagIf(job === "plan" && subject !== "applications" && (hasHosts || wanted !== "service"));
     case "restores":
-      return flagIf(job === "plan" && (hasHosts || context.has("tables.tiers")));
+      return flagIf(
+        job === "plan" &&
+          (hasHosts || subject === "applications" || (context.has("tables.tiers") && wanted !== "service")),
+      );
     case "outages":
       return flagIf(job === "run");
     case "measured":
@@ -144,6 +218,7 @@ function useTable(name: string, context: Context): KeyUse {
       return flagIf(
         subject === "inventory" ||
           subject === "load" ||
+          subject === "applications" ||
           ["quotes", "tiers", "restores"].some(
             (other) =>
               (context.has(`tables.${other}`) || other in context.flags) && useTable(other, context) === "flag",
@@ -185,8 +260,11 @@ function appliesToInventory({ path }: StatedKey, context: Context): boolean {
   const field = findPathOutsideNeeds(path) ?? path;
   if (NEVER_FOR_TABLES.test(path)) return false;
   if (context.describesService && (OF_EITHER.test(path) || OF_ONE_CLUSTER.test(field))) return false;
+  // A file that chooses among subjects has this for another of them.
+  if (path === "needs.data.size" && has("plan.subject")) return false;
   // A recovery names the inputs that it has no use for.
-  if (job === "plan" && (has("needs.survive", "tables.tiers") || "survive" in flags)) return true;
+  if (job === "plan" && (has("needs.survive", "tables.tiers") || "survive" in flags || context.wanted === "site"))
+    return true;
   if (OF_ONE_CLUSTER.test(field)) return false;
   if (job === "plan") return true;
   if (job === "capacity") return !OF_RECOVERY.test(path) && (!isNeed(field) || /\.(budget|growth)$/.test(path));
@@ -194,6 +272,14 @@ function appliesToInventory({ path }: StatedKey, context: Context): boolean {
 }
 
 const isNeed = (path: string): boolean => isWithin(path, "needs");
+
+/** The applications have their own servers, so the keys of a service's design are not theirs. */
+const appliesToApplications = ({ path }: StatedKey, { describesService }: Context): boolean =>
+  path === "needs" ||
+  !(NEVER_FOR_TABLES.test(path) || (describesService && (OF_EITHER.test(path) || isOfServiceDesign(path))));
+
+const isOfServiceDesign = (path: string): boolean =>
+  path !== "needs.data.size" && OF_ONE_CLUSTER.test(findPathOutsideNeeds(path) ?? path);
 
 /** A history of load replaces the stated demand. */
 const appliesToLoad = (key: StatedKey, context: Context): boolean =>

@@ -6,7 +6,7 @@ import type { StatedKey } from "./statedKeys.js";
 
 /** Checks whether a key holds the paths of tables. */
 export const namesTables = ({ path }: Pick<StatedKey, "path">): boolean =>
-  /^tables\.(inventory|load|quotes|tiers|restores|outages|measured)$/.test(path);
+  /^tables\.(inventory|load|quotes|tiers|applications|restores|outages|measured)$/.test(path);
 
 /** Checks whether a key names what is planned for: an inventory, or a history of load. */
 export const isSubjectTable = ({ path }: StatedKey): boolean => path === "tables.inventory" || path === "tables.load";

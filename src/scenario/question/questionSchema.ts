@@ -8,6 +8,11 @@ const one = (description: string) => scalar.optional().describe(description);
 const several = (description: string) => z.array(scalar).min(1).optional().describe(description);
 const onOff = (description: string) => z.boolean().optional().describe(description);
 
+const subject = (names: readonly [string, ...string[]], description: string) =>
+  z.enum(names).optional().describe(description);
+/** Its keys are checked where it is parsed. */
+const design = z.record(z.string(), z.unknown());
+
 const tables = strictObjectSchema({
   inventory: several("The VMs or pods and their hosts: one file, the files of one export, or a folder from RVTools."),
   load: several("A history of load, for hasim capacity."),
@@ -15,6 +20,7 @@ const tables = strictObjectSchema({
   tiers: one(
     "The tiers of a recovery or, without an inventory or a stack, the applications to protect, as with --tiers.",
   ),
+  applications: one("The applications to protect, if the file has other subjects too."),
   restores: one("Timed restores, as with --restores."),
   outages: one("The outage history that hasim run compares the model with, as with --history."),
   measured: one("The request log of a real drill, as with --measured."),
@@ -52,6 +58,8 @@ const purchase = strictObjectSchema({
 );
 
 const compare = strictObjectSchema({
+  subject: subject(["architectures", "designs"], "What to compare, if the file has both. Default: designs."),
+  designs: z.array(design).min(1).optional().describe("The designs to compare, each written as a scenario."),
   architectures: several("The architectures to compare, such as [single, active-passive]."),
   platforms: several("The platforms to compare, such as [patroni, pacemaker]."),
   nodes: several("The numbers of nodes to compare, such as [3, 5]."),
@@ -61,7 +69,37 @@ const compare = strictObjectSchema({
   regions: several("The numbers of regions to compare, such as [1, 2]."),
   services: one("The number of services that every design must run."),
   peak: one("The load in the busiest hour, as a multiple of the demand, such as 2."),
+  state: one("Whether the compared service is stateful or stateless."),
+  safeguards: onOff("If true, the compared architectures have the usual safeguards."),
+  waive: several("The safeguards that they do without, such as [backup]."),
 }).describe("The designs that hasim compare builds from this scenario. Optional.");
+
+const plan = strictObjectSchema({
+  subject: subject(
+    ["service", "applications", "site"],
+    "What to plan for, if the file has several subjects. With site, it is the recovery of the inventory.",
+  ),
+  budget: one("The budget of the plan, such as $50k/y."),
+}).describe("The values that only hasim plan uses. Optional.");
+
+const capacity = strictObjectSchema({
+  subject: subject(["inventory", "load"], "What to buy for, if the file has both. Default: the load."),
+  demand: one("The peak load, such as 4000/s."),
+  capacityPerNode: one("The load that one host carries, such as 900/s."),
+  availability: one("The availability target for the load."),
+  growth: one("The yearly growth of the load, such as 20%."),
+  zones: one("The number of zones to spread the hosts over."),
+  host: one("The model to buy, such as 'cores=16,price=$9k'."),
+  owned: one("The number of hosts that stay in service."),
+  license: one("The licenses, such as '$350/core/y'."),
+  maxUtilization: one("The highest utilization of the hosts that survive a failure, such as 80%."),
+  latencyP99: one("The target for the 99th percentile of the latency, such as 2s."),
+  requestTime: one("The mean time of a request, such as 400ms."),
+  horizon: one("The period to plan for, such as 5y."),
+  delivery: one("The time from an order until its hosts serve."),
+}).describe(
+  "A load that only hasim capacity buys for. Each key but subject has the notation and the default of the flag with its name. Optional.",
+);
 
 const simulation = strictObjectSchema({
   method: one("How to compute the result: auto, monte-carlo, rare-event, exact or episodes."),
@@ -105,7 +143,10 @@ export const QUESTION_FIELDS = {
   regions: one("Spreads the nodes evenly over this many regions, as --regions does. Optional."),
   tables: tables.optional(),
   purchase: purchase.optional(),
+  run: design.optional().describe("A design that only hasim run and hasim drill use, written as a scenario. Optional."),
   compare: compare.optional(),
+  plan: plan.optional(),
+  capacity: capacity.optional(),
   simulation: simulation.optional(),
   history: history.optional(),
 };

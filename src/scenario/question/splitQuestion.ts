@@ -1,11 +1,11 @@
 import { InputError } from "../../input/diagnostics/inputError.js";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators as fold } from "../../input/document/foldCaseAndSeparators.js";
-import { parseYaml } from "../../input/yaml/parseYaml.js";
+import { type ParsedYaml, parseYaml } from "../../input/yaml/parseYaml.js";
 import { keepDistinct, listEntries, unique } from "../../kernel/collections.js";
 import { convertFlagNotation } from "../expandFlagNotations.js";
 import { parseScenarioYaml } from "../parseYamlWithinLimits.js";
-import { findPathInNeeds, findPathOutsideNeeds, isWithin } from "./flagsOfKeys.js";
+import { findPathInNeeds, findPathOutsideNeeds, isOfOneJob, isWithin, namesSubject } from "./flagsOfKeys.js";
 import { chooseSubject, findKeyUses, type KeyUse, type Request, type Subject } from "./keyUses.js";
 import { checkQuestionKeys, findUnknownKeys, listStatedKeys, type StatedKey } from "./statedKeys.js";
 import { listUnjudgedTargets, type UnjudgedTarget } from "./unjudgedTargets.js";
@@ -15,6 +15,8 @@ export interface SplitQuestion {
   readonly subject: Subject;
   /** The keys that the job parses itself, each in its original line and column. */
   readonly text: string;
+  /** The designs that it takes from `run` or `compare.designs`, each as a scenario. `text` is then the first. */
+  readonly sections: readonly string[];
   /** All keys of the scenario. */
   readonly keys: readonly StatedKey[];
   /** Those that are in `text`. */
@@ -49,37 +51,66 @@ export function splitQuestion(text: string, file: string, request: Request): Spl
   const select = (...uses: KeyUse[]) => keys.filter(({ use }) => uses.includes(use)).map(({ key }) => key);
   const read = select("read");
   const removed = select("flag", "unused", "replaced");
+  const sections = listSections(request.job === "check" ? stated : read, yaml);
   const isRemoved = ({ source }: StatedKey): boolean => removed.some((key) => key.source === source);
   // The parser would not see these in a key that is removed.
   const problems =
-    removed.length > 0
+    removed.length + sections.length > 0
       ? [...yaml.problems, ...checkQuestionKeys(stated, yaml), ...findUnknownKeys(stated.filter(isRemoved), yaml)]
       : [];
   if (problems.length > 0) throw new InputError(problems);
   const flagged = dropOverruled(select("flag"), read, request);
   const isPlanning = request.job === "plan" || request.job === "capacity";
-  const isOpen = isPlanning ? subject === "service" : request.job === "check" && removed.length > 0;
+  const isOpen = isPlanning
+    ? subject === "service" || subject === "applications"
+    : request.job === "check" && removed.length > 0;
   const lacksNeeds = isOpen && !read.some(({ path }) => /^(needs|gpus|architecture|platform|stack|drill)\b/.test(path));
   const sources = removed.map(({ source }) => source);
   const isChanged = yaml.data !== undefined && (removed.length > 0 || (lacksNeeds && !Array.isArray(yaml.data)));
-  return {
+  const split: SplitQuestion = {
     subject,
     text: isChanged ? yaml.omit(sources, lacksNeeds ? ["needs: {}"] : []) : text,
+    sections,
     keys: stated,
     read,
     flagged,
     unused: nameBlocks(
       removed.filter((key) => !flagged.includes(key) && !SILENT_KEYS.test(key.path)),
-      stated,
+      stated.filter(({ path }) => !namesSubject(path)),
     ),
     unjudgedTargets: request.job === "capacity" ? listUnjudgedTargets(select("unused")) : [],
     replaced: select("replaced"),
     locate: ({ source }, { message, suggestion }) => yaml.locate({ path: source, message, suggestion }),
   };
+  if (subject !== "sections") return split;
+  return request.job === "compare" ? { ...split, text: sections[0]! } : enterSection(split, file, request);
+}
+
+/** Returns the text of each design under these keys. */
+const listSections = (keys: readonly StatedKey[], yaml: ParsedYaml): string[] =>
+  keys.flatMap(({ path, source, yaml: value }) => {
+    if (path !== "run" && path !== "compare.designs") return [];
+    const { data } = parseYaml(value, "");
+    return Array.isArray(data) ? data.map((_, i) => yaml.isolate([...source, i])) : yaml.isolate(source);
+  });
+
+/** Divides the design under `run`. It takes the targets and prices of the file that it does not state itself. */
+function enterSection(outer: SplitQuestion, file: string, request: Request): SplitQuestion {
+  const inner = splitQuestion(outer.sections[0]!, file, request);
+  const toField = ({ path }: StatedKey): string => findPathOutsideNeeds(path) ?? path;
+  const isRestated = (key: StatedKey): boolean => inner.keys.some((own) => toField(own) === toField(key));
+  return {
+    ...outer,
+    text: inner.text,
+    read: inner.read,
+    flagged: [...outer.flagged.filter((key) => !isRestated(key)), ...inner.flagged],
+    unused: [...outer.unused, ...inner.unused.map((path) => `run.${path}`)],
+    locate: (key, problem) => (inner.flagged.includes(key) ? inner : outer).locate(key, problem),
+  };
 }
 
 /** The keys that change no answer. */
-const SILENT_KEYS = /^(\$schema|title|description|x-.*|needs)$/;
+const SILENT_KEYS = /^(\$schema|title|description|x-.*|needs|\w+\.subject)$/;
 
 const DISASTER_CLASS = /^(site|region|corruption|ransomware)$/i;
 
@@ -102,7 +133,7 @@ function splitOffDisasters(key: StatedKey, use: KeyUse): { key: StatedKey; use: 
 function dropOverruled(flagged: readonly StatedKey[], read: readonly StatedKey[], { job }: Request): StatedKey[] {
   const prefersNeeds = job === "plan" || job === "capacity";
   const rank = ({ path, isOfQuestion }: StatedKey): number =>
-    isOfQuestion ? 0 : isWithin(path, "needs") === prefersNeeds ? 1 : 2;
+    isOfOneJob(path) ? -1 : isOfQuestion ? 0 : isWithin(path, "needs") === prefersNeeds ? 1 : 2;
   const isRead = ({ path }: StatedKey): boolean => {
     const twin = prefersNeeds ? findPathInNeeds(path) : findPathOutsideNeeds(path);
     return read.some((other) => other.path === twin);
