@@ -2,6 +2,7 @@ import type { HostQuote, Inventory, LoadHistory } from "../importers/inventory/i
 import { LOAD_COLUMNS } from "../importers/inventory/loadTable.js";
 import { findLoadUnit } from "../importers/inventory/loadUnits.js";
 import { HOST_COLUMNS, VM_COLUMNS } from "../importers/inventory/machineColumns.js";
+import { mergeQuotes, type QuoteList } from "../importers/inventory/mergeQuotes.js";
 import { QUOTE_COLUMNS } from "../importers/inventory/quoteColumns.js";
 import { readQuotes } from "../importers/inventory/quotes.js";
 import { APPLICATION_COLUMNS } from "../importers/recovery/applicationColumns.js";
@@ -16,7 +17,7 @@ import { isWorkbook } from "../importers/tables/sheets.js";
 import { TableReading } from "../importers/tables/tableReading.js";
 import { rejectOtherFormat } from "../importers/unread/otherFormats.js";
 import { catchUnparsable, UnparsableFileError } from "../input/configFiles/configFileText.js";
-import { createInputError, InputError } from "../input/diagnostics/inputError.js";
+import { createInputError, InputError, runStepsCollectingProblemsAsync } from "../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../input/diagnostics/inputProblem.js";
 import { unique } from "../kernel/collections.js";
 import { readInventoryOrLoad } from "./readInventoryOrLoad.js";
@@ -29,6 +30,9 @@ const COLUMN_ROLES = unique(
 const rethrowAsInputError = (error: unknown): never => {
   throw error instanceof UnparsableFileError ? new InputError([error.problem, ...(error.others ?? [])]) : error;
 };
+
+const hasSameBytes = (a: InputFile, b: InputFile): boolean =>
+  a.bytes.length === b.bytes.length && a.bytes.every((byte, i) => byte === b.bytes[i]);
 
 /** How to read an inventory or a history of load. */
 export interface CapacityFileOptions {
@@ -75,9 +79,16 @@ export class CapacityFileReader {
     }).catch(rethrowAsInputError);
   }
 
-  async readQuotes(file: InputFile): Promise<{ quotes: HostQuote[]; reading: TableReading }> {
-    const reading = new TableReading(this.choices, this.sheets);
-    return { quotes: await this.readTable(file, readQuotes, reading), reading };
+  /** Reads the quotes of all files as one list, by the rules of `mergeQuotes`. */
+  async readQuotes(files: readonly InputFile[]): Promise<QuoteList> {
+    const distinct = files.filter((file, i) => !files.slice(0, i).some((earlier) => hasSameBytes(earlier, file)));
+    const lists = await runStepsCollectingProblemsAsync(
+      ...distinct.map((file) => async () => {
+        const reading = new TableReading(this.choices, this.sheets);
+        return { file: file.name, quotes: await this.readTable(file, readQuotes, reading), skipped: reading.skipped };
+      }),
+    );
+    return mergeQuotes(lists);
   }
 
   /** Reads a file with the reader of one kind of table. */
@@ -127,12 +138,15 @@ export async function parseCapacityFile(
 }
 
 /**
- * Parses a CSV file or a workbook of quotes.
+ * Parses a CSV file or a workbook of quotes, or several as one list.
  * @throws InputError
  */
-export async function parseQuotesFile(file: InputFile, options: TableOptions = {}): Promise<HostQuote[]> {
+export async function parseQuotesFile(
+  files: InputFile | readonly InputFile[],
+  options: TableOptions = {},
+): Promise<HostQuote[]> {
   const reader = new CapacityFileReader(options);
-  const { quotes } = await reader.readQuotes(file);
+  const { quotes } = await reader.readQuotes([files].flat());
   reader.finish();
-  return quotes;
+  return [...quotes];
 }

@@ -29,6 +29,9 @@ export interface TableStore {
   listFolder(path: string): readonly string[] | undefined;
 }
 
+const openQuotes = (store: TableStore, flags: Flags): InputFile[] =>
+  listRepeatedFlagValues(flags.quotes).map((path) => store.readFile(path));
+
 /** Returns the files that these paths stand for, unless they cannot be an inventory or a history. */
 export function openFiles(store: TableStore, paths: readonly string[]): InputFile[] | undefined {
   const expanded = paths.map((path) => store.listFolder(path)?.filter((file) => RVTOOLS_TAB.test(file)) ?? [path]);
@@ -92,12 +95,12 @@ export async function readCapacityTables(store: TableStore, flags: Flags): Promi
     listRepeatedFlagValues(flags.set).some((one) => /demand/.test(one));
   const [read, quoted] = await runStepsCollectingProblemsAsync(
     async () => files && reader.read(files, { loadUnit, onlyMachines }),
-    async () => (flags.quotes ? reader.readQuotes(store.readFile(String(flags.quotes))) : undefined),
+    async () => (flags.quotes ? reader.readQuotes(openQuotes(store, flags)) : undefined),
   );
   return {
     ...(read?.kind === "load" ? { history: read } : { inventory: read }),
     quotes: quoted?.quotes,
-    account: { columns: reader.finish(flags.hasOtherTables === true), skippedQuoteRows: quoted?.reading.skipped },
+    account: { columns: reader.finish(flags.hasOtherTables === true), skippedQuoteRows: quoted?.skipped },
     replacesScenario: read !== undefined,
   };
 }
@@ -132,11 +135,12 @@ export async function readRecoveryTables(store: TableStore, flags: Flags, hasSta
   ]);
   const open = (flag: string): InputFile | undefined =>
     flags[flag] === undefined ? undefined : store.readFile(String(flags[flag]));
-  const [tierFile, restoreFile, quoteFile] = ["tiers", "restores", "quotes"].map(open);
-  const [tiers, restores, quotes, read] = await runStepsCollectingProblemsAsync(
+  const [tierFile, restoreFile] = ["tiers", "restores"].map(open);
+  const quoteFiles = openQuotes(store, flags);
+  const [tiers, restores, quoted, read] = await runStepsCollectingProblemsAsync(
     async () => tierFile && reader.readTable(tierFile, files || hasStack ? readTierTable : readApplicationTable),
     async () => restoreFile && reader.readTable(restoreFile, readRestoreTable),
-    async () => quoteFile && (await reader.readQuotes(quoteFile)).quotes,
+    async () => (quoteFiles.length > 0 ? reader.readQuotes(quoteFiles) : undefined),
     async () => files && reader.read(files, { onlyMachines: true }),
   );
   const inventory = read?.kind === "inventory" ? read : undefined;
@@ -144,8 +148,8 @@ export async function readRecoveryTables(store: TableStore, flags: Flags, hasSta
     inventory,
     tiers,
     restores,
-    quotes,
-    account: { columns: reader.finish(flags.hasOtherTables === true) },
+    quotes: quoted?.quotes,
+    account: { columns: reader.finish(flags.hasOtherTables === true), skippedQuoteRows: quoted?.skipped },
     replacesScenario: inventory !== undefined,
   };
 }

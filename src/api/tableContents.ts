@@ -44,10 +44,7 @@ export async function readTableContents(
   loadUnit: string | undefined,
 ): Promise<TableContents> {
   const file = files[0]!;
-  if (kind === "quotes") {
-    const { quotes, reading } = await reader.readQuotes(file);
-    return { kind, quotes, skipped: reading.skipped };
-  }
+  if (kind === "quotes") return { kind, ...(await reader.readQuotes(files)) };
   if (kind === "tiers") {
     const { table, rows } = await reader.readTable(file, readTierTableWithRows);
     return { kind, table, rows: rows.map(({ name, match }) => ({ name, match })) };

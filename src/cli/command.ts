@@ -8,6 +8,7 @@ import { withFormatFlag } from "./flags/formatFlag.js";
 import { FORCE_FLAG, SAVE_QUESTION_HELP } from "./flags/outputFlags.js";
 import { withWorkerPoolFlags } from "./flags/workerPoolFlags.js";
 import { REPLACING_FLAGS } from "./outputs/outputPathValidation.js";
+import type { SortedArguments } from "./question/commandInput.js";
 
 /** What a file in `commands/` exports. Its summary and examples are in `help/commandHelp.ts`. */
 export interface Command {
@@ -37,7 +38,7 @@ export interface Command {
   /** Returns the command that answers these flags instead, if any. */
   readonly delegateTo?: (flags: Flags) => Promise<"run" | "plan" | undefined>;
   /** Does the same for flags that only the other command knows. Returns its name and its arguments. */
-  readonly passOn?: (argv: readonly string[]) => readonly string[] | undefined;
+  readonly passOn?: (argv: readonly string[], sorted: SortedArguments) => readonly string[] | undefined;
   readonly builder: (yargs: Argv) => Argv;
   /**
    * Parses the command's flags and files without doing any work.

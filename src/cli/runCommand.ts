@@ -32,9 +32,9 @@ export async function runCommand(
   askedAs: CommandName = name,
 ): Promise<number> {
   const command = await loadCommand(name);
-  const passed = command.passOn?.(argv);
-  if (passed) return runCommand(passed[0] as CommandName, passed, queue, name);
   const sorted = await sortTableArguments(command, argv);
+  const passed = command.passOn?.(argv, sorted);
+  if (passed) return runCommand(passed[0] as CommandName, passed, queue, name);
   const typed = await readFlags(name, command, sorted.argv);
   const other = await command.delegateTo?.(typed.flags);
   if (other) return runCommand(other, [other, ...argv.slice(1)], queue, name);

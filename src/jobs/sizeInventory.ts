@@ -75,7 +75,7 @@ export function sizeInventory({
   const read = [
     ...describeInventory(inventory, clusters),
     ...(hasRoom && !hasNoVms && inventory.format === "table" ? [`If ${IF_VMS}.`] : []),
-    ...(quotes?.length ? [describeQuotes(quotes.length, account?.skippedQuoteRows)] : []),
+    ...(quotes?.length ? [describeQuotes(account?.quoteCount ?? quotes.length, account?.skippedQuoteRows)] : []),
     ...describeUnusedTargets(inventory),
   ];
   const warnings = [

@@ -90,7 +90,7 @@ export async function divideQuestion(
 }
 
 const SWITCH = /^(measured-use|planned|skip-incomplete|thorough)$/;
-const REPEATABLE = /^(columns|sheet|threshold|phases|fault|host)$/;
+const REPEATABLE = /^(columns|sheet|threshold|phases|fault|host|quotes)$/;
 
 function toFlagValue({ flag = "", values, yaml }: StatedKey): unknown {
   if (SWITCH.test(flag)) return parseYesOrNo(yaml) || undefined;

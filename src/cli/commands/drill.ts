@@ -36,12 +36,14 @@ import { withChartFlags, withDetailsFlag } from "../flags/outputFlags.js";
 import { listFlagsUnusedOnPlatform, readScenarioOverrides, withScenarioFlags } from "../flags/scenarioFlags.js";
 import { withShardFlags } from "../flags/shardFlags.js";
 import { warnOfUnusedFlags, warnOfUnusedSetKeys } from "../flags/unusedFlags.js";
+import { TABLE_FILE } from "../inputFiles.js";
 import { readLoadTestLogFile } from "../loadTestLogFile.js";
 import { formatJobOutput, selectKeysOf } from "../outputs/jobOutput.js";
 import { writeOutputFile } from "../outputs/outputFiles.js";
 import { validateOutputPathFlag } from "../outputs/outputPathValidation.js";
 import { writeFilesAndPrint } from "../outputs/writeFilesAndPrint.js";
 import { getReproductionArgs } from "../parallel/reproductionArgs.js";
+import type { SortedArguments } from "../question/commandInput.js";
 import { openScenario } from "../scenarioLoading.js";
 import { hideFolders, listAbsolutePaths } from "../sharedPaths.js";
 import { printSurvival } from "../survivalDrill.js";
@@ -119,10 +121,14 @@ export const builder = (yargs: Argv): Argv =>
     );
 
 /** The hosts that an inventory would buy are sized first, with the flags of a purchase. */
-export const passOn = (argv: readonly string[]): readonly string[] | undefined =>
-  /(?:^| )--fault[ =]all(?: |$)/i.test(argv.join(" ")) && ["--quotes", "--host"].some((flag) => isFlagGiven(flag, argv))
+export function passOn(argv: readonly string[], sorted: SortedArguments): readonly string[] | undefined {
+  if (!/(?:^| )--fault[ =]all(?: |$)/i.test(argv.join(" "))) return undefined;
+  const hasInventory = sorted.subject.length > 0 || TABLE_FILE.test(sorted.argv[1] ?? "");
+  const listsQuotes = hasInventory && sorted.unused.some(({ flag }) => flag === "quotes");
+  return listsQuotes || ["--quotes", "--host"].some((flag) => isFlagGiven(flag, argv))
     ? ["capacity", ...argv.slice(1).filter((arg, i) => !arg.startsWith("--fault") && argv[i] !== "--fault")]
     : undefined;
+}
 
 const parseOutputFlags = (flags: Flags) =>
   runStepsCollectingProblemsAsync(

@@ -53,7 +53,7 @@ export const builder = (yargs: Argv): Argv =>
     .options(LOAD_UNIT_FLAG)
     .option("out", stringFlag("Output:", `Write the page to this .html file. Default: ${DEFAULT_FILE}.`));
 
-const PURCHASE_FLAGS = ["quotes", "host", "owned", "overcommit", "host-overhead", "array-price", "delivery"];
+const PURCHASE_FLAGS = ["quotes", "model", "host", "owned", "overcommit", "host-overhead", "array-price", "delivery"];
 
 /** An inventory or a history of load is opened as a table. Any other file is imported as usual. */
 export async function readTables(flags: Flags): Promise<QuestionTables> {

@@ -38,7 +38,11 @@ const PURCHASE_FLAGS = {
     PURCHASE,
     "The most that the first order may cost, such as '$300k', or the hosts in a year, such as '$80k/y'. A quote that fits is preferred.",
   ),
-  quotes: stringFlag(PURCHASE, "A .csv or .xlsx table of models to choose from, with their sizes and prices."),
+  quotes: stringFlag(
+    PURCHASE,
+    "A .csv or .xlsx table of models to choose from, with their sizes and prices. Can be repeated.",
+  ),
+  model: stringFlag(PURCHASE, "Buy this one of the quotes, by its name, instead of the best."),
   owned: stringFlag(
     PURCHASE,
     "Hosts that stay in service: all, a number of the quoted model, or count=4,cores=32,memory=512GB. Default: none with a quote, otherwise all.",

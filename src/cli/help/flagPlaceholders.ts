@@ -9,7 +9,7 @@ const FLAGS_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
     "availability minimum max-utilization failover-success compliance precision growth host-overhead daily-change",
   file: "csv chart report out save diff sarif junit evidence history quotes measured tiers restores",
   name: `arch platform service cluster history-service slo-name environment prices repair-contract cause fault method draw
-    format to timezone env sheet`,
+    format to timezone env sheet model`,
   list: "survive price-lists distances repair-contracts architectures platforms waive seeds keep-services",
   "name=value": "set columns severities phases",
   "name=values": "vary",

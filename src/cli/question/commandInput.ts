@@ -18,3 +18,12 @@ export interface CommandInput {
   /** The tables on the command line that are for another job. */
   readonly unusedTables?: readonly FlaggedTable[];
 }
+
+/** A command's arguments, with a flag for each table that needs one. */
+export interface SortedArguments {
+  readonly argv: readonly string[];
+  /** The inventory or the history of load, if it is given beside a scenario. It is no longer in `argv`. */
+  readonly subject: readonly string[];
+  /** The tables that the command has no use for. */
+  readonly unused: readonly FlaggedTable[];
+}

@@ -28,8 +28,7 @@ import type { ParsedArguments } from "../parseArguments.js";
 import { TABLE_FILES } from "../tableFiles.js";
 import { REPEATABLE } from "../terminal/normalizeArgs.js";
 import { listScenarios } from "../thirdPartyConfigDetection.js";
-import type { CommandInput } from "./commandInput.js";
-import type { SortedArguments } from "./tableArguments.js";
+import type { CommandInput, SortedArguments } from "./commandInput.js";
 import { describeNonTable, findNamedTables, hideOtherFiles, resolveTablePath } from "./tablePaths.js";
 
 /** What a scenario adds to a command line. */

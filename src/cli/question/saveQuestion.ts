@@ -9,7 +9,7 @@ import { createDrillRequest } from "../../jobs/question/drillRequest.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import type { QuestionTables } from "../../jobs/question/questionTables.js";
 import { drillsAllFaults } from "../../jobs/question/survivalSubject.js";
-import { omitUndefined } from "../../kernel/collections.js";
+import { groupBy, omitUndefined } from "../../kernel/collections.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 import { findKeyOfFlag } from "../../scenario/question/flagsOfKeys.js";
@@ -77,7 +77,10 @@ export function composeQuestion(
   const keys = scenario ? moveKeys(scenario, toPath, isImported) : {};
   if (table && !scenario?.split.flagged.some(({ path }) => path === `tables.${table}`))
     keys[`tables.${table}`] = unwrap(files.map(toPath));
-  for (const { file, flag } of unusedTables) keys[findKeyOfFlag("tables", flag)!] = toPath(file);
+  for (const [flag, ofKind] of groupBy(unusedTables, (unused) => unused.flag)) {
+    const paths = ofKind.map((unused) => toPath(unused.file));
+    keys[findKeyOfFlag("tables", flag)!] = flag === "quotes" ? unwrap(paths) : paths.at(-1);
+  }
   const others: Record<string, unknown> = {};
   for (const [flag, value] of Object.entries(stated)) {
     // Under `purchase`, these make `capacity` pass a training job on to `plan` again.

@@ -6,17 +6,9 @@ import { createInputError } from "../../input/diagnostics/inputError.js";
 import { type Command, takesOneScenario } from "../command.js";
 import { isFolder, readInputBytes, STDIN_PATH, TABLE_FILE } from "../inputFiles.js";
 import { TABLE_FILES } from "../tableFiles.js";
+import { REPEATABLE } from "../terminal/normalizeArgs.js";
 import { isScenarioFile } from "../thirdPartyConfigDetection.js";
-import type { FlaggedTable } from "./commandInput.js";
-
-/** A command's arguments, with a flag for each table that needs one. */
-export interface SortedArguments {
-  readonly argv: readonly string[];
-  /** The inventory or the history of load, if it is given beside a scenario. It is no longer in `argv`. */
-  readonly subject: readonly string[];
-  /** The tables that the command has no use for. */
-  readonly unused: readonly FlaggedTable[];
-}
+import type { SortedArguments } from "./commandInput.js";
 
 /** @throws InputError if two tables are of a kind that the command takes once. */
 export async function sortTableArguments(command: Command, argv: readonly string[]): Promise<SortedArguments> {
@@ -40,7 +32,7 @@ export async function sortTableArguments(command: Command, argv: readonly string
   const subject = scenarios.length === 1 && (await isSubject(rest, tables)) ? rest : [];
   if (flagged.length + subject.length === 0 && tables.length === 0) return unchanged;
   const used = flagged.filter(({ flag }) => flags.some(({ key }) => key === flag));
-  for (const { file, flag } of used) {
+  for (const { file, flag } of used.filter((table) => !REPEATABLE.has(table.flag))) {
     const other = used.find((table) => table.flag === flag)!.file;
     if (other !== file || argv.some((arg) => arg.split("=")[0] === `--${flag}`))
       throw createInputError(

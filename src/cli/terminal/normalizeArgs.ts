@@ -37,6 +37,7 @@ export const REPEATABLE = new Set([
   "_",
   "scenarios",
   "others",
+  "quotes",
   "files",
   "set",
   "columns",

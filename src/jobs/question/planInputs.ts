@@ -7,6 +7,7 @@ import { choosePlanKind, findReasonForRecovery, planJob } from "../plan.js";
 import { RECOVERY_HOST_OPTIONS, toFlagName } from "../requests/purchaseOptions.js";
 import type { Flags } from "./flagValues.js";
 import type { QuestionTables } from "./questionTables.js";
+import { selectModel } from "./selectModel.js";
 
 /** The flags for the hosts at the place of recovery that are no flags of a plan already. */
 const HOST_FLAGS = RECOVERY_HOST_OPTIONS.map(toFlagName).filter(
@@ -14,7 +15,7 @@ const HOST_FLAGS = RECOVERY_HOST_OPTIONS.map(toFlagName).filter(
 );
 
 /** Those of them that a single cluster does not have. */
-export const SITE_HOST_FLAGS = HOST_FLAGS.filter((name) => name !== "host" && name !== "power-price");
+export const SITE_HOST_FLAGS = [...HOST_FLAGS.filter((name) => name !== "host" && name !== "power-price"), "model"];
 
 /** The flags that apply only to the recovery of a whole site. */
 const SITE_RECOVERY_FLAGS = ["tiers", "restores", "csv", ...SITE_HOST_FLAGS];
@@ -23,12 +24,13 @@ const SITE_RECOVERY_FLAGS = ["tiers", "restores", "csv", ...SITE_HOST_FLAGS];
 export const asksForSiteRecovery = ({ survive, tiers, restores, link }: Flags): boolean =>
   (tiers ?? restores ?? link) !== undefined || (survive !== undefined && !/^none$/i.test(String(survive)));
 
-/** Collects what the flags and the tables say about the recovery of a whole site. */
-export function readPlanInputs(
-  flags: Flags,
-  { inventory, tiers, restores, quotes, account }: QuestionTables,
-  scenario: PlanRequest,
-): PlanInputs {
+/**
+ * Collects what the flags and the tables say about the recovery of a whole site.
+ * @throws InputError if `--model` names no quote.
+ */
+export function readPlanInputs(given: Flags, read: QuestionTables, scenario: PlanRequest): PlanInputs {
+  const { flags, tables } = selectModel(given, read);
+  const { inventory, tiers, restores, quotes, account } = tables;
   const ofHosts = RECOVERY_HOST_OPTIONS.filter((name) => inventory ?? HOST_FLAGS.includes(toFlagName(name)));
   const stated = Object.fromEntries([...ofHosts, "cluster"].map((name) => [name, flags[toFlagName(name)]]));
   return { scenario, inventory, recovery: { ...stated, tiers, restores, quotes }, account };

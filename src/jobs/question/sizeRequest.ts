@@ -13,6 +13,7 @@ import type { SizeRequest } from "../size.js";
 import type { Flags } from "./flagValues.js";
 import { parseIntegerFlag } from "./flagValues.js";
 import type { QuestionTables } from "./questionTables.js";
+import { selectModel } from "./selectModel.js";
 
 /**
  * Returns the job that answers for `capacity`, if the subject is a training job. Its size follows from its GPUs, and `run` says how many spares it needs.
@@ -40,7 +41,8 @@ export function rejectSeveralRegions(flags: Flags): void {
  * Chooses what to size: the hosts of an inventory, the pools of a stack, or the nodes for a load.
  * @throws InputError if a flag does not apply to that subject.
  */
-export function createSizeRequest(flags: Flags, tables: QuestionTables, scenario: PlanRequest): SizeRequest {
+export function createSizeRequest(stated: Flags, read: QuestionTables, scenario: PlanRequest): SizeRequest {
+  const { flags, tables } = selectModel(stated, read);
   const { inventory, history, account } = tables;
   const common = { account, unjudgedTargets: flags.unjudgedTargets as SizeRequest["unjudgedTargets"] };
   if (inventory) {
@@ -119,7 +121,7 @@ export function requireLoad(flags: Flags): void {
     );
 }
 
-/** Collects the options of a purchase from the flags and the file of quotes. */
+/** Collects the options of a purchase from the flags and the quotes. */
 function readPurchaseFlags(flags: Flags, { quotes }: QuestionTables): PurchaseOptions {
   const given = Object.fromEntries(PURCHASE_OPTION_NAMES.map((name) => [name, flags[toFlagName(name)]]));
   const years = flags.years === undefined ? undefined : String(flags.years).replace(/\d$/, "$&y");

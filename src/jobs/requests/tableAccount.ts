@@ -1,4 +1,4 @@
-import type { Inventory } from "../../importers/inventory/inventoryTypes.js";
+import type { SkippedQuoteRows } from "../../importers/inventory/mergeQuotes.js";
 import type { ColumnUse } from "../../importers/tables/columns.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import type { InvalidInputResult } from "../../input/diagnostics/inputProblem.js";
@@ -8,8 +8,10 @@ import { toProblemText } from "../../input/format/messages/problemText.js";
 /** How the tables of a question were read. The library is given tables that are parsed already, and so has no account. */
 export interface TableAccount {
   readonly columns?: readonly ColumnUse[] | undefined;
-  /** The rows of the table of quotes that hold none. */
-  readonly skippedQuoteRows?: Inventory["skippedRows"] | undefined;
+  /** The rows of the tables of quotes that hold none. */
+  readonly skippedQuoteRows?: SkippedQuoteRows | undefined;
+  /** The number of quotes that were read, if the job is given only the one that `--model` names. */
+  readonly quoteCount?: number | undefined;
 }
 
 /** Adds to a result which column was used for what. */

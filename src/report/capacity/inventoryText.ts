@@ -7,6 +7,7 @@ import type {
   LoadHistory,
   Resources,
 } from "../../importers/inventory/inventoryTypes.js";
+import type { SkippedQuoteRows } from "../../importers/inventory/mergeQuotes.js";
 import type { ColumnUse } from "../../importers/tables/columns.js";
 import { formatIsoDate } from "../../input/dates/calendar.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
@@ -135,9 +136,13 @@ const describeSkippedRows = ({ totals, remarks } = { totals: 0, remarks: 0 }): s
   );
 
 /** States how many quotes were read, and which rows were left out. */
-export function describeQuotes(count: number, skipped: Inventory["skippedRows"]): string {
-  const leftOut = describeSkippedRows(skipped);
-  return `Read ${formatCount(count, "quote")}${leftOut[0] ? `, and left out ${joinWithAnd(leftOut)}` : ""}.`;
+export function describeQuotes(count: number, skipped: SkippedQuoteRows | undefined): string {
+  const files = skipped?.files;
+  const leftOut = files
+    ? files.flatMap((one) => describeSkippedRows(one).map((rows) => `${rows} in ${one.file}`))
+    : describeSkippedRows(skipped);
+  const source = files ? ` from ${files.length} files` : "";
+  return `Read ${formatCount(count, "quote")}${source}${leftOut[0] ? `, and left out ${joinWithAnd(leftOut)}` : ""}.`;
 }
 
 /** Builds the table of the columns that were read, with the role and the unit of each. */

@@ -91,7 +91,8 @@ const flagIf = (isUsed: boolean): KeyUse => (isUsed ? "flag" : "unused");
 function useQuestionKey(key: StatedKey, context: Context): KeyUse {
   const { job, subject, flags, has } = context;
   const [section, name = ""] = key.path.split(".");
-  const isOfInventory = section === "purchase" || /^tables\.(inventory|quotes|tiers|restores|cluster)$/.test(key.path);
+  const isOfInventory =
+    section === "purchase" || /^tables\.(inventory|quotes|model|tiers|restores|cluster)$/.test(key.path);
   if (isOfInventory && has("tables.inventory") && subject !== "inventory" && subject !== "load")
     return isPlanning(job) ? "replaced" : "unused";
   switch (section) {
@@ -127,6 +128,7 @@ function useTable(name: string, context: Context): KeyUse {
       if (subject === name) return table ? "replaced" : "flag";
       return job === "capacity" && name === "load" ? "replaced" : "unused";
     case "quotes":
+    case "model":
       return flagIf(job === "capacity" ? hasHosts : job === "plan" && subject === "inventory");
     case "tiers":
       return flagIf(job === "plan");

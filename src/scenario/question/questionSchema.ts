@@ -11,7 +11,8 @@ const onOff = (description: string) => z.boolean().optional().describe(descripti
 const tables = strictObjectSchema({
   inventory: several("The VMs or pods and their hosts: one file, the files of one export, or a folder from RVTools."),
   load: several("A history of load, for hasim capacity."),
-  quotes: one("The models of host to choose from, as with --quotes."),
+  quotes: several("The models of host to choose from, in one file or several, as with --quotes."),
+  model: one("The one quote to buy, by its name, as with --model."),
   tiers: one(
     "The tiers of a recovery or, without an inventory or a stack, the applications to protect, as with --tiers.",
   ),
