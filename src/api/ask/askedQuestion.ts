@@ -84,7 +84,7 @@ export function divideQuestion(text: string, job: Job, name = QUESTION_NAME): Di
 }
 
 const SWITCH = /^(measured-use|planned|skip-incomplete|thorough)$/;
-const REPEATABLE = /^(columns|sheet|threshold|phases|fault|host)$/;
+const REPEATABLE = /^(columns|sheet|threshold|phases|fault|host|quotes)$/;
 
 function toFlagValue({ flag = "", values, yaml }: StatedKey): unknown {
   if (SWITCH.test(flag)) return parseYesOrNo(yaml) || undefined;

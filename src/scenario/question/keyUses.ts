@@ -141,7 +141,8 @@ function useQuestionKey(key: StatedKey, context: Context): KeyUse {
   const { job, subject, flags, has } = context;
   const [section, name = ""] = key.path.split(".");
   if (namesSubject(key.path)) return section === job ? useSubjectKey(context) : "unused";
-  const isOfInventory = section === "purchase" || /^tables\.(inventory|quotes|tiers|restores|cluster)$/.test(key.path);
+  const isOfInventory =
+    section === "purchase" || /^tables\.(inventory|quotes|model|tiers|restores|cluster)$/.test(key.path);
   if (isOfInventory && has("tables.inventory") && subject !== "inventory" && subject !== "load")
     return isPlanning(job) && isSubjectGiven(context) ? "replaced" : "unused";
   if (subject === "sections" && !/^(simulation|history|drill|tables)$/.test(section))
@@ -198,6 +199,7 @@ function useTable(name: string, context: Context): KeyUse {
     case "applications":
       return flagIf(subject === "applications");
     case "quotes":
+    case "model":
       return flagIf(job === "capacity" ? hasHosts : job === "plan" && subject === "inventory");
     case "tiers":
       return flagIf(job === "plan" && subject !== "applications" && (hasHosts || wanted !== "service"));
