@@ -6,12 +6,12 @@ import type { TierTable } from "../importers/recovery/tierTable.js";
 import type { InputFile } from "../importers/tables/sheets.js";
 import { unique } from "../kernel/collections.js";
 import { type CapacityFileOptions, CapacityFileReader } from "./capacityInputs.js";
-import type { TableKind } from "./recognizeTables.js";
+import type { TableRole } from "./namedTables.js";
 import { type HeldTable, readTableContents } from "./tableContents.js";
 
 /** One file, or several of one export. */
 export interface GivenTable {
-  readonly kind: TableKind;
+  readonly role: TableRole;
   readonly files: readonly InputFile[];
 }
 
@@ -29,18 +29,25 @@ export async function holdTables(
 ): Promise<HeldTable[]> {
   const reader = new CapacityFileReader(options);
   const read: ReadTable[] = [];
-  for (const { kind, files } of tables) {
+  for (const { role, files } of tables) {
     const earlier = reader.finish(true).length;
-    const contents = await readTableContents(kind, files, reader, options.loadUnit);
+    const contents = await readTableContents(role, files, reader, options.loadUnit);
     read.push({ contents, uses: reader.finish(true).slice(earlier) });
   }
   reader.finish(hasOtherTables);
-  const [tiers] = read.flatMap(({ contents }) => (contents.kind === "tiers" ? contents.table : []));
+  const [tiers] = read.flatMap(({ contents }) =>
+    contents.kind === "tiers" && !contents.table.listsApplications ? contents.table : [],
+  );
   return read.map((table) => reduceTable(table, tiers));
 }
 
 function reduceTable({ contents, uses }: ReadTable, tiers: TierTable | undefined): HeldTable {
   const withRole = uses.filter(hasRole).map(({ header }) => header);
+  if (contents.kind === "tiers") {
+    const [header = []] = contents.cells;
+    const cells = contents.cells.map((row) => row.filter((_, i) => withRole.includes(header[i]!)));
+    return { contents: { ...contents, cells }, uses, headers: unique(withRole).filter(Boolean) };
+  }
   if (contents.kind !== "subject" || contents.subject.kind !== "inventory")
     return { contents, uses, headers: unique(withRole).filter(Boolean) };
   const subject = omitUnusedCells(contents.subject, uses, tiers);

@@ -2,20 +2,22 @@
 
 import type { HostQuote, Inventory, LoadHistory } from "../importers/inventory/inventoryTypes.js";
 import { type MeasuredRestores, readRestoreTable } from "../importers/recovery/restoreTable.js";
-import type { TierEntry } from "../importers/recovery/tierEntries.js";
-import { readTierTableWithRows, type TierTable } from "../importers/recovery/tierTable.js";
+import { readTierTableWithCells, type TierTable } from "../importers/recovery/tierTable.js";
 import type { ColumnUse } from "../importers/tables/columns.js";
 import type { InputFile } from "../importers/tables/sheets.js";
 import type { TableReading } from "../importers/tables/tableReading.js";
 import { createInputError } from "../input/diagnostics/inputError.js";
 import type { CapacityFileReader } from "./capacityInputs.js";
-import type { TableKind } from "./recognizeTables.js";
+import type { TableRole } from "./namedTables.js";
+
+/** The text of a table by row and column. The first row is the header. */
+export type Cells = readonly (readonly string[])[];
 
 /** What a file holds, or several files of one export. */
 export type TableContents =
   | { readonly kind: "subject"; readonly subject: Inventory | LoadHistory }
   | { readonly kind: "quotes"; readonly quotes: readonly HostQuote[]; readonly skipped: TableReading["skipped"] }
-  | { readonly kind: "tiers"; readonly table: TierTable; readonly rows: readonly Pick<TierEntry, "name" | "match">[] }
+  | { readonly kind: "tiers"; readonly table: TierTable; readonly cells: Cells }
   | { readonly kind: "restores"; readonly restores: MeasuredRestores };
 
 /** What a page holds in place of a file, or of several files of one export. It has no cell that the question did not use. */
@@ -38,19 +40,19 @@ export interface PageQuestion {
 
 /** @throws InputError */
 export async function readTableContents(
-  kind: TableKind,
+  role: TableRole,
   files: readonly InputFile[],
   reader: CapacityFileReader,
   loadUnit: string | undefined,
 ): Promise<TableContents> {
   const file = files[0]!;
-  if (kind === "quotes") return { kind, ...(await reader.readQuotes(files)) };
-  if (kind === "tiers") {
-    const { table, rows } = await reader.readTable(file, readTierTableWithRows);
-    return { kind, table, rows: rows.map(({ name, match }) => ({ name, match })) };
+  if (role === "quotes") return { kind: role, ...(await reader.readQuotes(files)) };
+  if (role === "restores") return { kind: role, restores: await reader.readTable(file, readRestoreTable) };
+  if (role === "tiers" || role === "applications") {
+    const read = await reader.readTable(file, (...args) => readTierTableWithCells(...args, role === "applications"));
+    return { kind: "tiers", ...read };
   }
-  if (kind === "restores") return { kind, restores: await reader.readTable(file, readRestoreTable) };
   const subject = await reader.read(files, { loadUnit });
   if (!subject) throw createInputError(file.name, "is not an inventory, a history of load or a table of quotes");
-  return { kind, subject };
+  return { kind: "subject", subject };
 }

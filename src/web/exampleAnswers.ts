@@ -1,15 +1,7 @@
 // The answers to the worked examples that a release is built with, so that each tab opens without a wait.
-import type { Form } from "./forms/field.js";
 
-/** Returns a key that is equal for equal inputs, whatever the order and the blank fields of their form. */
-export const toKey = (job: string, form: Form, ...others: readonly unknown[]): string =>
-  JSON.stringify([
-    job,
-    Object.entries(form)
-      .flatMap(([name, value]) => (value.trim() ? `${name}=${value.trim()}` : []))
-      .sort(),
-    ...others,
-  ]);
+/** Returns a key that is equal for equal inputs. */
+export const toKey = (call: string, ...inputs: readonly unknown[]): string => JSON.stringify([call, ...inputs]);
 
 /** Marks the numbers that JSON cannot hold. */
 const NON_FINITE = "\u0000number:";

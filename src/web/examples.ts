@@ -162,3 +162,5 @@ downtimeCost: $300/min
     },
   },
 ];
+
+export const isExampleScenario = (text: string): boolean => EXAMPLES.some(({ setting }) => setting.scenario === text);

@@ -1,5 +1,27 @@
-// Converts the state in the links of earlier releases.
+// The links of earlier releases. `engine/question/olderLinks.ts` turns their forms into a question.
 import type { Form } from "./forms/field.js";
+
+/** The forms in a link of versions 2 to 4. */
+export interface OlderForms {
+  readonly compare?: { readonly form: Form; readonly scenarios?: readonly string[] | undefined };
+  readonly decide?: {
+    /** The form for one service, and the scenario that it overrides. */
+    readonly service?: Form;
+    readonly needs?: string | undefined;
+    readonly site?: Form;
+    /** The cells of each tier, by the roles of their columns. */
+    readonly tiers?: readonly Form[];
+    /** True if the answer came from the user's own files. */
+    readonly hadFiles?: boolean;
+  };
+  readonly buy?: {
+    readonly inventory?: Form;
+    readonly load?: Form;
+    /** Which of the two is shown. Default: the load, if the link has one. */
+    readonly shows?: "inventory" | "load";
+    readonly hadFiles?: boolean;
+  };
+}
 
 /** A link of version 1, from the page that had panels below its simulation. */
 interface PanelsLink {

@@ -1,60 +1,80 @@
 import { effect } from "@preact/signals";
 import { parse } from "devalue";
 import { render } from "preact";
-import type { DisplayedReview } from "../api/reviewForPage.js";
 import type { HeldTable, PageQuestion } from "../api/tableContents.js";
 import type { FirstScreen } from "./engine/firstScreen.js";
-import type { TableFile } from "./engine/jobs/readTables.js";
-import { decodeShareLink, type ShareLinkState } from "./shareLink.js";
+import { decodeShareLink } from "./shareLink.js";
 import { activeTab } from "./state/activeTab.js";
-import { configReview } from "./state/configFilesState.js";
-import { restorePage } from "./state/pageState.js";
+import { keepInBrowserTab, readStoredState } from "./state/browserTab.js";
+import { enqueue, enqueueAction, quickCallEngineWorker } from "./state/changeQueue.js";
+import { type PageState, replacePage } from "./state/pageState.js";
 import { currentPlayback } from "./state/playbackState.js";
-import { fillTabs } from "./state/questionState.js";
-import { DEFAULT_PLAYBACK_SCENARIO, quickCallEngineWorker, showFirstScreen } from "./state/scenarioAndFaultActions.js";
+import { openFiles } from "./state/question.js";
+import { showFirstScreen } from "./state/scenarioAndFaultActions.js";
+import { createFileId } from "./state/tables.js";
 import { Page, TAB_NAMES } from "./view/page.js";
 import { whenParsed } from "./whenParsed.js";
 
 /** The build inserts this value. */
 declare const FIRST_SCREEN: FirstScreen;
 
-/** What `hasim explore` or "Save page" wrote into the page. Only the first includes a review and a question. */
-interface GivenState extends ShareLinkState {
-  readonly review?: DisplayedReview;
-  readonly question?: PageQuestion;
+/** What `hasim explore` or "Save page" wrote into the page. */
+interface GivenState extends PageState {
+  readonly question?: Pick<PageQuestion, "text"> & Partial<PageQuestion>;
 }
 
-const givenState: GivenState | null = JSON.parse(document.getElementById("given")!.textContent);
-configReview.value = givenState?.review;
-const initialState: ShareLinkState = givenState ?? { setting: DEFAULT_PLAYBACK_SCENARIO };
-let isFilled = false;
+function readGivenState(): PageState | undefined {
+  const given: GivenState | null = JSON.parse(document.getElementById("given")!.textContent);
+  if (!given) return undefined;
+  const { text = "", files = [], tables } = given.question ?? {};
+  const held: readonly HeldTable[] = tables === undefined ? [] : parse(tables);
+  const all = [...(given.files ?? []), ...files.map(({ name, table }) => ({ name, held: held[table] }))];
+  return {
+    ...(given.setting && !given.question && { tab: "simulate" }),
+    ...given,
+    question: { text },
+    files: all.map((file) => ({ ...file, id: createFileId() })),
+  };
+}
 
-/** Fills the tabs from the given question once. A link then replaces one of them. */
-async function loadState(): Promise<ShareLinkState> {
-  const question = isFilled ? undefined : givenState?.question;
-  isFilled = true;
-  const held: readonly HeldTable[] = question?.tables === undefined ? [] : parse(question.tables);
-  const files = (question?.files ?? []).map(({ name, table }): TableFile => {
-    return { name, kind: held[table].contents.kind, bytes: new Uint8Array(), held: held[table] };
+const given = readGivenState();
+const stored = readStoredState();
+
+/** Opens the link in the address. It takes the open files that its question names. */
+async function openLink(): Promise<void> {
+  const link = await decodeShareLink(location.hash);
+  const files = [...openFiles.value, ...(given?.files ?? [])];
+  await replacePage({ tab: "simulate", ...link, files, review: given?.review });
+}
+
+async function openFirstState(): Promise<void> {
+  await whenParsed;
+  const first: PageState = stored?.state ?? given ?? { question: { text: "" }, tab: "simulate" };
+  const hasLink = location.hash !== "" && !stored?.isCurrent;
+  // Work from before is opened first, so that a link over it can be undone.
+  if (stored || !hasLink) await replacePage(first);
+  if (!hasLink) return;
+  await openLink().catch(async (error) => {
+    if (!stored) await replacePage(first);
+    throw error;
   });
-  const filled =
-    question && (await whenParsed.then(() => fillTabs(question.text, files, givenState!.setting?.scenario)));
-  return location.hash ? decodeShareLink(location.hash) : (filled ?? initialState);
 }
-
-const openFromUrl = () => restorePage(loadState, initialState.setting ?? DEFAULT_PLAYBACK_SCENARIO);
 
 const renderPage = () => render(<Page />, document.getElementById("page")!);
 
-if (givenState || location.hash) {
+if (given || stored || location.hash) {
   // A worker cannot start while this thread lays out the page, and there is nothing to show without it.
   quickCallEngineWorker.call("ping").then(renderPage, renderPage);
-  openFromUrl();
+  enqueue(() => openFirstState().finally(keepInBrowserTab));
 } else {
   showFirstScreen(FIRST_SCREEN);
   renderPage();
+  keepInBrowserTab();
 }
-addEventListener("hashchange", openFromUrl);
+addEventListener("hashchange", () => {
+  // An entry of the history that has a state was made by the page.
+  if (location.hash && history.state === null) enqueueAction(openLink);
+});
 effect(() => {
   const title = activeTab.value === "simulate" ? currentPlayback.value?.title : TAB_NAMES[activeTab.value][0];
   document.title = title ? `${title} · hasim` : "hasim";

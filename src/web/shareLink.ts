@@ -1,6 +1,5 @@
-import type { Form } from "./forms/field.js";
-import { TIER_COLUMN_NAMES, type TierRow } from "./forms/tierRows.js";
-import { migratePanelsToTabs } from "./linkMigrations.js";
+import { TABS, type Tab } from "./forms/views.js";
+import { migratePanelsToTabs, type OlderForms } from "./linkMigrations.js";
 
 /** A fault in the form of a scenario's `experiment.faults`. */
 export interface ScheduledFault {
@@ -23,52 +22,24 @@ export interface PlaybackScenarioAndFaults {
   readonly outage?: { readonly targets: readonly string[]; readonly seconds: number } | undefined;
 }
 
-export const TABS = ["simulate", "compare", "decide", "buy"] as const;
-export type Tab = (typeof TABS)[number];
-
-export interface CompareLink {
-  readonly form: Form;
-  /** The scenarios to compare in place of architectures. */
-  readonly scenarios?: readonly string[] | undefined;
-}
-
-export interface DecideLink {
-  /** The form for one service, and the scenario that it overrides. */
-  readonly service?: Form;
-  readonly needs?: string | undefined;
-  /** The form for a whole site. */
-  readonly site?: Form;
-  readonly tiers?: readonly TierRow[];
-  /** True if the answer came from the user's own files, which no link carries. */
-  readonly hadFiles?: boolean;
-}
-
-export interface BuyLink {
-  readonly inventory?: Form;
-  readonly load?: Form;
-  /** Which of the two is shown. Default: the load, if the link has one. */
-  readonly shows?: "inventory" | "load";
-  readonly hadFiles?: boolean;
-}
-
-/** The page state that a link or a saved page carries. A link has the part of one tab. */
-export interface ShareLinkState {
+/** What a link or a saved page carries: the question, and what is on display. A link of versions 1 to 4 has forms instead. */
+export interface ShareLinkState extends OlderForms {
+  readonly question?: { readonly text: string } | undefined;
   /** Default: Simulate. */
   readonly tab?: Tab;
-  readonly setting?: PlaybackScenarioAndFaults;
+  /** What Simulate plays. Its scenario need not be the question's. */
+  readonly setting?: PlaybackScenarioAndFaults | undefined;
   /** The setup before the last change, which is shown for comparison. */
   readonly before?: PlaybackScenarioAndFaults | undefined;
   /** The playback time in seconds. If omitted, the page plays from the start. */
   readonly moment?: number;
-  readonly compare?: CompareLink;
-  readonly decide?: DecideLink;
-  readonly buy?: BuyLink;
 }
 
 /** When `ShareLinkState` changes incompatibly, add a migration from the previous version here. */
 const MIGRATIONS: readonly ((old: never) => unknown)[] = [
   migratePanelsToTabs,
-  // Versions 3 and 4 only add fields. An earlier page must refuse them, or it would answer another question.
+  // Versions 3 to 5 only add fields. An earlier page must refuse them, or it would answer another question.
+  (state) => state,
   (state) => state,
   (state) => state,
 ];
@@ -127,23 +98,20 @@ const isListOf = (value: unknown, isItem: (item: never) => boolean): boolean =>
 
 /** Checks only the shape of the data. The engine validates the texts and faults. */
 function isSharedState(data: unknown): data is ShareLinkState {
-  const { tab = "simulate", setting, before, moment = 0, compare, decide, buy } = Object(data);
+  const { tab = "simulate", setting, before, moment = 0, question = { text: "" }, compare, decide, buy } = Object(data);
   const { form, scenarios = [] } = Object(compare === undefined ? { form: {} } : compare);
   const { service = {}, needs = "", site = {}, tiers = [] } = Object(decide);
   const { inventory = {}, load = {}, shows = "load" } = Object(buy);
   return (
     TABS.includes(tab) &&
-    (tab !== "simulate" || setting !== undefined) &&
+    (tab !== "simulate" || setting !== undefined || Object(data).question !== undefined) &&
+    isText(question?.text) &&
     [setting, before].every((one) => one === undefined || isText(one?.scenario)) &&
     Number.isFinite(moment) &&
     [form, service, site, inventory, load].every(isForm) &&
     ["inventory", "load"].includes(shows) &&
     isText(needs) &&
     isListOf(scenarios, isText) &&
-    isListOf(tiers, (row: object | null) =>
-      TIER_COLUMN_NAMES.every((column) =>
-        isText(({ runsTwice: "", ransomwareRto: "", ransomwareRpo: "", ...row } as TierRow)[column]),
-      ),
-    )
+    isListOf(tiers, (row: object) => isForm(row) && "tier" in row && "match" in row)
   );
 }

@@ -1,9 +1,9 @@
 // The question that `hasim explore` writes into its page, with what it uses of the tables that it names.
 
 import { basename, dirname } from "node:path";
+import { listNamedTables } from "../../api/namedTables.js";
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { findSubjectKind, openFiles } from "../../api/readQuestionTables.js";
-import type { TableKind } from "../../api/recognizeTables.js";
 import type { PageQuestion } from "../../api/tableContents.js";
 import type { Inventory, LoadHistory } from "../../importers/inventory/inventoryTypes.js";
 import { decodeText } from "../../input/configFiles/decodeText.js";
@@ -13,7 +13,7 @@ import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { type Flags, listRepeatedFlagValues } from "../../jobs/question/flagValues.js";
 import { omitUnreadText } from "../../scenario/omitUnreadText.js";
 import { findMalformedOverrides } from "../../scenario/parseScenario.js";
-import { namesTables } from "../../scenario/question/keysAsFlags.js";
+import { isSubjectTable, namesTables } from "../../scenario/question/keysAsFlags.js";
 import { splitQuestion } from "../../scenario/question/splitQuestion.js";
 import type { StatedKey } from "../../scenario/question/statedKeys.js";
 import { writeQuestion } from "../../scenario/question/writeQuestion.js";
@@ -32,14 +32,7 @@ export interface ComposedQuestion {
   readonly holdings: readonly string[];
 }
 
-/** The keys of the tables that the page opens, with what each holds. */
-const KINDS: Readonly<Record<string, TableKind>> = {
-  "tables.inventory": "subject",
-  "tables.load": "subject",
-  "tables.quotes": "quotes",
-  "tables.tiers": "tiers",
-  "tables.restores": "restores",
-};
+const isOpenedByPage = (key: StatedKey): boolean => listNamedTables([key]).length > 0;
 
 /** Returns the inventory or the history of load on the command line. Kubernetes objects are config files here. */
 export async function findGivenTable(
@@ -65,14 +58,10 @@ export async function composePageQuestion(flags: Flags): Promise<ComposedQuestio
   const split = file === undefined ? undefined : splitQuestion(original!, file, { job: "check", flags: {} });
   const scenario = split && { file: file!, text: original!, split };
   const named = scenario
-    ? findNamedTables(
-        scenario.file,
-        scenario.split.keys.filter(({ path }) => path in KINDS),
-        scenario.split,
-      )
+    ? findNamedTables(scenario.file, scenario.split.keys.filter(isOpenedByPage), scenario.split)
     : [];
   for (const { key, file: path } of named) {
-    const isSubject = KINDS[key.path] === "subject" && (await findSubjectKind(TABLE_FILES, [path], { fallback: null }));
+    const isSubject = isSubjectTable(key) && (await findSubjectKind(TABLE_FILES, [path], { fallback: null }));
     if (!isSubject && !(await isTable(path)))
       throw new InputError([split!.locate(key, { message: describeNonTable(path) })]);
   }
@@ -96,7 +85,7 @@ export async function composePageQuestion(flags: Flags): Promise<ComposedQuestio
       ? writeQuestion({ text, overrides: {}, keys: Object.fromEntries(paths) }, loadPresetCatalog())
       : text,
   );
-  if (!keys.some(({ path }) => path in KINDS)) return { question: { text: shared, files: [] }, holdings: [] };
+  if (!keys.some(isOpenedByPage)) return { question: { text: shared, files: [] }, holdings: [] };
   const { holdings, ...tables } = await readPageTables(keys, target);
   return { question: { text: shared, ...tables }, holdings };
 }
@@ -112,20 +101,18 @@ async function readPageTables(
 ): Promise<Omit<PageQuestion, "text"> & Pick<ComposedQuestion, "holdings">> {
   const [{ holdTables }, { stringify }] = await Promise.all([import("../../api/holdTables.js"), import("devalue")]);
   const getValues = (path: string): readonly string[] => keys.find((key) => key.path === path)?.values ?? [];
-  const given = keys
-    .filter(({ path }) => path in KINDS)
-    .map(({ path, values }) => ({
-      kind: KINDS[path]!,
-      files: values
-        .map((value) => resolveTablePath(target, value))
-        .flatMap((name) => (isFolder(name) ? (openFiles(TABLE_FILES, [name]) ?? []) : TABLE_FILES.readFile(name))),
-    }));
+  const given = listNamedTables(keys).map(({ role, paths }) => ({
+    role,
+    files: paths
+      .map((value) => resolveTablePath(target, value))
+      .flatMap((name) => (isFolder(name) ? (openFiles(TABLE_FILES, [name]) ?? []) : TABLE_FILES.readFile(name))),
+  }));
   const options = {
     columns: getValues("tables.columns").join(),
     sheet: getValues("tables.sheet"),
     loadUnit: getValues("tables.loadUnit")[0],
   };
-  const hasOtherTables = keys.some((key) => namesTables(key) && !(key.path in KINDS));
+  const hasOtherTables = keys.some((key) => namesTables(key) && !isOpenedByPage(key));
   const held = await holdTables(given, options, hasOtherTables);
   for (const { contents } of held) if (contents.kind === "subject") warnOfOpenDoubts(contents.subject);
   const paths = given.map(({ files }) => files.map(({ name }) => name));

@@ -80,22 +80,22 @@ export interface TierTable extends WithMessages {
  * @throws UnparsableFileError
  */
 export const readTierTable = (file: string, sheets: readonly Sheet[], reading: TableReading): TierTable =>
-  readTierTableWithRows(file, sheets, reading).table;
+  readTierTableWithCells(file, sheets, reading).table;
 
 /**
  * Reads a table in which each row is an application, such as a business impact analysis.
  * @throws UnparsableFileError
  */
 export const readApplicationTable = (file: string, sheets: readonly Sheet[], reading: TableReading): TierTable =>
-  readTierTableWithRows(file, sheets, reading, true).table;
+  readTierTableWithCells(file, sheets, reading, true).table;
 
-/** Like `readTierTable`, and also returns the tier and the rules of each row. */
-export function readTierTableWithRows(
+/** Like `readTierTable`, and also returns the table as a spreadsheet shows it. */
+export function readTierTableWithCells(
   file: string,
   sheets: readonly Sheet[],
   reading: TableReading,
   listsApplications = false,
-): { readonly table: TierTable; readonly rows: readonly Pick<TierEntry, "name" | "match">[] } {
+): { readonly table: TierTable; readonly cells: string[][] } {
   const listsNoVms = ({ header }: TiersTable) => !header.some(({ key }) => /cpu|memory|^ram$/.test(key));
   const roles = listsApplications ? APPLICATION_COLUMNS : TIER_COLUMNS;
   const table = reading.chooseTable<keyof typeof TIER_COLUMNS>("tiers", sheets, roles, statesTiers, listsNoVms);
@@ -188,9 +188,12 @@ export function readTierTableWithRows(
       rules,
       ...storeMessages({ warnings }),
       ...(unreadTargets[0] && { unreadTargets }),
-      ...reading.readOtherwise((other) => readTierTableWithRows(file, sheets, other, listsApplications).table),
+      ...reading.readOtherwise((other) => readTierTableWithCells(file, sheets, other, listsApplications).table),
     },
-    rows: named,
+    cells: [
+      table.header.map(({ header }) => header),
+      ...table.rows.map((row) => table.header.map((column) => table.readText(row, column))),
+    ],
   };
 }
 

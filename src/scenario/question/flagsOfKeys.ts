@@ -39,6 +39,7 @@ const OTHER_FLAGS: Readonly<Record<string, string | undefined>> = {
   "compare.subject": undefined,
   "compare.designs": undefined,
   "capacity.subject": undefined,
+  "capacity.platforms": "platform",
   // Its value "site" says the same as that flag.
   "plan.subject": "survive",
   "history.service": "history-service",

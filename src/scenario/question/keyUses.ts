@@ -153,7 +153,8 @@ function useQuestionKey(key: StatedKey, context: Context): KeyUse {
     case "plan":
       return flagIf(job === "plan");
     case "capacity":
-      if (job !== "capacity" || subject === "inventory" || subject === "stack") return "unused";
+      if (job !== "capacity" || subject === "stack" || (subject === "inventory") !== (name === "platforms"))
+        return "unused";
       return flagIf(name !== "demand" || subject !== "load");
     case "tables":
       return useTable(name, context);

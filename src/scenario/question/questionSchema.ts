@@ -85,6 +85,7 @@ const plan = strictObjectSchema({
 
 const capacity = strictObjectSchema({
   subject: subject(["inventory", "load"], "What to buy for, if the file has both. Default: the load."),
+  platforms: several("The platforms to compare for the inventory, such as [vsphere, proxmox]."),
   demand: one("The peak load, such as 4000/s."),
   capacityPerNode: one("The load that one host carries, such as 900/s."),
   availability: one("The availability target for the load."),
@@ -99,7 +100,7 @@ const capacity = strictObjectSchema({
   horizon: one("The period to plan for, such as 5y."),
   delivery: one("The time from an order until its hosts serve."),
 }).describe(
-  "A load that only hasim capacity buys for. Each key but subject has the notation and the default of the flag with its name. Optional.",
+  "The values that only hasim capacity uses. All keys but subject and platforms describe a load, and have the notation and the default of their flags. Optional.",
 );
 
 const simulation = strictObjectSchema({

@@ -40,6 +40,12 @@ const isScenario = (source: ImportedTextFile): boolean =>
     !detectImporter(source) &&
     resemblesScenario(source.text, source.file, loadPresetCatalog()));
 
+/** Returns the text of a file, if it is a scenario. */
+export function readScenarioFile(file: OpenedFile): string | undefined {
+  const source = toSource(file);
+  return !isTerraformSource(source) && isScenario(source) ? decodeText(file.bytes) : undefined;
+}
+
 /** Finds the first text that is another program's file, and so does not belong in the scenario editor. */
 export const findConfigText = (texts: readonly string[]): string | undefined =>
   texts.find((text) => {
@@ -59,8 +65,8 @@ function rejectFile(source: ImportedTextFile): Problem[] {
 /** Imports files as one system, leaving out those that have problems. */
 export function importConfigFiles(files: readonly OpenedFile[]): ConfigFilesImport {
   let sources = files.map(toSource);
-  if (sources.length === 1 && !isTerraformSource(sources[0]!) && isScenario(sources[0]!))
-    return { read: [], problems: [], scenario: decodeText(files[0]!.bytes), isScenarioFile: true };
+  const scenario = files.length === 1 ? readScenarioFile(files[0]!) : undefined;
+  if (scenario !== undefined) return { read: [], problems: [], scenario, isScenarioFile: true };
   const problems = sources.flatMap(rejectFile);
   const isWithoutProblems = ({ file }: ImportedTextFile) => problems.every((problem) => problem.file !== file);
   for (sources = sources.filter(isWithoutProblems); sources.length > 0; sources = sources.filter(isWithoutProblems)) {

@@ -1,10 +1,12 @@
+import { extractInputProblems, InputError } from "../../input/diagnostics/inputError.js";
 import { describeDefaultName } from "../../report/format/defaultLabels.js";
 import { capitalize } from "../../report/format/labels.js";
 import { MEAN_SUFFIX } from "../../scenario/overrides/statedMean.js";
 import { listStatedDefaults } from "../forms/defaultFields.js";
 import type { Form } from "../forms/field.js";
+import { toFlag } from "../forms/field.js";
 import { writeOverrides } from "./designControls.js";
-import { readOverrides } from "./jobs/readOverrides.js";
+import { toOverride } from "./question/fieldOverrides.js";
 
 /** Names a key of `--set` in words. */
 export const labelDefault = (key: string): string =>
@@ -17,6 +19,12 @@ export const labelDefault = (key: string): string =>
  * @throws InputError
  */
 export function writeStatedDefaults(scenario: string, form: Form): string {
-  const fields = listStatedDefaults([], form);
-  return fields.length > 0 ? writeOverrides(scenario, readOverrides(fields, form)) : scenario;
+  return listStatedDefaults([], form).reduce((text, field) => {
+    const { path, yaml } = toOverride(field.path!, form[field.name]!.trim());
+    try {
+      return writeOverrides(text, { [path]: yaml });
+    } catch (error) {
+      throw new InputError(extractInputProblems(error).map((problem) => ({ ...problem, file: toFlag(field) })));
+    }
+  }, scenario);
 }

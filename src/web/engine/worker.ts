@@ -2,8 +2,6 @@ import { failClusters, setUpFailure } from "./jobs/failClusters.js";
 import { tabulateClusters } from "./jobs/survivalTable.js";
 import "../../input/disableZodJit.js";
 import { applyFixes } from "../../api/fixableScenario.js";
-import { recognizeTables } from "../../api/recognizeTables.js";
-import { decodeText } from "../../input/configFiles/decodeText.js";
 import { InputError } from "../../input/diagnostics/inputError.js";
 import { formatInputError } from "../../input/diagnostics/inputProblem.js";
 import { TooLargeWithAdviceError } from "../../input/diagnostics/tooLargeWithAdviceError.js";
@@ -12,17 +10,29 @@ import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { wordForPage } from "../forms/wordForPage.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
 import { drawChart, writeChart, writeReport } from "./charts/drawResult.js";
-import { findConfigText, importConfigFiles, reviewConfigFiles } from "./configFiles.js";
+import { findConfigText, importConfigFiles, readScenarioFile, reviewConfigFiles } from "./configFiles.js";
 import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
-import { answerInventoryPurchase, answerLoadPurchase } from "./jobs/buy.js";
+import { answerPurchase } from "./jobs/buy.js";
 import { answerComparison } from "./jobs/compare.js";
 import { answerService, extendMap, findServiceCaveats, judgeService, planServiceWithMap } from "./jobs/decide.js";
-import { readQuestion } from "./jobs/readQuestion.js";
-import { readTables } from "./jobs/readTables.js";
-import { answerSiteRecovery } from "./jobs/recoverSite.js";
-import { findSharedChanges, writePageQuestion, writeSharedValues } from "./jobs/writeQuestion.js";
+import { answerPlan } from "./jobs/planTables.js";
+import {
+  addComparedDesign,
+  findPlayed,
+  hasDesign,
+  isDesignOf,
+  removeComparedDesign,
+  writeDesign,
+} from "./question/design.js";
+import { convertOlderLink } from "./question/olderLinks.js";
+import { readQuestionFile, reduceForSharing, writeQuestionFiles } from "./question/questionFile.js";
+import { checkQuestion, chooseView, editQuestion, showQuestion, takeOverView } from "./question/showQuestion.js";
 import { labelDefault, writeStatedDefaults } from "./statedDefaults.js";
+import { listNamedFiles, removeTable } from "./tables/changeTables.js";
+import { openTables, typeTable } from "./tables/openTables.js";
+import { toInputFile } from "./tables/readFiles.js";
+import { readTables } from "./tables/readTables.js";
 
 function timeLimit(milliseconds: number): WallClockLimit {
   const end = performance.now() + milliseconds;
@@ -57,17 +67,31 @@ const CALLS = {
   answerService,
   findServiceCaveats,
   planServiceWithMap,
-  decodeText,
-  recognizeTables,
-  readTables,
-  readQuestion,
-  writePageQuestion,
-  writeSharedValues,
-  findSharedChanges,
+  answerPlan,
+  answerPurchase,
+  checkQuestion,
+  showQuestion,
+  editQuestion,
+  chooseView,
+  takeOverView,
+  findPlayed,
+  hasDesign,
+  isDesignOf,
+  writeDesign,
+  addComparedDesign,
+  removeComparedDesign,
+  readScenarioFile,
+  readQuestionFile,
+  writeQuestionFiles,
+  reduceForSharing,
   omitUnreadText,
-  answerSiteRecovery,
-  answerInventoryPurchase,
-  answerLoadPurchase,
+  convertOlderLink,
+  readTables,
+  openTables,
+  typeTable,
+  removeTable,
+  listNamedFiles,
+  toInputFile,
   drawChart,
   writeChart,
   writeReport,

@@ -1,4 +1,4 @@
-// The fields for the defaults that an answer names. A form holds their values beside its others, so links carry them.
+// The fields for the defaults that an answer names.
 import type { Caveat } from "../../report/answer/answer.js";
 import type { Field, Form } from "./field.js";
 import { FLAGGED_DEFAULTS } from "./jobFields.js";
@@ -13,19 +13,11 @@ export const getSetKey = (name: string): string | undefined =>
   name.startsWith(SET_NAME_PREFIX) ? name.slice(SET_NAME_PREFIX.length) : undefined;
 
 /** Finds the field of a default by its name in a form. */
-function findDefaultField(name: string): Field | undefined {
+export function findDefaultField(name: string): Field | undefined {
   const key = getSetKey(name);
-  if (key === undefined) return FLAGGED_DEFAULTS.find((field) => field.name === name);
-  return {
-    name,
-    label: key,
-    path: SET_PATH_PREFIX + key,
-    part: {
-      flagName: "set",
-      getValue: (form) => form[name]?.trim() && `${key}=${form[name].trim()}`,
-      hasPath: (path) => `.${path}.`.includes(`.${key.replace(/\.mean$/, "")}.`),
-    },
-  };
+  return key === undefined
+    ? FLAGGED_DEFAULTS.find((field) => field.name === name)
+    : { name, label: key, path: SET_PATH_PREFIX + key };
 }
 
 /** Lists the fields for the defaults that these caveats name, each with the command's example as its hint. */

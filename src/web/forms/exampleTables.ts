@@ -1,6 +1,6 @@
-// The files that Decide and Buy open with. They are those of `scenarios/recovery` and `scenarios/inventory`.
-import type { TableFile } from "../engine/jobs/readTables.js";
-import type { TableNames } from "../engine/jobs/tableArguments.js";
+// The tables that Decide and Buy open with. They are those of `scenarios/recovery` and `scenarios/inventory`.
+import type { Cells } from "../../api/tableContents.js";
+import type { TableFile } from "./tableFile.js";
 
 const SITE_VMS_CSV = `Name,Folder,Count,vCPUs,Memory (GB),In use (GB)
 dc,/infra/directory,2,2,8,80
@@ -38,22 +38,31 @@ medium,2,48,768,$24000,620,$1600
 dense,2,96,1536,$47000,1050,$3100
 `;
 
-const toFile = (name: string, kind: TableFile["kind"], text: string): TableFile => ({
-  name,
-  kind,
-  bytes: new TextEncoder().encode(text),
-});
+const toCells = (csv: string): Cells => csv.split("\n").map((line) => line.split(","));
 
-export const SITE_EXAMPLE_FILES: readonly TableFile[] = [toFile("example-site.csv", "subject", SITE_VMS_CSV)];
-export const CLUSTER_EXAMPLE_FILES: readonly TableFile[] = [
-  toFile("example-vms.csv", "subject", CLUSTER_VMS_CSV),
-  toFile("example-quotes.csv", "quotes", QUOTES_CSV),
+export const EXAMPLE_TIERS: Cells = toCells(`Tier,Match,RTO,RPO,Downtime cost,After,Runs twice
+Core,Folder=/infra/*,1h,15m,,,yes
+ERP,Folder=/apps/*,4h,15m,$9000/h,Core,no
+Office,Folder=/office/*,24h,24h,$1500/h,Core,no
+Other,*,4d,48h,$200/h,Core,no`);
+
+export const EXAMPLE_APPLICATIONS: Cells = toCells(`Application,Cost per hour,RTO,RPO,Data size,Depends on
+Directory,$0,,,50 GB,
+ERP,$30000,15m,5m,2 TB,Directory
+Shop,$8000,4h,1h,500 GB,Directory; ERP
+Archive,$300,,,20 TB,Directory
+Wiki,$20,14d,48h,100 GB,Directory`);
+
+const toFile = (name: string, text: string): TableFile => ({ id: name, name, bytes: new TextEncoder().encode(text) });
+const toTypedFile = (name: string, cells: Cells): TableFile => ({ id: name, name, cells });
+
+/** A question that names one of these needs no file for it. */
+export const EXAMPLE_FILES: readonly TableFile[] = [
+  toFile("example-site.csv", SITE_VMS_CSV),
+  toFile("example-vms.csv", CLUSTER_VMS_CSV),
+  toFile("example-quotes.csv", QUOTES_CSV),
+  toTypedFile("example-tiers.csv", EXAMPLE_TIERS),
+  toTypedFile("example-applications.csv", EXAMPLE_APPLICATIONS),
 ];
 
-/** Identifies the example's files, until the user changes them. */
-export const EXAMPLE_TABLES_KEY = "0";
-
-export function nameTables(files: readonly TableFile[]): TableNames {
-  const list = (kind: TableFile["kind"]) => files.flatMap((file) => (file.kind === kind ? file.name : []));
-  return { subject: list("subject"), quotes: list("quotes"), restores: list("restores") };
-}
+export const isExampleFile = (name: string): boolean => EXAMPLE_FILES.some((file) => file.name === name);

@@ -3,14 +3,14 @@ import { advice, say } from "../../input/format/messages/message.js";
 import { getProblemMessage } from "../../input/format/messages/problemText.js";
 import { wordForPage } from "./wordForPage.js";
 
-/** What the user has entered, by the name of the field. A blank field has its default. */
+/** The values of a tab's fields, by the name of the field. A blank field has its default. */
 export type Form = Readonly<Record<string, string>>;
 
 /** One input of a tab. It has the name and the notation of a flag of the matching command. */
 export interface Field {
   readonly name: string;
   readonly label: string;
-  /** The scenario field that it sets. Without one, its tab passes it on as an option. */
+  /** The field of the scenario that it sets, unless the section of its job has a key for it. */
   readonly path?: string;
   /** What it means when blank, or an example. */
   readonly hint?: string;
@@ -22,41 +22,21 @@ export interface Field {
   readonly options?: readonly (readonly [value: string, label: string])[];
   /** The value of a switch that is on. */
   readonly whenOn?: string;
+  /** Set if several options can be chosen. The value then lists them, separated by commas. */
+  readonly isMultiple?: true;
   readonly isFolded?: true;
-  /** Set if it shares a flag with another field. */
-  readonly part?: {
-    readonly flagName: string;
-    /** Returns the value of the whole flag, unless the other field does. */
-    getValue(form: Form): string | undefined;
-    /** Whether a problem with this path is one of this field. */
-    hasPath(path: string): boolean;
-  };
 }
 
-export const toFlag = ({ name, part }: Pick<Field, "name" | "part">): string => `--${part?.flagName ?? name}`;
+/** A form, and the way to change it. */
+export interface EditableForm {
+  readonly value: Form;
+  edit(values: Form): void;
+}
 
-/** Lists the fields that are not blank, each with its value. */
-export const listEntered = (fields: readonly Field[], form: Form): [Field, string][] =>
-  fields.flatMap((field): [Field, string][] => {
-    const value = (field.part ? field.part.getValue(form) : form[field.name])?.trim();
-    return value ? [[field, value]] : [];
-  });
+/** A problem of a field has this in place of a file. */
+export const toFlag = ({ name }: Pick<Field, "name">): string => `--${name}`;
 
-/** Converts a form to scenario overrides. */
-export const toOverrides = (fields: readonly Field[], form: Form): Record<string, string> =>
-  Object.fromEntries(listEntered(fields, form).flatMap(([{ path }, value]) => (path ? [[path, value]] : [])));
-
-/** Converts a form to the arguments of a command. */
-export const toArguments = (fields: readonly Field[], form: Form): string[] =>
-  listEntered(fields, form).flatMap(([field, value]) =>
-    (field.name === "models" ? splitModels(value) : [value]).flatMap((one) => [toFlag(field), one]),
-  );
-
-/** Splits the field that holds several values of `--host`. */
-export const splitModels = (text: string): string[] => text.split(/;\s*/);
-
-export const isProblemOf = (field: Field, { file, path }: Problem): boolean =>
-  file === toFlag(field) && (field.part?.hasPath(path) ?? true);
+export const isProblemOf = (field: Field, { file }: Problem): boolean => file === toFlag(field);
 
 /** Words a problem without its place, which the field or the file beside it shows. */
 export function describeProblem(problem: Problem, fields: readonly Field[]): string {

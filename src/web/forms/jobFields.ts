@@ -1,13 +1,12 @@
-// The fields of Compare, Decide and Buy, and the worked example that each opens with.
-import { USUAL_ARCHITECTURES, USUAL_SERVICE_COUNT } from "../../architectures/commonChoices.js";
+// The fields of Compare, Decide and Buy.
+import { COMPARED_ARCHITECTURES } from "../../architectures/commonChoices.js";
 import { parseDataRate, parseDataSize } from "../../input/units/dataSize.js";
 import { parseDuration } from "../../input/units/duration.js";
 import { parseLossRate } from "../../input/units/money.js";
 import type { QuantityParseResult } from "../../input/units/quantityParser.js";
 import { parseYearlyGrowth } from "../../input/units/yearlyGrowth.js";
 import type { Field, Form } from "./field.js";
-import type { FormName } from "./sharedFields.js";
-import { splitHostTarget, splitTarget } from "./siteTargets.js";
+import type { View } from "./views.js";
 
 const getValue = <Value>(parsed: QuantityParseResult<Value>): Value | undefined =>
   "value" in parsed ? parsed.value : undefined;
@@ -24,13 +23,17 @@ export const RPO: Field = {
   ...{ name: "rpo", label: "Data loss (RPO)", path: "objectives.rpo", hint: "no target" },
   ...slider("0s 1m 5m 15m 1h 4h 12h 24h 48h", measureDuration),
 };
-export const DOWNTIME_COST: Field = {
+const DOWNTIME_COST: Field = {
   ...{ name: "downtime-cost", label: "Downtime cost", path: "downtimeCost", hint: "none" },
   ...slider(
     "$100/h $200/h $500/h $1000/h $2000/h $5000/h $10k/h $20k/h $50k/h $100k/h",
     (text) => getValue(parseLossRate(text))?.perSecond,
   ),
 };
+
+/** Returns the field that Decide's map has in its rows. Its columns are the RTO. */
+export const chooseMapRows = ({ survive }: Form): Field => (survive ? RPO : DOWNTIME_COST);
+
 const PLAIN_DOWNTIME_COST: Field = { ...DOWNTIME_COST, stops: [], hint: "such as $2000/h" };
 const AVAILABILITY: Field = {
   ...{ name: "availability", label: "Availability target", path: "objectives.availability" },
@@ -48,25 +51,15 @@ const BACKUP_EVERY: Field = {
 const MTBF: Field = { name: "mtbf", label: "MTBF of a server", path: "mtbf", hint: "such as 2y" };
 const FAILOVER_TIME: Field = { name: "failover-time", label: "Failover time", path: "failover", hint: "such as 30s" };
 const PRICES: Field = {
-  ...{ name: "prices", label: "Prices", path: "prices" },
+  ...{ name: "prices", label: "Prices", path: "prices.like" },
   options: [
     ["", "Own hardware"],
     ["cloud", "Cloud"],
   ],
-  part: {
-    flagName: "prices",
-    getValue: ({ prices, exchange }) => (exchange?.trim() ? undefined : prices),
-    hasPath: (path) => !EXCHANGE_RATE.part!.hasPath(path),
-  },
 };
 const EXCHANGE_RATE: Field = {
-  ...{ name: "exchange", label: "Value of one dollar", path: "prices", hint: "such as €0.92" },
-  part: {
-    flagName: "prices",
-    getValue: ({ prices, exchange }) =>
-      exchange?.trim() && `{like: ${prices || "own-hardware"}, exchange: ${JSON.stringify(exchange.trim())}}`,
-    hasPath: (path) => path.endsWith("exchange"),
-  },
+  ...{ name: "exchange", label: "Value of one dollar", path: "prices.exchange" },
+  hint: "such as €0.92",
 };
 const RECOVERY_PLACE: Field = {
   ...{ name: "recovery-place", label: "Recover in", path: "recovery.place" },
@@ -76,22 +69,41 @@ const RECOVERY_PLACE: Field = {
     ["cloud", "A cloud"],
   ],
 };
-const scope = (usual: string): Field => ({
+const SCOPE: Field = {
   ...{ name: "scope", label: "Count downtime from", path: "scope" },
-  options: Object.entries({
-    cluster: "Server failures",
-    infrastructure: "Also rack, network and site",
-    production: "Also releases and overload",
-  }).map(([value, label]) => [value === usual ? "" : value, label]),
-});
+  options: [
+    ["", "What the targets and prices need"],
+    ["cluster", "Server failures"],
+    ["infrastructure", "Also rack, network and site"],
+    ["production", "Also releases and overload"],
+  ],
+};
+const SURVIVE: Field = {
+  name: "survive",
+  label: "Survive the loss of the site",
+  path: "needs.survive",
+  whenOn: "site",
+};
+const SITE_RTO: Field = { name: "site-rto", label: "Site back within", hint: "no target" };
+const SITE_RPO: Field = { name: "site-rpo", label: "Data lost with the site", hint: "no target" };
+const BUDGET: Field = { name: "budget", label: "Budget", hint: "such as $50k/y" };
 
-const [SERVER_RTO, SITE_RTO] = splitTarget(RTO, "Site back within");
-const [SERVER_RPO, SITE_RPO] = splitTarget(RPO, "Data lost with the site");
+/** The targets and prices that all compared designs get. */
+const COMPARED_TARGETS: readonly Field[] = fold(
+  PLAIN_DOWNTIME_COST,
+  AVAILABILITY,
+  { ...RTO, stops: [] },
+  { ...RPO, stops: [] },
+  SURVIVE,
+  SITE_RTO,
+  SITE_RPO,
+  PRICES,
+  EXCHANGE_RATE,
+  SCOPE,
+);
 
-export const ARCHITECTURES_FIELD: Field = { name: "arch", label: "Architectures" };
-
-/** The work that every architecture must do, and its safeguards. Scenarios state their own. */
-export const WORK_FIELDS: readonly Field[] = [
+const ARCHITECTURE_FIELDS: readonly Field[] = [
+  { name: "arch", label: "Architectures", options: COMPARED_ARCHITECTURES, isMultiple: true },
   { name: "services", label: "Services to run", hint: "1", ...slider("1 2 3 4 5 6 8 10 15 20", Number) },
   {
     ...{ name: "state", label: "Kind of service", path: "state" },
@@ -100,38 +112,23 @@ export const WORK_FIELDS: readonly Field[] = [
       ["stateless", "Stateless, such as a web tier"],
     ],
   },
-  { name: "safeguards", label: "Usual safeguards", path: "safeguards", whenOn: "true" },
-  ...fold({ name: "waive", label: "Safeguards to waive", path: "needs.safeguards.waive", hint: "such as backup" }),
+  { name: "safeguards", label: "Usual safeguards", whenOn: "true" },
+  ...COMPARED_TARGETS,
+  ...fold(
+    { name: "waive", label: "Safeguards to waive", path: "needs.safeguards.waive", hint: "such as backup" },
+    { name: "zones", label: "Zones", path: "zones", hint: "such as 3" },
+    MTBF,
+    FAILOVER_TIME,
+  ),
 ];
-export const COMPARE_FIELDS: readonly Field[] = fold(
-  PLAIN_DOWNTIME_COST,
-  AVAILABILITY,
-  { ...SERVER_RTO, stops: [] },
-  { ...SERVER_RPO, stops: [] },
-  SITE_RTO,
-  SITE_RPO,
-  MTBF,
-  FAILOVER_TIME,
-  PRICES,
-  EXCHANGE_RATE,
-  scope("cluster"),
-);
-/** The designs that are shown beside a scenario's own, if it lists none to compare. */
-export const BASELINE_ARCHITECTURES = "single,active-passive";
 
-export const COMPARE_EXAMPLE: Form = {
-  arch: USUAL_ARCHITECTURES.join(),
-  services: `${USUAL_SERVICE_COUNT}`,
-  safeguards: "true",
-};
-
-export const TODAY: Field = {
+const TODAY: Field = {
   name: "today",
   label: "What you run today",
   path: "needs.today",
   hint: "such as single",
 };
-export const SERVER_PRICE: Field = {
+const SERVER_PRICE: Field = {
   name: "server-price",
   label: "Price of a server",
   path: "prices.server",
@@ -140,10 +137,10 @@ export const SERVER_PRICE: Field = {
 const DATA_SIZE: Field = { name: "data-size", label: "Data size", path: "needs.data.size", hint: "typical" };
 const PEOPLE: Field = { name: "people", label: "People at work", path: "recovery.people", hint: "typical" };
 
-export const SERVICE_FIELDS: readonly Field[] = [
-  SERVER_RTO,
-  SERVER_RPO,
-  { name: "survive", label: "Survive the loss of the site", path: "needs.survive", whenOn: "site" },
+const SERVICE_FIELDS: readonly Field[] = [
+  RTO,
+  RPO,
+  SURVIVE,
   SITE_RTO,
   SITE_RPO,
   DOWNTIME_COST,
@@ -155,54 +152,56 @@ export const SERVICE_FIELDS: readonly Field[] = [
   SERVER_PRICE,
   ...fold(
     AVAILABILITY,
-    { name: "budget", label: "Budget", path: "needs.budget", hint: "such as $50k/y" },
+    BUDGET,
     { ...RESTORE_RATE, hint: "such as 100MB/s" },
     DAILY_CHANGE,
     BACKUP_EVERY,
     MTBF,
     PRICES,
     EXCHANGE_RATE,
-    scope("infrastructure"),
+    SCOPE,
   ),
 ];
-export const SERVICE_EXAMPLE: Form = {
-  ...{ rto: "4h", rpo: "15m", "downtime-cost": "$2000/h", "data-size": "2TB" },
-  survive: "site",
-};
+
+/** Those that say what a row of the table leaves out come last. */
+const APPLICATION_FIELDS: readonly Field[] = [
+  { ...BUDGET, hint: "no limit" },
+  ...fold(
+    { ...RESTORE_RATE, hint: "such as 100MB/s" },
+    DAILY_CHANGE,
+    BACKUP_EVERY,
+    PEOPLE,
+    RECOVERY_PLACE,
+    SERVER_PRICE,
+    EXCHANGE_RATE,
+    { ...RTO, stops: [] },
+    { ...RPO, stops: [] },
+    ...[SITE_RTO, SITE_RPO].map((field) => ({ ...field, hint: "as for a server" })),
+    PLAIN_DOWNTIME_COST,
+    DATA_SIZE,
+  ),
+];
 
 const GROWTH: Field = {
   ...{ name: "growth", label: "Growth a year", hint: "none" },
   ...slider("0% 5% 10% 15% 20% 25% 30% 40% 50%", (text) => getValue(parseYearlyGrowth(text))),
 };
 
-const [HOST_RTO, WHOLE_SITE_RTO] = splitHostTarget(
-  RTO,
-  "A failed host is back within",
-  "such as 15m",
-  "Site back within",
-);
-const [HOST_RPO, WHOLE_SITE_RPO] = splitHostTarget(
-  RPO,
-  "Data lost with a host",
-  "such as 0s",
-  "Data lost with the site",
-);
+const HOST_TARGETS: readonly Field[] = [
+  { name: "host-rto", label: "A failed host is back within", hint: "such as 15m" },
+  { name: "host-rpo", label: "Data lost with a host", hint: "such as 0s" },
+];
+
+const PLATFORMS: NonNullable<Field["options"]> = [
+  ["vsphere", "vSphere"],
+  ["proxmox", "Proxmox VE"],
+  ["hyper-v", "Hyper-V"],
+];
+const LICENSE: Field = { name: "license", label: "Licenses", hint: "such as $350/core/y; backup=$90/vm/y" };
 
 /** The choices between an array, storage on the hosts and a pair. */
 const HOST_DESIGN_FIELDS: readonly Field[] = [
-  HOST_RTO,
-  HOST_RPO,
-  {
-    name: "platform",
-    label: "Platform",
-    path: "platform.name",
-    options: [
-      ["", "As in the file"],
-      ["vsphere", "vSphere"],
-      ["proxmox", "Proxmox VE"],
-      ["windows", "Hyper-V"],
-    ],
-  },
+  ...HOST_TARGETS,
   { name: "storage", label: "Storage", hint: "such as ceph" },
   { name: "array-price", label: "Price of an array", hint: "such as $45k" },
   {
@@ -216,7 +215,7 @@ const HOST_DESIGN_FIELDS: readonly Field[] = [
   },
 ];
 
-export const SITE_FIELDS: readonly Field[] = [
+const SITE_FIELDS: readonly Field[] = [
   {
     name: "survive",
     label: "Recover from",
@@ -236,20 +235,21 @@ export const SITE_FIELDS: readonly Field[] = [
   PEOPLE,
   RECOVERY_PLACE,
   ...fold(
-    WHOLE_SITE_RTO,
-    WHOLE_SITE_RPO,
+    { ...SITE_RTO, hint: "as in the tiers" },
+    { ...SITE_RPO, hint: "as in the tiers" },
     PLAIN_DOWNTIME_COST,
+    BUDGET,
     { name: "start-rate", label: "Start rate of VMs", path: "recovery.startRate", hint: "such as 500/h" },
     DAILY_CHANGE,
     BACKUP_EVERY,
-    { name: "link", label: "Link that you have", hint: "such as 1Gbit/s" },
+    { name: "link", label: "Link that you have", path: "needs.data.link", hint: "such as 1Gbit/s" },
     { name: "owned", label: "Hosts already there", hint: "0" },
     { name: "compliance", label: "Certainty", path: "objectives.compliance", hint: "90%" },
     { ...GROWTH, stops: [] },
+    { name: "platform", label: "Platform", options: [["", "As in the file"], ...PLATFORMS] },
     ...HOST_DESIGN_FIELDS,
   ),
 ];
-export const SITE_EXAMPLE: Form = { "restore-rate": "400MB/s", "daily-change": "2%" };
 
 const ZONES: Field = {
   ...{ name: "zones", label: "Zones" },
@@ -258,7 +258,6 @@ const ZONES: Field = {
 const HORIZON: Field = { name: "horizon", label: "Plan ahead for", hint: "5y" };
 const OWNED: Field = { name: "owned", label: "Hosts that you keep", hint: "such as 4" };
 const DELIVERY: Field = { name: "delivery", label: "Time to deliver", hint: "such as 8w" };
-const LICENSE: Field = { name: "license", label: "License", hint: "such as $350/core/y" };
 const MAX_UTILIZATION: Field = { name: "max-utilization", label: "Most use after a loss", hint: "such as 80%" };
 
 /** The parts of `--host`. */
@@ -268,14 +267,16 @@ export const HOST_FIELDS: readonly Field[] = [
   { name: "price", label: "Price of a host", hint: "such as $34k" },
 ];
 
-export const INVENTORY_FIELDS: readonly Field[] = [
+const INVENTORY_FIELDS: readonly Field[] = [
   GROWTH,
   ZONES,
+  { name: "platform", label: "Platforms to compare", options: PLATFORMS, isMultiple: true },
+  LICENSE,
+  ...HOST_FIELDS,
   ...fold(
     { name: "overcommit", label: "vCPUs per core", hint: "4" },
     { ...OWNED, hint: "such as 4, or all" },
     { name: "spares", label: "Spare hosts", hint: "as needed" },
-    LICENSE,
     ...HOST_DESIGN_FIELDS,
     MAX_UTILIZATION,
     { name: "host-overhead", label: "Overhead of a host", hint: "such as 10%" },
@@ -283,18 +284,20 @@ export const INVENTORY_FIELDS: readonly Field[] = [
     DELIVERY,
     AVAILABILITY,
     PLAIN_DOWNTIME_COST,
-    scope("infrastructure"),
+    SCOPE,
   ),
 ];
-export const INVENTORY_EXAMPLE: Form = { growth: "10%" };
 
-export const LOAD_FIELDS: readonly Field[] = [
+const LOAD_FIELDS: readonly Field[] = [
   { name: "demand", label: "Peak load", path: "service.demand", hint: "such as 4000/s" },
   { name: "capacity-per-node", label: "Load that one host carries", path: "service.capacityPerNode" },
   AVAILABILITY,
   { ...GROWTH, path: "needs.services.0.growth" },
   ZONES,
+  HOST_FIELDS[2]!,
   ...fold(
+    HOST_FIELDS[0]!,
+    ...HOST_TARGETS,
     OWNED,
     LICENSE,
     { ...MAX_UTILIZATION, path: "service.maxUtilization" },
@@ -304,13 +307,9 @@ export const LOAD_FIELDS: readonly Field[] = [
     DELIVERY,
     PLAIN_DOWNTIME_COST,
     EXCHANGE_RATE,
-    scope("infrastructure"),
+    SCOPE,
   ),
 ];
-export const LOAD_EXAMPLE: Form = {
-  ...{ demand: "4000/s", "capacity-per-node": "900/s", availability: "99.95%" },
-  ...{ growth: "20%", price: "$9000" },
-};
 
 export const LOAD_UNIT: Field = {
   ...{ name: "load-unit", label: "The history's values are" },
@@ -321,8 +320,11 @@ export const LOAD_UNIT: Field = {
   }),
 };
 
-/** The flags for reading a table, whose fields are under "What was read". */
+/** The flags for reading a table, whose lists depend on the open files. */
 export const TABLE_FIELDS: readonly Field[] = [
+  { name: "cluster", label: "Cluster" },
+  { name: "model", label: "Host model" },
+  LOAD_UNIT,
   { name: "columns", label: "Columns" },
   { name: "sheet", label: "Sheet" },
 ];
@@ -344,11 +346,7 @@ export const FLAGGED_DEFAULTS: readonly Field[] = [
   { name: "zones", label: "Zones", path: "zones" },
   { name: "regions", label: "Regions", path: "regions" },
   { name: "sites", label: "Sites", path: "siteCount" },
-  {
-    name: "models",
-    label: "Models of host",
-    part: { flagName: "host", getValue: ({ models }) => models, hasPath: () => true },
-  },
+  { name: "models", label: "Models of host" },
   { name: "budget", label: "Budget" },
   { name: "license", label: "License" },
   { name: "power-price", label: "Price of a kWh" },
@@ -361,9 +359,11 @@ export const FLAGGED_DEFAULTS: readonly Field[] = [
   { name: "order-every", label: "Group orders by" },
 ];
 
-export const FIELDS_OF_FORMS: Readonly<Record<FormName, readonly Field[]>> = {
-  compare: [ARCHITECTURES_FIELD, ...WORK_FIELDS, ...COMPARE_FIELDS],
+export const FIELDS_OF_VIEWS: Readonly<Record<View, readonly Field[]>> = {
+  architectures: ARCHITECTURE_FIELDS,
+  designs: COMPARED_TARGETS,
   service: SERVICE_FIELDS,
+  applications: APPLICATION_FIELDS,
   site: SITE_FIELDS,
   inventory: INVENTORY_FIELDS,
   load: LOAD_FIELDS,

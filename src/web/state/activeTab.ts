@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import type { Tab } from "../shareLink.js";
+import type { Tab } from "../forms/views.js";
 
 /** The tab on display. The others compute nothing. */
 export const activeTab = signal<Tab>("simulate");

@@ -1,64 +1,55 @@
-import { batch, effect, signal } from "@preact/signals";
+import { effect, signal } from "@preact/signals";
 import type { ComparisonAnswer } from "../engine/jobs/compare.js";
 import type { SharedFault } from "../engine/jobs/failClusters.js";
+import type { KindedResult } from "../engine/jobs/jobAnswer.js";
+import { EngineWorker } from "../engineWorker.js";
 import { toKey } from "../exampleAnswers.js";
-import { COMPARE_EXAMPLE } from "../forms/jobFields.js";
-import type { CompareLink } from "../shareLink.js";
 import { activeTab } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
+import { enqueueAction, isChanging, quickCallEngineWorker } from "./changeQueue.js";
 import { LiveResult } from "./liveResult.js";
-import { createTabForm } from "./sharedValues.js";
+import { currentPlayback } from "./playbackState.js";
+import { commit, findShown, question } from "./question.js";
+import { preview } from "./scenarioAndFaultActions.js";
 
-const MAX_COMPARED_SCENARIOS = 8;
-
-const { form: compareForm, example } = createTabForm("compare", COMPARE_EXAMPLE);
-
-export { compareForm };
-
-export const compareSubject = signal<"architectures" | "scenarios">("architectures");
-/** The scenarios that were added in Simulate. */
-export const keptScenarios = signal<readonly string[]>([]);
 /** The fault that is played in all designs, if one is. */
 export const sharedFault = signal<SharedFault>();
 
-const getScenarios = () => (compareSubject.value === "scenarios" ? keptScenarios.value : undefined);
+function findCompared(): { text: string; view: "architectures" | "designs" } | undefined {
+  const view = findShown("designs") ? "designs" : "architectures";
+  const shown = findShown(view);
+  return shown && { text: shown.text, view };
+}
 
-const isDownloading = signal(false);
-
-const comparison = new LiveResult<ComparisonAnswer>(
+export const shownComparison = new LiveResult<ComparisonAnswer>(
   () => {
-    if (activeTab.value !== "compare" && !isDownloading.value) return undefined;
-    const form = compareForm.value;
-    const scenarios = getScenarios();
-    const extent = isDownloading.value ? "all" : "charts";
+    const compared = findCompared();
+    if (!compared) return undefined;
+    const { text, view } = compared;
     return {
-      key: `${extent} ${toKey("compare", form, scenarios)}`,
-      run: (worker) => worker.call("answerComparison", form, scenarios, extent, extent === "all"),
+      key: toKey(view, text),
+      subject: view,
+      run: (worker) => worker.call("answerComparison", text, view, "charts"),
     };
   },
-  { restarts: true, findBuilt: (key) => findBuiltAnswer(key.replace(/^\w+ /, "")) },
+  { restarts: true, awaitsInputs: isChanging, findBuilt: findBuiltAnswer },
 );
 
 // The build has answered the example. Solving it here too readies the worker for the first change.
 const stopWaitingForTab = effect(() => {
-  if (activeTab.value !== "compare") return;
-  if (!comparison.isBusy.peek())
-    void comparison.worker.call("answerComparison", COMPARE_EXAMPLE, undefined, "charts").catch(() => {});
+  const compared = findCompared();
+  if (!compared) return;
+  if (!shownComparison.isBusy.peek())
+    void shownComparison.worker.call("answerComparison", compared.text, compared.view, "charts").catch(() => {});
   queueMicrotask(() => stopWaitingForTab());
 });
 
-/** The comparison on display. A download waits for the figures that the page does not show. */
-export const shownComparison = {
-  result: comparison.result,
-  problems: comparison.problems,
-  isBusy: comparison.isBusy,
-  async whenCurrent(): Promise<ComparisonAnswer | undefined> {
-    isDownloading.value = true;
-    const answer = await comparison.whenCurrent();
-    isDownloading.value = false;
-    return answer;
-  },
-};
+/** No change of the inputs ends this worker. */
+const reportWorker = new EngineWorker();
+
+/** Computes the figures that only the report shows. */
+export const compareInFull = async (text: string, view: "architectures" | "designs"): Promise<KindedResult> =>
+  (await reportWorker.call("answerComparison", text, view, "all")).source;
 
 export const failedClusters = new LiveResult(() => {
   const clusters = shownComparison.result.value?.clusters;
@@ -80,17 +71,20 @@ export const survivalTable = new LiveResult(
   { restarts: true, delayMs: 300 },
 );
 
-export function keepScenario(scenario: string): void {
-  batch(() => {
-    keptScenarios.value = [...new Set([...keptScenarios.value, scenario])].slice(-MAX_COMPARED_SCENARIOS);
-    if (keptScenarios.value.length > 1) compareSubject.value = "scenarios";
+/** Whether the last design that was added is the only one in Compare. */
+export const isAddedAlone = signal(false);
+
+/** Adds the design in Simulate to Compare. From the second on, that shows them. */
+export const addToCompare = (): Promise<void> =>
+  enqueueAction(async () => {
+    const { scenario } = currentPlayback.value!.setting;
+    const added = await quickCallEngineWorker.call("addComparedDesign", question.value, scenario, preview.value);
+    await commit(added, added.count > 1 ? "compare" : undefined);
+    isAddedAlone.value = added.count === 1;
   });
-}
 
-export const captureCompare = (): CompareLink => ({ form: compareForm.value, scenarios: getScenarios() });
-
-export function restoreCompare({ form, scenarios }: CompareLink, isOwn = false): void {
-  example.restore(scenarios ? { ...COMPARE_EXAMPLE, ...form } : form, isOwn);
-  keptScenarios.value = scenarios?.slice(0, MAX_COMPARED_SCENARIOS) ?? [];
-  compareSubject.value = scenarios ? "scenarios" : "architectures";
-}
+export const removeFromCompare = (index: number): Promise<void> =>
+  enqueueAction(async () => {
+    await commit({ question: await quickCallEngineWorker.call("removeComparedDesign", question.value, index) });
+    isAddedAlone.value = false;
+  });

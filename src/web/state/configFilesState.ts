@@ -4,9 +4,9 @@ import type { DisplayedReview } from "../../api/reviewForPage.js";
 import type { ConfigFilesImport, OpenedFile } from "../engine/configFiles.js";
 import { EngineWorker } from "../engineWorker.js";
 import { userNoticeMessage } from "./activeTab.js";
-import { loadFiles } from "./loadFiles.js";
+import { pendingChangeCount } from "./changeQueue.js";
 import { currentPlayback } from "./playbackState.js";
-import { applyScenarioText, pendingScenarioEditCount, playScenarioFromStart } from "./scenarioAndFaultActions.js";
+import { adoptScenario, applyScenarioText, givenScenario } from "./scenarioAndFaultActions.js";
 
 /** The open files. They stay in memory: links and saved pages carry only the scenario derived from them. */
 export const openedFiles = signal<readonly OpenedFile[]>([]);
@@ -47,7 +47,7 @@ async function checkFiles(files: readonly OpenedFile[], unloaded: readonly strin
   try {
     const imported = await thread.call("importConfigFiles", files);
     configImport.value = imported;
-    const played = imported.scenario === undefined || playScenarioFromStart({ scenario: imported.scenario });
+    const played = imported.scenario === undefined || adoptScenario(imported.scenario);
     if (imported.read.length > 0)
       configReview.value = await thread.call("reviewConfigFiles", listReadFiles(), rtoText.value);
     await played;
@@ -58,7 +58,7 @@ async function checkFiles(files: readonly OpenedFile[], unloaded: readonly strin
 }
 
 /** Adds files to the open ones. They replace those of the same name, and a scenario file. */
-function addFiles(added: readonly OpenedFile[], unloaded?: readonly string[]): Promise<void> {
+export function addConfigFiles(added: readonly OpenedFile[], unloaded?: readonly string[]): Promise<void> {
   const names = added.map(({ name }) => name);
   const named = added.map((file, i) =>
     names.indexOf(file.name) < i ? { ...file, name: `${i + 1}/${file.name}` } : file,
@@ -67,19 +67,12 @@ function addFiles(added: readonly OpenedFile[], unloaded?: readonly string[]): P
   return checkFiles([...kept, ...named], unloaded);
 }
 
-/** Opens config files that were chosen, dropped or pasted. */
-export async function openConfigFiles(files: readonly File[]): Promise<void> {
-  isCheckingFiles.value = true;
-  const { loaded, problems } = await loadFiles(files);
-  await addFiles(loaded, problems);
-}
-
 /** Opens a text as one file or, if it is the output of `tail -n +1 FILES`, as those files. */
 export function openPastedText(text: string): Promise<void> {
   let count = 1;
   while (openedFiles.value.some(({ name }) => name === `pasted-${count}`)) count++;
   const parts = [`pasted-${count}`, ...text.split(FILE_HEADER)];
-  return addFiles(
+  return addConfigFiles(
     parts.flatMap((part, i) =>
       i % 2 === 1 && part.trim() !== "" ? { name: parts[i - 1]!, bytes: new TextEncoder().encode(part) } : [],
     ),
@@ -105,13 +98,13 @@ export async function applyEditorText(text: string): Promise<boolean> {
   const rejection = userNoticeMessage.value;
   if (currentPlayback.value!.setting.scenario !== original || rejection === "") return rejection === "";
   userNoticeMessage.value = "";
-  pendingScenarioEditCount.value++;
+  pendingChangeCount.value++;
   const config = await editorThread
     .call("findConfigText", [text, ...findInsertedFile(original, text)])
     .catch(() => undefined);
   if (config === undefined) userNoticeMessage.value = rejection;
   else openPastedText(config);
-  pendingScenarioEditCount.value--;
+  pendingChangeCount.value--;
   return config !== undefined;
 }
 
@@ -134,11 +127,10 @@ export async function toggleFix({ fixable }: DisplayedReview, fix: number): Prom
   try {
     const scenarios = await thread.call("applyFixes", fixable, fixes);
     const [first, last] = isUndo ? [scenarios.system, scenarios.system] : [scenarios.before, scenarios.after];
-    if (currentPlayback.value?.setting.scenario !== first) await playScenarioFromStart({ scenario: first });
-    if (!isUndo) await applyScenarioText(last);
+    if (givenScenario.value !== first) await adoptScenario(first);
+    if (!isUndo) await adoptScenario(last, true);
     // A scenario that was rejected leaves a notice that says why.
-    if (check === latestCheck && currentPlayback.value?.setting.scenario === last)
-      appliedFixes.value = { ...scenarios, fixes };
+    if (check === latestCheck && givenScenario.value === last) appliedFixes.value = { ...scenarios, fixes };
   } catch (error) {
     userNoticeMessage.value = (error as Error).message;
   }

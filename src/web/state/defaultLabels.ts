@@ -1,7 +1,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { getSetKey } from "../forms/defaultFields.js";
 import type { Field } from "../forms/field.js";
-import { quickCallEngineWorker } from "./scenarioAndFaultActions.js";
+import { quickCallEngineWorker } from "./changeQueue.js";
 
 const labels = new Map<string, Signal<string>>();
 

@@ -1,112 +1,110 @@
-// The state of all tabs, as links and saved pages carry it, and the files that are dropped on any of them.
-
-import { batch } from "@preact/signals";
-import { EXAMPLES } from "../examples.js";
-import { type PlaybackScenarioAndFaults, type ShareLinkState, TABS, type Tab } from "../shareLink.js";
-import { whenParsed } from "../whenParsed.js";
+// The whole state of the page: capturing it, restoring it, and replacing it in a way that can be undone.
+import { batch, signal } from "@preact/signals";
+import type { DisplayedReview } from "../../api/reviewForPage.js";
+import type { OfferedFile } from "../engine/tables/openTables.js";
+import { EngineError } from "../engineWorker.js";
+import type { Form } from "../forms/field.js";
+import type { TableFile } from "../forms/tableFile.js";
+import type { ShareLinkState } from "../shareLink.js";
 import { activeTab, userNoticeMessage } from "./activeTab.js";
-import { captureBuy, openPurchaseFiles, restoreBuy } from "./buyState.js";
-import { captureCompare, restoreCompare } from "./compareState.js";
-import { configReview, openConfigFiles } from "./configFilesState.js";
-import { captureDecide, openSiteFiles, restoreDecide } from "./decideState.js";
-import { loadFiles } from "./loadFiles.js";
-import { fillTabs } from "./questionState.js";
-import {
-  captureSimulation,
-  DEFAULT_PLAYBACK_SCENARIO,
-  quickCallEngineWorker,
-  restoreSimulation,
-} from "./scenarioAndFaultActions.js";
+import { enqueueAction, quickCallEngineWorker as worker } from "./changeQueue.js";
+import { closeFiles, configReview, openedFiles } from "./configFilesState.js";
+import { type Draft, drafts, enterValues, parkedSiteTargets } from "./formEdits.js";
+import { currentPlayback } from "./playbackState.js";
+import { commit, openFiles, question } from "./question.js";
+import { refusedText } from "./refusedText.js";
+import { captureSimulation, restoreSimulation } from "./scenarioAndFaultActions.js";
+import { commitTables, refusedFiles, unloadedTables } from "./tables.js";
 
-const CAPTURE: Readonly<Record<Tab, () => ShareLinkState>> = {
-  simulate: captureSimulation,
-  compare: () => ({ compare: captureCompare() }),
-  decide: () => ({ decide: captureDecide() }),
-  buy: () => ({ buy: captureBuy() }),
-};
+/** What a link has, and what only this browser has. */
+export interface PageState extends ShareLinkState {
+  readonly files?: readonly TableFile[];
+  /** Files that have yet to be read, or were refused. */
+  readonly offered?: readonly OfferedFile[];
+  readonly review?: DisplayedReview | undefined;
+  /** What was entered, but is not in the question. */
+  readonly drafts?: readonly Draft[];
+  readonly parkedSiteTargets?: Form;
+}
 
-/** Removes what hasim does not read from a scenario, unless hasim wrote it. */
-const reduceScenario = async (text: string): Promise<string> =>
-  EXAMPLES.some(({ setting }) => setting.scenario === text) || Object(configReview.value).scenario === text
-    ? text
-    : quickCallEngineWorker.call("omitUnreadText", text);
+export const listRefusedOffers = (): OfferedFile[] => refusedFiles.value.map(({ account, ...offer }) => offer);
 
-const reduceSetting = async (setting: PlaybackScenarioAndFaults): Promise<PlaybackScenarioAndFaults> => ({
-  ...setting,
-  scenario: await reduceScenario(setting.scenario),
+export const capturePage = (): PageState => ({
+  ...captureSimulation(),
+  tab: activeTab.value,
+  question: { text: question.value },
+  files: openFiles.value,
+  offered: listRefusedOffers(),
+  review: typeof configReview.value === "object" ? configReview.value : undefined,
+  drafts: drafts.value.filter(({ isWritten }) => !isWritten),
+  parkedSiteTargets: parkedSiteTargets.value,
 });
 
-/** Returns the state of some tabs, without the comments of its scenarios. */
-async function captureTabs(tabs: readonly Tab[]): Promise<ShareLinkState> {
-  const state: ShareLinkState = Object.assign({ tab: activeTab.value }, ...tabs.map((tab) => CAPTURE[tab]()));
-  const { setting, before, compare, decide } = state;
-  return {
-    ...state,
-    ...(setting && { setting: await reduceSetting(setting) }),
-    ...(before && { before: await reduceSetting(before) }),
-    ...(compare?.scenarios && {
-      compare: { ...compare, scenarios: await Promise.all(compare.scenarios.map(reduceScenario)) },
-    }),
-    ...(decide?.needs && { decide: { ...decide, needs: await reduceScenario(decide.needs) } }),
+/** Lets the user correct the text of a state that cannot be opened. */
+function refuse(state: PageState, { message }: EngineError): void {
+  const { question: stated, decide, setting } = state;
+  const withText = (text: string): PageState => {
+    if (stated) return { ...state, question: { text } };
+    return decide
+      ? { ...state, decide: { ...decide, needs: text } }
+      : { ...state, setting: { ...setting, scenario: text } };
   };
+  const text = stated?.text ?? (decide ? decide.needs : setting?.scenario);
+  if (text === undefined) userNoticeMessage.value = message;
+  else refusedText.value = { text, message, isOfDesign: false, retry: (corrected) => replacePage(withText(corrected)) };
 }
 
-/** Returns the state of the tab on display, for a link. */
-export const captureTab = (): Promise<ShareLinkState> => captureTabs([activeTab.value]);
-
-/** Returns the state of all tabs, for a saved page. */
-export const capturePage = (): Promise<ShareLinkState> => captureTabs(TABS);
-
-/** Restores a state. If it has no playback, or that fails, Simulate plays `fallback`. */
-export const restorePage = (load: () => Promise<ShareLinkState>, fallback: PlaybackScenarioAndFaults): Promise<void> =>
-  restoreSimulation(async () => {
-    const tabBefore = activeTab.peek();
-    const state = await load();
-    const { tab = "simulate", compare, decide, buy } = state;
-    await whenParsed;
-    batch(() => {
-      if (compare) restoreCompare(compare);
-      if (decide) restoreDecide(decide);
-      if (buy) restoreBuy(buy);
-      // The user may have chosen a tab meanwhile.
-      if (activeTab.peek() === tabBefore) activeTab.value = tab;
-      if ((tab === "decide" && decide?.hadFiles) || (tab === "buy" && buy?.hadFiles))
-        userNoticeMessage.value =
-          "This was made with files, which a link or a saved page never carries. Open them again, and restate any cluster or rule of a tier.";
-    });
-    return state;
-  }, fallback);
-
-const TABLE_FILE = /\.(?:xls[xm]?|csv|tsv|md)$/i;
-
-/** Whether a scenario is more than a design. */
-const isQuestion = (text: string): boolean =>
-  /^(tables|purchase|compare|simulation|zones|regions|sites: \d|needs)\b/m.test(text) && !/^apiVersion:/m.test(text);
-
-/** Fills all tabs from a scenario, with the tables that were dropped beside it. */
-const openQuestion = (text: string, tables: readonly File[]): Promise<void> =>
-  restorePage(async () => {
-    const { loaded } = await loadFiles(tables);
-    const kinds = await quickCallEngineWorker.call("recognizeTables", loaded);
-    return fillTabs(
-      text,
-      loaded.map((file, i) => ({ ...file, kind: kinds[i] })),
-    );
-  }, DEFAULT_PLAYBACK_SCENARIO);
-
-/** Opens files in the tab on display if it takes any. Otherwise tables go to Buy, and other files to Simulate. */
-export async function openDroppedFiles(files: readonly File[]): Promise<void> {
-  const others = files.filter(({ name }) => !TABLE_FILE.test(name));
-  const isYaml = others.length === 1 && /\.ya?ml$/i.test(others[0].name);
-  const [scenario] = isYaml ? (await loadFiles(others)).loaded : [];
-  const text = scenario ? await quickCallEngineWorker.call("decodeText", scenario.bytes) : "";
-  if (isQuestion(text))
-    return openQuestion(
-      text,
-      files.filter((file) => file !== others[0]),
-    );
-  if (activeTab.value === "decide") return openSiteFiles(files);
-  if (activeTab.value === "buy" || files.every(({ name }) => TABLE_FILE.test(name))) return openPurchaseFiles(files);
-  activeTab.value = "simulate";
-  return openConfigFiles(files);
+/** @throws EngineError if the question has an error, in which case nothing has changed. */
+async function restore(state: PageState): Promise<void> {
+  const tabBefore = activeTab.value;
+  const { files = [], offered = [], ...link } = state;
+  const older = link.question ? undefined : await worker.call("convertOlderLink", link);
+  const read = await worker.call("readQuestionFile", link.question?.text ?? older!.question);
+  const work = { question: read.question, files: [...(older?.files ?? []), ...files] };
+  // The user may have chosen a tab meanwhile.
+  const tab = activeTab.value === tabBefore ? (state.tab ?? read.tab) : activeTab.value;
+  if (openedFiles.value.length > 0) await closeFiles(openedFiles.value.map(({ name }) => name));
+  batch(() => {
+    refusedText.value = undefined;
+    refusedFiles.value = [];
+    unloadedTables.value = [];
+    drafts.value = [];
+    configReview.value = state.review;
+    parkedSiteTargets.value = state.parkedSiteTargets ?? {};
+  });
+  const named = { ...work, files: await worker.call("listNamedFiles", work) };
+  await (offered.length > 0 ? commitTables(named, offered, tab) : commit(named, tab));
+  await restoreSimulation(state);
+  for (const { view, values } of state.drafts ?? []) void enterValues(view, values);
 }
+
+/** The state that was last replaced, and the notice that offers to bring it back. */
+export const undoable = signal<{ readonly state: PageState; readonly notice: string }>();
+
+/**
+ * Replaces the state of the page, or offers its question for correction. Only a queued change may call it.
+ * @param notice says that work of the user's was replaced.
+ */
+export async function replacePage(
+  state: PageState,
+  notice = "This has replaced the question that was open.",
+): Promise<void> {
+  const before = capturePage();
+  try {
+    await restore(state);
+  } catch (error) {
+    if (!(error instanceof EngineError)) throw error;
+    if (!currentPlayback.value) await restoreSimulation({});
+    return refuse(state, error);
+  }
+  if (before.question!.text === "" || before.question!.text === question.value) return;
+  undoable.value = { state: before, notice };
+  userNoticeMessage.value = notice;
+}
+
+export const startOver = (): Promise<void> =>
+  enqueueAction(() =>
+    replacePage({ question: { text: "" }, tab: activeTab.value }, "The page shows its examples again."),
+  );
+
+export const undo = (): Promise<void> => enqueueAction(() => restore(undoable.value!.state));

@@ -1,24 +1,35 @@
 // The user's own values for the defaults that Simulate's answer names. They are written into its scenario.
-import { effect, signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { EngineError } from "../engineWorker.js";
-import type { Form } from "../forms/field.js";
+import type { EditableForm, Form } from "../forms/field.js";
+import { quickCallEngineWorker, toProblems } from "./changeQueue.js";
 import { currentPlayback } from "./playbackState.js";
-import { quickCallEngineWorker, rewriteScenario } from "./scenarioAndFaultActions.js";
+import { givenScenario, rewriteScenario } from "./scenarioAndFaultActions.js";
 
-export const simulatedDefaults = signal<Form>({});
+const values = signal<Form>({});
+export const simulatedDefaults: EditableForm = {
+  get value() {
+    return values.value;
+  },
+  edit(entered) {
+    values.value = { ...values.value, ...entered };
+  },
+};
 export const simulatedDefaultProblems = signal<readonly Problem[]>([]);
 /** The scenario without those values, so that clearing a field brings its default back. */
 export const baseScenario = signal("");
 let writtenScenario: string | undefined;
 
+const playedScenario = computed(() => currentPlayback.value?.setting.scenario ?? "");
+
 // After any other change, the values are simply part of the scenario.
 effect(() => {
-  const scenario = currentPlayback.value?.setting.scenario ?? "";
-  if (scenario === writtenScenario) return;
-  writtenScenario = scenario;
+  const scenario = playedScenario.value;
+  if (writtenScenario !== undefined && givenScenario.peek() === writtenScenario) return;
+  writtenScenario = undefined;
   baseScenario.value = scenario;
-  simulatedDefaults.value = {};
+  values.value = {};
   simulatedDefaultProblems.value = [];
 });
 
@@ -33,8 +44,7 @@ export const applySimulatedDefaults = (): Promise<void> =>
       );
       return writtenScenario;
     } catch (error) {
-      const { problems, message } = error as EngineError;
-      simulatedDefaultProblems.value = problems?.length ? problems : [{ file: "", path: "", message }];
+      simulatedDefaultProblems.value = toProblems(error as EngineError);
       return undefined;
     }
   });

@@ -60,7 +60,7 @@ export function ApplicationPanel(props: { application: ApplicationDiagram; setti
         </div>
         {metrics ? (
           <DowntimeCauses metrics={metrics} getShare={getShare} count={outage || selected ? 3 : 6}>
-            <ReviewCaveat scenario={setting.scenario} />
+            <ReviewCaveat />
           </DowntimeCauses>
         ) : (
           !errorsByScenario.value.has(setting.scenario) && <p class="aside">Estimating the downtime…</p>

@@ -5,13 +5,13 @@ import {
   configImport,
   configReview,
   isCheckingFiles,
-  openConfigFiles,
   openedFiles,
   openPastedText,
   rtoText,
   setRto,
   unloadedFileProblems,
 } from "../state/configFilesState.js";
+import { openAnyFiles } from "../state/openAnyFiles.js";
 import { ConfigFindings, renderBlock } from "./configFindings.js";
 import { renderCodeSpans } from "./renderInline.js";
 
@@ -51,7 +51,7 @@ export function ConfigFilesPanel() {
           multiple
           hidden
           onChange={({ currentTarget }) => {
-            openConfigFiles([...currentTarget.files!]);
+            openAnyFiles([...currentTarget.files!]);
             currentTarget.value = "";
           }}
         />

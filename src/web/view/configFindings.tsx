@@ -3,8 +3,7 @@ import type { Block } from "../../report/format/document.js";
 import { describeFixedFigures } from "../formatTimeAndMetricChanges.js";
 import { appliedFixes, configReview, toggleFix } from "../state/configFilesState.js";
 import { metricsByScenario } from "../state/longRunMetrics.js";
-import { currentPlayback } from "../state/playbackState.js";
-import { playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
+import { givenScenario, playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
 import { renderInline } from "./renderInline.js";
 
 /** Further findings are folded, unless they are errors, so that the simulation stays near. */
@@ -28,7 +27,7 @@ export function ConfigFindings({ review }: { review: DisplayedReview }) {
         <summary>What is assumed, and what is not modeled</summary>
         <div class="limits">{limits.map(renderBlock)}</div>
       </details>
-      {currentPlayback.value?.setting.scenario !== scenario && (
+      {givenScenario.value !== scenario && (
         <p class="aside">
           The simulation below shows a different scenario.{" "}
           <button type="button" class="small" onClick={() => playScenarioFromStart({ scenario })}>
@@ -41,7 +40,8 @@ export function ConfigFindings({ review }: { review: DisplayedReview }) {
 }
 
 /** Qualifies the figures of a scenario that derives from the reviewed files. */
-export function ReviewCaveat({ scenario }: { scenario: string }) {
+export function ReviewCaveat() {
+  const scenario = givenScenario.value;
   const review = configReview.value;
   if (typeof review !== "object" || scenario !== (appliedFixes.value?.system ?? review.scenario)) return null;
   // Fixes change the scenario, but the range is that of the files.

@@ -1,7 +1,6 @@
 import { EXAMPLES } from "../examples.js";
 import { selectedService } from "../state/applicationState.js";
-import { currentPlayback } from "../state/playbackState.js";
-import { playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
+import { hasOwnDesign, playOwnDesign, playScenarioFromStart, preview } from "../state/scenarioAndFaultActions.js";
 
 export const ExampleGallery = () => (
   <nav class="gallery" aria-label="Examples">
@@ -9,7 +8,7 @@ export const ExampleGallery = () => (
       <button
         key={name}
         type="button"
-        aria-current={currentPlayback.value?.setting.scenario === setting.scenario}
+        aria-current={preview.value === setting.scenario}
         onClick={() => {
           selectedService.value = undefined;
           playScenarioFromStart(setting);
@@ -23,3 +22,16 @@ export const ExampleGallery = () => (
     ))}
   </nav>
 );
+
+/** Leads back from an example, or from a design that another tab has opened. */
+export const PreviewNote = () =>
+  preview.value !== undefined && hasOwnDesign.value ? (
+    <div class="card" role="status">
+      <p class="row">
+        This is not your design. If you change it, it takes the place of yours.
+        <button type="button" class="small" onClick={playOwnDesign}>
+          Show my design
+        </button>
+      </p>
+    </div>
+  ) : null;

@@ -1,14 +1,14 @@
-import { computed, useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
-import { TABS, type Tab } from "../shareLink.js";
+import { useSignal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import { TABS, type Tab } from "../forms/views.js";
 import { activeTab, userNoticeMessage } from "../state/activeTab.js";
+import { isChanging } from "../state/changeQueue.js";
 import { openPastedText } from "../state/configFilesState.js";
-import { openDroppedFiles } from "../state/pageState.js";
-import { currentPlayback } from "../state/playbackState.js";
-import { saveQuestion } from "../state/questionState.js";
-import { pendingScenarioEditCount } from "../state/scenarioAndFaultActions.js";
-import { copyLink, savePage } from "../state/sharing.js";
+import { openAnyFiles } from "../state/openAnyFiles.js";
+import { startOver, undo, undoable } from "../state/pageState.js";
+import { copyLink, savePage, saveQuestion } from "../state/sharing.js";
 import { whenParsed } from "../whenParsed.js";
+import { RefusedScenario } from "./refusedScenario.js";
 import { BuyTab } from "./tabs/buyTab.js";
 import { CompareTab } from "./tabs/compareTab.js";
 import { DecideTab } from "./tabs/decideTab.js";
@@ -22,8 +22,6 @@ export const TAB_NAMES: Readonly<Record<Tab, readonly [name: string, subject: st
 };
 const PANELS = { simulate: SimulateTab, compare: CompareTab, decide: DecideTab, buy: BuyTab };
 
-const isBusy = computed(() => pendingScenarioEditCount.value > 0);
-
 /** Opens the files that are dropped anywhere on the page, and what is pasted in Simulate outside a text field. */
 function listenForFiles(showDragging: (isDragging: boolean) => void): () => void {
   const listeners = new AbortController();
@@ -32,7 +30,7 @@ function listenForFiles(showDragging: (isDragging: boolean) => void): () => void
     if (!event.dataTransfer?.types.includes("Files")) return;
     event.preventDefault();
     showDragging(event.type === "dragover");
-    if (event.type === "drop") openDroppedFiles([...event.dataTransfer.files]);
+    if (event.type === "drop") openAnyFiles([...event.dataTransfer.files]);
   };
   const onPaste = (event: ClipboardEvent) => {
     const files = [...(event.clipboardData?.files ?? [])];
@@ -41,7 +39,7 @@ function listenForFiles(showDragging: (isDragging: boolean) => void): () => void
     // A spreadsheet puts a picture of the copied cells beside their text.
     if (files.length > 0 && !(isInField && text !== "")) {
       event.preventDefault();
-      openDroppedFiles(files);
+      openAnyFiles(files);
     } else if (!isInField && text.trim() !== "" && activeTab.value === "simulate") openPastedText(text);
   };
   for (const type of ["dragover", "dragleave", "drop"] as const) addEventListener(type, onDrag, options);
@@ -58,27 +56,49 @@ export function Page() {
       <header>
         <span class="brand">hasim</span>
         <TabList />
-        {currentPlayback.value && (
-          <div class="row sharing">
-            <button type="button" onClick={copyLink}>
-              Copy link
-            </button>
-            <button type="button" onClick={saveQuestion}>
-              Save question
-            </button>
-            <button type="button" onClick={savePage}>
-              Save page
-            </button>
-          </div>
-        )}
+        <QuestionButtons />
       </header>
-      <main aria-busy={isBusy} class={isDragging.value ? "dragging" : ""}>
+      <main aria-busy={isChanging} class={isDragging.value ? "dragging" : ""}>
+        <RefusedScenario />
         <div id="panel" role="tabpanel" aria-labelledby={`tab-${activeTab.value}`}>
           <Panel />
         </div>
         <Notice />
       </main>
     </>
+  );
+}
+
+const ACTIONS = {
+  "Save question": saveQuestion,
+  "Copy link": copyLink,
+  "Save page": savePage,
+  "Start over": startOver,
+};
+
+function QuestionButtons() {
+  const picker = useRef<HTMLInputElement>(null);
+  return (
+    <div class="row sharing">
+      <button type="button" onClick={() => picker.current!.click()}>
+        Open files
+      </button>
+      <input
+        ref={picker}
+        type="file"
+        multiple
+        hidden
+        onChange={({ currentTarget }) => {
+          openAnyFiles([...currentTarget.files!]);
+          currentTarget.value = "";
+        }}
+      />
+      {Object.entries(ACTIONS).map(([label, act]) => (
+        <button key={label} type="button" onClick={act}>
+          {label}
+        </button>
+      ))}
+    </div>
   );
 }
 
@@ -123,6 +143,11 @@ function Notice() {
       {userNoticeMessage.value !== "" && (
         <>
           <p>{userNoticeMessage.value}</p>
+          {undoable.value?.notice === userNoticeMessage.value && (
+            <button type="button" onClick={undo}>
+              Undo
+            </button>
+          )}
           <button type="button" onClick={() => (userNoticeMessage.value = "")}>
             Close
           </button>

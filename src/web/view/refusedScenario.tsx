@@ -1,12 +1,13 @@
-import { correctRefusedSetup, refusedSetup } from "../state/scenarioAndFaultActions.js";
+import { activeTab } from "../state/activeTab.js";
+import { refusedText, retryRefusedText } from "../state/refusedText.js";
 import { FieldProblem } from "./parts/formFields.js";
 
-/** Shows the scenario of a link that has an error, so that the user can correct it. */
+/** Shows a question or a design that has an error, so that the user can correct it. */
 export function RefusedScenario() {
-  const refused = refusedSetup.value;
-  if (!refused) return null;
-  const { setting, message } = refused;
-  const edit = (scenario: string) => (refusedSetup.value = { setting: { ...setting, scenario }, message });
+  const refused = refusedText.value;
+  if (!refused || (refused.isOfDesign && activeTab.value !== "simulate")) return null;
+  const { text, message } = refused;
+  const edit = (edited: string) => (refusedText.value = { ...refused, text: edited });
   return (
     <section class="card stack" aria-labelledby="refused-title">
       <h2 id="refused-title">Correct this scenario to open it</h2>
@@ -15,14 +16,21 @@ export function RefusedScenario() {
         aria-describedby="refused-problem"
         aria-invalid="true"
         spellcheck={false}
-        rows={Math.min(16, setting.scenario.split("\n").length)}
-        value={setting.scenario}
+        rows={Math.min(16, text.split("\n").length)}
+        value={text}
         onInput={(event) => edit(event.currentTarget.value)}
       />
       <FieldProblem id="refused-problem" text={message} />
-      <button type="button" class="main" onClick={correctRefusedSetup}>
-        Open the scenario
-      </button>
+      <div class="row">
+        <button type="button" class="main" onClick={retryRefusedText}>
+          Open the scenario
+        </button>
+        {!refused.isOfDesign && (
+          <button type="button" onClick={() => (refusedText.value = undefined)}>
+            Cancel
+          </button>
+        )}
+      </div>
     </section>
   );
 }

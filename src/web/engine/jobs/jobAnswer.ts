@@ -1,5 +1,6 @@
 import { escapeControlCharsDeep } from "../../../input/diagnostics/escapeControlChars.js";
 import type { Message } from "../../../input/format/messages/message.js";
+import type { Money } from "../../../input/units/money.js";
 import { type Answer, type AnswerOpening, type Caveat, selectCaveats } from "../../../report/answer/answer.js";
 import { buildComparisonAnswer } from "../../../report/answer/comparisonAnswer.js";
 import { buildPlanAnswer } from "../../../report/answer/planAnswer.js";
@@ -7,11 +8,14 @@ import { buildPurchaseAnswer } from "../../../report/answer/purchaseAnswer.js";
 import { buildRecoveryAnswer } from "../../../report/answer/recoveryAnswer.js";
 import { buildRunAnswer } from "../../../report/answer/runAnswer.js";
 import { buildStackAnswer } from "../../../report/answer/stackAnswer.js";
+import { buildStackPlanAnswer } from "../../../report/answer/stackPlanAnswer.js";
 import { formatCsv } from "../../../report/csv.js";
 import { type Span, toPlainText } from "../../../report/format/document.js";
 import { wordBlock } from "../../../report/format/wordBlocks.js";
 import { renderHtmlBlocks } from "../../../report/html/renderHtmlBlocks.js";
 import type { Field } from "../../forms/field.js";
+import { FIELDS_OF_VIEWS, TABLE_FIELDS } from "../../forms/jobFields.js";
+import { QUESTION_FILE, VIEWS, type View } from "../../forms/views.js";
 import { wordForPage } from "../../forms/wordForPage.js";
 
 const ANSWER_BUILDERS = {
@@ -19,6 +23,7 @@ const ANSWER_BUILDERS = {
   stack: buildStackAnswer,
   comparison: buildComparisonAnswer,
   plan: buildPlanAnswer,
+  stackPlan: buildStackPlanAnswer,
   recoveryPlan: buildRecoveryAnswer,
   capacity: buildPurchaseAnswer,
   inventoryCapacity: buildPurchaseAnswer,
@@ -36,7 +41,7 @@ export interface DisplayedOpening {
   readonly conclusion: readonly string[];
   /** HTML in which all text is escaped. */
   readonly tables: string;
-  /** The table to download. */
+  /** The same tables, to download. */
   readonly csv: string;
 }
 
@@ -56,7 +61,21 @@ export interface Reproduction {
   readonly files: readonly { readonly name: string; readonly text: string }[];
 }
 
-export interface JobAnswer extends DisplayedAnswer, Reproduction {}
+export interface JobAnswer extends DisplayedAnswer, Reproduction {
+  /** For applications, what the best plan adds a year if there is no budget. */
+  readonly fullCost?: Money | undefined;
+  /** What the command writes with `--csv`, if that is more than the tables on display. */
+  readonly list?: { readonly label: string; readonly name: string; readonly csv: string } | undefined;
+}
+
+/** Returns the command that answers a question for a view. */
+export const reproduceView = (text: string, view: View): Reproduction => ({
+  command: [VIEWS[view].job, QUESTION_FILE],
+  files: [{ name: QUESTION_FILE, text: text || "needs: {}\n" }],
+});
+
+/** Lists the fields that the answer of a view may name. */
+export const listNamedFields = (view: View): Field[] => [...FIELDS_OF_VIEWS[view], ...TABLE_FIELDS];
 
 /** Builds the command's answer to a result, in which flags have the names of these fields. */
 export function displayAnswer(source: KindedResult, fields: readonly Field[]): DisplayedAnswer {

@@ -3,9 +3,7 @@ import type { ComponentChildren } from "preact";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { flag } from "../../../input/format/messages/message.js";
 import type { Caveat } from "../../../report/answer/answer.js";
-import { download } from "../../downloadFile.js";
-import type { DisplayedAnswer, DisplayedCaveats, Reproduction } from "../../engine/jobs/jobAnswer.js";
-import { formatCommand } from "../../formatCommand.js";
+import type { DisplayedAnswer, DisplayedCaveats } from "../../engine/jobs/jobAnswer.js";
 import { describeProblem, type Field, isProblemOf } from "../../forms/field.js";
 import { wordForPage } from "../../forms/wordForPage.js";
 import { type DownloadKind, downloadAnswer, type Takeaway } from "../../state/takeAway.js";
@@ -128,28 +126,3 @@ export function DownloadButtons({ takeaway }: { takeaway: Takeaway }) {
     </div>
   );
 }
-
-/** Folds away the command that gives the same answer, with the files that it reads. */
-export const CommandFold = ({
-  command,
-  files,
-  title = "The same on the command line",
-  children,
-}: Reproduction & { title?: string; children?: ComponentChildren }) => (
-  <details class="card reproduce">
-    <summary>{title}</summary>
-    <div class="stack">
-      {children}
-      {command.length > 0 && <pre class="shell">{formatCommand(command)}</pre>}
-      {files.length > 0 && (
-        <p class="row">
-          {files.map(({ name, text }) => (
-            <button key={name} type="button" class="small" onClick={() => download(name, text)}>
-              Save {name}
-            </button>
-          ))}
-        </p>
-      )}
-    </div>
-  </details>
-);

@@ -1,7 +1,6 @@
-import type { Signal } from "@preact/signals";
-import type { Field, Form } from "../../forms/field.js";
-import type { OpenTables } from "../../state/openTables.js";
-import { tabForms } from "../../state/sharedValues.js";
+import type { ShownQuestion } from "../../engine/question/showQuestion.js";
+import { isExampleFile } from "../../forms/exampleTables.js";
+import type { Field } from "../../forms/field.js";
 
 /** Marks an answer that rests on something that the user has not stated. */
 export const ExampleMark = ({ parts }: { parts: readonly string[] }) =>
@@ -12,10 +11,7 @@ export const ExampleMark = ({ parts }: { parts: readonly string[] }) =>
   );
 
 /** Names the tables and the fields that a tab still has from its example. */
-export function listExampleParts(form: Signal<Form>, fields: readonly Field[], tables?: OpenTables): string[] {
-  const { example } = [...tabForms.values()].find((tab) => tab.form === form)!;
-  return [
-    ...(tables?.files.value.filter(tables.isExample).map(({ name }) => name) ?? []),
-    ...fields.filter(({ name }) => example.untouched.value.includes(name)).map(({ label }) => label),
-  ];
-}
+export const listExampleParts = ({ tables, examples }: ShownQuestion, fields: readonly Field[]): string[] => [
+  ...tables.flatMap(({ paths, isUsed }) => (isUsed ? paths.filter(isExampleFile) : [])),
+  ...fields.filter(({ name }) => examples.includes(name)).map(({ label }) => label),
+];

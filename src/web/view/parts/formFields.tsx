@@ -1,21 +1,23 @@
-import type { Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
-import { describeProblem, type Field, type Form, isProblemOf } from "../../forms/field.js";
-import { editForm } from "../../state/sharedValues.js";
+import { describeProblem, type EditableForm, type Field, isProblemOf } from "../../forms/field.js";
+import type { View } from "../../forms/views.js";
+import { shownQuestion, showView } from "../../state/question.js";
 
 interface FormProps {
   readonly fields: readonly Field[];
-  readonly form: Signal<Form>;
+  readonly form: EditableForm;
   readonly problems: readonly Problem[];
 }
 
 /** Returns the index of the stop that is nearest to a value, by their ratio. Undefined if it is blank or invalid. */
 export function findNearestStop({ stops = [], measure }: Field, text = ""): number | undefined {
+  if (stops.includes(text.trim())) return stops.indexOf(text.trim());
   const value = text.trim() === "" ? undefined : measure?.(text.trim());
   if (value === undefined || Number.isNaN(value)) return undefined;
   const distances = stops.map((stop) => {
-    const at = measure!(stop)!;
+    const at = measure!(stop);
+    if (at === undefined) return 1;
     return at === value ? 0 : Math.abs(at - value) / (Math.abs(at) + Math.abs(value));
   });
   return distances.indexOf(Math.min(...distances));
@@ -46,9 +48,11 @@ export function FormField(props: FormProps & { field: Field; id?: string }) {
   const { name, label, hint, stops = [], options, whenOn } = field;
   const value = form.value[name] ?? "";
   const problem = problems.find((one) => isProblemOf(field, one));
-  const enter = (text: string) => editForm(form, { [name]: text });
+  const enter = (text: string) => form.edit({ [name]: text });
   const control = { id, "aria-invalid": problem !== undefined, "aria-describedby": problem && `${id}-problem` };
   const stop = findNearestStop(field, value);
+  const complaint = problem && <FieldProblem id={`${id}-problem`} text={describeProblem(problem, fields)} />;
+  if (field.isMultiple) return <Ticks {...{ field, value, enter }}>{complaint}</Ticks>;
   return (
     <div class={`field ${whenOn ? "switch" : options ? "list" : "text"}`}>
       <label for={id}>{label}</label>
@@ -63,7 +67,7 @@ export function FormField(props: FormProps & { field: Field; id?: string }) {
         />
       ) : options ? (
         <select {...control} value={value} onChange={({ currentTarget }) => enter(currentTarget.value)}>
-          {options.map(([option, text]) => (
+          {addStatedOptions(options, [value]).map(([option, text]) => (
             <option key={option} value={option}>
               {text}
             </option>
@@ -91,8 +95,41 @@ export function FormField(props: FormProps & { field: Field; id?: string }) {
           onInput={({ currentTarget }) => enter(stops[currentTarget.valueAsNumber])}
         />
       )}
-      {problem && <FieldProblem id={`${id}-problem`} text={describeProblem(problem, fields)} />}
+      {complaint}
     </div>
+  );
+}
+
+/** A question may state values that a list does not offer. */
+const addStatedOptions = (options: NonNullable<Field["options"]>, values: readonly string[]): typeof options => [
+  ...options,
+  ...values.filter((value) => options.every(([option]) => option !== value)).map((value) => [value, value] as const),
+];
+
+function Ticks(props: { field: Field; value: string; enter(text: string): void; children: ComponentChildren }) {
+  const { field, value, enter, children } = props;
+  const ticked = value.split(/,\s*/).filter(Boolean);
+  const options = addStatedOptions(field.options!, ticked);
+  const toggle = (toggled: string) =>
+    enter(options.flatMap(([name]) => (ticked.includes(name) !== (name === toggled) ? name : [])).join());
+  // An architecture is known by its name, and without any, the usual ones would be compared.
+  const isByName = field.name === "arch";
+  return (
+    <fieldset id={`field-${field.name}`} class={isByName ? "ticks" : "ticks inline"}>
+      <legend>{field.label}</legend>
+      {options.map(([name, text]) => (
+        <label key={name}>
+          <input
+            type="checkbox"
+            checked={ticked.includes(name)}
+            disabled={isByName && value === name}
+            onChange={() => toggle(name)}
+          />
+          <b>{isByName ? name : text}</b> {isByName && <small>{text}</small>}
+        </label>
+      ))}
+      {children}
+    </fieldset>
   );
 }
 
@@ -103,20 +140,12 @@ export const FieldProblem = ({ id, text }: { id?: string; text: string }) => (
 );
 
 /** Chooses what a tab is about. */
-export function SubjectSwitch<Subject extends string>({
-  subject,
-  labels,
-}: {
-  subject: Signal<Subject>;
-  labels: Readonly<Record<Subject, string>>;
-}) {
-  return (
-    <div class="segments">
-      {(Object.keys(labels) as Subject[]).map((one) => (
-        <button key={one} type="button" aria-pressed={subject.value === one} onClick={() => (subject.value = one)}>
-          {labels[one]}
-        </button>
-      ))}
-    </div>
-  );
-}
+export const ViewSwitch = ({ labels }: { labels: Readonly<Partial<Record<View, string>>> }) => (
+  <div class="segments">
+    {(Object.keys(labels) as View[]).map((view) => (
+      <button key={view} type="button" aria-pressed={shownQuestion.value?.view === view} onClick={() => showView(view)}>
+        {labels[view]}
+      </button>
+    ))}
+  </div>
+);

@@ -1,9 +1,9 @@
-import { type Signal, useSignal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import type { DisplayedCaveats } from "../../engine/jobs/jobAnswer.js";
 import { listNamedDefaults, listStatedDefaults } from "../../forms/defaultFields.js";
-import type { Field, Form } from "../../forms/field.js";
+import type { EditableForm, Field } from "../../forms/field.js";
 import { withDefaultLabel } from "../../state/defaultLabels.js";
 import { FormField } from "./formFields.js";
 
@@ -11,7 +11,7 @@ interface OwnValuesProps {
   readonly answer: DisplayedCaveats | undefined;
   /** The usual fields of the tab. Those in plain view are not repeated. */
   readonly fields: readonly Field[];
-  readonly form: Signal<Form>;
+  readonly form: EditableForm;
   readonly problems: readonly Problem[];
   /** Called when the user has finished a value. */
   readonly onChange?: () => void;

@@ -1,121 +1,83 @@
+import type { HostQuote } from "../../../importers/inventory/inventoryTypes.js";
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
+import type { QuestionTables } from "../../../jobs/question/questionTables.js";
+import type { ShownQuestion } from "../../engine/question/showQuestion.js";
+import { isExampleFile } from "../../forms/exampleTables.js";
 import type { Field } from "../../forms/field.js";
-import { HOST_FIELDS, INVENTORY_FIELDS, LOAD_FIELDS, LOAD_UNIT } from "../../forms/jobFields.js";
-import {
-  buyForms,
-  buySubject,
-  buyTables,
-  chosenCluster,
-  hostModel,
-  MODEL,
-  openPurchaseFiles,
-  purchases,
-  showPurchaseExample,
-} from "../../state/buyState.js";
-import { FormFields, SubjectSwitch } from "../parts/formFields.js";
-import { JobLayout } from "../parts/jobLayout.js";
-import { FilePicker, ReadFiles } from "../parts/tableFiles.js";
+import { FIELDS_OF_VIEWS, HOST_FIELDS } from "../../forms/jobFields.js";
+import { formatQuotedHost } from "../../forms/quotedHost.js";
+import { shownQuestion } from "../../state/question.js";
+import { tableJobs } from "../../state/tableJobs.js";
+import { reading } from "../../state/tables.js";
+import { listClusterField } from "../parts/clusterField.js";
+import { ViewSwitch } from "../parts/formFields.js";
+import { JobLayout, Loading } from "../parts/jobLayout.js";
+import { ReadFiles } from "../parts/readFiles.js";
+import { TableFiles } from "../parts/tableFiles.js";
 
-/** Lists the fields for the model of host: the choice among quotes, if there are any, and a host to describe. */
-function listHostFields(isLoad: boolean): Field[] {
-  const subject = buyTables.reading.result.value?.tables.subject;
-  const hasHosts = subject?.kind === "inventory" && subject.clusters.some(({ hosts }) => hosts.length > 0);
-  const quotes =
-    (isLoad && !buyTables.hasOwnFiles.value ? undefined : buyTables.reading.result.value?.tables.quotes) ?? [];
-  const model = hostModel.value;
-  const options = [
-    ...(isLoad ? [] : [[model === "typed" ? "cheapest" : "", "The cheapest quote"] as const]),
-    ...quotes.map(
-      ({ name, price }, i) => [`${i}`, `${name}, ${formatMoneyAmount(price.amount, price.currency)}`] as const,
-    ),
-    [model === "typed" ? (buyForms[buySubject.value].value[MODEL] ?? "") : "typed", "Another model"] as const,
-  ];
-  const typed = isLoad
-    ? [HOST_FIELDS[2], { ...HOST_FIELDS[0], isFolded: true as const }]
-    : HOST_FIELDS.map((field) => (field.name === "price" || !hasHosts ? field : { ...field, hint: "as today" }));
-  return [...(quotes[0] ? [{ name: MODEL, label: "Host model", options }] : []), ...(model === "typed" ? typed : [])];
+const describeQuote = ({ name, price }: HostQuote): string =>
+  `${name}, ${formatMoneyAmount(price.amount, price.currency)}`;
+
+const isPartOfHost = ({ name }: Field): boolean => HOST_FIELDS.some((part) => part.name === name);
+
+/** Beside quotes, a typed host is one more to compare. A chosen quote is the only one. */
+function listInventoryFields({ form }: ShownQuestion, { inventory, quotes }: Partial<QuestionTables>): Field[] {
+  const hasHosts = inventory?.clusters.some(({ hosts }) => hosts.length > 0);
+  const options = quotes?.map((quote) => [quote.name, describeQuote(quote)] as const);
+  const own = FIELDS_OF_VIEWS.inventory.flatMap((field): Field[] => {
+    if (!isPartOfHost(field)) return [field];
+    if (form.model) return [];
+    return [
+      { ...field, ...(options ? { isFolded: true } : hasHosts && field.name !== "price" && { hint: "as today" }) },
+    ];
+  });
+  const model: Field[] = options
+    ? [{ name: "model", label: "Host model", options: [["", "The cheapest"], ...options] }]
+    : [];
+  return [...listClusterField(inventory), ...model, ...own];
 }
 
+/** A load takes one model of host, which a quote of the user's can describe. */
+function listLoadFields({ form, tables }: ShownQuestion, { history, quotes = [] }: Partial<QuestionTables>): Field[] {
+  const areOwn = tables.some(({ role, paths }) => role === "quotes" && !paths.some(isExampleFile));
+  const options = (areOwn ? quotes : []).flatMap((quote) => {
+    const host = formatQuotedHost(quote);
+    return host ? [[host, describeQuote(quote)] as const] : [];
+  });
+  const own = FIELDS_OF_VIEWS.load
+    .filter(
+      (field) => !(form.models && options.length > 0 && isPartOfHost(field)) && !(history && field.name === "demand"),
+    )
+    .map((field) => (history && field.name === "growth" ? { ...field, hint: "from the file" } : field));
+  const model: Field = { name: "models", label: "Host model", options: [["", "Another model"], ...options] };
+  return options.length > 0 ? [model, ...own] : own;
+}
+
+const HINTS = {
+  inventory: "Open or drop RVTools, Live Optics or a CSV of VMs, and a file of quotes from each vendor.",
+  load: "Open or drop a history of load, and quotes.",
+};
+
 export function BuyTab() {
-  const subject = buySubject.value;
-  const isLoad = subject === "load";
-  const read = buyTables.reading.result.value?.tables.subject;
-  const own = isLoad
-    ? LOAD_FIELDS.map((field) =>
-        read?.kind === "load" && ["demand", "growth"].includes(field.name)
-          ? { ...field, hint: "from the file" }
-          : field,
-      )
-    : INVENTORY_FIELDS;
-  const fields = [...own, ...listHostFields(isLoad)];
-  const isHeld = buyTables.files.value.some(({ held }) => held?.contents.kind === "subject");
-  const job = purchases[subject];
+  const shown = shownQuestion.value;
+  if (!shown) return <Loading />;
+  const view = shown.view === "load" ? "load" : "inventory";
+  const tables = reading.result.value?.tables ?? {};
   return (
     <JobLayout
-      key={subject}
+      key={view}
       name="purchase"
-      {...{ job, fields }}
-      form={buyForms[subject]}
+      shown={shown}
+      job={tableJobs[view]}
+      fields={(view === "load" ? listLoadFields : listInventoryFields)(shown, tables)}
       waiting="Sizing the hosts…"
-      tables={buyTables}
-      hidesExampleTables={isLoad}
-      lacks={
-        !isLoad && !buyTables.isBusy.value && read?.kind !== "inventory" && "Drop an inventory here to see what to buy."
-      }
       inputs={
         <>
-          <SubjectSwitch subject={buySubject} labels={{ inventory: "For VMs", load: "For a load" }} />
-          <FilePicker
-            tables={buyTables}
-            hint={
-              isLoad
-                ? "Or drop a history of load, with quotes."
-                : "Or drop RVTools, Live Optics or a CSV of VMs, with quotes."
-            }
-            hidesExample={isLoad}
-            onOpen={openPurchaseFiles}
-            onExample={showPurchaseExample}
-          />
-          {!isLoad && read?.kind === "inventory" && read.clusters[1] && (
-            <Choice
-              field={{
-                ...{ name: "cluster", label: "Cluster" },
-                options: [["", "All"], ...read.clusters.map(({ name }) => [name, name] as const)],
-              }}
-              value={chosenCluster}
-            />
-          )}
-          {buyTables.hasOwnFiles.value && !isHeld && (isLoad || !read) && (
-            <Choice field={LOAD_UNIT} value={buyTables.loadUnit} />
-          )}
-          <FormFields fields={fields} form={buyForms[subject]} problems={job.problems.value} />
+          <ViewSwitch labels={{ inventory: "For VMs", load: "For a load" }} />
+          <TableFiles hint={HINTS[view]} />
         </>
       }
-      below={
-        <ReadFiles
-          tables={buyTables}
-          kinds={{ subject: "VMs, hosts or load", quotes: "quotes" }}
-          hidesExample={isLoad}
-        />
-      }
+      below={<ReadFiles />}
     />
   );
 }
-
-/** Shows a list whose choice concerns the open files, and is therefore no part of the form that a link carries. */
-const Choice = ({ field: { name, label, options }, value }: { field: Field; value: { value: string } }) => (
-  <div class="field list">
-    <label for={`field-${name}`}>{label}</label>
-    <select
-      id={`field-${name}`}
-      value={options!.some(([option]) => option === value.value) ? value.value : ""}
-      onChange={({ currentTarget }) => (value.value = currentTarget.value)}
-    >
-      {options!.map(([option, text]) => (
-        <option key={option} value={option}>
-          {text}
-        </option>
-      ))}
-    </select>
-  </div>
-);

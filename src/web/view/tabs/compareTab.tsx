@@ -1,50 +1,40 @@
-import { COMPARED_ARCHITECTURES } from "../../../architectures/commonChoices.js";
 import type { SharedFault } from "../../engine/jobs/failClusters.js";
-import { describeProblem, type Field, isProblemOf } from "../../forms/field.js";
-import { ARCHITECTURES_FIELD, COMPARE_FIELDS, WORK_FIELDS } from "../../forms/jobFields.js";
-import { compareForm, compareSubject, keptScenarios, sharedFault, shownComparison } from "../../state/compareState.js";
+import { FIELDS_OF_VIEWS } from "../../forms/jobFields.js";
+import { compareInFull, removeFromCompare, sharedFault, shownComparison } from "../../state/compareState.js";
+import { shownForm } from "../../state/formEdits.js";
+import { shownQuestion } from "../../state/question.js";
 import { openInSimulate } from "../../state/scenarioAndFaultActions.js";
-import { FieldProblem, FormFields, SubjectSwitch } from "../parts/formFields.js";
-import { JobLayout } from "../parts/jobLayout.js";
+import { ViewSwitch } from "../parts/formFields.js";
+import { JobLayout, Loading } from "../parts/jobLayout.js";
+import { withSiteHints } from "../parts/siteHints.js";
 import { faultPlayCount, SideBySide } from "./sideBySide.js";
 import { SurvivalTable } from "./survivalTable.js";
 
-const SCENARIOS_FIELD: Field = { name: "scenarios", label: "Your designs" };
 const FAULT_LABELS: Readonly<Record<SharedFault, string>> = { server: "Fail a server in all", site: "Fail the site" };
 
 export function CompareTab() {
-  const isOwn = compareSubject.value === "scenarios";
-  const [chooser, fields] = isOwn
-    ? [SCENARIOS_FIELD, COMPARE_FIELDS]
-    : [ARCHITECTURES_FIELD, [...WORK_FIELDS, ...COMPARE_FIELDS]];
-  const problems = shownComparison.problems.value;
-  const problem = problems.find((one) => isProblemOf(chooser, one));
-  const canFail = Boolean(shownComparison.result.value?.clusters[0]);
+  const shown = shownQuestion.value;
+  if (!shown) return <Loading />;
+  const view = shown.view === "designs" ? "designs" : "architectures";
+  const clusters = shownComparison.result.value?.clusters ?? [];
   return (
     <JobLayout
       name="comparison"
+      shown={shown}
       job={shownComparison}
-      fields={[chooser, ...fields]}
-      form={compareForm}
+      fields={withSiteHints(FIELDS_OF_VIEWS[view], shownForm.value)}
       waiting="Evaluating each design…"
+      getFullResult={() => compareInFull(shownQuestion.value?.text ?? shown.text, view)}
       inputs={
         <>
-          {(isOwn || keptScenarios.value.length > 0) && (
-            <SubjectSwitch
-              subject={compareSubject}
-              labels={{ architectures: "Architectures", scenarios: "Your designs" }}
-            />
+          {shown.designs.length > 0 && (
+            <ViewSwitch labels={{ architectures: "Architectures", designs: "Your designs" }} />
           )}
-          <fieldset class="ticks">
-            <legend>{chooser.label}</legend>
-            {isOwn ? <KeptScenarios /> : <ArchitectureTicks />}
-            {problem && <FieldProblem text={describeProblem(problem, fields)} />}
-          </fieldset>
-          <FormFields fields={fields} form={compareForm} problems={problems} />
+          {view === "designs" && <OwnDesigns scenarios={shown.designs} />}
         </>
       }
       actions={
-        canFail &&
+        clusters.length > 0 &&
         (Object.keys(FAULT_LABELS) as SharedFault[]).map((fault) => (
           <button
             key={fault}
@@ -59,47 +49,36 @@ export function CompareTab() {
           </button>
         ))
       }
-      below={shownComparison.result.value?.clusters[1] && <SurvivalTable />}
-      above={canFail && sharedFault.value && <SideBySide fault={sharedFault.value} />}
+      below={clusters.length > 1 && <SurvivalTable />}
+      above={clusters.length > 0 && sharedFault.value && <SideBySide fault={sharedFault.value} />}
     />
   );
 }
 
-function ArchitectureTicks() {
-  const ticked = compareForm.value.arch?.split(",") ?? [];
-  const toggle = (toggled: string) => {
-    const names = COMPARED_ARCHITECTURES.flatMap(([name]) =>
-      ticked.includes(name) !== (name === toggled) ? name : [],
-    );
-    compareForm.value = { ...compareForm.value, arch: names.join() };
-  };
-  return COMPARED_ARCHITECTURES.map(([name, summary]) => (
-    <label key={name}>
-      <input type="checkbox" checked={ticked.includes(name)} onChange={() => toggle(name)} />
-      <b>{name}</b> <small>{summary}</small>
-    </label>
-  ));
-}
-
-function KeptScenarios() {
-  const scenarios = keptScenarios.value;
-  const lines = scenarios.map((scenario) => scenario.split("\n").filter((line) => /^\s*[^#\s]/.test(line)));
-  return scenarios.map((scenario, i) => (
-    <div key={scenario} class="kept">
-      <code>
-        {lines[i]
-          .filter((line) => scenarios.length === 1 || !lines.every((other) => other.includes(line)))
-          .slice(0, 4)
-          .join("\n") || "what all have in common"}
-      </code>
-      <span class="row">
-        <button type="button" class="small" onClick={() => openInSimulate({ scenario })}>
-          Simulate
-        </button>
-        <button type="button" class="small" onClick={() => (keptScenarios.value = scenarios.toSpliced(i, 1))}>
-          Remove
-        </button>
-      </span>
-    </div>
-  ));
+/** Lists the designs by the lines in which they differ. */
+function OwnDesigns({ scenarios }: { scenarios: readonly string[] }) {
+  const lines = scenarios.map((scenario) => scenario.trimEnd().split("\n"));
+  return (
+    <fieldset class="ticks">
+      <legend>Your designs</legend>
+      {scenarios.map((scenario, i) => (
+        <div key={scenario} class="kept">
+          <code>
+            {lines[i]
+              .filter((line) => scenarios.length === 1 || !lines.every((other) => other.includes(line)))
+              .slice(0, 4)
+              .join("\n") || "what all have in common"}
+          </code>
+          <span class="row">
+            <button type="button" class="small" onClick={() => openInSimulate({ scenario })}>
+              Simulate
+            </button>
+            <button type="button" class="small" onClick={() => removeFromCompare(i)}>
+              Remove
+            </button>
+          </span>
+        </div>
+      ))}
+    </fieldset>
+  );
 }

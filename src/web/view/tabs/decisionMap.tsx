@@ -1,8 +1,9 @@
 import { buildMapKey, findKeyEntry } from "../../../report/charts/map/mapKey.js";
 import type { MapCell } from "../../engine/jobs/decide.js";
 import { RTO } from "../../forms/jobFields.js";
-import { decisionGrid, isMapping, serviceForm } from "../../state/decideState.js";
-import { editForm } from "../../state/sharedValues.js";
+import { decisionGrid, isMapping } from "../../state/decideState.js";
+import { shownForm } from "../../state/formEdits.js";
+import { shownQuestion } from "../../state/question.js";
 import { LiveCard } from "../parts/answerParts.js";
 import { findNearestStop } from "../parts/formFields.js";
 
@@ -26,12 +27,15 @@ export function DecisionMap({ isOutdated }: { isOutdated: boolean }) {
   const { rowField, cells } = grid;
   const rows = rowField.stops!;
   const columns = RTO.stops!;
-  const own = [rowField, RTO].map((field) => findNearestStop(field, serviceForm.value[field.name]));
+  const own = [rowField, RTO].map((field) => findNearestStop(field, shownForm.value[field.name]));
   const found = cells.flat().filter((cell) => cell !== null && cell !== undefined);
   const entries = found[0] ? buildMapKey(found, found[0].currency) : [];
   const getNumber = (cell: MapCell): string | undefined => findKeyEntry(entries, cell)?.number;
   const choose = (row: number, column: number) => {
-    editForm(serviceForm, { [rowField.name]: rows[row], [RTO.name]: columns[column] });
+    // A cell holds only with the values that the map was drawn for, even those of the example.
+    const { examples, form } = shownQuestion.value!;
+    const drawnFor = Object.fromEntries(examples.map((name) => [name, form[name]]));
+    shownForm.edit({ ...drawnFor, [rowField.name]: rows[row], [RTO.name]: columns[column] });
   };
   const move = (event: KeyboardEvent, row: number, column: number) => {
     const [down, across] = ARROW_STEPS[event.key] ?? [];

@@ -1,25 +1,25 @@
 import type { ExperimentPlayback } from "../../engine/experimentPlayback.js";
-import { activeTab } from "../../state/activeTab.js";
-import { compareSubject, keepScenario, keptScenarios } from "../../state/compareState.js";
+import { addToCompare, isAddedAlone } from "../../state/compareState.js";
 import { currentPlayback } from "../../state/playbackState.js";
+import { refusedText } from "../../state/refusedText.js";
 import { ApplicationPanel, DownBanner } from "../applicationPanel.js";
 import { AnimatedClusterDiagram } from "../clusterDiagramView.js";
 import { ConfigFilesPanel } from "../configFilesPanel.js";
 import { DesignControls } from "../designControls.js";
 import { LatestEventsCaption, PlaybackEventLogPanel } from "../eventLog.js";
-import { ExampleGallery } from "../exampleGallery.js";
+import { ExampleGallery, PreviewNote } from "../exampleGallery.js";
 import { ExampleFaultButtons, FaultPicker } from "../faultControls.js";
 import { LongRunAnswer, LongRunEvidence, ScopeChooser } from "../longRunMetricsPanel.js";
-import { RefusedScenario } from "../refusedScenario.js";
 import { ScenarioEditAndExportPanel } from "../scenarioEditAndExportPanel.js";
 import { PlaybackTimeline } from "../timeline.js";
 
 export function SimulateTab() {
   const play = currentPlayback.value;
+  if (refusedText.value?.isOfDesign) return <ExampleGallery />;
   return (
     <>
-      <RefusedScenario />
       <ExampleGallery />
+      <PreviewNote />
       {!play && <h1>Loading…</h1>}
       {play && (
         <>
@@ -36,7 +36,7 @@ export function SimulateTab() {
               )}
               <div class="stack secondary">
                 <ScopeChooser play={play} />
-                <AddToCompare scenario={play.setting.scenario} />
+                <AddToCompare />
               </div>
             </section>
             {play.hasCluster && <ClusterPanel play={play} />}
@@ -64,20 +64,11 @@ const ClusterPanel = ({ play }: { play: ExperimentPlayback }) => (
   </section>
 );
 
-/** Keeps this design. From the second on, that shows them in Compare. */
-function AddToCompare({ scenario }: { scenario: string }) {
-  const kept = keptScenarios.value;
-  const isAlone = kept.length === 1 && kept[0] === scenario;
-  const add = () => {
-    keepScenario(scenario);
-    if (compareSubject.value === "scenarios" && keptScenarios.value.length > 1) activeTab.value = "compare";
-  };
-  return (
-    <div class="stack">
-      <button type="button" aria-disabled={isAlone} onClick={add}>
-        Add to Compare
-      </button>
-      <small role="status">{isAlone && "Added. Now change the design, and add that too."}</small>
-    </div>
-  );
-}
+const AddToCompare = () => (
+  <div class="stack">
+    <button type="button" onClick={addToCompare}>
+      Add to Compare
+    </button>
+    <small role="status">{isAddedAlone.value && "Added. Now change the design, and add that too."}</small>
+  </div>
+);
