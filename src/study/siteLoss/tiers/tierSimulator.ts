@@ -71,6 +71,8 @@ interface Transfer {
   readonly bytes: number;
   /** The tiers so far whose restores may fail and be repeated. */
   readonly repeating: readonly number[];
+  /** Equal for transfers that repeat the same bytes of the same tiers. */
+  readonly repeatingKey: string;
 }
 
 /** A tier's place in the queue of restores. */
@@ -145,15 +147,17 @@ export class TierSimulator {
     const before: QueuedRestore[] = [];
     const addQueue = (queue: readonly number[], follows?: QueuedRestore["follows"]): void => {
       const enqueue = createRestoreQueue(timing);
-      let transfer: Transfer = { bytes: 0, repeating: [] };
+      let transfer: Transfer = { bytes: 0, repeating: [], repeatingKey: "" };
       for (const tier of queue) {
         const own = sumRestoredBytes(tiers[tier]!, timing);
         const { start, person } = enqueue(work[tier]!, own / timing.restoreRate);
-        before[tier] = { bytes: transfer.bytes, repeating: transfer.repeating, start, person, follows };
+        const { bytes, repeating, repeatingKey } = transfer;
+        before[tier] = { bytes, repeating, repeatingKey, start, person, follows };
         const mayRepeat = (tiers[tier]!.backup.success ?? 1) < 1;
         transfer = {
-          bytes: transfer.bytes + own,
-          repeating: mayRepeat ? [...transfer.repeating, tier] : transfer.repeating,
+          bytes: bytes + own,
+          repeating: mayRepeat ? [...repeating, tier] : repeating,
+          repeatingKey: mayRepeat ? `${repeatingKey}${tier}:${own},` : repeatingKey,
         };
       }
     };
@@ -177,9 +181,13 @@ export class TierSimulator {
       const { after } = this.tiers[tier]!;
       const { starts, checks } = ahead[tier]!;
       const awaited = after.map(simulateTier);
-      const { bytes, repeating, start, person, follows } = before[tier] ?? {};
-      const earlier = follows && [identifyTier(this.tiers[follows.tier]!), follows.before.bytes];
-      const queue = `${bytes} ${repeating} ${start} ${person} ${earlier} ${starts} ${checks}`;
+      const { bytes, repeatingKey, start, person, follows } = before[tier] ?? {};
+      const earlier = follows && [
+        identifyTier(this.tiers[follows.tier]!),
+        follows.before.bytes,
+        follows.before.repeatingKey,
+      ];
+      const queue = `${bytes} ${repeatingKey} ${start} ${person} ${earlier} ${starts} ${checks}`;
       const key = `${identifyTier(this.tiers[tier]!)} ${strategies[tier]} ${queue} ${awaited.map(({ id }) => id)}`;
       return getOrCompute(this.known, key, () =>
         this.createTier(tier, strategies[tier]!, before[tier], [
