@@ -60,7 +60,7 @@ interface PlanJobOptions {
   readonly progress?: ProgressCallback;
   /** Adds a cluster's decision map, which takes many more searches. If it is required, a plan that has none is an error. */
   readonly map?: "required" | "ifPossible" | undefined;
-  /** Keeps the figures of a cluster's designs for later plans. */
+  /** Keeps for later plans the figures of a cluster's designs, and all that a table of applications needs for another budget. */
   readonly cache?: DesignCache;
 }
 
@@ -218,12 +218,12 @@ function planInventoryHosts(request: PlanJobRequest): SitePlanOutcome {
   return { kind: "inventoryCapacity", result, hostScenario: document, areTargetsMet: result.total!.verdict === "met" };
 }
 
-function planRecovery(request: PlanJobRequest, { progress }: PlanJobOptions): SitePlanOutcome {
+function planRecovery(request: PlanJobRequest, { progress, cache }: PlanJobOptions): SitePlanOutcome {
   const planned: Omit<SitePlan, "cost"> = request.inventory
     ? planForDisaster(request, request.inventory)
     : {
         result: request.recovery?.tiers?.listsApplications
-          ? planApplications(request)
+          ? planApplications(request, cache?.applications)
           : createRecoveryPlan(request, progress),
       };
   const result = markProvisionedColumns(addColumnUses(planned.result, request.account), request);

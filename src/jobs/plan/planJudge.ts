@@ -11,6 +11,7 @@ import { describeCandidateInputs, recommendRetargeted } from "../../planner/sear
 import type { SearchOutcome } from "../../planner/summarizePlan.js";
 import type { WinningDesign } from "../../results/planResultSchema.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { type ApplicationCache, createApplicationCache } from "./applicationPlan.js";
 
 /** The design that a plan recommends, with its main figures and without its reasons. */
 export interface JudgedDesign extends WinningDesign {
@@ -26,9 +27,14 @@ export interface JudgedDesign extends WinningDesign {
 }
 
 /** The figures of designs. The plans and judges that share one solve no model twice. */
-export type DesignCache = CandidateEvaluator;
+export interface DesignCache extends CandidateEvaluator {
+  readonly applications: ApplicationCache;
+}
 
-export const createDesignCache = (): DesignCache => createCandidateEvaluator();
+export const createDesignCache = (): DesignCache => ({
+  ...createCandidateEvaluator(),
+  applications: createApplicationCache(),
+});
 
 /**
  * Returns the design that `planJob` would recommend for a cluster; null if none meets the requirements.

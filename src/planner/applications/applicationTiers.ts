@@ -44,8 +44,11 @@ function createSizeRounder(sizes: readonly number[]): (bytes: number) => number 
   };
 }
 
-/** Resolves the terms of a site whose applications have a daily backup off site. */
-function resolveTerms(request: PlanRequest): RecoveryTerms {
+/**
+ * Resolves the terms of a site whose applications have a daily backup off site.
+ * @throws InputError
+ */
+export function resolveApplicationTerms(request: PlanRequest): RecoveryTerms {
   const document = readDocument({ ...request, overrides: {} });
   const leavesSiteOut = readDocument(request).needs?.survive === "none";
   const overrides = filterOverrides(request.overrides ?? {}, (path) => !(leavesSiteOut && path === "needs.survive"));
@@ -77,11 +80,11 @@ function rejectIdleRows({ file, tiers }: TierTable, hasTargets: boolean): void {
  */
 export function askApplicationPlan(
   request: PlanRequest,
+  terms: RecoveryTerms,
   table: TierTable,
   recovery: RecoveryRequest,
 ): RecoveryQuestion {
   const prices = table.tiers.flatMap(({ downtimeCost }) => downtimeCost ?? []);
-  const terms = resolveTerms(request);
   const { scenario } = terms;
   const { currency } = scenario.prices;
   if (prices[0] && prices[0].currency !== currency)

@@ -31,11 +31,13 @@ import {
   countOwnedHosts,
   decideRecovery,
   findRestoreRate,
+  findSiteProtections,
   findUnpreparedPlace,
   hasHostsElsewhere,
   type RecoveryDecision,
   type RecoveryQuestion,
   type RecoveryRequest,
+  type SiteProtections,
 } from "./decideRecovery.js";
 import { describePortfolio } from "./describePortfolio.js";
 import { describeProtection, judgeProtection } from "./describeProtection.js";
@@ -47,7 +49,6 @@ import { compareTargets, type Protection } from "./recommendProtection.js";
 import { listRecoveryObligations, warnOfReplacedInterval } from "./recoveryObligations.js";
 import { createStrategyResolver, resolveRecoveryTerms } from "./recoveryTerms.js";
 import { listRecoveryWarnings } from "./recoveryWarnings.js";
-import { assessRestoreOnly } from "./restoreOnly.js";
 import { findTierDataLoss } from "./siteLink.js";
 import { findSiteLossCurve } from "./siteLosses.js";
 import { readServiceTargets, readSiteRansomware } from "./splitStackRequest.js";
@@ -119,11 +120,18 @@ export function askStackRecovery(
   return site instanceof UnparsableFileError ? { problems: [site.problem] } : { site, terms, request };
 }
 
-function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
+/**
+ * Plans the recovery of a site.
+ * @param protections those of this question, or of one that differs only in its budget.
+ */
+export function planRecoveryOfSite(
+  question: RecoveryQuestion,
+  protections: SiteProtections = findSiteProtections(question),
+): RecoveryPlan {
   const { site, terms, request } = question;
   const { scenario } = terms;
-  const decision = decideRecovery(question);
-  const { protection, copies, cost, defaults, createSimulator } = decision;
+  const decision = decideRecovery(question, {}, protections);
+  const { protection, copies, cost, defaults } = decision;
   const { tiers, place, link, decisionHours } = protection.pricing;
   const { people, startRate, restoreRate } = protection.simulator.timing;
   const { currency } = scenario.prices;
@@ -132,8 +140,7 @@ function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
   const ransomware = describeRansomware(decision.ransomware, copies, getRecoveryShare(scenario));
   const ownedHosts = countOwnedHosts(question);
   const hasHosts = hasHostsElsewhere(question);
-  const unprepared = hasHosts ? undefined : createSimulator(findUnpreparedPlace(question));
-  const { restoreOnly, today, isExhaustive } = assessRestoreOnly(createSimulator("second-site"), unprepared, link);
+  const { restoreOnly, today, isExhaustive } = protections.getRestoreOnly();
   const fastDecisionTime =
     decisionHours > 0 ? buildDistribution(defaults.law("declared after", "settings.declaration.takes")).mean : null;
   const inputs = listAssumedInputs(question, decision);
@@ -157,7 +164,7 @@ function planRecoveryOfSite(question: RecoveryQuestion): RecoveryPlan {
   );
   const assumptions = [
     ...inputs,
-    ...(unprepared
+    ...(!hasHosts
       ? createStrategyResolver(
           terms,
           findUnpreparedPlace(question),

@@ -13,7 +13,7 @@ import { createPresetDefaultsTracker } from "../../input/presets/defaultsTracker
 import { DAY, YEAR } from "../../input/units/timeConstants.js";
 import { minBy, sumBy } from "../../kernel/collections.js";
 import { log1p } from "../../kernel/math/deterministicMath.js";
-import { memoize } from "../../kernel/memoize.js";
+import { lazily, memoize } from "../../kernel/memoize.js";
 import { reportStep } from "../../kernel/tasks/workSteps.js";
 import type { SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import type { UsualLosses } from "../../study/cost/lossCurve.js";
@@ -43,6 +43,7 @@ import {
 } from "./recommendProtection.js";
 import type { RecoveryTerms } from "./recoveryTerms.js";
 import { createStrategyResolver } from "./recoveryTerms.js";
+import { assessRestoreOnly } from "./restoreOnly.js";
 import { chooseBackups, findShareOfLogs, type LinkTerms } from "./siteLink.js";
 import { type StretchedCluster, type StretchedTiers, stretchProtection } from "./stretchProtection.js";
 import type { TierOption } from "./tierOptions.js";
@@ -196,19 +197,31 @@ function prepareSimulation(question: RecoveryQuestion, changed: Partial<Recovery
   return { defaults, tiers, link, statedSpeed: stated, restoreRate, createSimulator };
 }
 
+/** The protections of a site before a budget limits them. One value serves all questions that differ only in their budget. */
+export interface SiteProtections {
+  readonly today: MeasuredPlan<TierOption>;
+  readonly places: RecoveryTerms["places"];
+  /** It follows `places`. */
+  readonly atPlaces: readonly PlaceProtections[];
+  /** Simulates a recovery from the present backups: at a second site, and as it would go today. */
+  getRestoreOnly(): ReturnType<typeof assessRestoreOnly>;
+}
+
 /**
- * Decides how to protect each tier, where, and how to keep a clean copy.
+ * Lists the options of each tier, and finds the best protection at each place without a budget.
  * @param changed limits that count as stated, in place of the question's.
  */
-export function decideRecovery(question: RecoveryQuestion, changed: Partial<RecoveryLimits> = {}): RecoveryDecision {
+export function findSiteProtections(
+  question: RecoveryQuestion,
+  changed: Partial<RecoveryLimits> = {},
+): SiteProtections {
   reportStep();
-  const { site, terms, request } = question;
+  const { site, terms } = question;
   const { scenario, recovery, mayTune } = terms;
   const places: RecoveryTerms["places"] = site.spanning ? ["second-site"] : terms.places;
-  const { defaults, tiers, link, statedSpeed, restoreRate, createSimulator } = prepareSimulation(question, changed);
+  const { defaults, tiers, link, createSimulator } = prepareSimulation(question, changed);
   const presets = defaults.unrecorded;
   const mayDecideFaster = mayTune && recovery.declare === undefined && scenario.objectives.rtoFrom !== "declaration";
-  const budget = (scenario.needs?.budget?.perSecond ?? Number.POSITIVE_INFINITY) * YEAR - (request.spent ?? 0);
   const spanningBytes = sumBy(tiers, (tier) => (site.spanning?.has(tier.name) ? sumTierBytes(tier) : 0));
   const hosts = { ...site.hosts, spanningBytes };
   const offers = places.map((place) => {
@@ -223,7 +236,29 @@ export function decideRecovery(question: RecoveryQuestion, changed: Partial<Reco
     );
   });
   const today = findToday(offers.map(([usual]) => usual!));
-  const atPlaces = offers.map((alike) => recommendProtection(alike, today));
+  return {
+    today,
+    places,
+    atPlaces: offers.map((alike) => recommendProtection(alike, today)),
+    getRestoreOnly: lazily(() => {
+      const unprepared = hasHostsElsewhere(question) ? undefined : createSimulator(findUnpreparedPlace(question));
+      return assessRestoreOnly(createSimulator("second-site"), unprepared, link);
+    }),
+  };
+}
+
+/**
+ * Decides how to protect each tier within the budget, where, and how to keep a clean copy.
+ * @param changed limits that count as stated, in place of the question's.
+ */
+export function decideRecovery(
+  question: RecoveryQuestion,
+  changed: Partial<RecoveryLimits> = {},
+  { today, places, atPlaces }: SiteProtections = findSiteProtections(question, changed),
+): RecoveryDecision {
+  const { site, terms, request } = question;
+  const { defaults, link, statedSpeed, restoreRate, createSimulator } = prepareSimulation(question, changed);
+  const budget = (terms.scenario.needs?.budget?.perSecond ?? Number.POSITIVE_INFINITY) * YEAR - (request.spent ?? 0);
   const choose = (some: readonly Protection[]): Protection =>
     some[request.place ? places.indexOf(request.place) : -1] ?? choosePlace(some, request);
   const unlimited = choose(atPlaces.map((one) => one.unlimited));

@@ -169,7 +169,8 @@ export function recommendProtection(
     unlimited: describe({ best: best!, lowerBound, kept: byUrgency }),
     findWithoutTargets() {
       const free = searchPlans(pose([]), { weighsLoss: true, budget: Number.POSITIVE_INFINITY }).best!;
-      const strict = all.find(({ portfolio }) => portfolio === free.problem.portfolio);
+      // The search for the cheapest plan counts the recoveries that `all` has yet to simulate, so this one must not add to them.
+      const strict = pose(byUrgency).find(({ portfolio }) => portfolio === free.problem.portfolio);
       if (!strict) return { best: free, short: byUrgency };
       const times = measurePlan(strict, free.plan).recovery.listRequiredTimes();
       const fallsShort = (option: TierOption, tier: number): boolean =>
