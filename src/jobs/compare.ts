@@ -31,7 +31,8 @@ export const MAX_COMPARED_SERVICES = 1000;
 
 /**
  * Takes designs as they are, with enough copies of each to run the same services.
- * @param names one for each design, such as its file. They tell stacks with the same title apart.
+ * @param names one for each design, such as its file. They tell designs with the same title apart. Clusters that still
+ * look alike are named by the keys in which they differ.
  * @param services default: as many as the largest design runs.
  * @throws InputError
  */

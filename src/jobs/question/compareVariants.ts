@@ -12,15 +12,11 @@ import { findProduct } from "../../platforms/products.js";
 import type { DesignPlaces } from "../../results/comparisonResultSchema.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { toScenarioFields } from "../../scenario/scenarioFields.js";
+import { countCopiesForEqualWorkload } from "../../study/compare/clusterCountForWorkload.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { leadToSameResult } from "../../study/droppedValues/leadToSameResult.js";
 import { listPlacements, placeDesign } from "../compare/placements.js";
-import {
-  type CompareRequest,
-  createRequestForArchitectures,
-  createRequestForDesigns,
-  createRequestForOneService,
-} from "../compare.js";
+import { type CompareRequest, createRequestForArchitectures, createRequestForOneService } from "../compare.js";
 import { resolveDesignOrThrow, withTitleOfDesign } from "../requests/resolveScenarioDesigns.js";
 import { parseStatedDesign, peekStatedDesign, peekStatedScenario, type StatedScenario } from "./statedScenario.js";
 
@@ -84,7 +80,9 @@ export function createRequestForVariants(
     );
     const [contenders, kept] = mergeSingleServers(resolved, variants);
     return nameVariants(
-      isSized || services ? createRequestForDesigns(contenders, [], services) : createRequestForOneService(contenders),
+      isSized || services
+        ? { contenders, work: countCopiesForEqualWorkload(contenders, services) }
+        : createRequestForOneService(contenders),
       kept,
     );
   };

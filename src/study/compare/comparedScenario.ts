@@ -6,6 +6,7 @@ import { deriveRngKeyFromSeed } from "../../kernel/random/namedStreams.js";
 import { usesSimulation } from "../../metrics/solverMetricsResult.js";
 import type { ClusterOrStackResult, ComparedStackResult } from "../../results/comparableResult.js";
 import type { RunResult } from "../../results/runResult.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { withoutEpisodeMethod } from "../method/episodeMethod.js";
 import { type SolverRunOptions, withShareOfRemainingTime } from "../method/solverRunOptions.js";
@@ -14,6 +15,7 @@ import type { ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.
 import { sharesServiceResults } from "../stack/comparedServiceResults.js";
 import { analyzeStackByDecomposition } from "../stack/endToEndMetrics.js";
 import { evaluateStack } from "../stack/evaluateStack.js";
+import { nameByDifferences } from "./nameByDifferences.js";
 
 /** One row of a comparison or sweep before it is evaluated: a single cluster or a stack. */
 export type ComparedScenario = ScenarioWithDesign | ServiceStackWithDesigns;
@@ -90,7 +92,7 @@ function listFingerprints(query: ServiceStackWithDesigns): NonNullable<ComparedS
 /**
  * Gives scenarios other titles if nothing else tells them apart. A stack has no architecture or size to be named by, and
  * a changed copy of a file usually keeps its title.
- * @param names one per scenario, such as its file name.
+ * @param names one per scenario, such as its file name. If they do not tell clusters apart, the keys that differ do.
  */
 export function withDistinctTitles(
   queries: readonly ComparedScenario[],
@@ -101,9 +103,22 @@ export function withDistinctTitles(
     queries.every(isCluster) && isCluster(query)
       ? JSON.stringify([query.scenario.title, query.scenario.architecture, query.scenario.spec.nodes])
       : query.scenario.title;
-  if (names.length !== queries.length || areDistinct(queries.map(identify))) return queries;
-  const titles = areDistinct(names) ? names : names.map((name, i) => `${name} (${i + 1})`);
-  return queries.map((query, i) => ({ ...query, scenario: { ...query.scenario, title: titles[i]! } }));
+  const withTitles = (titles: readonly string[]) =>
+    queries.map((query, i) => ({ ...query, scenario: { ...query.scenario, title: titles[i]! } }));
+  const isAmbiguous = !areDistinct(queries.map(identify));
+  const hasNames = names.length === queries.length;
+  if (hasNames && areDistinct(names)) return isAmbiguous ? withTitles(names) : queries;
+  if (!queries.every(isCluster))
+    return hasNames && isAmbiguous ? withTitles(names.map((name, i) => `${name} (${i + 1})`)) : queries;
+  const scenarios = queries.map(({ scenario }) => scenario);
+  const areAlike = !areDistinct(scenarios.map(({ title, architecture }) => JSON.stringify([title, architecture])));
+  return isAmbiguous || (hasNames && areAlike) ? withTitles(replaceSharedTitles(scenarios)) : queries;
+}
+
+function replaceSharedTitles(scenarios: readonly Scenario[]): string[] {
+  const shared = scenarios.filter((one) => scenarios.filter(({ title }) => title === one.title).length > 1);
+  const names = nameByDifferences(shared).values();
+  return scenarios.map((one) => (shared.includes(one) ? names.next().value! : one.title));
 }
 
 /** Whether a cluster's sites are only the two that its architecture has by default. */
