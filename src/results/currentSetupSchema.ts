@@ -23,6 +23,10 @@ export const currentSetupSchema = z
       .describe(
         "The recoveries whose targets it is not known to meet without those safeguards. Absent if there are none.",
       ),
+    isRecommended: z
+      .boolean()
+      .exactOptional()
+      .describe("True if the recommendation is this design, with the assumed safeguards. Otherwise absent."),
     isContractAssumed: z.boolean().describe("True if its figures include a repair contract that was not stated."),
     slowerContract: stringSchema
       .nullable()

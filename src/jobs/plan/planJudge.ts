@@ -1,5 +1,6 @@
 import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
 import { BoundedCache, getOrCompute } from "../../kernel/memoize.js";
+import { isCurrentDesign } from "../../planner/advice/explanation/assessCurrentSetup.js";
 import { toWinningDesign } from "../../planner/advice/map/decisionMap.js";
 import { formatCandidate } from "../../planner/designs/candidateNames.js";
 import type { CandidateEvaluator } from "../../planner/evaluation/candidateEvaluator.js";
@@ -23,6 +24,8 @@ export interface JudgedDesign extends WinningDesign {
   readonly downtimePerYear: number;
   /** True if no design is sure to meet the targets, and this one lies at a target and probably meets it. */
   readonly isCloseCall: boolean;
+  /** True if it is the design in `needs.today`, with the safeguards that the plan assumes. */
+  readonly isToday: boolean;
 }
 
 /** The figures of designs. The plans and judges that share one solve no model twice. */
@@ -64,7 +67,7 @@ export function createPlanSearch(
 export function createPlanJudge(request: PlanRequest, cache: DesignCache): PlanJudge {
   const search = createPlanSearch(request, cache);
   return (changes) => {
-    const { context, chosen, requirements } = search(changes);
+    const { context, chosen, current, requirements } = search(changes);
     if (!chosen) return null;
     return {
       ...toWinningDesign(chosen.candidate, requirements),
@@ -73,6 +76,7 @@ export function createPlanJudge(request: PlanRequest, cache: DesignCache): PlanJ
       totalCost: conservativeTotalCost(chosen, requirements),
       downtimePerYear: annualDowntime(chosen.metrics),
       isCloseCall: requirements.acceptsCloseCall === true,
+      isToday: isCurrentDesign(current, chosen.candidate),
     };
   };
 }

@@ -15,6 +15,7 @@ import {
   describeReturn,
 } from "../plan/businessCase.js";
 import { listChoiceRows, USUAL_CONTRACT } from "../plan/choiceRows.js";
+import { describeGapInSafeguards } from "../plan/currentSetupText.js";
 import { describeExcludingConstraint, describeNoOption, findRecommendedResult } from "../plan/decision.js";
 import { findTodayId } from "../plan/evaluatedOptions.js";
 import { formatTotalAnnualCost, isDowntimePriced, roundCostParts } from "../plan/planCosts.js";
@@ -72,9 +73,20 @@ function describeRecommendedDesign(plan: PlanSummary): string {
   const { candidate } = plan.recommendation!;
   const design = nameRecommendedDesign(plan);
   if (plan.comparison?.dependsOnPrice) return `${DEPENDS_ON_PRICE} If that is next to nothing, use ${design}.`;
+  if (plan.currentSetup?.isRecommended) return describeKeptDesign(plan, design);
   const { choice } = plan.recommendation!;
   // Neither a job with spares nor a standby in another zone of the site is HA or DR, but both are redundancy.
   return choice === "neither" && candidate.nodes > 1 ? `Use ${design}.` : `${OPENINGS[choice]} ${design}.`;
+}
+
+/** Says that the current setup stays, and whether it meets the targets as the user has stated it. */
+function describeKeptDesign(plan: PlanSummary, design: string): string {
+  const hasTargets = plan.comparison?.targets.length !== 0;
+  if (hasTargets && plan.currentSetup!.verdict === "met")
+    return `What you run today meets your targets: keep ${design}.`;
+  if (hasTargets && describeGapInSafeguards(plan))
+    return `What you run today meets your targets if it has its safeguards: keep ${design}.`;
+  return `Keep what you run today: ${design}.`;
 }
 
 /** Adds to the name of the recommended design where it runs, and a witness that it needs elsewhere. */

@@ -28,14 +28,30 @@ function explainSplitBrainMisses(candidate: PlanCandidate, { objectives }: PlanR
 }
 
 /**
+ * Checks whether a design is the current setup, with the safeguards that the plan assumes. If the user has stated no repair
+ * contract, it may have a slower one than was assumed, since that asks for nothing new.
+ */
+export function isCurrentDesign(current: CurrentDeployment | null, design: PlanCandidate): boolean {
+  const today = current?.candidate;
+  if (!today) return false;
+  if (design.id === today.id) return true;
+  return (
+    (current.onOtherContracts ?? []).some(({ id }) => id === design.id) &&
+    design.scenario.prices.name === today.scenario.prices.name &&
+    findLongestMeanRepair(design) >= findLongestMeanRepair(today)
+  );
+}
+
+/**
  * Separates what the user has stated about the current setup from what the plan assumes.
  * @param shown the candidate whose figures the plan shows for it.
  */
 export function assessCurrentSetup(
   { space: { evaluator }, requirements, chosen }: Search,
-  { asStated, onOtherContracts }: CurrentDeployment,
+  current: CurrentDeployment,
   shown: PlanCandidate,
 ): CurrentSetup {
+  const { asStated, onOtherContracts } = current;
   const assessment = asStated && assessCandidate(evaluator, withOperatingPractices(asStated), requirements);
   const stated = asStated?.safeguards.included.map(({ text }) => text) ?? [];
   const assumedSafeguards = shown.safeguards.included.flatMap(({ text }) => (stated.includes(text) ? [] : text));
@@ -61,6 +77,7 @@ export function assessCurrentSetup(
     why: [...(assessment?.misses.map(({ text, doubt }) => doubt ?? text) ?? []), ...splits],
     assumedSafeguards,
     ...(unconfirmed.length > 0 && { unconfirmed }),
+    ...(next && isCurrentDesign(current, next) && { isRecommended: true }),
     isContractAssumed: onOtherContracts !== undefined,
     slowerContract: isSlower ? next.repairContract : null,
     // A contract costs the same with and without the safeguards.
