@@ -1,8 +1,9 @@
 import { VM_COLUMNS } from "../importers/inventory/machineColumns.js";
 import { QUOTE_COLUMNS } from "../importers/inventory/quoteColumns.js";
 import { findPriceColumn } from "../importers/inventory/quotePrices.js";
+import { APPLICATION_COLUMNS } from "../importers/recovery/applicationColumns.js";
 import { RESTORE_COLUMNS } from "../importers/recovery/restoreTable.js";
-import { statesTiers, TIER_COLUMNS } from "../importers/recovery/tierEntries.js";
+import { findUnknownNames, statesTiers, TIER_COLUMNS } from "../importers/recovery/tierEntries.js";
 import type { RoleRules } from "../importers/tables/assignRoles.js";
 import { ColumnChoices } from "../importers/tables/columnChoices.js";
 import { findTable } from "../importers/tables/findTable.js";
@@ -22,7 +23,9 @@ export async function recognizeTables(files: readonly InputFile[]): Promise<Tabl
     if (find(QUOTE_COLUMNS).some((table) => table.columns.memory && findPriceColumn(table))) return "quotes";
     if (find(VM_COLUMNS).some(({ columns }) => columns.memory ?? columns.totalMemory)) return "subject";
     if (find(TIER_COLUMNS).some(statesTiers)) return "tiers";
-    return find(RESTORE_COLUMNS).some(({ columns }) => columns.size && columns.duration) ? "restores" : "subject";
+    if (find(RESTORE_COLUMNS).some(({ columns }) => columns.size && columns.duration)) return "restores";
+    // Its reader then says which header it does not know.
+    return find<keyof typeof TIER_COLUMNS>(APPLICATION_COLUMNS).some(findUnknownNames) ? "tiers" : "subject";
   };
   return Promise.all(files.map((file) => readSheetsOrNone(file).then(recognize)));
 }

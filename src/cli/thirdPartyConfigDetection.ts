@@ -37,10 +37,12 @@ export async function isThirdPartyConfigFile(file: string): Promise<boolean> {
 /** Without a key that marks it, a longer text is taken for another program's. */
 const MAX_UNMARKED_LENGTH = 100_000;
 
+/** A Markdown file may hold a scenario in a code fence. */
+const hasNameOfTable = (file: string): boolean => TABLE_FILE.test(file) && !file.endsWith(".md");
+
 /** Checks whether a path is a scenario that can be read. */
 export async function isScenarioFile(file: string): Promise<boolean> {
-  // A Markdown file may hold a scenario in a code fence.
-  if (isFolder(file) || (TABLE_FILE.test(file) && !file.endsWith(".md"))) return false;
+  if (isFolder(file) || hasNameOfTable(file)) return false;
   try {
     const { text } = readThirdPartyFile(file);
     readInputText(file);
@@ -96,6 +98,8 @@ export async function importThirdPartyConfigs(flags: Flags, scope: ImportedScena
       hasInventory = true;
       continue;
     }
+    if (hasNameOfTable(file) && !isFolder(file) && readThirdPartyFile(file).text.trim() === "")
+      throw createInputError(file, "is empty; fill it in, or leave it out");
     // A file of only comments is an empty scenario, which flags may fill.
     if (
       !(await isThirdPartyConfigFile(file)) ||

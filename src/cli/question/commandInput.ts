@@ -2,7 +2,7 @@ import type { Flags } from "../../jobs/question/flagValues.js";
 import type { SplitQuestion } from "../../scenario/question/splitQuestion.js";
 
 /** A table, and the flag that takes a table of its kind. */
-export interface FlaggedTable {
+interface FlaggedTable {
   readonly file: string;
   readonly flag: string;
 }

@@ -63,6 +63,15 @@ export const statesCosts = (table: TiersTable): boolean =>
 export const statesTiers = (table: TiersTable): boolean =>
   Boolean(table.columns.tier ?? table.columns.system) && (listTargetColumns(table).length > 0 || statesCosts(table));
 
+/** Finds the column that may hold the names of a table that has targets or costs, but no known header for its names. */
+export function findUnknownNames(table: TiersTable): Column | undefined {
+  const { columns, header } = table;
+  if ((columns.tier ?? columns.system) || (listTargetColumns(table).length === 0 && !statesCosts(table)))
+    return undefined;
+  const isWord = (cell: unknown): boolean => /^\p{L}/u.test(String(cell));
+  return header.find((column) => !table.findUse(column) && column.sample.some(isWord));
+}
+
 /** A row of a table of tiers. */
 export interface TierEntry extends RecoveryTargets, RansomwareTargets {
   readonly row: SheetRow;

@@ -29,6 +29,7 @@ import {
 } from "./applicationColumns.js";
 import { createImpactReader, listImpactColumns, readListedImpacts } from "./impactColumns.js";
 import {
+  findUnknownNames,
   MAX_TIERS,
   readEntries,
   settleNames,
@@ -52,6 +53,8 @@ export interface StatedTier extends RansomwareTargets, ApplicationFacts {
   readonly rto?: number | undefined;
   readonly rpo?: number | undefined;
   readonly downtimeCost?: EscalatingDowntimeCost | undefined;
+  /** Present if the table states that its downtime costs nothing. It then has no `downtimeCost`. */
+  readonly isFree?: true;
   /** The names of the tiers that it waits for. */
   readonly after: readonly string[];
   /** Whether its application can run in two places at once, and so have a running standby. */
@@ -111,8 +114,15 @@ export function readTierTableWithRows(
   // Applications of the same criticality still have servers of their own.
   if (listsApplications && columns.system) delete columns.tier;
   settleNames(table);
+  const unknown = findUnknownNames(table);
+  if (unknown)
+    throw table.createError(
+      table.headerRow,
+      unknown,
+      say`is no known header, and no other column has the names; call it "${listsApplications ? "Application" : "Tier"}"${advice`, or use ${columnChoice(listsApplications ? "system" : "tier", table.identify(unknown))}`}`,
+    );
   table.require({
-    ...(!columns.system && { tier: "Tier" }),
+    ...(!columns.system && (listsApplications ? { system: "Application" } : { tier: "Tier" })),
     ...(listTargetColumns(table).length === 0 && !statesCosts(table) && { rto: "RTO" }),
   });
   settleRivals(table, "downtimeCost", "larger", (column) => (row) => readCost(table, row, column)?.perSecond);
@@ -243,6 +253,11 @@ function readTier(
     const read = readImpacts(row);
     return read.isPriced || read.maxOutage !== undefined ? read : undefined;
   });
+  const downtimeCost = impacts?.isPriced
+    ? impacts.downtimeCost
+    : readOnce(columns.downtimeCost, ({ row }) => readCost(table, row, columns.downtimeCost));
+  const statesCost =
+    impacts?.isPriced || entries.some(({ row }) => /\d/.test(table.readText(row, columns.downtimeCost)));
   return {
     name: entries[0]!.name,
     row: table.describeRow(entries[0]!.row),
@@ -254,9 +269,8 @@ function readTier(
     rpo: readOnce(columns.rpo ?? columns.rto, ({ rpo }) => rpo),
     ransomwareRto: readOnce(columns.ransomwareRto ?? columns.ransomwareRpo, ({ ransomwareRto }) => ransomwareRto),
     ransomwareRpo: readOnce(columns.ransomwareRpo ?? columns.ransomwareRto, ({ ransomwareRpo }) => ransomwareRpo),
-    downtimeCost: impacts?.isPriced
-      ? impacts.downtimeCost
-      : readOnce(columns.downtimeCost, ({ row }) => readCost(table, row, columns.downtimeCost)),
+    downtimeCost,
+    ...(statesCost && !downtimeCost && { isFree: true }),
     runsTwice: readOnce(columns.runsTwice, ({ row }) => readYesNo(table, row, columns.runsTwice)),
     ...(facts && {
       line: entries[0]!.row.line,

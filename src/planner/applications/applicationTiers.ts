@@ -23,6 +23,7 @@ import {
 import type { RecoveryQuestion, RecoveryRequest } from "../recovery/decideRecovery.js";
 import { readDocument } from "../recovery/recoverySelection.js";
 import { type RecoveryTerms, resolveRecoveryTerms } from "../recovery/recoveryTerms.js";
+import { hasOwnCost, shareDowntimeCost } from "../recovery/shareDowntimeCost.js";
 import { describeReplicas } from "../recovery/stackTiers.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import { warnOfDoubts } from "../sizing/purchase/unusedPurchaseInputs.js";
@@ -77,12 +78,17 @@ function rejectIdleRows({ file, tiers }: TierTable, hasTargets: boolean): void {
  */
 export function askApplicationPlan(
   request: PlanRequest,
-  table: TierTable,
+  stated: TierTable,
   recovery: RecoveryRequest,
 ): RecoveryQuestion {
-  const prices = table.tiers.flatMap(({ downtimeCost }) => downtimeCost ?? []);
   const terms = resolveTerms(request);
   const { scenario } = terms;
+  const unpriced = stated.tiers.filter((row) => !hasOwnCost(row));
+  const share = shareDowntimeCost(scenario.downtimeCost, unpriced.length, stated);
+  const withShare = (row: StatedTier): StatedTier =>
+    share && unpriced.includes(row) ? { ...row, downtimeCost: share, isPriced: true } : row;
+  const table = { ...stated, tiers: stated.tiers.map(withShare) };
+  const prices = table.tiers.flatMap(({ downtimeCost }) => downtimeCost ?? []);
   const { currency } = scenario.prices;
   if (prices[0] && prices[0].currency !== currency)
     throw createInputError(
@@ -165,7 +171,9 @@ export function askApplicationPlan(
       ...warnOfDoubts(restoreMessages(table, table.warnings)),
       ...warnOfUnreadTargets(table.unreadTargets ?? [], [], terms),
       ...warnOfUnusedInputs(
-        findUnusedInputs(scenario.statedInputs, { downtimeCost: "each application has its own, in the table" }),
+        findUnusedInputs(scenario.statedInputs, {
+          downtimeCost: !share && "each application has its own, in the table",
+        }),
       ),
       ...flattenAndDropFalsy(
         table.tiers.some(isUnsized) && {

@@ -23,6 +23,7 @@ import { splitByOwnTargets } from "./ownTargets.js";
 import { sizeRecoveryHosts } from "./recoveryHosts.js";
 import type { RecoveryTerms } from "./recoveryTerms.js";
 import { countUsualInstances } from "./serviceMachines.js";
+import { hasOwnCost, shareDowntimeCost } from "./shareDowntimeCost.js";
 import { listStretchedKinds } from "./stretchProtection.js";
 
 /** Lists the running VMs of some clusters, with those that only their hosts report. */
@@ -98,7 +99,14 @@ export function buildInventoryTiers(
         drafts: [{ ...all, ...toOutagePrice(downtimeCost) }],
         ...{ withoutTier: [], warnings: [], downtimeCurrency: downtimeCost?.currency },
       };
-  const { drafts, deviating } = splitByOwnTargets(whole, new Map(members.map((vm) => [vm.system, vm])), table);
+  const unpriced = whole.filter(
+    ({ name, systems }) => systems.length > 0 && !table?.tiers.some((tier) => tier.name === name && hasOwnCost(tier)),
+  );
+  const share = table && shareDowntimeCost(downtimeCost, unpriced.length, table);
+  const priced = whole.map((draft) =>
+    share && unpriced.includes(draft) ? { ...draft, ...toOutagePrice(share) } : draft,
+  );
+  const { drafts, deviating } = splitByOwnTargets(priced, new Map(members.map((vm) => [vm.system, vm])), table);
   if (drafts.length > Math.max(MAX_TIERS, whole.length))
     throw new UnparsableFileError(
       { file: inventory.file },
@@ -132,10 +140,11 @@ export function buildInventoryTiers(
   );
   const unused = findUnusedInputs(terms.scenario.statedInputs, {
     "needs.data.size": !isSizeUsed && `the inventory has the sizes, ${formatBinarySize(storageBytes)} in all`,
-    downtimeCost: table && "each tier has its own, in the column Downtime cost",
+    downtimeCost: table && !share && "each tier has its own, in the column Downtime cost",
   });
   return {
     ...{ ...filled, ...hosts, title: inventory.file, systemKind: "VM", tiers: sortTiers(drafts) },
+    ...(share && { downtimeCurrency: share.currency }),
     ...(factor > 1 && { sizedFor: horizon }),
     spanning: partlyStretched && listStretchedKinds(partlyStretched, createPresetDefaultsTracker(terms.catalog)),
     notes: terms.survive.includes("site") ? hosts.notes : [],
