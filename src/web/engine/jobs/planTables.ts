@@ -1,3 +1,4 @@
+import { sumBy } from "../../../kernel/collections.js";
 import type { DividedQuestion } from "../../../api/ask/askedQuestion.js";
 import { readInventoryInputs, readScenarioInputs } from "../../../api/ask/askPlanning.js";
 import { unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
@@ -38,6 +39,13 @@ function listRows(source: KindedResult, view: View): JobAnswer["list"] {
     : { label: "Runbook", name: "runbook.csv", csv: formatRunbookCsv(recovery) };
 }
 
+/** The steps below the line of a budget lead on to the best plan without one. */
+function findFullCost(source: KindedResult): JobAnswer["fullCost"] {
+  const recovery = source.kind === "recoveryPlan" ? source.result.disasterRecovery : undefined;
+  if (!recovery || !hasPortfolio(recovery)) return undefined;
+  return { amount: sumBy(recovery.portfolio.steps, ({ costPerYear }) => costPerYear), currency: recovery.currency };
+}
+
 /**
  * Answers as `hasim plan` does for applications, a site or a stack.
  * @throws InputError
@@ -50,5 +58,6 @@ export const answerPlan = (text: string, view: View, tables: QuestionTables): Jo
       ...displayAnswer(source, listNamedFields(view)),
       ...reproduceView(text, view),
       list: listRows(source, view),
+      fullCost: findFullCost(source),
     };
   });
