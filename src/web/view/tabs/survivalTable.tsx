@@ -31,7 +31,7 @@ export function SurvivalTable() {
               <tr key={label}>
                 <th scope="row">{label}</th>
                 {cells.map((cell, i) => (
-                  <td key={grid.names[i]}>
+                  <td key={grid.names[i]} data-label={grid.names[i]}>
                     {cell ? (
                       <button
                         type="button"
