@@ -49,7 +49,7 @@ describe("an application on the page", { tags: "chromium" }, () => {
       expect(await findService(page, "web").innerText()).toContain(`back after ${length}`);
       await press(findService(page, "database"));
       expect(await readInnerText(page, ".theatre h2")).toBe("Failover of database");
-      expect(await readInnerText(page, ".outcome b")).toBe(`Failover: node-2 is active after ${length}.`);
+      expect(await readInnerText(page, ".outcome b")).toBe(`Failover to node-2: the service is back after ${length}.`);
 
       await press(findButton(page, "Fail database node-2"));
       expect(await readVerdict(page)).toMatch(/is down for 4h/);

@@ -75,7 +75,10 @@ describe("a failure in an application", () => {
     expect(down).toEqual({ db: 23, web: 23, Users: 23 });
     // The outage spreads from the database, although the web tier has lost a node too.
     expect(effects.map(({ hops }) => hops)).toEqual([1, 0, 2]);
-    expect([play.setting.service, play.outcome.text]).toEqual(["db", "Failover: node-2 is active after 23s."]);
+    expect([play.setting.service, play.outcome.text]).toEqual([
+      "db",
+      "Failover to node-2: the service is back after 23s.",
+    ]);
   });
 
   it("leaves a cluster up while it has enough nodes", () => {

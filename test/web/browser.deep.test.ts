@@ -88,7 +88,7 @@ describe("the page in Chromium", { tags: "chromium" }, () => {
       const page = await openPage(chromium, DEFAULT_PAGE_URL, display);
       await press(findButton(page, "Step back"));
       await press(findButton(page, "power off node-1 (active)"));
-      const [, seconds] = /node-2 is active after ([\d.]+)s/.exec(await readInnerText(page, ".outcome b"))!;
+      const [, seconds] = /node-2: the service is back after ([\d.]+)s/.exec(await readInnerText(page, ".outcome b"))!;
       // The third heartbeat is missed after 2 to 3 s, and the failover takes 5 s.
       expect(Math.floor(Number(seconds))).toBe(7);
       for (let step = 0; step < 4; step++) await press(findButton(page, "Step forward"));

@@ -10,6 +10,7 @@ import {
   unwrapOrThrowInputError,
 } from "../../input/diagnostics/inputError.js";
 import { quoteValueForMessage } from "../../input/diagnostics/inputProblem.js";
+import { getPreset } from "../../input/presets/defaultsTracker.js";
 import { resolveClusterOrStackOrThrow } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { evenSplitPartSize } from "../../kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../platforms/registry.js";
@@ -23,7 +24,12 @@ import { getsUsualSafeguards } from "../../scenario/safeguards/namedDesign.js";
 import { serializeScenario } from "../../scenario/serializeScenario.js";
 import { SET_PATH_PREFIX } from "../forms/defaultFields.js";
 import { getFencing } from "./diagramModel.js";
-import { parseScenarioOrThrow, parseScenarioUnvalidated, type UnvalidatedScenarioObject } from "./parseScenarioText.js";
+import {
+  parseOverriddenScenario,
+  parseScenarioOrThrow,
+  parseScenarioUnvalidated,
+  type UnvalidatedScenarioObject,
+} from "./parseScenarioText.js";
 
 /** A control for one design setting: a list of options, a slider, or a text field in scenario notation. */
 export interface DesignSettingControl {
@@ -44,14 +50,34 @@ const NONE = "none";
 const TYPICAL = "not set";
 const WITNESS = "majority with a witness";
 const WAIVE_FIELD = "needs.safeguards.waive";
+const TARGET_FIELDS = [
+  { name: "objectives.rto", label: "Back within (RTO)", hint: "such as 5min" },
+  { name: "objectives.rpo", label: "Data loss (RPO)", hint: "such as 1min" },
+  { name: "objectives.availability", label: "Availability target", hint: "such as 99.95%" },
+];
 /** The fields that a stack sets once at its top level, not per service. */
-const STACK_LEVEL_FIELDS = ["seed", "downtimeCost", "environment", "scope", "safeguards", WAIVE_FIELD];
+const STACK_LEVEL_FIELDS = [
+  "seed",
+  "downtimeCost",
+  "environment",
+  "scope",
+  "safeguards",
+  WAIVE_FIELD,
+  ...TARGET_FIELDS.map(({ name }) => name),
+];
+
+/** Stands in place of a file's name before the reason why a control was not changed. */
+export const NOT_APPLIED = "Setting not applied:";
 
 /** Returns the number of seconds of silence after which a node is declared dead. */
 export function getDetectionTimeout({ experiment }: Scenario): number {
   const { heartbeats, detection } = experiment!;
   return Number((heartbeats ? heartbeats.every * heartbeats.misses : detection.mean).toPrecision(6));
 }
+
+/** Builds the controls for the targets, which are those of the whole scenario. */
+export const buildTargetControls = (root: UnvalidatedScenarioObject): DesignSettingControl[] =>
+  TARGET_FIELDS.map((field) => ({ ...field, value: formatInline(getValueAtPath(root, field.name.split("."))) }));
 
 /** Builds the controls for the displayed cluster, with the five most important first. */
 export function buildDesignControls(
@@ -93,7 +119,8 @@ export function buildDesignControls(
   const sites = listSitesWithNodes(spec.sites ?? []).length;
   const beat = experiment!.heartbeats?.every ?? 1;
   const defaultQuorum = design.majorityDecides ? "majority" : NONE;
-  const quorum = cluster.quorum?.witness ? WITNESS : (spec.quorum?.policy ?? defaultQuorum);
+  const quorum = spec.quorum?.policy ?? defaultQuorum;
+  const hasWitness = quorum === "majority" && spec.quorum?.witness !== undefined;
   const settings = platform ? Object.keys(getPlatform(platform.name).settings.shape) : [];
   return [
     choice("architecture", "Architecture", architecture, architectures),
@@ -114,11 +141,12 @@ export function buildDesignControls(
       disabledReason: platform && "set by the platform; see More settings",
     },
     choice("environment", "Environment", root.environment ?? TYPICAL, [TYPICAL, ...HOSTING_ENVIRONMENT_NAMES]),
-    choice("quorum", "Quorum", quorum, [defaultQuorum, "majority", WITNESS]),
+    choice("quorum", "Quorum", hasWitness ? WITNESS : quorum, [defaultQuorum, "majority", WITNESS]),
     choice("fencing", "Fencing", getFencing(spec), [NONE, "self-fencing", "on"]),
     choice("safeguards", "Usual safeguards", scenario.hasUsualSafeguards ? "yes" : "no", ["no", "yes"]),
     ...(scenario.hasUsualSafeguards ? [field(WAIVE_FIELD, "Safeguards to waive", "such as backup")] : []),
     { ...field("mtbf", "MTBF of a node", "such as 2y"), value: formatInline(getStatedMtbf(cluster)) },
+    { ...field("mttr", "Repair time (MTTR)", "such as 4h"), value: formatInline(getStatedMttr(cluster)) },
     field("failover", "Failover time"),
     field("restartTime", "Restart time"),
     field("coverage", "Failover success rate"),
@@ -139,6 +167,7 @@ export function buildDesignControls(
         ]
       : []),
     field("repairContract", "Repair contract"),
+    ...buildTargetControls(root),
     field("downtimeCost", "Downtime cost", "such as $500/min"),
     field("seed", "Random seed", "1"),
     field(ANY_KEY, "Any key or default", "such as failures.os.mtbf=2y"),
@@ -146,11 +175,17 @@ export function buildDesignControls(
   ];
 }
 
-/** Returns the MTBF of a cluster whose nodes have one failure mode, which is how `--mtbf` writes it. */
-function getStatedMtbf({ mtbf, node }: UnvalidatedScenarioObject): unknown {
+/** Returns the failure mode of a cluster whose nodes have only one, which is how `--mtbf` writes it. */
+function findOnlyFailureMode({ node }: UnvalidatedScenarioObject): UnvalidatedScenarioObject | undefined {
   const modes: UnvalidatedScenarioObject[] = Object.values(node?.failures ?? {});
-  return mtbf ?? (modes.length === 1 ? modes[0]?.mtbf : undefined);
+  return modes.length === 1 ? modes[0] : undefined;
 }
+
+const getStatedMtbf = (cluster: UnvalidatedScenarioObject): unknown =>
+  cluster.mtbf ?? findOnlyFailureMode(cluster)?.mtbf;
+
+const getStatedMttr = (cluster: UnvalidatedScenarioObject): unknown =>
+  findOnlyFailureMode(cluster)?.mttr ?? cluster.mttr ?? cluster.node?.mttr;
 
 /** Writes a value for a text field. Of a distribution that states its mean, that is enough. */
 function formatInline(value: unknown = ""): string {
@@ -182,6 +217,15 @@ const createSelfFencingQuorum = (nodes: number, witness: object | undefined = no
   ...{ policy: "majority", stop: "immediate" },
   ...(witness && { witness }),
 });
+
+/** Gives a node that has lost quorum the default time to stop. The usual safeguards would stop it at once, unless that is stated. */
+function declineSelfFencing(cluster: UnvalidatedScenarioObject, { hasUsualSafeguards, spec }: Scenario): void {
+  if (cluster.quorum?.stop) delete cluster.quorum.stop;
+  const quorum = cluster.quorum ?? spec.quorum?.policy;
+  const fields = typeof quorum === "string" ? { policy: quorum } : quorum;
+  if (!hasUsualSafeguards || !fields || fields.policy === NONE) return;
+  cluster.quorum = { ...fields, stop: getPreset(loadPresetCatalog(), "quorum.stop").value };
+}
 
 /** The setters for controls that do not map to a single field. `now` is the scenario currently being played. */
 const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, value: string, now: Scenario) => void>> = {
@@ -217,18 +261,34 @@ const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, valu
         }
       : `${value}s`;
   },
-  quorum(cluster, value) {
+  quorum(cluster, value, now) {
+    if (value === NONE) {
+      cluster.quorum = now.hasUsualSafeguards ? { policy: NONE } : undefined;
+      return;
+    }
+    const stop = cluster.quorum?.stop;
+    // The usual safeguards would add a witness.
+    const noWitness = now.hasUsualSafeguards ? NONE : undefined;
     cluster.quorum =
-      value === NONE ? undefined : value === WITNESS ? { policy: "majority", witness: {} } : { policy: value };
+      value === WITNESS ? { policy: "majority", witness: {}, stop } : { policy: value, witness: noWitness, stop };
+    if (cluster.fencing === false && stop === undefined) declineSelfFencing(cluster, now);
+  },
+  mttr(cluster, value) {
+    // These would take precedence, or state it twice.
+    delete findOnlyFailureMode(cluster)?.mttr;
+    remove(cluster, ["node", "mttr"]);
+    setField(cluster, "mttr", value);
   },
   mtbf(cluster, value) {
     if (value.trim() === "" && getStatedMtbf(cluster) !== undefined) remove(cluster, ["node", "failures"]);
     setField(cluster, "mtbf", value);
   },
-  fencing(cluster, value, { spec }) {
-    cluster.fencing = value === "on" ? {} : undefined;
-    if (value === "self-fencing") cluster.quorum = createSelfFencingQuorum(spec.nodes, cluster.quorum?.witness);
-    else if (value === NONE && cluster.quorum?.stop) delete cluster.quorum.stop;
+  fencing(cluster, value, now) {
+    // The usual safeguards would add a section that is only left out.
+    const noFencing = now.hasUsualSafeguards ? false : undefined;
+    cluster.fencing = value === "on" ? {} : noFencing;
+    if (value === "self-fencing") cluster.quorum = createSelfFencingQuorum(now.spec.nodes, cluster.quorum?.witness);
+    else if (value === NONE) declineSelfFencing(cluster, now);
   },
   safeguards(root, value) {
     root.safeguards = value === "yes";
@@ -242,7 +302,7 @@ const SETTERS: Readonly<Record<string, (cluster: UnvalidatedScenarioObject, valu
   /** Prevents split brain: only a majority continues, and only after the other nodes are fenced. */
   guard(cluster, _, { spec }) {
     cluster.quorum = createSelfFencingQuorum(spec.nodes);
-    cluster.fencing ??= {};
+    cluster.fencing ||= {};
   },
 };
 
@@ -271,7 +331,7 @@ function setAnyKey(text: string, setting: string): string {
 export function writeOverrides(text: string, overrides: ScenarioOverrides): string {
   const parsed = unwrapOrThrowInputError(parseScenario(text, "", loadPresetCatalog(), overrides));
   resolveClusterOrStackOrThrow(parsed);
-  const { expect, ...root } = parsed.document as UnvalidatedScenarioObject;
+  const { expect, ...root } = parseOverriddenScenario(text, overrides);
   return serializeScenario(root, text);
 }
 
@@ -319,9 +379,7 @@ export function applyDesignControlToScenario(
         .flatMap(({ path }) => path.split(/\W+/))
         .find((key) => isDroppable(key) && cluster[key] !== undefined);
       if (unsupported === undefined)
-        throw new InputError(
-          problems.map((problem) => ({ ...problem, file: "Setting not applied:", line: undefined })),
-        );
+        throw new InputError(problems.map((problem) => ({ ...problem, file: NOT_APPLIED, line: undefined })));
       delete cluster[unsupported];
       dropped.push(unsupported);
     }

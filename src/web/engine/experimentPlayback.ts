@@ -3,8 +3,6 @@ import { ARCHITECTURES } from "../../architectures/registry.js";
 import { TIMELINE_STATE_LABELS } from "../../cluster/trace/timelineStates.js";
 import { formatTraceSubject } from "../../cluster/trace/traceEvent.js";
 import { catchInputProblems, extractInputProblems } from "../../input/diagnostics/inputError.js";
-import { formatDuration } from "../../input/units/duration.js";
-import { formatPercent } from "../../input/units/fraction.js";
 import { formatForInput } from "../../input/units/parseNumber.js";
 import {
   resolveClusterOrStackOrThrow,
@@ -13,8 +11,6 @@ import {
 } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { getPlatform } from "../../platforms/registry.js";
 import { formatEventKind } from "../../report/drill/drillLabels.js";
-import { describeCollapse } from "../../report/drill/overloadText.js";
-import { capitalize } from "../../report/format/labels.js";
 import { summarizeOutcome } from "../../report/shortAnswer/summarizeOutcome.js";
 import { type ChaosExperimentResult, type DrillTimelineEvent, drillResultSchema } from "../../results/drillResult.js";
 import { formatJson, toPublicJson } from "../../results/json.js";
@@ -32,9 +28,15 @@ import type { PlaybackScenarioAndFaults, ScheduledFault } from "../shareLink.js"
 import { type ApplicationDiagram, buildApplicationDiagram } from "./application/applicationDiagram.js";
 import type { DirectOutage } from "./application/directOutages.js";
 import type { DownVerdict } from "./application/permanentOutages.js";
-import { buildDesignControls, type DesignSettingControl, getDetectionTimeout } from "./designControls.js";
+import {
+  buildDesignControls,
+  buildTargetControls,
+  type DesignSettingControl,
+  getDetectionTimeout,
+} from "./designControls.js";
 import { buildClusterDiagram, type ClusterDiagram } from "./diagramModel.js";
 import { parseScenarioOrThrow, parseScenarioUnvalidated, type UnvalidatedScenarioObject } from "./parseScenarioText.js";
+import { classifyPlayedOutcome, type PlayedOutcome } from "./playedOutcome.js";
 import { showRecoveryPlace } from "./recoveryPlace.js";
 import { describeSiteLoss, hasSecondPlace } from "./siteLossFault.js";
 
@@ -156,12 +158,25 @@ export function simulateExperimentPlayback(
     isSplitBrainGuarded: cluster.quorum?.policy === "majority" && diagram.fencing === "on",
     timeout: getDetectionTimeout(scenario),
     outcome: classifyPlayedOutcome(result),
-    controls: clusters[0] === PLACEHOLDER_CLUSTER ? [] : buildDesignControls(scenario, cluster, root),
+    controls:
+      clusters[0] === PLACEHOLDER_CLUSTER ? buildTargetControls(root) : buildDesignControls(scenario, cluster, root),
     notes: (result.warnings ?? [])
       .filter(({ code }) => code !== USUAL_SAFEGUARDS_CODE)
       .map((warning) => `Warning: ${wordForPage(warning, [])}.`),
   };
   return showRecoveryPlace(play, scenario);
+}
+
+/**
+ * Returns the controls of a scenario's cluster, or of that of a service, without playing it.
+ * @throws InputError
+ */
+export function listDesignControls(text: string, service: string | undefined): DesignSettingControl[] {
+  const root = parseScenarioUnvalidated(text);
+  const clusters = listClusters(parseScenarioOrThrow(text).scenario, root);
+  if (clusters[0] === PLACEHOLDER_CLUSTER) return buildTargetControls(root);
+  const { cluster } = clusters.find((entry) => entry.service === service) ?? clusters[0];
+  return buildDesignControls(buildExperiment(cluster, { scenario: text }).scenario, cluster, root);
 }
 
 /** How long a playback shows a service running after a recovery that would have ended it. */
@@ -259,57 +274,4 @@ function measureOutage(cluster: UnvalidatedScenarioObject, setting: PlaybackScen
     seconds: isStillDown ? Number.POSITIVE_INFINITY : seconds,
     impairedSeconds: recoveredAfter ?? Number.POSITIVE_INFINITY,
   };
-}
-
-/** What the last injected fault led to. */
-interface PlayedOutcome {
-  readonly kind: "split brain" | "collapse" | "failover" | "no failover";
-  readonly text: string;
-  /** For a collapse: the queue limit that prevents it, if one does. */
-  readonly queueLimit?: number | undefined;
-}
-
-function classifyPlayedOutcome(result: ChaosExperimentResult): PlayedOutcome {
-  const { faults, timeline, lanes, requests, overload } = result;
-  const { at = 0, target = "", detectedAfter = null, recoveredAfter = 0 } = faults.at(-1) ?? {};
-  const split = lanes.flatMap(({ spans }) => spans).find(({ state, to }) => state === "two at once" && to > at);
-  if (split)
-    return {
-      kind: "split brain",
-      text: `Split brain: two nodes accept writes for ${formatDuration(split.to - split.from)}.`,
-    };
-  const collapse = describeCollapse(result);
-  if (collapse) {
-    const remedy = overload!.remedies.find(
-      ({ change, collapseProbability }) => change === "queueLimit" && !collapseProbability,
-    );
-    return { kind: "collapse", text: `${capitalize(collapse)}.`, queueLimit: remedy?.value };
-  }
-  const targets = target.split(", ");
-  const since = timeline.filter((event) => event.at >= at);
-  const successor = since.find(({ what, subject }) => what === "restored" && !targets.includes(subject));
-  if (successor)
-    return {
-      kind: "failover",
-      text: `Failover: ${successor.subject} is active after ${formatDuration(successor.at - at)}.`,
-    };
-  const noFailover = (text: string): PlayedOutcome => ({ kind: "no failover", text });
-  if (target === "") return noFailover("The fault has no effect, because no node matches its target.");
-  if (recoveredAfter === null) return noFailover("The service does not recover.");
-  if (recoveredAfter === 0) {
-    const affected = requests.findLast(
-      ({ to, offered, failed, queued }) => to > at && failed + queued > 1e-9 * offered,
-    );
-    return noFailover(
-      affected
-        ? `Some requests fail or are queued in the first ${formatDuration(affected.to - at)} after the fault.`
-        : "The service stays up, and no requests fail.",
-    );
-  }
-  const after = formatDuration(recoveredAfter);
-  const errors = overload ? ` ${formatPercent(result.errorRate.mean!, 2)} of all requests fail.` : "";
-  if (detectedAfter === null) return noFailover(`No failover: the fault ends after ${after}, before it is detected.`);
-  return noFailover(
-    `The fault is detected after ${formatDuration(detectedAfter)}, and the service recovers after ${after}.${errors}`,
-  );
 }

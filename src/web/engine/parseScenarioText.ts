@@ -1,6 +1,9 @@
 import { loadPresetCatalog } from "../../api/presetCatalog.js";
 import { unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
+import { parseYesOrNo } from "../../input/document/coerceScalar.js";
 import type { ParsedValidScenario } from "../../jobs/requests/resolveScenarioDesigns.js";
+import { getValueAtPath, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { declinesWitness } from "../../scenario/completeQuorum.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 
@@ -14,8 +17,33 @@ export type UnvalidatedScenarioObject = Record<string, any>;
 /** The style in which the command line prints to a pipe. */
 export const PLAIN_TEXT_STYLE = { color: false, width: 80 };
 
-export const parseScenarioUnvalidated = (text: string): UnvalidatedScenarioObject =>
-  JSON.parse(JSON.stringify(parseAndNormalizeScenario(text, "", loadPresetCatalog()).data));
+/** The sections that the usual safeguards add, unless a cluster says no to them. */
+const SAFEGUARD_SECTIONS = ["fencing", "storage", "replication", "backup"];
+
+/** Writes into a cluster what it declines. Normalizing leaves that out, so the usual safeguards would add it again. */
+function restoreDeclined(cluster: UnvalidatedScenarioObject, written: unknown): void {
+  for (const key of SAFEGUARD_SECTIONS)
+    if (parseYesOrNo(getValueAtPath(written, [key])) === false) cluster[key] ??= false;
+  if (declinesWitness(written)) {
+    const quorum = typeof cluster.quorum === "string" ? { policy: cluster.quorum } : cluster.quorum;
+    cluster.quorum = { ...quorum, witness: quorum?.witness ?? "none" };
+  }
+}
+
+/** Returns data that means the same as a scenario's text with these flags. */
+export function parseOverriddenScenario(text: string, overrides: ScenarioOverrides): UnvalidatedScenarioObject {
+  const { data, stated } = parseAndNormalizeScenario(text, "", loadPresetCatalog(), overrides);
+  const root: UnvalidatedScenarioObject = JSON.parse(JSON.stringify(data));
+  if (!root?.safeguards) return root;
+  for (const written of [stated?.written, stated?.after]) {
+    restoreDeclined(root, written);
+    for (const [name, service] of Object.entries<UnvalidatedScenarioObject>(root.stack?.services ?? {}))
+      restoreDeclined(service, getValueAtPath(written, ["stack", "services", name]));
+  }
+  return root;
+}
+
+export const parseScenarioUnvalidated = (text: string): UnvalidatedScenarioObject => parseOverriddenScenario(text, {});
 
 /**
  * Parses a scenario's text.

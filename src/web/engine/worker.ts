@@ -11,9 +11,9 @@ import { omitUnreadText } from "../../scenario/omitUnreadText.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { wordForPage } from "../forms/wordForPage.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
+import { changeDesign } from "./changeDesign.js";
 import { drawChart, writeChart, writeReport } from "./charts/drawResult.js";
 import { findConfigText, importConfigFiles, reviewConfigFiles } from "./configFiles.js";
-import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "./jobs/buy.js";
 import { answerComparison } from "./jobs/compare.js";
@@ -38,7 +38,7 @@ const CALLS = {
   /** Returns once the worker has started and answered all earlier calls. */
   ping: (): void => {},
   simulateExperimentPlayback,
-  applyControlToScenarioText: applyDesignControlToScenario,
+  applyControlToScenarioText: changeDesign,
   computeQuickMetrics,
   computeRefinedMetrics,
   computeWebAvailabilityMetrics: computeDisplayedMetrics,
