@@ -41,6 +41,10 @@ const GROUP_GAP = 8;
 const PADDING = 4;
 const BAR_HEIGHT = 9;
 const MAX_NAME_WIDTH = 136;
+const BAND_GAP = 16;
+
+/** The most of a narrow chart's width that the names take. */
+const MAX_NAME_SHARE = 0.36;
 
 /** A bar that is split into parts takes this many shares of the spare width. */
 const SPLIT_BAR_WEIGHT = 6;
@@ -59,20 +63,39 @@ const wrap = (text: string, width: number, isBold = false): string[] =>
 const stack = (lines: readonly string[], x: number, top: number) =>
   lines.map((text, i) => ({ text, x, y: top + (i + 0.5) * LABEL_LINE_HEIGHT }));
 
-/** Gives each column the width of its figures, and an equal share of the rest. If they do not fit, they are wrapped. */
-function placeColumns(groups: readonly OverviewGroup[], start: number): PlacedColumn[][] {
-  const all = groups.flatMap(({ columns }) => columns);
-  const room = MAX_CHART_WIDTH - start - GROUP_GAP * groups.length - GAP * (all.length - groups.length);
-  const measure = (split: (text: string) => string[]): number[] =>
-    groups.flatMap(({ title, columns }) => {
-      const ofTitle = Math.max(...title.split(" ").map((word) => estimateTextWidth(word, SMALL_FONT_SIZE, true)));
-      return columns.map((column) => {
-        const texts = [...column.title.split(" "), ...column.cells.flatMap(({ text }) => split(text))];
-        return Math.max(ofTitle / columns.length, measureWidestLabel(texts) + 2 * PADDING);
-      });
+/** Returns the width that each column needs for the pieces into which `split` cuts its figures. */
+const measureColumns = (groups: readonly OverviewGroup[], split = (text: string) => [text]): number[] =>
+  groups.flatMap(({ title, columns }) => {
+    const ofTitle = Math.max(...title.split(" ").map((word) => estimateTextWidth(word, SMALL_FONT_SIZE, true)));
+    return columns.map((column) => {
+      const texts = [...column.title.split(" "), ...column.cells.flatMap(({ text }) => split(text))];
+      return Math.max(ofTitle / columns.length, measureWidestLabel(texts) + 2 * PADDING);
     });
-  const whole = measure((text) => [text]);
-  const needs = sum(whole) <= room ? whole : measure((text) => text.split(/ (?=[a-z])/));
+  });
+
+const splitAtWords = (text: string): string[] => text.split(/ (?=[a-z])/);
+
+const sumGaps = (groups: readonly OverviewGroup[]): number =>
+  sumBy(groups, ({ columns }) => GROUP_GAP + GAP * (columns.length - 1));
+
+/** Distributes the groups over as few bands as fit a width. The bands stand below each other, each with a row for every design. */
+function splitIntoBands(groups: readonly OverviewGroup[], width: number): OverviewGroup[][] {
+  const bands: OverviewGroup[][] = [];
+  for (const group of groups) {
+    const longer = [...(bands.at(-1) ?? []), group];
+    const fits = sum(measureColumns(longer, splitAtWords)) + sumGaps(longer) <= width;
+    if (fits && bands.length > 0) bands.at(-1)!.push(group);
+    else bands.push([group]);
+  }
+  return bands;
+}
+
+/** Gives each column the width of its figures, and an equal share of the rest. If they do not fit, they are wrapped. */
+function placeColumns(groups: readonly OverviewGroup[], start: number, end: number): PlacedColumn[][] {
+  const all = groups.flatMap(({ columns }) => columns);
+  const room = end - start - sumGaps(groups);
+  const whole = measureColumns(groups);
+  const needs = sum(whole) <= room ? whole : measureColumns(groups, splitAtWords);
   const weights = all.map(({ cells }) => (cells.some(({ parts }) => parts) ? SPLIT_BAR_WEIGHT : 1));
   const spare = room - sum(needs);
   const widths = needs.map((need, i) => need + spare * (spare > 0 ? weights[i]! / sum(weights) : 1 / all.length));
@@ -103,17 +126,18 @@ function createScale(columns: readonly OverviewColumn[], scale: OverviewColumn["
   return (value) => (isLog ? log(value / start) / log(end / start) : value / end);
 }
 
-/** Draws the titles of the groups and of their columns, and returns their height. */
+/** Draws the titles of the groups and of their columns from `top` down, and returns where they end. */
 function drawHeader(
   groups: readonly OverviewGroup[],
   placed: readonly PlacedColumn[][],
-): { shapes: DiagramShapes[]; height: number } {
+  top: number,
+): { shapes: DiagramShapes[]; bottom: number } {
   const spans = placed.map((columns) => ({ left: columns[0]!.left, right: columns.at(-1)!.right }));
   const titles = groups.map(({ title, columns: [first] }, i) => {
     const isLog = first!.scale === "downtime" && hasLogScale(placed.flat());
     return flattenAndDropFalsy(wrap(title, spans[i]!.right - spans[i]!.left, true), isLog && "(log scale)");
   });
-  const ruleAt = LABEL_LINE_HEIGHT * Math.max(...titles.map(({ length }) => length)) + GAP;
+  const ruleAt = top + LABEL_LINE_HEIGHT * Math.max(...titles.map(({ length }) => length)) + GAP;
   const columns = placed.flat();
   const subtitles = columns.map(({ title, target, limit, left, right }) =>
     flattenAndDropFalsy(
@@ -121,10 +145,10 @@ function drawHeader(
       target ? `target ${target}` : limit && `${limit.name} ${formatRoughDuration(limit.value)}`,
     ).flatMap((text) => wrap(text, right - left)),
   );
-  const height = ruleAt + LABEL_LINE_HEIGHT * Math.max(...subtitles.map(({ length }) => length)) + 2 * GAP;
+  const bottom = ruleAt + LABEL_LINE_HEIGHT * Math.max(...subtitles.map(({ length }) => length)) + 2 * GAP;
   const center = ({ left, right }: { readonly left: number; readonly right: number }): number => (left + right) / 2;
   return {
-    height,
+    bottom,
     shapes: [
       {
         labels: titles.flatMap((lines, i) =>
@@ -202,11 +226,22 @@ function describeScales({ unit }: StackComparisonResult, designs: readonly Compa
   return `Estimated costs${work}${load}${losses}.${work && " Downtime is per service."}`;
 }
 
-/** Draws the key to the parts of the totals that some design has, on one line. */
-function drawPartsKey([costs]: readonly OverviewColumn[], top: number, lostPlace = "site"): DiagramShapes[] {
+/** Draws the key to the parts of the totals that some design has, and counts its lines. */
+function drawPartsKey(
+  [costs]: readonly OverviewColumn[],
+  start: number,
+  width: number,
+  lostPlace = "site",
+): { shapes: DiagramShapes[]; lines: number } {
   let left = 0;
-  return nameTotalParts(lostPlace).flatMap((text, i): DiagramShapes[] => {
+  let lines = 0;
+  const shapes = nameTotalParts(lostPlace).flatMap((text, i): DiagramShapes[] => {
     if (!costs!.cells.some(({ parts }) => parts?.[i])) return [];
+    if (lines === 0 || left + BAR_HEIGHT + PADDING + estimateTextWidth(text, SMALL_FONT_SIZE) > width) {
+      left = 0;
+      lines++;
+    }
+    const top = start + (lines - 1) * (LABEL_LINE_HEIGHT + GAP);
     const box = { left, right: left + BAR_HEIGHT, top, bottom: top + BAR_HEIGHT };
     left = box.right + PADDING + estimateTextWidth(text, SMALL_FONT_SIZE) + 2 * GROUP_GAP;
     return [
@@ -214,73 +249,106 @@ function drawPartsKey([costs]: readonly OverviewColumn[], top: number, lostPlace
       { labels: [{ text, x: box.right + PADDING, y: top + BAR_HEIGHT / 2 }], mark: { align: "left" } },
     ];
   });
+  return { shapes, lines };
+}
+
+/** What stands before the cells of a design. */
+interface RowLabel {
+  readonly name: readonly string[];
+  readonly count: string;
+  readonly isChosen: boolean;
+}
+
+/** Lays out the header and the rows of one band, from `start` down. */
+function layOutBand(
+  groups: readonly OverviewGroup[],
+  labels: readonly RowLabel[],
+  nameWidth: number,
+  width: number,
+  start: number,
+) {
+  const placed = placeColumns(groups, nameWidth, width);
+  const columns = placed.flat();
+  const header = drawHeader(groups, placed, start);
+  const heights = labels.map(({ name }, row) => {
+    const cellLines = columns.map(
+      ({ cells, scale, left, right }) => wrap(cells[row]!.text, right - left).length + (scale ? 1 : 0),
+    );
+    return LABEL_LINE_HEIGHT * Math.max(name.length + 1, ...cellLines) + 2 * PADDING;
+  });
+  const rows = labels.map(({ name, count, isChosen }, row) => {
+    const top = header.bottom + sumBy(heights.slice(0, row), (height) => height + GAP);
+    const bottom = top + heights[row]!;
+    const lines = stack([...name, count], PADDING, (top + bottom - (name.length + 1) * LABEL_LINE_HEIGHT) / 2);
+    const cells = drawCells(columns, row, top, bottom);
+    return { top, bottom, isChosen, name: lines.slice(0, -1), count: lines.at(-1)!, cells };
+  });
+  return { header, rows, bottom: rows.at(-1)!.bottom };
 }
 
 /**
  * Creates the main chart of a comparison: a row for each design, with its cost, what a failed server and a lost site do to
  * it, and its downtime. The cells carry the verdicts on the targets.
+ * @param width in pixels. If it is less than on paper, the columns that do not fit continue below.
  */
-export function createComparisonOverviewChart(comparison: StackComparisonResult): Chart {
+export function createComparisonOverviewChart(comparison: StackComparisonResult, width = MAX_CHART_WIDTH): Chart {
   const designs = listShownDesigns(comparison);
   const chosen = findRecommendedRow(comparison);
-  const names = designs.map((design, i) => wrap(labelRow(design, i === chosen), MAX_NAME_WIDTH, i === chosen));
-  const counts = designs.map(
-    (design) => `${formatServerCount(design)} ${design.purchase.nodes > 1 ? "servers" : "server"}`,
+  const maxNameWidth = Math.min(MAX_NAME_WIDTH, MAX_NAME_SHARE * width);
+  const labels = designs.map(
+    (design, i): RowLabel => ({
+      name: wrap(labelRow(design, i === chosen), maxNameWidth, i === chosen),
+      count: `${formatServerCount(design)} ${design.purchase.nodes > 1 ? "servers" : "server"}`,
+      isChosen: i === chosen,
+    }),
   );
-  const nameWidth = Math.max(
-    measureWidestLabel(counts),
-    ...names.flatMap((lines, i) => lines.map((line) => estimateTextWidth(line, SMALL_FONT_SIZE, i === chosen))),
-  );
+  const nameWidth =
+    PADDING +
+    Math.max(
+      measureWidestLabel(labels.map(({ count }) => count)),
+      ...labels.flatMap(({ name, isChosen }) => name.map((line) => estimateTextWidth(line, SMALL_FONT_SIZE, isChosen))),
+    );
   const groups = buildOverviewGrid(designs);
-  const placed = placeColumns(groups, nameWidth + PADDING);
-  const columns = placed.flat();
-  const header = drawHeader(groups, placed);
-  const heights = names.map((lines, row) => {
-    const cellLines = columns.map(
-      ({ cells, scale, left, right }) => wrap(cells[row]!.text, right - left).length + (scale ? 1 : 0),
-    );
-    return LABEL_LINE_HEIGHT * Math.max(lines.length + 1, ...cellLines) + 2 * PADDING;
-  });
-  const rows = designs.map((_, row) => {
-    const top = header.height + sumBy(heights.slice(0, row), (height) => height + GAP);
-    const bottom = top + heights[row]!;
-    const lines = stack(
-      [...names[row]!, counts[row]!],
-      PADDING,
-      (top + bottom - (names[row]!.length + 1) * LABEL_LINE_HEIGHT) / 2,
-    );
-    return { top, bottom, name: lines.slice(0, -1), count: lines.at(-1)!, cells: drawCells(columns, row, top, bottom) };
-  });
+  const columns = groups.flatMap((group) => group.columns);
+  const bands: ReturnType<typeof layOutBand>[] = [];
+  for (const band of width < MAX_CHART_WIDTH ? splitIntoBands(groups, width - nameWidth) : [groups])
+    bands.push(layOutBand(band, labels, nameWidth, width, bands.length > 0 ? bands.at(-1)!.bottom + BAND_GAP : 0));
+  const rows = bands.flatMap((band) => band.rows);
   const cells = rows.flatMap((row) => row.cells);
-  const recommended = rows.filter((_, i) => i === chosen);
+  const recommended = rows.filter(({ isChosen }) => isChosen);
   const listTexts = (isLeft: boolean) =>
     cells.flatMap(({ labels, isLeftAligned }) => (isLeftAligned === isLeft ? labels : []));
   const key = drawPartsKey(
     columns,
     rows.at(-1)!.bottom + GROUP_GAP + GAP,
+    width,
     designs[0]!.purchase.recovery?.disasterRecovery?.lostPlace,
   );
   const limit = columns.find((column) => column.limit)?.limit;
   const notes = flattenAndDropFalsy(limit && `The line marks the ${limit.name}.`, listNotes(designs));
-  const footnote = drawFootnote(notes.join(" "), rows.at(-1)!.bottom + GAP + (key[0] ? LABEL_LINE_HEIGHT + GAP : 0));
+  const footnote = drawFootnote(
+    notes.join(" "),
+    rows.at(-1)!.bottom + GAP + key.lines * (LABEL_LINE_HEIGHT + GAP),
+    width,
+  );
   const finding = wordMessage(
     buildComparisonAnswer(comparison).conclusion[0] ?? "Cost and availability of each design",
   );
   return {
     title: createChartTitle(finding.replace(/\.$/, ""), describeScales(comparison, designs)),
-    ...createBoxAndLineDiagram(MAX_CHART_WIDTH, footnote.height, [
+    ...createBoxAndLineDiagram(width, footnote.height, [
       footnote.shapes,
-      ...header.shapes,
+      ...bands.flatMap(({ header }) => header.shapes),
       ...[...groupBy(cells, ({ tone }) => tone)].flatMap(([tone, same]) =>
         tone ? { boxes: same.map(({ box }) => box), mark: toToneMark(tone) } : [],
       ),
-      ...key,
+      ...key.shapes,
       ...PART_COLORS.map((color, i) => ({ boxes: cells.flatMap(({ bars }) => bars[i] || []), mark: { color } })),
       { lines: cells.flatMap((cell) => cell.limit ?? []), mark: { style: "ink", strokeWidth: 1.5 } },
       {
         boxes: recommended.map(({ top, bottom }) => ({
           left: 0,
-          right: MAX_CHART_WIDTH,
+          right: width,
           top: top - 1,
           bottom: bottom + 1,
         })),
@@ -288,7 +356,7 @@ export function createComparisonOverviewChart(comparison: StackComparisonResult)
       },
       { labels: listTexts(false) },
       {
-        labels: [...rows.flatMap((row, i) => (i === chosen ? [] : row.name)), ...listTexts(true)],
+        labels: [...rows.flatMap((row) => (row.isChosen ? [] : row.name)), ...listTexts(true)],
         mark: { align: "left" },
       },
       { labels: recommended.flatMap(({ name }) => name), mark: { align: "left", fontWeight: "bold" } },

@@ -208,8 +208,12 @@ export function createBoxAndLineDiagram(width: number, height: number, groups: r
 }
 
 /** Lays out a note below a diagram, from `top` down, and returns the height of the whole. */
-export function drawFootnote(note: string, top: number): { shapes: DiagramShapes; height: number } {
-  const lines = wrapToPixels(note, MAX_CHART_WIDTH, SMALL_FONT_SIZE);
+export function drawFootnote(
+  note: string,
+  top: number,
+  width = MAX_CHART_WIDTH,
+): { shapes: DiagramShapes; height: number } {
+  const lines = wrapToPixels(note, width, SMALL_FONT_SIZE);
   const labels = lines.map((text, i) => ({ text, x: 0, y: top + (i + 1) * LABEL_LINE_HEIGHT }));
   const height = top + (lines.length > 0 ? lines.length + 0.5 : 0) * LABEL_LINE_HEIGHT;
   return { shapes: { labels, mark: { style: "soft", align: "left" } }, height };

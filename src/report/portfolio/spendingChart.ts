@@ -16,17 +16,27 @@ import {
 import type { PortfolioPlan } from "./portfolioSentences.js";
 import { listShownSteps, MAX_STEPS } from "./spendingSteps.js";
 
-const WIDTH = MAX_CHART_WIDTH - 100;
+/** The pixels that the vertical axis takes beside the plot. */
+const AXIS_WIDTH = 100;
 const HEIGHT = 190;
 /** The pixels between the plot and its key, and the least between two numbers on the plot. */
 const KEY_GAP = 58;
 const LEAST_DISTANCE = 16;
+const KEY_OUTDENT = 70;
 
 /**
  * Creates the chart, or returns undefined if no loss has a price, or there is only one step.
  * @param hasKey false if a table beside it names the steps.
+ * @param chartWidth in pixels.
  */
-export function createSpendingChart(plan: PortfolioPlan, hasKey = true): Chart | undefined {
+export function createSpendingChart(
+  plan: PortfolioPlan,
+  hasKey = true,
+  chartWidth = MAX_CHART_WIDTH,
+): Chart | undefined {
+  const width = chartWidth - AXIS_WIDTH;
+  // A narrow chart needs the room below its axis for the key.
+  const keyLeft = chartWidth < MAX_CHART_WIDTH ? -KEY_OUTDENT : 0;
   const { portfolio, budget, currency, losses } = plan;
   const { upFront, steps } = listShownSteps(plan, hasKey ? MAX_STEPS : undefined);
   if (steps.length === 0 || portfolio.today.expectedLossPerYear === 0) return undefined;
@@ -57,11 +67,11 @@ export function createSpendingChart(plan: PortfolioPlan, hasKey = true): Chart |
       i === points.length - 1 ||
       points
         .slice(i + 1, i + 2)
-        .every(({ cost }) => (WIDTH * Math.abs(cost - point.cost)) / (right - left) >= LEAST_DISTANCE),
+        .every(({ cost }) => (width * Math.abs(cost - point.cost)) / (right - left) >= LEAST_DISTANCE),
   );
   const key = hasKey
     ? steps.flatMap(({ text }, i) =>
-        wrapToPixels(`${i + 1}. ${text.replace(/\*(?=[;,]| and |$)/g, "")}`, WIDTH, SMALL_FONT_SIZE),
+        wrapToPixels(`${i + 1}. ${text.replace(/\*(?=[;,]| and |$)/g, "")}`, width - keyLeft, SMALL_FONT_SIZE),
       )
     : [];
   const bought = points.findLast(({ isWithinBudget }) => isWithinBudget) ?? start;
@@ -79,7 +89,7 @@ export function createSpendingChart(plan: PortfolioPlan, hasKey = true): Chart |
       `Spending ${money(bought.cost)} a year lowers the expected loss from ${money(start.loss)} to ${money(bought.loss)}`,
       `The numbers are the steps in the order of spending${points.at(-1)!.isWithinBudget ? "" : ". Hollow ones are beyond the budget"}`,
     ),
-    width: WIDTH,
+    width,
     height: HEIGHT,
     layer: [
       createVegaLiteLayer(
@@ -98,7 +108,7 @@ export function createSpendingChart(plan: PortfolioPlan, hasKey = true): Chart |
         createChartTextLayer(
           [{ text }],
           { align: "left" },
-          { value: 0 },
+          { value: keyLeft },
           { value: HEIGHT + KEY_GAP + line * LABEL_LINE_HEIGHT },
         ),
       ),

@@ -5,7 +5,6 @@ import type { RunRequest } from "../../jobs/run.js";
 import { createRunRequest, runJob } from "../../jobs/run.js";
 import { shiftEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { explainScopes, labelTargets, listScopeRows, type ScopeRow } from "../../report/assessment/assessmentText.js";
-import { formatResultsCsv } from "../../report/csv.js";
 import {
   describeModeledFailures,
   dropWarningsCoveredByForecast,
@@ -93,7 +92,6 @@ export function computeDisplayedMetrics(text: string, limit?: Partial<SolverRunO
     printed: {
       answer: {
         ...displayAnswer(outcome, []),
-        csv: formatResultsCsv([result]),
         command: ["run", "scenario.yaml"],
         files: [{ name: "scenario.yaml", text }],
       },

@@ -12,7 +12,7 @@ import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { wordForPage } from "../forms/wordForPage.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
 import { changeDesign } from "./changeDesign.js";
-import { drawChart, writeChart, writeReport } from "./charts/drawResult.js";
+import { drawChart, writeChart, writePlayedChart, writeReport } from "./charts/drawResult.js";
 import { findConfigText, importConfigFiles, reviewConfigFiles } from "./configFiles.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { answerInventoryPurchase, answerLoadPurchase } from "./jobs/buy.js";
@@ -70,6 +70,7 @@ const CALLS = {
   answerLoadPurchase,
   drawChart,
   writeChart,
+  writePlayedChart,
   writeReport,
 };
 export type EngineWorkerApi = typeof CALLS;

@@ -66,7 +66,7 @@ export function LongRunAnswer({ play }: { play: ExperimentPlayback }) {
       {error && <p class="complaint">{error}</p>}
       <div class="row actions">
         {latest && <HeadlineMetrics {...latest} />}
-        <DownloadButtons takeaway={{ name: "simulation", getAnswer: waitForAnswer }} />
+        <DownloadButtons takeaway={{ name: "simulation", play, getAnswer: waitForAnswer }} />
       </div>
       <p class="change" role="status" aria-busy={scenarioAwaitingMetrics.value !== undefined}>
         {metrics && describeChange(play, metrics)}
