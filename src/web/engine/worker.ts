@@ -9,9 +9,9 @@ import { omitUnreadText } from "../../scenario/omitUnreadText.js";
 import type { WallClockLimit } from "../../study/method/solverRunOptions.js";
 import { wordForPage } from "../forms/wordForPage.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "./availabilityMetrics.js";
-import { drawChart, writeChart, writeReport } from "./charts/drawResult.js";
+import { changeDesign } from "./changeDesign.js";
+import { drawChart, writeChart, writePlayedChart, writeReport } from "./charts/drawResult.js";
 import { findConfigText, importConfigFiles, readScenarioFile, reviewConfigFiles } from "./configFiles.js";
-import { applyDesignControlToScenario } from "./designControls.js";
 import { simulateExperimentPlayback } from "./experimentPlayback.js";
 import { answerPurchase } from "./jobs/buy.js";
 import { answerComparison } from "./jobs/compare.js";
@@ -48,7 +48,7 @@ const CALLS = {
   /** Returns once the worker has started and answered all earlier calls. */
   ping: (): void => {},
   simulateExperimentPlayback,
-  applyControlToScenarioText: applyDesignControlToScenario,
+  applyControlToScenarioText: changeDesign,
   computeQuickMetrics,
   computeRefinedMetrics,
   computeWebAvailabilityMetrics: computeDisplayedMetrics,
@@ -94,6 +94,7 @@ const CALLS = {
   toInputFile,
   drawChart,
   writeChart,
+  writePlayedChart,
   writeReport,
 };
 export type EngineWorkerApi = typeof CALLS;
