@@ -43,26 +43,29 @@ export function accumulateBacklog(
 }
 
 /**
- * Adds to an event the time that people need for the tiers ahead, in whole rounds that they share evenly.
+ * Delays each of `times` until people have, after an event, dealt with the tiers ahead, in whole rounds that they share evenly.
  * @param checks a sample of one tier's time. The tiers ahead take successive values of it, beginning at `first`.
  */
-export function addChecksAhead(
+export function waitForChecks(
+  times: Float64Array,
   event: Float64Array,
   checks: Float64Array,
   ahead: number,
   people: number,
   first: number,
-): Float64Array {
+): void {
   const count = ahead - (ahead % people);
   const { length } = checks;
-  const times = event.slice();
   let total = 0;
   for (let i = 0; i < count; i++) total += checks[(first + i) % length]!;
+  let leaving = first % length;
+  let entering = (first + count) % length;
   for (let i = 0; i < length; i++) {
-    times[i]! += total / people;
-    total += checks[(first + i + count) % length]! - checks[(first + i) % length]!;
+    times[i] = Math.max(times[i]!, event[i]! + total / people);
+    total += checks[entering]! - checks[leaving]!;
+    if (++entering === length) entering = 0;
+    if (++leaving === length) leaving = 0;
   }
-  return times;
 }
 
 /** The seconds after the beginning of a tier's restore at which earlier restores leave it its first start, and a person. */

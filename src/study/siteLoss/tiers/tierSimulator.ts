@@ -12,15 +12,15 @@ import type { RecoveryPhases } from "../planRecovery.js";
 import { addDecision, drawShares, drawTimes, RECOVERIES, sampleSteps } from "../sampleRecovery.js";
 import type { RecoveryTier, TierStrategy } from "./recoveryTier.js";
 import { countRunning, countSystems, orderByUrgency, sumTierBytes } from "./recoveryTier.js";
-import { raiseTo, SampledTimes } from "./sampledTimes.js";
+import { addRotated, raiseTo, SampledTimes } from "./sampledTimes.js";
 import {
   accumulateBacklog,
-  addChecksAhead,
   type Backlog,
   createRestoreQueue,
   type RecoveryLimits,
   type TierWork,
   type Turn,
+  waitForChecks,
 } from "./tierQueues.js";
 
 /*
@@ -248,30 +248,32 @@ export class TierSimulator {
     const work = this.findWork(tier, strategy);
     const transfer = sumRestoredBytes(this.tiers[tier]!, this.timing) / this.timing.restoreRate;
     const { startRate, people } = this.timing;
-    const attended = awaited
-      .filter(({ checks }) => work.checkTime > 0 && checks >= people)
-      .map(({ times, checks }) =>
-        addChecksAhead(times, check, checks, people, RECOVERIES / 2 + this.awaited.length * tier),
-      );
+    const attended = awaited.filter(({ checks }) => work.checkTime > 0 && checks >= people);
+    const firstCheck = RECOVERIES / 2 + this.awaited.length * tier;
     // Tiers that none waits for share their draws, so that only their place in a queue tells equal ones apart.
     const offset = this.awaited.indexOf(tier) + 1;
     const begin = before?.follows ? this.waitForRestore(ready, before.follows) : ready;
-    const sampleUpTo = ({ systems, part }: TierPortion) => {
-      const loaded = before ? this.addTransfer(begin, before, tier, part) : ready;
-      const back = loaded.slice();
+    const sampleLoaded = (part: number): Float64Array =>
+      before ? this.addTransfer(begin, before, tier, part) : ready.slice();
+    /** Turns the times at which the data is there into those at which the systems are back. */
+    const addStart = (back: Float64Array, { systems, part }: TierPortion): SampledTimes => {
       const queued = before ? Math.max(before.person, before.start + (systems - 1) / startRate) - part * transfer : 0;
-      if (queued > 0) raiseTo(back, loaded, queued);
+      if (queued > 0) raiseTo(back, back, queued);
       const started = work.starts - (all - systems);
       for (const { times, starts } of awaited)
         raiseTo(back, times, started > 0 ? (starts + started - 1) / startRate : 0);
-      for (const times of attended) raiseTo(back, times);
-      for (let i = 0; i < RECOVERIES; i++) back[i]! += start[(i + offset) % RECOVERIES]!;
-      return { loaded: new SampledTimes(loaded, share), back: new SampledTimes(back, share) };
+      for (const { times, checks } of attended) waitForChecks(back, times, check, checks, people, firstCheck);
+      addRotated(back, start, offset);
+      return new SampledTimes(back, share);
+    };
+    const sampleUpTo = (portion: TierPortion) => {
+      const loaded = sampleLoaded(portion.part);
+      return { loaded: new SampledTimes(loaded, share), back: addStart(loaded.slice(), portion) };
     };
     return {
       id: ++lastId,
       isRestored: before !== undefined,
-      back: sampleUpTo({ systems: all, part: 1 }).back,
+      back: addStart(sampleLoaded(1), { systems: all, part: 1 }),
       sampleUpTo,
       getMeanStartTime: () => findMean(start),
       listMeanSteps() {
@@ -354,7 +356,7 @@ export class TierSimulator {
         seconds[i] = factor * usual[i]! + shift;
       }
     }
-    for (let i = 0; i < RECOVERIES; i++) seconds[i]! += ready[i]!;
+    addRotated(seconds, ready, 0);
     return seconds;
   }
 
