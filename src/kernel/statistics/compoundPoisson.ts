@@ -31,8 +31,16 @@ export function findExceedance(events: readonly LossEvent[], amount: number): nu
   for (let j = 1; j < rates.length; j++) logScale -= rates[j]!;
   const mass = new Float64Array(STEPS + 1);
   mass[0] = 1;
+  // Few steps have events, unless the amount is near that of many.
+  const occupied: number[] = [];
   for (let n = 1; n <= STEPS; n++) {
-    for (let j = 1; j <= n; j++) mass[n]! += (j * rates[j]! * mass[n - j]!) / n;
+    if (rates[n] !== 0) occupied.push(n);
+    let total = 0;
+    for (let at = 0; at < occupied.length; at++) {
+      const j = occupied[at]!;
+      total += (j * rates[j]! * mass[n - j]!) / n;
+    }
+    mass[n] = total;
     if (mass[n]! <= MAX_MASS) continue;
     for (let j = 0; j <= n; j++) mass[j]! /= MAX_MASS;
     logScale += LOG_MAX_MASS;

@@ -3,6 +3,7 @@
 import { HOUR } from "../../input/units/timeConstants.js";
 import { listSubsets, maxBy, range } from "../../kernel/collections.js";
 import { bisect, geometricMean } from "../../kernel/math/bisection.js";
+import { memoize } from "../../kernel/memoize.js";
 import type { RecoveryLimits } from "../../study/siteLoss/tiers/tierQueues.js";
 import type { SimulatedTier } from "../../study/siteLoss/tiers/tierSimulator.js";
 import type { Deadlines } from "../portfolio/portfolio.js";
@@ -68,15 +69,17 @@ export function findBottleneck(recovery: LimitedRecovery): (typeof BOTTLENECKS)[
   const late = listLimitedTiers(recovery);
   const getTier = simulate({});
   const last = maxBy(late.length > 0 ? late : range(deadlines.length), (tier) => getTier(tier).back.required);
-  const findTime = (kept?: Limit): number =>
-    simulate(
-      lift(
-        recovery,
-        LIMITS.filter((name) => name !== kept),
-      ),
-    )(last).back.mean;
+  const findTime = memoize(
+    (kept: Limit | undefined): number =>
+      simulate(
+        lift(
+          recovery,
+          LIMITS.filter((name) => name !== kept),
+        ),
+      )(last).back.mean,
+  );
   const worst = maxBy(LIMITS, findTime);
-  return late.length > 0 || findTime(worst) > 2 * findTime() ? BOTTLENECKS[worst] : "steps";
+  return late.length > 0 || findTime(worst) > 2 * findTime(undefined) ? BOTTLENECKS[worst] : "steps";
 }
 
 /**
