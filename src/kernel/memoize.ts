@@ -25,12 +25,12 @@ export function memoize<Key, Value>(
 }
 
 /** A cache for the life of the process: beyond `capacity` entries, it drops the oldest. */
-export class BoundedCache<Value> extends Map<string, Value> {
+export class BoundedCache<Value, Key = string> extends Map<Key, Value> {
   constructor(private readonly capacity = 256) {
     super();
   }
 
-  override set(key: string, value: Value): this {
+  override set(key: Key, value: Value): this {
     super.set(key, value);
     if (this.size > this.capacity) this.delete(this.keys().next().value!);
     return this;

@@ -60,7 +60,7 @@ export interface JointRecovery {
   readonly isInTime: boolean;
   /** False if a better order of the restores may exist. */
   readonly isExact: boolean;
-  listRequiredTimes(): number[];
+  listRequiredTimes(): readonly number[];
 }
 
 /** The applications of a site, with one place of recovery and one way to decide on a recovery. */

@@ -93,43 +93,58 @@ export const priceDowntime = (tiers: readonly RecoveryTier[], getTier: (tier: nu
   );
 
 interface OrderOptions {
-  /** An order to compare too. */
-  readonly known?: readonly number[] | undefined;
+  /** Finds an order to compare too, unless all are tried. */
+  readonly findKnown?: (() => readonly number[]) | undefined;
   /** The most orders that are all tried. */
   readonly maxOrders?: number;
   /** Those of other strategies, which save simulating them. */
   readonly stepTimes?: readonly number[];
 }
 
-/**
- * Finds the order of restores with the least worst lateness, and among those the one whose downtime costs least. A tier that
- * is on time has no lateness. With too many orders to try, it compares Lawler's with one by cost.
- */
-export function findBestOrder(
+/** The orders of restores that are worth comparing. */
+interface CandidateOrders {
+  readonly orders: readonly (readonly number[])[];
+  /** False if a better order may exist. */
+  readonly isExhaustive: boolean;
+}
+
+/** Lists all orders of the restores. If there are too many to try, it lists Lawler's and one by cost. */
+export function listCandidateOrders(
   simulator: TierSimulator,
   strategies: readonly TierStrategy[],
   deadlines: Deadlines,
-  { known, maxOrders = MAX_ORDERS, stepTimes }: OrderOptions = {},
-): { readonly order: readonly number[]; readonly isExhaustive: boolean; readonly ordersTried: number } {
+  { findKnown, maxOrders = MAX_ORDERS, stepTimes }: OrderOptions = {},
+): CandidateOrders {
   const { tiers } = simulator;
   const isRestored = (tier: number): boolean => strategies[tier] === "restore" && sumTierBytes(tiers[tier]!) > 0;
   const restored = range(tiers.length).filter(isRestored);
-  if (restored.length < 2) return { order: restored, isExhaustive: true, ordersTried: 1 };
+  if (restored.length < 2) return { orders: [restored], isExhaustive: true };
   const { order: ofAll, due } = orderByDueTime(simulator, stepTimes ?? listStepTimes(simulator, strategies), deadlines);
   const byDueTime = ofAll.filter(isRestored);
   const all = listOrders(tiers, byDueTime, maxOrders);
+  if (all) return { orders: all, isExhaustive: true };
   const hasDeadline = deadlines.some((deadline) => deadline !== undefined);
-  const candidates =
-    all ??
-    keepDistinct(
-      [
-        ...(hasDeadline ? [byDueTime] : []),
-        orderByCost(simulator, byDueTime, due),
-        ...(known ? [known.filter(isRestored)] : []),
-      ],
-      String,
-    );
-  let best = { order: byDueTime, lateness: Number.POSITIVE_INFINITY, cost: Number.POSITIVE_INFINITY };
+  const orders = [
+    ...(hasDeadline ? [byDueTime] : []),
+    orderByCost(simulator, byDueTime, due),
+    ...(findKnown ? [findKnown().filter(isRestored)] : []),
+  ];
+  return { orders: keepDistinct(orders, String), isExhaustive: false };
+}
+
+/**
+ * Chooses the order with the least worst lateness, and among those the one whose downtime costs least. A tier that is on time
+ * has no lateness, so the first order that is in time is replaced only by another one that is.
+ */
+export function chooseOrder(
+  simulator: TierSimulator,
+  strategies: readonly TierStrategy[],
+  deadlines: Deadlines,
+  candidates: CandidateOrders["orders"],
+): readonly number[] {
+  if (candidates.length === 1) return candidates[0]!;
+  const { tiers } = simulator;
+  let best = { order: candidates[0]!, lateness: Number.POSITIVE_INFINITY, cost: Number.POSITIVE_INFINITY };
   for (const order of candidates) {
     const getTier = simulator.simulate({ strategies, order });
     const isLate = (by: number, tier: number): boolean =>
@@ -141,5 +156,16 @@ export function findBestOrder(
     const cost = priceDowntime(tiers, getTier);
     if (lateness < best.lateness - ROUNDING || cost < best.cost * (1 - 1e-12)) best = { order, lateness, cost };
   }
-  return { order: best.order, isExhaustive: all !== undefined, ordersTried: candidates.length };
+  return best.order;
+}
+
+/** Finds the best of the candidate orders of the restores. */
+export function findBestOrder(
+  simulator: TierSimulator,
+  strategies: readonly TierStrategy[],
+  deadlines: Deadlines,
+  options?: OrderOptions,
+): { readonly order: readonly number[]; readonly isExhaustive: boolean } {
+  const { orders, isExhaustive } = listCandidateOrders(simulator, strategies, deadlines, options);
+  return { order: chooseOrder(simulator, strategies, deadlines, orders), isExhaustive };
 }

@@ -4,20 +4,26 @@ import { findSpeedForWrites } from "../../cluster/linkLoad.js";
 import { isStandby } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { findRoughExchangeRate } from "../../input/units/roughExchangeRates.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { range, sumBy } from "../../kernel/collections.js";
+import { sumBy } from "../../kernel/collections.js";
 import { BoundedCache, getOrCompute, memoize } from "../../kernel/memoize.js";
 import { addOutagePrices } from "../../scenario/prices/outagePrice.js";
 import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize } from "../../study/cost/annualCost.js";
 import { findCheapestLink, SITE_LINE_BITS_PER_SECOND } from "../../study/siteLoss/recoveryLink.js";
-import { listAwaitedTiers, orderByUrgency, sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
-import type { RecoverySchedule, TierSimulator } from "../../study/siteLoss/tiers/tierSimulator.js";
-import type { Deadlines, JointRecovery, Plan, Portfolio } from "../portfolio/portfolio.js";
+import {
+  countSystems,
+  listAwaitedTiers,
+  orderByUrgency,
+  sumTierBytes,
+} from "../../study/siteLoss/tiers/recoveryTier.js";
+import type { TierSimulator } from "../../study/siteLoss/tiers/tierSimulator.js";
+import type { Deadlines, Plan, Portfolio } from "../portfolio/portfolio.js";
 import { MAX_EXHAUSTIVE_APPLICATIONS } from "../portfolio/searchPlans.js";
 import type { TieredSite } from "./buildTiers.js";
-import { findBestOrder, listStepTimes, orderByCost, orderByDueTime, priceMeanRises } from "./orderRestores.js";
+import { listStepTimes, orderByCost, orderByDueTime } from "./orderRestores.js";
 import { listSharedPurchases, type PricingContext, type Replicas } from "./protectionCosts.js";
 import type { RecoveryTerms } from "./recoveryTerms.js";
+import { ScheduledRecovery } from "./scheduledRecovery.js";
 import { findLeastSpeed } from "./siteLink.js";
 import { AS_TODAY, LEVELS, listTierOptions, listUsualKinds, type TierOption } from "./tierOptions.js";
 
@@ -28,11 +34,6 @@ interface SharedPurchases {
   readonly sizedSpeed: number;
   readonly purchases: readonly Purchase[];
   readonly cost: number;
-}
-
-/** The recovery of all tiers under a plan, with its schedule. */
-interface ScheduledRecovery extends JointRecovery, RecoverySchedule {
-  readonly simulator: TierSimulator;
 }
 
 /** The protections of a site at one place, with one way to decide on a recovery. */
@@ -50,6 +51,10 @@ export interface ProtectionOffer extends Portfolio<TierOption> {
 
 /** A search tries every order of the restores of five tiers. In a larger site, it tries this many. */
 const MAX_ORDERS = { ofSmallSite: 120, ofLargeSite: 6 };
+/** The searches for other budgets meet the same plans again. Their recoveries keep the figures of this many tiers, and no samples. */
+const MAX_KEPT_TIERS = 50_000;
+/** The shared purchases that are kept for each speed of the link. */
+const MAX_KEPT_PRICES = 2000;
 /** Estimating a tier takes this share of the work of simulating it. */
 const WORK_OF_ESTIMATE = 0.02;
 
@@ -58,7 +63,9 @@ function createSharedPricer({ applications }: TieredSite, pricing: PricingContex
   const leastSpeeds = [false, true].map((carriesOnlyBackups) => findLeastSpeed(link, tiers, carriesOnlyBackups));
   const ofAnyReplica = tiers.every((tier) => sumTierBytes(tier) > 0) ? findSpeedForWrites(link) : 0;
   const unprepared: PricingContext = { ...pricing, place: "new-hardware", decisionHours: 0 };
-  const known = new BoundedCache<SharedPurchases>(10_000);
+  const mostReplicas = sumBy(tiers, countSystems);
+  // A search asks this for every estimate, and a number is a much quicker key than a text.
+  const getKnown = memoize((_speed: number) => new BoundedCache<SharedPurchases, number>(MAX_KEPT_PRICES));
   return (decided, least = LEVELS.unprepared) => {
     let level = least;
     let speed = least === LEVELS.synchronous || least === LEVELS.stretched ? SITE_LINE_BITS_PER_SECOND : 0;
@@ -75,7 +82,8 @@ function createSharedPricer({ applications }: TieredSite, pricing: PricingContex
       isRunning ||= isStandby(recovery.strategy);
     }
     const hasReplica = level >= LEVELS.replica;
-    return getOrCompute(known, `${level} ${speed} ${replicas} ${servers} ${isRunning}`, () => {
+    const key = ((servers * (mostReplicas + 1) + replicas) * (LEVELS.stretched + 1) + level) * 2 + Number(isRunning);
+    return getOrCompute(getKnown(speed), key, () => {
       const needed = Math.max(speed, leastSpeeds[Number(!hasReplica)]!, hasReplica ? ofAnyReplica : 0);
       const { bitsPerSecond: sizedSpeed, priceFactor } = findCheapestLink(needed);
       const needs = {
@@ -161,42 +169,29 @@ export function createOffer(
     simulator,
     tiers.map(() => "restore"),
   );
-  const rtos = tiers.map(({ rto }) => rto);
   const maxOrders = tiers.length > MAX_EXHAUSTIVE_APPLICATIONS ? MAX_ORDERS.ofLargeSite : MAX_ORDERS.ofSmallSite;
+  const scheduling = { simulator, maxOrders, stepTimes, exchangeRate };
   let simulated = tiers.length;
   let estimated = 0;
   let lastId = 0;
   const identify = memoize((_: TierOption["recovery"]): number => ++lastId, new WeakMap());
-  const getRecoveries = memoize((_: Deadlines) => new BoundedCache<ScheduledRecovery>(200), new WeakMap());
-  const schedule = (plan: Plan<TierOption>, deadlines: Deadlines): ScheduledRecovery => {
-    const changed = simulator.withTiers(plan.map(({ recovery }) => recovery.tier));
-    const strategies = plan.map(({ recovery }) => recovery.strategy);
-    // A deadline beyond an RTO is the best time that a tier can have, in the order that comes closest to the RTOs.
-    const known = deadlines.some((deadline, tier) => deadline! > rtos[tier]!)
-      ? findBestOrder(changed, strategies, rtos, { maxOrders, stepTimes }).order
-      : undefined;
-    const { order, isExhaustive, ordersTried } = findBestOrder(changed, strategies, deadlines, {
-      known,
-      maxOrders,
-      stepTimes,
+  const keptRecoveries = new BoundedCache<ScheduledRecovery>(MAX_KEPT_TIERS / tiers.length);
+  const getPosed = memoize(
+    (deadlines: Deadlines) => ({ key: deadlines.join(), recoveries: new BoundedCache<ScheduledRecovery>(200) }),
+    new WeakMap(),
+  );
+  /** Each problem counts its own recoveries, so that a search ends at the same point whatever was searched before it. */
+  const recover: ProtectionOffer["recover"] = (plan, deadlines) => {
+    const { key, recoveries } = getPosed(deadlines);
+    return getOrCompute(recoveries, plan.map(({ recovery }) => identify(recovery)).join(), (ofPlan) => {
+      const recovery = getOrCompute(
+        keptRecoveries,
+        `${key} ${ofPlan}`,
+        () => new ScheduledRecovery(scheduling, plan, deadlines),
+      );
+      simulated += recovery.countOrders() * tiers.length;
+      return recovery;
     });
-    const times = range(tiers.length)
-      .map(changed.simulate({ strategies, order }))
-      .map(({ back }) => back);
-    simulated += ordersTried * tiers.length;
-    return {
-      simulator: changed,
-      strategies,
-      order,
-      meanTimes: times.map(({ mean }) => mean),
-      meanRises: times.map((back, tier) => exchangeRate * priceMeanRises(tiers[tier]!, back)),
-      isInTime: times.every((back, tier) => back.isWithin(deadlines[tier])),
-      isExact: isExhaustive,
-      listRequiredTimes: () =>
-        range(tiers.length)
-          .map(changed.simulate({ strategies, order }))
-          .map(({ back }) => back.required),
-    };
   };
   return {
     site,
@@ -218,10 +213,7 @@ export function createOffer(
       return findShared(decided, level).cost;
     },
     estimateWaits: createWaitEstimator(simulator, orderLikelyRestores(simulator, stepTimes)),
-    recover: (plan, deadlines) =>
-      getOrCompute(getRecoveries(deadlines), plan.map(({ recovery }) => identify(recovery)).join(), () =>
-        schedule(plan, deadlines),
-      ),
+    recover,
     countSimulated: () => simulated,
     measureWork: () => simulated + WORK_OF_ESTIMATE * estimated,
   };

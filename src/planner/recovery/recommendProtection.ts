@@ -115,7 +115,7 @@ function completePlan(
   const { simulator, strategies, order: known, isExact } = offer.recover(plan, problem.deadlines);
   const { order, isExhaustive } = isExact
     ? { order: known, isExhaustive: true }
-    : findBestOrder(simulator, strategies, problem.deadlines, { known });
+    : findBestOrder(simulator, strategies, problem.deadlines, { findKnown: () => known });
   const { replicas, sizedSpeed } = offer.findShared(plan);
   const purchases = subtractPurchases(listPurchases(chosen), listPurchases(today));
   const hasNoPlace =
