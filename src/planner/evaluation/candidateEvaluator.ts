@@ -64,11 +64,22 @@ export interface CandidateEvaluator {
   evaluate(candidate: PlanCandidate): ClusterEvaluation;
 }
 
-/** Equal for designs with the same model, such as those that differ only in a price or a backup interval. */
-const describeModel = memoize(
-  ({ model }: ClusterDesign): unknown => (isClusterModel(model) ? JSON.stringify(model.cluster.config) : model),
-  new WeakMap(),
-);
+/** A list of this length is a sample, such as the failover times of a platform, which many models share. */
+const LEAST_SAMPLE = 100;
+
+/** Creates a function whose result is equal for designs with the same model, such as those that differ only in a price or a backup interval. */
+function createModelDescriber(): (design: ClusterDesign) => unknown {
+  let lastId = 0;
+  const identifyText = memoize((_: string): number => ++lastId);
+  const identifySample = memoize((values: readonly unknown[]) => identifyText(JSON.stringify(values)), new WeakMap());
+  const abbreviate = (_: string, value: unknown): unknown =>
+    Array.isArray(value) && value.length >= LEAST_SAMPLE ? { sample: identifySample(value) } : value;
+  return memoize(
+    ({ model }: ClusterDesign): unknown =>
+      isClusterModel(model) ? JSON.stringify(model.cluster.config, abbreviate) : model,
+    new WeakMap(),
+  );
+}
 
 const toPlainCluster = (candidate: PlanCandidate): PlanCandidate =>
   withoutDataThreats(getCandidateBeforePractices(candidate));
@@ -82,6 +93,7 @@ const toClusterFor = (
 
 /** Creates an evaluator that solves each distinct model once. */
 export function createCandidateEvaluator(): CandidateEvaluator {
+  const describeModel = createModelDescriber();
   const solutions = new Map<unknown, () => ReturnType<typeof solveEpisodes>>();
   const startSolving = ({ scenario, design }: PlanCandidate) =>
     getOrCompute(solutions, describeModel(design), () => {
