@@ -4,11 +4,12 @@ import { join, resolve } from "node:path";
 import seedrandom from "seedrandom";
 
 import { range } from "../src/kernel/collections.js";
-import { measureInRounds, measureNodeProcess, median } from "./measure.js";
+import { measureNodeProcess, median } from "./measure.js";
 
 /*
  * Measures the CPU time of `plan` on generated tables of applications, against that of the bare main job.
- * `npm run bench -- portfolio FILE FLAGS…` also measures a table or a stack of your own.
+ * `npm run bench -- portfolio INPUT FLAGS…` measures one plan instead. The input is a number of applications, a table or a stack.
+ * A plan runs once, since a large one takes minutes.
  */
 const TARGETS = [
   { below: 200, rto: ["", "14d"], rpo: ["", "48h"] },
@@ -41,29 +42,32 @@ function generateTable(count: number): string {
 
 const hasim = resolve(import.meta.dirname, "../../../dist/bin/hasim.js");
 const folder = mkdtempSync(join(tmpdir(), "hasim-portfolio-"));
-const SIZES = [9, 60, 200];
-for (const count of SIZES) writeFileSync(join(folder, `${count}.csv`), generateTable(count));
-const [own, ...flags] = process.argv.slice(2);
-const commands = [
-  ["run", "--arch", "n+1", "--nodes", "6", "--safeguards", "false"],
-  ...SIZES.map((count) => ["plan", `${count}.csv`]),
-  ["plan", "60.csv", "--budget", "$200k/y"],
-  ...(own ? [["plan", resolve(own), ...flags]] : []),
-];
+const USUAL_PLANS = [["9"], ["60"], ["60", "--budget", "$200k/y"]];
+const REFERENCE = ["run", "--arch", "n+1", "--nodes", "6", "--safeguards", "false"];
 
-const peaks = commands.map(() => 0);
-const [reference, ...plans] = measureInRounds(
-  commands.map((command, i) => () => {
-    const { status, stderr, cpu, peakMegabytes } = measureNodeProcess([hasim, ...command, "--workers", "1"], folder);
-    if (status !== 0 && status !== 1) throw new Error(`hasim ${command.join(" ")} ended with ${status}:\n${stderr}`);
-    peaks[i] = Math.max(peaks[i]!, peakMegabytes);
-    return cpu;
-  }),
-  3,
-);
-rmSync(folder, { recursive: true });
-console.log(`The reference takes ${median(reference!).toFixed(2)} CPU seconds.`);
-for (const [i, seconds] of plans.entries()) {
-  const multiple = median(seconds!.map((cpu, round) => cpu / reference![round]!));
-  console.log(`${commands[i + 1]!.join(" ")}: ${multiple.toFixed(1)}x, ${peaks[i + 1]!.toFixed(0)} MB`);
+function measureCommand(command: readonly string[]): ReturnType<typeof measureNodeProcess> {
+  const measured = measureNodeProcess([hasim, ...command, "--workers", "1"], folder);
+  const { status, stderr } = measured;
+  if (status !== 0 && status !== 1) throw new Error(`hasim ${command.join(" ")} ended with ${status}:\n${stderr}`);
+  return measured;
+}
+
+/** Returns the path of an input. For a number, it first writes a table of so many applications. */
+function prepareInput(input: string): string {
+  if (!/^\d+$/.test(input)) return resolve(input);
+  writeFileSync(join(folder, `${input}.csv`), generateTable(Number(input)));
+  return `${input}.csv`;
+}
+
+const asked = process.argv.slice(2);
+try {
+  const reference = median(range(3).map(() => measureCommand(REFERENCE).cpu));
+  console.log(`The reference takes ${reference.toFixed(2)} CPU seconds.`);
+  for (const [input, ...flags] of asked.length > 0 ? [asked] : USUAL_PLANS) {
+    const command = ["plan", prepareInput(input!), ...flags];
+    const { cpu, peakMegabytes } = measureCommand(command);
+    console.log(`${command.join(" ")}: ${(cpu / reference).toFixed(1)}x, ${peakMegabytes.toFixed(0)} MB`);
+  }
+} finally {
+  rmSync(folder, { recursive: true });
 }
