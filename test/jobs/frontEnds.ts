@@ -1,17 +1,12 @@
 // Generated questions for each job, and how each front end asks them.
+
 import fc from "fast-check";
-import type { TableKind } from "../../src/api/recognizeTables.js";
 import * as library from "../../src/index.js";
+import { findFieldOfFlag } from "../../src/scenario/overrides/flaggedFields.js";
 import { computeDisplayedMetrics } from "../../src/web/engine/availabilityMetrics.js";
-import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
-import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { answerService, planService } from "../../src/web/engine/jobs/decide.js";
 import type { JobAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
-import { readTables } from "../../src/web/engine/jobs/readTables.js";
-import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
-import { toOverrides } from "../../src/web/forms/field.js";
-import * as forms from "../../src/web/forms/jobFields.js";
-import { toTierRow } from "../../src/web/forms/tierRows.js";
+import { askPage, fillView, listDesigns } from "../web/askPage.js";
 
 /** The answers of the front ends that can ask a question. The page says which command gives its answer. */
 export interface Answers {
@@ -63,16 +58,17 @@ const quotes = table(
 const toText = (scenario: object, title = "shop") => JSON.stringify({ title, ...scenario });
 const toFile = (name: string, text: string) => ({ name, bytes: new TextEncoder().encode(text) });
 
-/** Drops tables on the page, each in a file with the name of its kind. */
-async function dropTables(texts: Partial<Record<TableKind, string>>) {
-  const entries = Object.entries(texts);
-  const dropped = entries.map(([kind, text]) => ({ ...toFile(`${kind}.csv`, text), kind }));
-  return {
-    tables: await readTables(dropped, ["inventory", "load", "quotes"]),
-    names: Object.fromEntries(entries.map(([kind]) => [kind, [`${kind}.csv`]])),
-    files: Object.fromEntries(entries.map(([kind, text]) => [`${kind}.csv`, text])),
-  };
-}
+/** Names each table by its kind. */
+const nameFiles = (texts: Record<string, string>) =>
+  Object.fromEntries(Object.entries(texts).map(([kind, text]) => [`${kind}.csv`, text]));
+
+/** Converts the values of these fields to the overrides of their flags. */
+const toOverrides = (form: Record<string, string>, ...others: string[]) =>
+  Object.fromEntries(
+    Object.entries(form).flatMap(([flag, text]) =>
+      text && !others.includes(flag) ? [[findFieldOfFlag(flag), text]] : [],
+    ),
+  );
 
 const parseInventory = (text: string) => library.parseCapacityFile(toFile("subject.csv", text));
 const parseQuotes = (text?: string) => text && library.parseQuotesFile(toFile("quotes.csv", text));
@@ -101,18 +97,18 @@ export const QUESTIONS = {
 
   "compare clusters": define(
     fc.tuple(cluster, cluster, some({ availability, "downtime-cost": downtimeCost })),
-    ([a, b, form]) => {
+    async ([a, b, form]) => {
       const texts = [toText(a, "a"), toText(b, "b")];
       return {
-        page: answerComparison(form, texts),
-        library: library.compare(texts, toOverrides(forms.COMPARE_FIELDS, form)),
+        page: await askPage("designs", form, {}, listDesigns(...texts)),
+        library: library.compare(texts, toOverrides(form)),
       };
     },
   ),
 
-  "compare a stack": define(fc.tuple(stack, fc.oneof(stack, cluster)), ([a, b]) => {
+  "compare a stack": define(fc.tuple(stack, fc.oneof(stack, cluster)), async ([a, b]) => {
     const texts = [toText(a, "a"), toText(b, "b")];
-    return { page: answerComparison({}, texts), library: library.compareStacks(texts) };
+    return { page: await askPage("designs", {}, {}, listDesigns(...texts)), library: library.compareStacks(texts) };
   }),
 
   "compare architectures": define(
@@ -120,7 +116,7 @@ export const QUESTIONS = {
       { arch: fc.shuffledSubarray(ARCHITECTURES, { minLength: 2, maxLength: 3 }).map(String) },
       { services: count(1, 4).map(String), mtbf, rto, "downtime-cost": downtimeCost },
     ),
-    (form) => ({ page: answerComparison(form) }),
+    async (form) => ({ page: await askPage("architectures", form) }),
   ),
 
   "plan a cluster": define(
@@ -135,9 +131,10 @@ export const QUESTIONS = {
     ),
     (form) => {
       const needs = toText({ needs: {} });
+      const text = fillView("service", form, needs);
       return {
-        page: { ...answerService({ form, needs }), source: planService({ form, needs }) },
-        library: library.plan(needs, toOverrides(forms.SERVICE_FIELDS, form)),
+        page: { ...answerService(text), source: planService(text) },
+        library: library.plan(needs, toOverrides(form)),
       };
     },
   ),
@@ -152,6 +149,11 @@ export const QUESTIONS = {
     };
   }),
 
+  "plan applications": define(fc.tuple(downtimeCost, rto, pick("", "$9k/y")), async ([cost, rto, budget]) => {
+    const files = { "bia.csv": `Application,Cost per hour,RTO,Depends on\nERP,${cost},${rto},\nShop,$900/h,,ERP\n` };
+    return { page: await askPage("applications", { budget }, files), files };
+  }),
+
   "plan a site": define(
     fc.tuple(
       merge({ subject: vms }, { quotes }),
@@ -159,19 +161,14 @@ export const QUESTIONS = {
       some({ "restore-rate": pick("100MB/s", "1GB/s"), link: pick("1Gbit/s") }),
     ),
     async ([texts, rto, form]) => {
-      const { tables, names, files } = await dropTables(texts);
-      const rows = [toTierRow("Core", "item-0", rto, "15m"), toTierRow("Other", "*", "4d", "48h")];
-      const page = await answerSiteRecovery(form, rows, tables, names);
-      const tiers = await library.parseTiersFile(toFile("tiers.csv", page.files[0].text));
+      const files = nameFiles({ ...texts, tiers: `Tier,Match,RTO,RPO\nCore,item-0,${rto},15m\nOther,*,4d,48h\n` });
+      const page = await askPage("site", form, files);
+      const tiers = await library.parseTiersFile(toFile("tiers.csv", files["tiers.csv"]));
       const options = { tiers, quotes: await parseQuotes(texts.quotes), link: form.link };
       return {
         page,
         files,
-        library: library.planSiteRecovery(
-          await parseInventory(texts.subject),
-          toOverrides(forms.SITE_FIELDS, form),
-          options,
-        ),
+        library: library.planSiteRecovery(await parseInventory(texts.subject), toOverrides(form, "link"), options),
       };
     },
   ),
@@ -184,18 +181,15 @@ export const QUESTIONS = {
     async (form) => {
       const options = { zones: Number(form.zones) || undefined, host: form.price && `price=${form.price}` };
       return {
-        page: answerLoadPurchase({ ...(await dropTables({})), form, cluster: "", model: "typed" }),
-        library: library.capacity(toText({ needs: {} }, "capacity"), toOverrides(forms.LOAD_FIELDS, form), options),
+        page: await askPage("load", form, {}, "title: shop\n"),
+        library: library.capacity(toText({ needs: {} }), toOverrides(form, "zones", "price"), options),
       };
     },
   ),
 
   "size a history": define(fc.array(count(500, 3000), { minLength: 3, maxLength: 9 }), async (rates) => {
-    const dropped = await dropTables({
-      subject: ["day,rps", ...rates.map((rate, i) => `2026-01-0${i + 1},${rate}`)].join("\n"),
-    });
-    const form = { "capacity-per-node": "900/s" };
-    return { page: answerLoadPurchase({ ...dropped, form, cluster: "", model: "typed" }), files: dropped.files };
+    const files = { "load.csv": ["day,rps", ...rates.map((rate, i) => `2026-01-0${i + 1},${rate}`)].join("\n") };
+    return { page: await askPage("load", { "capacity-per-node": "900/s" }, files), files };
   }),
 
   "size a pool": define(fc.tuple(count(4, 20), availability, growth), ([count, availability, growth]) => {
@@ -219,11 +213,11 @@ export const QUESTIONS = {
       some({ availability, "downtime-cost": downtimeCost }),
     ),
     async ([subject, quotes, options, targets]) => {
-      const dropped = await dropTables({ subject, quotes });
-      const overrides = toOverrides(forms.INVENTORY_FIELDS, targets);
+      const files = nameFiles({ subject, quotes });
+      const overrides = toOverrides(targets);
       return {
-        page: answerInventoryPurchase({ ...dropped, form: { ...options, ...targets }, cluster: "", model: "cheapest" }),
-        files: dropped.files,
+        page: await askPage("inventory", { ...options, ...targets }, files),
+        files,
         library: library.planPurchase(await parseInventory(subject), overrides, {
           ...options,
           quotes: await parseQuotes(quotes),

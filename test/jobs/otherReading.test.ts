@@ -2,11 +2,9 @@ import { describe, expect, it } from "vitest";
 import { sumResources } from "../../src/importers/inventory/inventoryTotals.js";
 import { parseCapacityFile } from "../../src/index.js";
 import { sumBy } from "../../src/kernel/collections.js";
-import { answerInventoryPurchase } from "../../src/web/engine/jobs/buy.js";
-import { readTables } from "../../src/web/engine/jobs/readTables.js";
-import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { runHasim } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
+import { askPage, dropFiles, showWork } from "../web/askPage.js";
 
 const VM = "VM,vCPUs,Memory (GB),Disk (GB)";
 const TIERS = "Tier,Match,RTO,RPO\n1,,2h,15m\n2,*,96h,48h";
@@ -112,27 +110,13 @@ describe("a doubt that changes the answer", () => {
   });
 
   it("is inconclusive on the page too", { tags: "deep" }, async () => {
-    const drop = (texts: Record<string, string>) =>
-      readTables(
-        Object.entries(texts).map(([kind, text]) => ({ name: `${kind}.csv`, kind, bytes: Buffer.from(text) })),
-        ["inventory", "tiers"],
-      );
-    const names = { subject: ["subject.csv"] };
-    const recover = async (texts: Record<string, string>) => {
-      const tables = await drop(texts);
-      return answerSiteRecovery({ "restore-rate": "200MB/s" }, tables.tiers, tables, names);
-    };
+    const recover = (vms: string, tiers: string) =>
+      askPage("site", { "restore-rate": "200MB/s" }, { "vms.csv": vms, "tiers.csv": tiers });
     const form = { cores: "32", memory: "256GB", price: "$20k" };
     const answers = [
-      await recover({ subject: GROUPED, tiers: TIERS }),
-      await recover({ subject: `${VM}\nerp,8,32,200\nsql,8,64,3000`, tiers: "System,RTO\nerp,4h\nsql," }),
-      await answerInventoryPurchase({
-        form,
-        tables: await drop({ subject: `${VM},Antal\nwww,2,8,60,90` }),
-        names,
-        cluster: "",
-        model: "typed",
-      }),
+      await recover(GROUPED, TIERS),
+      await recover(`${VM}\nerp,8,32,200\nsql,8,64,3000`, "System,RTO\nerp,4h\nsql,"),
+      await askPage("inventory", form, { "vms.csv": `${VM},Antal\nwww,2,8,60,90` }),
     ];
     for (const { source } of answers) expect(source.result.warnings[0].code).toBe("requirement-not-checked");
   });
@@ -147,8 +131,10 @@ it("passes with one line if the plan holds for both readings", { tags: "deep" },
 it.each(["Free (GB)", "Backup size (GB)", "Planned disk (GB)", "VMID", "Users"])(
   "has no doubt about a column %j",
   async (header) => {
-    const file = { name: "vms.csv", kind: "subject", bytes: Buffer.from(`${VM},${header}\nerp,8,64,100,120`) } as const;
-    expect((await readTables([file], ["inventory"])).subject).not.toHaveProperty("otherReading");
+    const opened = await dropFiles({ "vms.csv": `${VM},${header}\nerp,8,64,100,120` });
+    const { inventory } = (await showWork(opened, "inventory")).read.tables;
+    expect(inventory.listedVms).toHaveLength(1);
+    expect(inventory).not.toHaveProperty("otherReading");
   },
 );
 

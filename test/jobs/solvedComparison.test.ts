@@ -10,6 +10,7 @@ import { SequentialMonteCarloRun } from "../../src/study/method/runMonteCarlo.js
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { runHasim } from "../cli/runCli.js";
 import { selectCount } from "../releaseRun.js";
+import { fillView } from "../web/askPage.js";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -98,7 +99,9 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
 
   it("draws the charts of its whole result", { tags: "release" }, async () => {
     const form = { arch: "single,active-passive,warm-standby", mtbf: "30d", "downtime-cost": "$2000/h" };
-    const [short, whole] = (["charts", "all"] as const).map((extent) => answerComparison(form, undefined, extent));
+    const [short, whole] = (["charts", "all"] as const).map((extent) =>
+      answerComparison(fillView("architectures", { ...form, services: "", safeguards: "" }), "architectures", extent),
+    );
     expect(charts(short.source.result)).toEqual(charts(whole.source.result));
   });
 

@@ -6,13 +6,13 @@ import { selectCaveats } from "../../src/report/answer/answer.js";
 import { buildPlanAnswer, formatPlanAnswer, stagePlanAnswer } from "../../src/report/answer/planAnswer.js";
 import { renderStagedAnswer } from "../../src/report/answer/stagedAnswer.js";
 import { answerService, findServiceCaveats, planService } from "../../src/web/engine/jobs/decide.js";
-import { displayAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
-import { SERVICE_FIELDS } from "../../src/web/forms/jobFields.js";
+import { displayAnswer, listNamedFields } from "../../src/web/engine/jobs/jobAnswer.js";
 import { runHasim } from "../cli/runCli.js";
 import { readPlanCommand } from "../corpus/answerPlan.js";
 import { samplePlanCommands } from "../corpus/systems.js";
 import { selectCount } from "../releaseRun.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
+import { fillView } from "../web/askPage.js";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -71,10 +71,10 @@ describe("the screen from a plan's summary is that from its whole result", () =>
   });
 
   it("on the page", { tags: ["deep", "release"] }, () => {
-    const question = { form: { rto: "5m", "downtime-cost": "$8000/h" } };
+    const question = fillView("service", { rto: "5m", "downtime-cost": "$8000/h" });
     const opening = answerService(question);
     const { caveats } = findServiceCaveats(question);
-    const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), SERVICE_FIELDS);
+    const { source, conclusion, tables, ...whole } = displayAnswer(planService(question), listNamedFields("service"));
     expect(opening).toMatchObject({ conclusion, tables });
     expect(caveats).toEqual(whole.caveats);
     expect(caveats).toHaveLength(selectCaveats(buildPlanAnswer(source.result).caveats).length);

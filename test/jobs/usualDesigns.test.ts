@@ -2,7 +2,8 @@ import { describe, expect, it } from "vitest";
 import { spreadNodes } from "../../src/jobs/compare/spreadNodes.js";
 import { createRequestForUsualDesigns } from "../../src/jobs/compare/usualDesigns.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
-import { COMPARE_EXAMPLE } from "../../src/web/forms/jobFields.js";
+import { convertOlderLink } from "../../src/web/engine/question/olderLinks.js";
+import { showQuestion } from "../../src/web/engine/question/showQuestion.js";
 import { runHasim } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
@@ -102,16 +103,22 @@ describe("the exit code", { tags: "deep" }, () => {
 
 describe("the page", { tags: "deep" }, () => {
   it("opens with the command's own comparison", () => {
-    const { command, clusters } = answerComparison(COMPARE_EXAMPLE, undefined, "answer");
-    expect(command).toEqual(["compare", "--services", "5"]);
+    const { text, form } = showQuestion("", "compare");
+    expect([text, form.services]).toEqual(["", "5"]);
+    const { clusters } = answerComparison(text, "architectures", "answer");
     expect(clusters.map(({ scenario }) => scenario.includes("safeguards: true"))).toEqual(USUAL.map(() => true));
   });
 
   it("adds no safeguards to the designs of an old link, or to the user's own", () => {
     const scenarios = ["architecture: single\n", "architecture: active-passive\n"];
+    const form = { arch: "n+1,active-passive,active-active", services: "5" };
     const answers = [
-      answerComparison({ arch: "n+1,active-passive,active-active", services: "5" }, undefined, "answer"),
-      answerComparison(COMPARE_EXAMPLE, scenarios, "answer"),
+      answerComparison(convertOlderLink({ compare: { form } }).question, "architectures", "answer"),
+      answerComparison(
+        convertOlderLink({ compare: { form: { safeguards: "true" }, scenarios } }).question,
+        "designs",
+        "answer",
+      ),
     ];
     expect(answers.map(({ clusters }) => clusters.length)).toEqual([3, 2]);
     for (const { scenario } of answers.flatMap(({ clusters }) => clusters))

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -17,6 +18,8 @@ import { formatJson } from "../../src/results/json.js";
 import { recoveryPlanResultSchema } from "../../src/results/recoveryPlanResultSchema.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
+import { convertOlderLink } from "../../src/web/engine/question/olderLinks.js";
+import { chooseView, showQuestion } from "../../src/web/engine/question/showQuestion.js";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { withCurrentKeys } from "../jobs/migration/currentKeys.js";
@@ -196,6 +199,13 @@ describe.each(releases)("files that %s stored", (release) => {
       expect(Object.values(decide?.service ?? {})).toEqual(Object.values(answers));
       const { capacity, ...typed } = purchase;
       expect({ ...buy?.inventory, ...buy?.load }).toEqual({ ...typed, "capacity-per-node": capacity });
+      const { question } = convertOlderLink(opened);
+      if (kept[0]) expect(showQuestion(question, "compare").designs).toHaveLength(kept.length + 1);
+      if (decide) expect(showQuestion(question, "decide").form).toMatchObject(decide.service);
+      for (const view of buy ? ["inventory", "load"] : []) {
+        const { price, ...others } = buy[view];
+        expect(showQuestion(chooseView(question, view), "buy").form).toMatchObject({ ...others, price: `$${price}` });
+      }
       expect(simulateExperimentPlayback(opened.setting)!.faults.map(({ fault }) => fault)).toEqual(sent.setting.faults);
     },
   );

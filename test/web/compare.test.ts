@@ -1,8 +1,10 @@
 // @module-tag deep
 // @module-tag release
+
 import { expect, it } from "vitest";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { runHasim } from "../cli/runCli.js";
+import { fillView, listDesigns } from "./askPage.js";
 
 /** Removes what a live answer leaves to the downloads. */
 const omitDetails = (result: unknown) =>
@@ -30,8 +32,11 @@ it.each([
   { timeout: 600_000 },
   async (designs) => {
     for (const change of CHANGES) {
-      const { source, command } = answerComparison({ ...designs, ...change }, undefined, "charts");
-      const { results, purchases, differences } = JSON.parse((await runHasim([...command, "--json"])).stdout);
+      const text = fillView("architectures", { safeguards: "", ...designs, ...change });
+      const { source, command } = answerComparison(text, "architectures", "charts");
+      const { results, purchases, differences } = JSON.parse(
+        (await runHasim([...command, "--json"], { "question.yaml": text })).stdout,
+      );
       const pick = ({ downtimePerYear, cost, objectives, rto, assessment }) => ({
         downtimePerYear,
         cost,
@@ -41,20 +46,22 @@ it.each([
       });
       expect(
         omitDetails([source.result.results.map(pick), source.result.purchases, source.result.differences]),
-        command.join(" "),
+        text,
       ).toEqual(omitDetails([results.map(pick), purchases, differences]));
     }
   },
 );
 
 it("has the cost of a bad year in a complete answer, after a live one", () => {
-  const form = { arch: "single,active-passive", "downtime-cost": "$2000/h", ...FREQUENT };
-  answerComparison(form, undefined, "charts");
-  const { cost } = answerComparison(form, undefined, "all").source.result.results[0];
+  const text = fillView("architectures", { arch: "single,active-passive", "downtime-cost": "$2000/h", ...FREQUENT });
+  answerComparison(text, "architectures", "charts");
+  const { cost } = answerComparison(text, "architectures", "all").source.result.results[0];
   expect(cost.total95.mean).toBeGreaterThan(cost.total.mean);
 });
 
 it("does not speak of episodes for stacks, which they cannot solve", () => {
   const stacks = ["2", "3"].map((nodes) => `stack: {services: {db: {architecture: active-active, nodes: ${nodes}}}}`);
-  expect(JSON.stringify(answerComparison({}, stacks, "charts").caveats)).not.toContain("episodes");
+  expect(JSON.stringify(answerComparison(listDesigns(...stacks), "designs", "charts").caveats)).not.toContain(
+    "episodes",
+  );
 });

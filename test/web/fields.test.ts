@@ -1,45 +1,42 @@
 import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { readPlanRequirementFlags } from "../../src/cli/flags/planRequirementFlags.js";
 import { readScenarioOverrides } from "../../src/cli/flags/scenarioFlags.js";
 import { catchInputProblems, extractInputProblems } from "../../src/input/diagnostics/inputError.js";
 import { listArgumentsForDefault } from "../../src/scenario/argumentsForDefault.js";
-import { resolveOverridePath } from "../../src/scenario/commandLineOverrides.js";
+import { writeQuestion } from "../../src/scenario/question/writeQuestion.js";
 import { computeDisplayedMetrics } from "../../src/web/engine/availabilityMetrics.js";
-import { answerInventoryPurchase } from "../../src/web/engine/jobs/buy.js";
 import { judgeService } from "../../src/web/engine/jobs/decide.js";
-import { readOverrides } from "../../src/web/engine/jobs/readOverrides.js";
-import { readTables } from "../../src/web/engine/jobs/readTables.js";
-import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
+import { showQuestion } from "../../src/web/engine/question/showQuestion.js";
 import { writeStatedDefaults } from "../../src/web/engine/statedDefaults.js";
 import { listNamedDefaults, withStatedDefaults } from "../../src/web/forms/defaultFields.js";
-import { describeProblem, type Form, isProblemOf, toArguments } from "../../src/web/forms/field.js";
-import { SERVICE_EXAMPLE, SERVICE_FIELDS } from "../../src/web/forms/jobFields.js";
-import { separateSiteTargets } from "../../src/web/forms/siteTargets.js";
-import { EXAMPLE_TIERS, omitExampleTiers, sortTierNames, toTierRow } from "../../src/web/forms/tierRows.js";
+import { EXAMPLES_OF_VIEWS } from "../../src/web/forms/examples.js";
+import { EXAMPLE_TIERS } from "../../src/web/forms/exampleTables.js";
+import { describeProblem, type Form, isProblemOf } from "../../src/web/forms/field.js";
+import { FIELDS_OF_VIEWS } from "../../src/web/forms/jobFields.js";
+import { omitExampleTiers, sortTierNames, toRow } from "../../src/web/forms/tierCells.js";
 import { runHasim } from "../cli/runCli.js";
+import { askPage, fillView } from "./askPage.js";
 
-const VMS = "Name,vCPUs,Memory (GB),Disk (GB)\nledger,4,16,100\n";
-const readVms = () => readTables([{ name: "vms.csv", kind: "subject", bytes: Buffer.from(VMS) }], ["inventory"]);
+const VMS = { "vms.csv": "Name,vCPUs,Memory (GB),Disk (GB)\nledger,4,16,100\n" };
+const SERVICE_EXAMPLE = EXAMPLES_OF_VIEWS.service.values;
 
-/** Checks that a form with one flag sets what the command does, and returns that flag and its value. */
-function expectReadAsFlag(form: Form): string[] {
-  const fields = withStatedDefaults(SERVICE_FIELDS, form);
-  const args = toArguments(fields, form);
-  const flags = { [args[0].slice(2)]: args[1] };
-  const resolve = (overrides: Form) =>
-    Object.entries(overrides).map(([path, text]) => [resolveOverridePath(path), text]);
-  expect(resolve(readOverrides(fields, form))).toEqual(
-    resolve({ ...readScenarioOverrides(flags), ...readPlanRequirementFlags(flags) }),
+/** Checks that a form writes what a flag saves. A target for the site also switches its loss on. */
+function expectWrittenAsFlag(form: Form, [flag, value]: readonly string[]): void {
+  const flags = { [flag.slice(2)]: value, ...(value.includes("site=") && { survive: "site" }) };
+  const overrides = { ...readScenarioOverrides(flags), ...readPlanRequirementFlags(flags) };
+  const keys = { "plan.subject": "service" };
+  expect(parse(fillView("service", form)), flag).toEqual(
+    parse(writeQuestion({ overrides, keys, isForPlanning: true }, loadPresetCatalog())),
   );
-  return args;
 }
 
 it.each([
   [{ rto: "node=10m,site=8h" }, "--rto node=10m,site=8h"],
   [{ rto: "10m", "site-rto": "8h" }, "--rto node=10m,site=8h"],
   [{ rto: "node=10m,site=8h", "site-rto": "1h" }, "--rto node=10m,site=8h"],
-  [{ rto: "{node: 10m}" }, "--rto {node: 10m}"],
+  [{ rto: "{node: 10m}" }, "--rto node=10m"],
   [{ rto: "{node: 10m}", "site-rto": "8h" }, "--rto node=10m,site=8h"],
   [{ "site-rpo": "1h" }, "--rpo site=1h"],
   [{ rpo: "node=0s,corruption=1d,site=1h" }, "--rpo node=0s,corruption=1d,site=1h"],
@@ -47,7 +44,9 @@ it.each([
   [{ "server-price": "$22k" }, "--server-price $22k"],
   [{ "server-price": "$2.10/h" }, "--server-price $2.10/h"],
 ])("reads %j as %s", (form, command) => {
-  for (const one of [form, separateSiteTargets(form)]) expect(expectReadAsFlag(one).join(" ")).toBe(command);
+  expectWrittenAsFlag(form, command.split(" "));
+  const question = fillView("service", form);
+  expect(fillView("service", showQuestion(question, "decide").form, question)).toBe(question);
 });
 
 describe("a default that an answer names", () => {
@@ -57,7 +56,7 @@ describe("a default that an answer names", () => {
     for (const one of [...presets, ...keys.map((what) => ({ what, preset: "", value: 1 }))]) {
       const setWith = listArgumentsForDefault(one, one.value, true);
       const [field] = listNamedDefaults([{ setWith }]);
-      expect(expectReadAsFlag({ [field.name]: field.hint.replace("such as ", "") })[1]).toBe(setWith[1]);
+      expectWrittenAsFlag({ [field.name]: field.hint.replace("such as ", "") }, setWith);
     }
   });
 
@@ -69,23 +68,32 @@ describe("a default that an answer names", () => {
     "reboot-time",
   ])("shows a bad value at its field: %s", async (name) => {
     const form = { ...SERVICE_EXAMPLE, [name]: "nonsense" };
-    const problems = await (async () => judgeService({ form }))().catch(extractInputProblems);
-    const blamed = withStatedDefaults(SERVICE_FIELDS, form).filter((field) => isProblemOf(field, problems[0]));
-    expect(blamed, JSON.stringify(problems)).toMatchObject([{ name }]);
+    const text = await (async () => fillView("service", form))().catch(extractInputProblems);
+    // A value that cannot be written stays in its field, and one that can is shown under the name of its key.
+    if (typeof text !== "string") return expect(text[0].file).toBe(`--${name}`);
+    const shown = showQuestion(text, "decide").form;
+    const { problems } = catchInputProblems(() => judgeService(text));
+    const blamed = withStatedDefaults(FIELDS_OF_VIEWS.service, shown).filter((field) =>
+      isProblemOf(field, problems[0]),
+    );
+    expect(
+      blamed.map((field) => shown[field.name]),
+      JSON.stringify([text, problems]),
+    ).toEqual(["nonsense"]);
   });
 
   it("changes a service's verdict", { tags: ["deep", "release"] }, () => {
     const judge = (declare: string) =>
-      judgeService({ form: { ...SERVICE_EXAMPLE, "set:recovery.declare.mean": declare } }).chosen;
+      judgeService(fillView("service", { ...SERVICE_EXAMPLE, "set:recovery.declare.mean": declare })).chosen;
     expect(judge("10m").downtimePerYear).toBeLessThan(judge("").downtimePerYear);
   });
 
   it("changes the recovery from ransomware", { tags: ["deep", "release"] }, async () => {
     const answer = async (contain: string) =>
-      answerSiteRecovery({ survive: "ransomware", "set:ransomware.contain": contain }, [], await readVms(), {});
+      askPage("site", { survive: "ransomware", "set:ransomware.contain": contain }, VMS);
     const usual = await answer("");
     const slow = await answer("60d");
-    expect(slow.command).toEqual([...usual.command, "--set", "ransomware.contain=60d"]);
+    expect(slow.files[0].text).toContain("contain: 60d");
     expect(slow.tables).not.toBe(usual.tables);
   });
 
@@ -109,14 +117,14 @@ it("shows the same expected losses above the table as in it", () => {
 });
 
 it.each([{}, { cores: "32" }, { price: "$9k" }])("asks for the host of a list of VMs, given %j", async (form) => {
-  const question = { form, tables: await readVms(), names: { subject: ["vms.csv"] }, cluster: "", model: "typed" };
-  const [problem] = await (async () => answerInventoryPurchase(question))().catch(extractInputProblems);
+  const [problem] = await askPage("inventory", form, VMS).catch(extractInputProblems);
   expect(problem.message).toMatch(/vms\.csv .*quotes.*Memory of a host/);
 });
 
 it("keeps only the user's own tiers among the example's", () => {
-  const rows = [{ ...EXAMPLE_TIERS[0], rto: "2h" }, toTierRow("Shop", "shop-*", "1h", "", "", "Core")];
-  expect(omitExampleTiers(rows)).toEqual([toTierRow("Shop", "shop-*", "1h")]);
+  const [header, core] = EXAMPLE_TIERS;
+  const cells = [header, core.with(2, "2h"), toRow(header, "Shop", "shop-*", "1h", "", "", "Core")];
+  expect(omitExampleTiers(cells)).toEqual([header, toRow(header, "Shop", "shop-*", "1h")]);
 });
 
 it.each(["Gold Silver Bronze", "T1 T2 T10", "Critical ERP Non-critical Archive"])(
@@ -125,6 +133,8 @@ it.each(["Gold Silver Bronze", "T1 T2 T10", "Critical ERP Non-critical Archive"]
 );
 
 it("corrects a mistyped design without naming a command", () => {
-  const { problems } = catchInputProblems(() => judgeService({ form: { rto: "4h", today: "active-pasive/2" } }));
+  const { problems } = catchInputProblems(() =>
+    judgeService(fillView("service", { rto: "4h", today: "active-pasive/2" })),
+  );
   expect(describeProblem(problems[0], [])).toMatch(/^unknown architecture "active-pasive"; try "active-passive"/);
 });

@@ -2,19 +2,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "devalue";
 import { describe, expect, it } from "vitest";
-import type { TableKind } from "../../src/api/recognizeTables.js";
-import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
-import { readQuestion } from "../../src/web/engine/jobs/readQuestion.js";
-import { readTables, type TableFile } from "../../src/web/engine/jobs/readTables.js";
-import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
-import { nameTables } from "../../src/web/forms/exampleTables.js";
-import { toTierRow } from "../../src/web/forms/tierRows.js";
+import { typeTable } from "../../src/web/engine/tables/openTables.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { createWorkbook, RVTOOLS_SHEETS } from "../importers/inventory/workbook.js";
+import { answerWork, type Files, fillView, showWork, toTableFile } from "./askPage.js";
 
 const SECRET = "hunter2";
-
-type Files = Readonly<Record<string, string | Uint8Array>>;
 
 const QUOTES = `Offer for ${SECRET}\nModel,Cores,Memory (GB),Price,Contact\nsmall,24,384,$13500,${SECRET}\n`;
 const VMS = `Exported by ${SECRET}
@@ -97,22 +90,15 @@ async function explore(tables: Readonly<Record<string, string>>, files: Files) {
   expect(state).not.toContain(SECRET);
   const { question } = JSON.parse(state);
   const all = parse(question.tables);
-  const held: TableFile[] = question.files.map(({ name, table }) => {
-    return { name, kind: all[table].contents.kind as TableKind, bytes: new Uint8Array(), held: all[table] };
-  });
-  const whole = held.map(({ name, kind }) => ({ name, kind, bytes: Buffer.from(files[name]!) }));
-  const read = async (given: readonly TableFile[]) => {
-    const { files: chosen } = await readQuestion(question.text, given);
-    const contents = await readTables(chosen, ["inventory", "load", "quotes", "tiers", "restores"]);
-    expect(contents.accounts.flatMap(({ problems }) => problems)).toEqual([]);
-    return { tables: contents, names: nameTables(chosen) };
-  };
-  return { stdout, stderr, state, held: await read(held), whole: await read(whole) };
+  const held = question.files.map(({ name, table }) => ({ id: `${folder} ${name}`, name, held: all[table] }));
+  const whole = held.map(({ name }) => toTableFile(name, files[name]!));
+  const toWork = (open: typeof held) => ({ question: question.text, files: open });
+  return { stdout, stderr, state, held: toWork(held), whole: toWork(whole) };
 }
 
 type Opened = Awaited<ReturnType<typeof explore>>["held"];
 
-const buy = (opened: Opened) => answerInventoryPurchase({ ...opened, form: {}, cluster: "", model: "cheapest" });
+const buy = (opened: Opened) => answerWork(opened, "inventory");
 
 describe("the page of hasim explore", () => {
   it.each(Object.keys(INVENTORIES))(
@@ -121,7 +107,7 @@ describe("the page of hasim explore", () => {
     async (name) => {
       const files = { [name]: INVENTORIES[name]!, "quotes.csv": QUOTES };
       const { held, whole } = await explore({ inventory: name, quotes: "quotes.csv" }, files);
-      expect(buy(held)).toEqual(buy(whole));
+      expect(await buy(held)).toEqual(await buy(whole));
     },
   );
 
@@ -130,8 +116,8 @@ describe("the page of hasim explore", () => {
     const files = { "load.csv": `time,requests per second,comment\n${rows.join("\n")}\n` };
     const { held, whole } = await explore({ load: "load.csv" }, files);
     const size = (opened: Opened) =>
-      answerLoadPurchase({ ...opened, form: { "capacity-per-node": "500/s" }, cluster: "", model: "typed" });
-    expect(size(held)).toEqual(size(whole));
+      answerWork({ ...opened, question: fillView("load", { "capacity-per-node": "500/s" }, opened.question) }, "load");
+    expect(await size(held)).toEqual(await size(whole));
   });
 
   it("holds the columns that rules test, and plans the recovery of the files", { tags: "deep" }, async () => {
@@ -141,8 +127,19 @@ describe("the page of hasim explore", () => {
       { "vms.csv": VMS, "tiers.csv": TIERS, "restores.csv": restores },
     );
     expect(stdout).toContain("vms.csv: Name, vCPUs, Memory (GB), Disk (GB), State, Folder, Application\n");
-    const plan = ({ tables, names }: Opened) => answerSiteRecovery({}, tables.tiers!, tables, names);
-    expect(await plan(held)).toEqual(await plan(whole));
+    expect(await answerWork(held, "site")).toEqual(await answerWork(whole, "site"));
+    const { accounts } = (await showWork(held, "site")).read;
+    expect(accounts.find(({ role }) => role === "tiers").cells[1]).toEqual(["Gold", "Folder=/shop", "12h", "26h"]);
+  });
+
+  it("holds no secret of a table of applications, and reads it as one", async () => {
+    const files = { "bia.csv": `Application,RTO,Servers,Owner\nERP,4h,3,${SECRET}\n` };
+    for (const key of ["tiers", "applications"]) {
+      const { held } = await explore({ [key]: "bia.csv" }, files);
+      expect((await showWork(held, "applications")).read.tables.tiers.tiers).toMatchObject([
+        { name: "ERP", servers: 3 },
+      ]);
+    }
   });
 
   it("names the columns that it holds, and refuses a rule on another", async () => {
@@ -152,8 +149,12 @@ describe("the page of hasim explore", () => {
     );
     expect(stdout).toContain("vms.csv: Name, vCPUs, Memory (GB), State\n");
     expect(state).not.toMatch(/\/shop|ERP/);
-    const rows = [toTierRow("Gold", "Folder!=/shop", "4h")];
-    await expect(answerSiteRecovery({}, rows, held.tables, held.names)).rejects.toMatchObject({
+    const cells = [
+      ["Tier", "Match", "RTO"],
+      ["Gold", "Folder!=/shop", "4h"],
+    ];
+    const typed = await typeTable(held, "site", "tiers", { id: "gold", name: "tiers.csv", cells });
+    await expect(answerWork(typed, "site")).rejects.toMatchObject({
       problems: [{ message: expect.stringContaining('tests the column "Folder"') }],
     });
   });
@@ -163,7 +164,7 @@ describe("the page of hasim explore", () => {
     const { held, state, stderr } = await explore({ inventory: "pin.csv", quotes: "quotes.csv" }, files);
     expect(state).not.toMatch(/4711|1815/);
     expect(stderr).toContain("ignore='PIN'");
-    expect(JSON.stringify(buy(held))).toMatch(/Inconclusive.*PIN/);
+    expect(JSON.stringify(await buy(held))).toMatch(/Inconclusive.*PIN/);
   });
 
   it("is not written for a table that cannot be read", async () => {

@@ -1,155 +1,203 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { recognizeTables } from "../../src/api/recognizeTables.js";
+import { parse } from "yaml";
 import { InputError } from "../../src/input/diagnostics/inputError.js";
-import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
-import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { judgeService } from "../../src/web/engine/jobs/decide.js";
 import { failClusters } from "../../src/web/engine/jobs/failClusters.js";
-import { readTables } from "../../src/web/engine/jobs/readTables.js";
-import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
-import { parseTierRows } from "../../src/web/engine/jobs/tierTable.js";
+import { removeTable } from "../../src/web/engine/tables/changeTables.js";
+import { openTables, typeTable } from "../../src/web/engine/tables/openTables.js";
+import { toInputFile } from "../../src/web/engine/tables/readFiles.js";
 import { parseAnswers, serializeAnswers } from "../../src/web/exampleAnswers.js";
 import { formatCommand } from "../../src/web/formatCommand.js";
-import { CLUSTER_EXAMPLE_FILES, SITE_EXAMPLE_FILES } from "../../src/web/forms/exampleTables.js";
+import { EXAMPLE_FILES, EXAMPLE_TIERS } from "../../src/web/forms/exampleTables.js";
 import { describeProblem, isProblemOf } from "../../src/web/forms/field.js";
-import * as forms from "../../src/web/forms/jobFields.js";
-import { EXAMPLE_TIERS, nameTierCell } from "../../src/web/forms/tierRows.js";
+import { FIELDS_OF_VIEWS } from "../../src/web/forms/jobFields.js";
+import { nameCell } from "../../src/web/forms/tierCells.js";
+import { createWorkbook } from "../importers/inventory/workbook.js";
+import { askPage, dropFiles, fillView, NO_WORK, showWork, toTableFile } from "./askPage.js";
 
 const readExample = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios", name), "utf8");
 
-async function open(texts: Record<string, string>, takes: Parameters<typeof readTables>[1]) {
-  const files = Object.entries(texts).map(([name, text]) => ({ name, bytes: new TextEncoder().encode(text) }));
-  const kinds = await recognizeTables(files);
-  return readTables(
-    files.map((file, i) => ({ ...file, kind: kinds[i] })),
-    takes,
-  );
-}
+const listTables = ({ question }: { question: string }) => parse(question)?.tables;
 
 describe("dropped files", () => {
-  it("take the unit that is chosen for a column", async () => {
-    const bytes = Buffer.from("Name,vCPU,Speicher\nweb,2,2048\ndb,4,6144\n");
-    const file = { name: "vms.csv", bytes, kind: "subject", roles: { Speicher: "memory (MB)" } } as const;
-    const { accounts } = await readTables([file], ["inventory"]);
-    expect(accounts[0].roles).toContain("memory (MB)");
-    expect(accounts[0].summary).toContain("8 GiB of memory");
-  });
-
   const all = Object.fromEntries(
-    ["recovery/restores.csv", "inventory/quotes.csv", "recovery/tiers.csv", "recovery/vms.csv"].map((name) => [
-      name,
-      readExample(name),
+    ["recovery/restores.csv", "inventory/quotes.csv", "recovery/tiers.csv", "recovery/vms.csv"].map((path) => [
+      path.replace(/.*\//, ""),
+      readExample(path),
     ]),
   );
+  const VMS = "Name,vCPUs,Memory (GB),Fleet\nweb,4,16,30\n";
+  const quote = (name: string, price: number) => `Name,Cores,Memory (GB),Price\n${name},32,512,$${price}\n`;
+  const BIA = "Application,Cost per hour,RTO\nERP,$3000,4h\n";
 
-  it("are told apart by their content", async () => {
-    const { subject, quotes, tiers, restores, accounts } = await open(all, [
-      "inventory",
-      "quotes",
-      "tiers",
-      "restores",
-    ]);
-    expect(accounts.flatMap(({ problems }) => problems)).toEqual([]);
-    expect([subject.kind, quotes.length, tiers.length, restores.count]).toEqual(["inventory", 3, 4, 3]);
-    expect(tiers[1]).toEqual(EXAMPLE_TIERS[1]);
+  it("take the unit that is chosen for a column", async () => {
+    const file = toTableFile("vms.csv", "Name,vCPU,Speicher\nweb,2,2048\ndb,4,6144\n");
+    const opened = await openTables(NO_WORK, [{ file, choices: { columns: "memory=Speicher (MB)" } }]);
+    const [account] = (await showWork(opened, "inventory")).read.accounts;
+    expect(account.columnRoles).toContain("memory (MB)");
+    expect(account.summary).toContain("8 GiB of memory");
+    expect(listTables(opened)).toEqual({ inventory: "vms.csv", columns: "memory=Speicher (MB)" });
   });
 
-  it("are each used or refused", async () => {
-    const others = {
-      "more-quotes.csv": all["inventory/quotes.csv"],
-      "load.csv": "day,rps\n2026-01-01,6\n2026-01-02,9\n",
-      "notes.txt": "hello",
-      "empty.csv": "",
-    };
-    const { accounts } = await open({ ...all, ...others }, ["inventory", "load", "quotes"]);
-    expect(accounts.filter(({ problems }) => problems.length === 0).map(({ name }) => name)).toEqual([
-      "inventory/quotes.csv",
-      "recovery/vms.csv",
+  it("are told apart by their content", async () => {
+    const opened = await dropFiles(all);
+    const { tables, accounts } = (await showWork(opened, "site")).read;
+    expect(accounts.flatMap(({ problems }) => problems)).toEqual([]);
+    expect([opened.view, tables.quotes.length, tables.tiers.tiers.length, tables.restores.count]).toEqual([
+      "site",
+      3,
+      4,
+      3,
     ]);
-    expect(accounts).toHaveLength(8);
+    expect(accounts.find(({ role }) => role === "tiers").cells).toEqual(EXAMPLE_TIERS);
+  });
+
+  it("are each named in the question, or refused", async () => {
+    const others = { "again.csv": all["restores.csv"], "notes.txt": "hello", "empty.csv": "" };
+    const opened = await dropFiles({ ...all, ...others });
+    expect(Object.values(listTables(opened)).toSorted()).toEqual(Object.keys(all).toSorted());
+    expect(opened.refused.map(({ file }) => file.name).toSorted()).toEqual(Object.keys(others).toSorted());
+    expect(opened.files).toHaveLength(4);
+  });
+
+  it("change nothing if they are refused", async () => {
+    const before = await dropFiles({ "vms.csv": VMS });
+    expect(await dropFiles({ "vms.csv": "a,b\n1,2\n" }, "inventory", before)).toMatchObject({
+      question: before.question,
+      files: before.files,
+    });
   });
 
   it("add up if they are parts of one inventory", async () => {
     const part = (name: string) => `Name,vCPUs,Memory (GB)\n${name},2,8\n`;
-    const { subject } = await open({ "a.csv": part("web"), "b.csv": part("db") }, ["inventory"]);
-    expect(subject.listedVms.map(({ name }) => name)).toEqual(["web", "db"]);
+    const { read } = await showWork(await dropFiles({ "a.csv": part("web"), "b.csv": part("db") }), "inventory");
+    expect(read.tables.inventory.listedVms.map(({ name }) => name)).toEqual(["web", "db"]);
+  });
+
+  it("add their quotes to the user's, and replace the example's", async () => {
+    const first = await dropFiles({ "dell.csv": quote("R660", 20_000) });
+    const second = await dropFiles({ "hpe.csv": quote("DL360", 18_000) }, "inventory", first);
+    expect(listTables(second)).toEqual({ inventory: "example-vms.csv", quotes: ["dell.csv", "hpe.csv"] });
+    expect((await showWork(second, "inventory")).read.tables.quotes.map(({ name }) => name)).toEqual(["R660", "DL360"]);
+  });
+
+  it.each([
+    ["alone", {}, undefined, "applications"],
+    ["on the example's site", {}, "site", "applications"],
+    ["with VMs", { "vms.csv": VMS }, undefined, "tiers"],
+  ])("with targets are, %s, %j in %s: %s", async (_, others, view, key) => {
+    expect(listTables(await dropFiles({ "bia.csv": BIA, ...others }, view))[key]).toBe("bia.csv");
+  });
+
+  it("take the choices that were made for them along when they go", async () => {
+    const opened = await dropFiles({ "vms.csv": VMS, "a.csv": quote("A", 9000), "b.csv": quote("B", 9500) });
+    const chosen = {
+      ...opened,
+      question: fillView("inventory", { columns: "count=Fleet", model: "B" }, opened.question),
+    };
+    expect(listTables(await removeTable(chosen, "a.csv"))).toMatchObject({ columns: "count=Fleet", model: "B" });
+    expect(listTables(await removeTable(chosen, "b.csv"))).not.toHaveProperty("model");
+    const replaced = await dropFiles({ "new.csv": "Name,vCPUs,Memory (GB)\nweb,4,16\n" }, "inventory", chosen);
+    expect(listTables(replaced)).toEqual({ inventory: "new.csv", quotes: ["a.csv", "b.csv"], model: "B" });
+  });
+
+  it("give no answer while one that the job takes is missing", async () => {
+    const question = "tables: {inventory: data/vms.csv, tiers: tiers.csv}\n";
+    const opened = await dropFiles({ "vms.csv": VMS }, undefined, { question, files: [] });
+    expect(opened.question).toBe(question);
+    expect((await showWork(opened, "site")).read).toMatchObject({ missing: ["tiers.csv"], isComplete: false });
+    expect((await showWork(opened, "inventory")).read.isComplete).toBe(true);
+  });
+
+  it("are read alike after their cells were edited", async () => {
+    const rows = [
+      ["Business impact analysis"],
+      ["Application", "Cost per hour ($)", "RTO (h)", "Owner"],
+      ["ERP", 3000, 4, "CFO"],
+    ];
+    const opened = await dropFiles({ "bia.xlsx": createWorkbook({ Draft: [["x"]], Final: rows }) });
+    const chosen = { ...opened, question: fillView("applications", { sheet: "Final" }, opened.question) };
+    const { cells } = (await showWork(chosen, "applications")).read.accounts[0];
+    const file = { id: "edited", name: "bia-edited.csv", cells: cells.with(1, cells[1].with(2, "2")) };
+    const edited = await typeTable(chosen, "applications", "applications", file);
+    expect(listTables(edited)).toEqual({ applications: "bia-edited.csv" });
+    expect((await showWork(edited, "applications")).read.tables.tiers.tiers).toMatchObject([
+      { rto: 7200, downtimeCost: { perSecond: 3000 / 3600 } },
+    ]);
   });
 });
 
-describe("a bad value", { tags: "deep" }, () => {
-  const buy = { names: {}, cluster: "", model: "typed" } as const;
-  const JOBS = {
-    compare: [
-      [...forms.WORK_FIELDS, ...forms.COMPARE_FIELDS],
-      (bad) => answerComparison({ ...forms.COMPARE_EXAMPLE, ...bad }),
-    ],
-    service: [forms.SERVICE_FIELDS, (bad) => judgeService({ form: { ...forms.SERVICE_EXAMPLE, ...bad } })],
-    site: [
-      forms.SITE_FIELDS,
-      async (bad) => answerSiteRecovery(bad, EXAMPLE_TIERS, await readTables(SITE_EXAMPLE_FILES, ["inventory"]), {}),
-    ],
-    inventory: [
-      [...forms.INVENTORY_FIELDS, ...forms.HOST_FIELDS],
-      async (form) =>
-        answerInventoryPurchase({ ...buy, form, tables: await readTables(CLUSTER_EXAMPLE_FILES, ["inventory"]) }),
-    ],
-    load: [
-      forms.LOAD_FIELDS,
-      (bad) =>
-        answerLoadPurchase({ ...buy, form: { ...forms.LOAD_EXAMPLE, ...bad }, tables: { accounts: [], columns: "" } }),
-    ],
-  } as const;
+it.each(
+  Object.entries({
+    "example-site.csv": "recovery/vms.csv",
+    "example-tiers.csv": "recovery/tiers.csv",
+    "example-applications.csv": "recovery/applications.csv",
+    "example-vms.csv": "inventory/vms.csv",
+    "example-quotes.csv": "inventory/quotes.csv",
+  }),
+)("has %s as the manual has it", (name, path) => {
+  const { bytes } = toInputFile(EXAMPLE_FILES.find((file) => file.name === name));
+  expect(Buffer.from(bytes).toString().replaceAll('"', "")).toBe(readExample(path).replaceAll('"', ""));
+});
 
-  it.each(Object.entries(JOBS))("is shown at its field, whichever it is, for %s", async (_, [fields, answer]) => {
-    for (const field of fields) {
-      const error = await (async () => answer({ [field.name]: "nonsense" }))().catch((thrown) => thrown);
-      expect(error, field.name).toBeInstanceOf(InputError);
-      const problem = error.problems.find((one) => isProblemOf(field, one));
-      expect(problem, JSON.stringify([field.name, error.problems])).toBeDefined();
-      expect(describeProblem(problem, fields)).not.toContain("--");
+describe("a bad value", { tags: "deep" }, () => {
+  const answer = async (view: string, form: object) =>
+    view === "service" ? judgeService(fillView(view, form)) : askPage(view, form);
+  const views = Object.entries(FIELDS_OF_VIEWS).filter(([view]) => view !== "designs");
+
+  it.each(views)("is shown at its field, whichever it is, for %s", async (view, fields) => {
+    for (const field of fields.filter(({ whenOn }) => !whenOn)) {
+      const error = await answer(view, { [field.name]: field.isMultiple ? "nonsense,other" : "nonsense" }).catch(
+        (thrown) => thrown,
+      );
+      expect.soft(error, field.name).toBeInstanceOf(InputError);
+      const problem = error.problems?.find((one) => isProblemOf(field, one));
+      expect.soft(problem, JSON.stringify([field.name, error.problems])).toBeDefined();
+      expect.soft(problem ? describeProblem(problem, fields) : "").not.toContain("--");
     }
   });
 
-  it.each(["compare", "service", "load"])(
+  it.each(["architectures", "service", "load"])(
     "in another currency gets a fix that works, for %s",
     { tags: ["deep", "release"] },
-    async (job) => {
-      const [fields, answer] = JOBS[job];
-      const form = { "downtime-cost": "€2000/h", price: "€9000" };
-      const { problems } = await (async () => answer(form))().catch((thrown) => thrown);
-      expect(describeProblem(problems[0], fields)).toMatch(
+    async (view) => {
+      const form = { "downtime-cost": "€2000/h", ...(view === "load" && { price: "€9000" }) };
+      const { problems } = await answer(view, form).catch((thrown) => thrown);
+      expect(describeProblem(problems[0], FIELDS_OF_VIEWS[view])).toMatch(
         /convert the prices with “Value of one dollar” set to 0\.9EUR$/,
       );
-      expect(JSON.stringify(await answer({ ...form, exchange: "0,90 €" }))).toContain('"currency":"EUR"');
+      expect(JSON.stringify(await answer(view, { ...form, exchange: "0,90 €" }))).toContain('"currency":"EUR"');
     },
   );
 
   it("in another currency than the hosts of an inventory is told to use theirs", async () => {
-    const [fields, answer] = JOBS.inventory;
     const form = { "downtime-cost": "€2000/h", cores: "48", memory: "768GB", price: "$24k" };
-    const { problems } = await answer(form).catch((thrown) => thrown);
-    expect(describeProblem(problems[0], fields)).toMatch(/use one currency$/);
-    expect((await answer({ ...form, price: "€24k" })).source.result.purchase.currency).toBe("EUR");
+    const buy = (values: object) => askPage("inventory", values, { "vms.csv": readExample("inventory/vms.csv") });
+    const { problems } = await buy(form).catch((thrown) => thrown);
+    expect(describeProblem(problems[0], FIELDS_OF_VIEWS.inventory)).toMatch(/use one currency$/);
+    expect((await buy({ ...form, price: "€24k" })).source.result.purchase.currency).toBe("EUR");
   });
 
   it.each([
-    [1, "after", "Cor"],
-    [0, "after", "ERP"],
-    [2, "tier", ""],
-    [2, "downtimeCost", "€5/h"],
-  ])("of tier %i in its %s is shown at a cell of that column", async (row, column, text) => {
-    const rows = EXAMPLE_TIERS.with(row, { ...EXAMPLE_TIERS[row], [column]: text });
-    const { problems } = await parseTierRows(rows).catch((thrown) => thrown);
+    [2, "After", "Cor"],
+    [1, "After", "ERP"],
+    [3, "Tier", ""],
+    [3, "RTO", "soon"],
+    [3, "Downtime cost", "€5/h"],
+  ])("of tier %i in its column %s is shown at a cell of that column", async (row, header, text) => {
+    const column = EXAMPLE_TIERS[0].indexOf(header);
+    const cells = EXAMPLE_TIERS.with(row, EXAMPLE_TIERS[row].with(column, text));
+    const typed = await typeTable(NO_WORK, "site", "tiers", { id: JSON.stringify(cells), name: "tiers.csv", cells });
+    const { problems } = (await showWork(typed, "site")).read.accounts.find(({ role }) => role === "tiers");
     // The cycle of Core and ERP is closed by the second of them.
-    expect(problems[0].file).toBe(`--${nameTierCell(Math.max(1, row), column)}`);
+    expect(problems[0].file).toBe(`--${nameCell(Math.max(2, row), column)}`);
   });
 });
 
 it("has sliders whose stops are valid and increasing", () => {
-  const sliders = [forms.WORK_FIELDS, forms.SERVICE_FIELDS, forms.SITE_FIELDS, forms.INVENTORY_FIELDS].flat();
-  for (const { stops = [], measure } of sliders)
+  for (const { stops = [], measure } of Object.values(FIELDS_OF_VIEWS).flat())
     for (const [i, stop] of stops.entries())
       expect(measure(stop), stop).toBeGreaterThan(i === 0 ? -1 : measure(stops[i - 1]));
 });

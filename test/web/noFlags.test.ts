@@ -1,30 +1,20 @@
 // Neither the page nor the printed part of a report has a terminal, so neither shows a flag or a command.
+
 import { expect, it } from "vitest";
-import { recognizeTables } from "../../src/api/recognizeTables.js";
 import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { getChartAndReportBuilders } from "../../src/report/chartAndReportBuilders.js";
-import { answerInventoryPurchase, answerLoadPurchase } from "../../src/web/engine/jobs/buy.js";
-import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { type DisplayedAnswer, displayAnswer } from "../../src/web/engine/jobs/jobAnswer.js";
-import { readTables } from "../../src/web/engine/jobs/readTables.js";
-import { answerSiteRecovery } from "../../src/web/engine/jobs/recoverSite.js";
 import { describeProblem, type Form } from "../../src/web/forms/field.js";
 import * as forms from "../../src/web/forms/jobFields.js";
 import { wordForPage } from "../../src/web/forms/wordForPage.js";
 import { sampleCases } from "../releaseRun.js";
 import { readPrintedText, renderWithoutCharts } from "../report/html/reportHelpers.js";
 import { PLAN_SOURCES, readStoredPlan, type StoredPlanName } from "../report/storedPlans.js";
+import { askPage, dropFiles, showWork } from "./askPage.js";
 
 const ONLY_FOR_TERMINALS = /(?<![\w-])--[a-z]|\bhasim (run|solve|compare|sweep|plan|capacity|drill|check)\b|\[object/;
 
-async function open(...texts: string[]) {
-  const files = texts.map((text, i) => ({ name: `${i}.csv`, bytes: Buffer.from(text) }));
-  const kinds = await recognizeTables(files);
-  return readTables(
-    files.map((file, i) => ({ ...file, kind: kinds[i] })),
-    ["inventory", "load", "quotes", "tiers"],
-  );
-}
+const name = (texts: readonly string[]) => Object.fromEntries(texts.map((text, i) => [`${i}.csv`, text]));
 
 const VMS = "Name,vCPUs,Memory (GB),Disk (GB)\nweb,2,8,100\ndb,4,16,500\n";
 const DOUBTFUL_VMS = "Name,vCPUs,Memory,Disk 1 (GB),Disk 2 (GB),Score,Tier\nweb,2,8,10,70,17,1\ndb,4,16,50,20,45,2\n";
@@ -32,17 +22,13 @@ const WITH_HOSTS = "Name,Type,Cores,Memory (GB)\nh1,host,16,128\nh2,host,16,128\
 const QUOTES = "Model,Threads,Memory (GB),Price,Qty\nA,64,512,€20000,3\n";
 const HISTORY = "day,web rps,api rps\n2026-01-01,600,70\n2026-01-02,900,40\n";
 const HOST = { cores: "32", memory: "512GB", price: "$20k" };
-const TYPED = { names: {}, cluster: "", model: "typed" } as const;
 
-const buy = async (form: Form, ...files: string[]) =>
-  answerInventoryPurchase({ ...TYPED, form, tables: await open(...files) });
-const carry = async (form: Form, ...files: string[]) =>
-  answerLoadPurchase({ ...TYPED, form: { "capacity-per-node": "5000/s", ...form }, tables: await open(...files) });
-const compare = async (form: Form) => answerComparison({ arch: "active-passive,active-active", ...form });
-async function recover(form: Form, ...files: string[]) {
-  const tables = await open(...files);
-  return answerSiteRecovery(form, tables.tiers ?? [], tables, {});
-}
+const buy = (form: Form, ...files: string[]) => askPage("inventory", form, name(files));
+const carry = (form: Form, ...files: string[]) =>
+  askPage("load", { "capacity-per-node": "5000/s", ...form }, name(files));
+const compare = (form: Form) =>
+  askPage("architectures", { arch: "active-passive,active-active", services: "", safeguards: "", ...form });
+const recover = (form: Form, ...files: string[]) => askPage("site", form, name(files));
 
 /** Returns the texts of an answer on the page, and of its printed report. */
 async function readBoth({ source, conclusion, tables, caveats, otherCaveats }: DisplayedAnswer): Promise<string[]> {
@@ -74,7 +60,7 @@ it.each(
 it("nor do those for a service", async () => {
   const plans = (Object.keys(PLAN_SOURCES) as StoredPlanName[]).map(readStoredPlan);
   for (const result of plans.filter((plan) => "candidates" in plan))
-    for (const text of await readBoth(displayAnswer({ kind: "plan", result }, forms.SERVICE_FIELDS)))
+    for (const text of await readBoth(displayAnswer({ kind: "plan", result }, forms.FIELDS_OF_VIEWS.service)))
       expect(text).not.toMatch(ONLY_FOR_TERMINALS);
 });
 
@@ -95,8 +81,9 @@ it.each(
 it.each([DOUBTFUL_VMS, HISTORY, "a,b\n1,2\n", "day,value\n2026-01-01,600\n2026-01-02,900\n"])(
   "what is said of the file %j names the page's lists",
   async (file) => {
-    const [{ summary, problems }] = (await open(file)).accounts;
-    const fields = [...forms.TABLE_FIELDS, forms.LOAD_UNIT];
+    const opened = await dropFiles(name([file]));
+    const { summary, problems } = opened.refused[0]?.account ?? (await showWork(opened, opened.view)).read.accounts[0];
+    const fields = forms.TABLE_FIELDS;
     const text = [wordForPage(summary, fields), ...problems.map((one) => describeProblem(one, fields))].join(" ");
     expect(text).not.toMatch(ONLY_FOR_TERMINALS);
     expect(text).toMatch(new RegExp(`under Columns|${forms.LOAD_UNIT.label}`));

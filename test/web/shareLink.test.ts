@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { judgeService } from "../../src/web/engine/jobs/decide.js";
+import { convertOlderLink } from "../../src/web/engine/question/olderLinks.js";
 import { decodeShareLink, encodeShareLink } from "../../src/web/shareLink.js";
 
 const scenario = "title: Zürich\narchitecture: quorum\nseed: 7\n";
@@ -17,6 +18,7 @@ const LINKS = [
   "#v2.eJyljkEOAiEMRa9iuh5NHDMx4Sg6LhCqNgpoKS6czM3ceTGLEw9gXNH_gdc3QEYRikcwA2SH0TIlMCAkFzSzzevJ5E691u5Egk4Ka30riUvoY0b0ZrbuIzRwsOUiGcx2ACtKaLOWZ4pe5wMjPlCzWD5ivY3J43xZvyXW2GUYd2MDe9SMf7ooJ6SAUfesFl0DLoWrnahKD3rqiy-_Gv-8oap6dOQnVeQ7uc_IUoXbQGoxjm_izXrV",
   "#v3.eJyljkEOAiEMRa9iuh5NHDMx4Sg6LhCqNgpoKS6czM3ceTGLEw9gXNH_gdc3QEYRikcwA2SH0TIlMCAkFzSzzevJ5E691u5Egk4Ka30riUvoY0b0ZrbuIzRwsOUiGcx2ACtKaLOWZ4pe5wMjPlCzWD5ivY3J43xZvyXW2GUYd2MDe9SMf7ooJ6SAUfesFl0DLoWrnahKD3rqiy-_Gv-8oap6dOQnVeQ7uc_IUoXbQGoxjm_izXrV",
   "#v4.eJyljkEOAiEMRa9iuh5NHDMx4Sg6LhCqNgpoKS6czM3ceTGLEw9gXNH_gdc3QEYRikcwA2SH0TIlMCAkFzSzzevJ5E691u5Egk4Ka30riUvoY0b0ZrbuIzRwsOUiGcx2ACtKaLOWZ4pe5wMjPlCzWD5ivY3J43xZvyXW2GUYd2MDe9SMf7ooJ6SAUfesFl0DLoWrnahKD3rqiy-_Gv-8oap6dOQnVeQ7uc_IUoXbQGoxjm_izXrV",
+  "#v5.eJyljkEOAiEMRa9iuh5NHDMx4Sg6LhCqNgpoKS6czM3ceTGLEw9gXNH_gdc3QEYRikcwA2SH0TIlMCAkFzSzzevJ5E691u5Egk4Ka30riUvoY0b0ZrbuIzRwsOUiGcx2ACtKaLOWZ4pe5wMjPlCzWD5ivY3J43xZvyXW2GUYd2MDe9SMf7ooJ6SAUfesFl0DLoWrnahKD3rqiy-_Gv-8oap6dOQnVeQ7uc_IUoXbQGoxjm_izXrV",
 ];
 
 describe("a share link", () => {
@@ -38,7 +40,7 @@ describe("a share link", () => {
       ...{ environment: "none", scope: "cluster" },
       needs: { services: [{ demand: "900/s", capacityPerNode: "1500/s" }], constraints: { cloud: false } },
     });
-    expect(judgeService({ form: service, needs }).chosen).not.toBeNull();
+    expect(judgeService(convertOlderLink({ decide: { service, needs } }).question).chosen).not.toBeNull();
   });
 
   it("opens with trailing punctuation, as in an email", async () => {

@@ -13,7 +13,7 @@ import { listStatedDefaults } from "../forms/defaultFields.js";
 import { withDefaultLabel } from "../state/defaultLabels.js";
 import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/longRunMetrics.js";
 import { currentPlayback, previousPlayback } from "../state/playbackState.js";
-import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
+import { changeDesignControlAndReplay, pendingDesignControlValues, preview } from "../state/scenarioAndFaultActions.js";
 import {
   applySimulatedDefaults,
   baseScenario,
@@ -54,7 +54,9 @@ export function LongRunAnswer({ play }: { play: ExperimentPlayback }) {
   const answer = metrics?.printed?.answer;
   return (
     <LiveCard label="Answer" class="lead answer" isBusy={isBusy}>
-      <ExampleMark parts={EXAMPLES.filter(({ setting }) => setting.scenario === scenario).map(({ name }) => name)} />
+      <ExampleMark
+        parts={EXAMPLES.filter(({ setting }) => setting.scenario === preview.value).map(({ name }) => name)}
+      />
       <div class="conclusion">
         <h1>{play.title ?? (play.application ? "Application" : play.result.experiment.architecture)}</h1>
         <p>
@@ -62,7 +64,7 @@ export function LongRunAnswer({ play }: { play: ExperimentPlayback }) {
           {isBusy && <span class="muted">{metrics ? "A first estimate, refining…" : "Computing…"}</span>}
         </p>
       </div>
-      <ReviewCaveat scenario={scenario} />
+      <ReviewCaveat />
       {error && <p class="complaint">{error}</p>}
       <div class="row actions">
         {latest && <HeadlineMetrics {...latest} />}

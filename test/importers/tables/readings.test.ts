@@ -1,11 +1,10 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
-import { recognizeTables } from "../../../src/api/recognizeTables.js";
 import { parseQuotesFile, parseRestoresFile, parseTiersFile } from "../../../src/index.js";
-import { readTables } from "../../../src/web/engine/jobs/readTables.js";
-import { answerSiteRecovery } from "../../../src/web/engine/jobs/recoverSite.js";
 import { runHasim } from "../../cli/runCli.js";
 import { sampleCases } from "../../releaseRun.js";
+import { askPage } from "../../web/askPage.js";
 import { explain, GIB, read, sumUp, toFile } from "../inventory/readerHelpers.js";
 import { createWorkbook } from "../inventory/workbook.js";
 import { HOUR, listWarnings, planTables } from "./tableHelpers.js";
@@ -171,13 +170,7 @@ describe("a table of tiers", () => {
     [VMS, "System,RTO (current),RTO (target),Freshness\nShop,9d,9h,15m\nR&D,9d,2d,1h"],
     [`${VM},Disk (GB),RTO\na,2,8,50,4h\nb,2,8,50,9h`, undefined],
   ])("%# has the same targets and doubts on the page", { tags: "release" }, async (vms, tiers) => {
-    const files = [vms, tiers].filter(Boolean).map((text) => toFile(text));
-    const kinds = await recognizeTables(files);
-    const tables = await readTables(
-      files.map((file, i) => ({ ...file, kind: kinds[i] })),
-      ["inventory", "tiers"],
-    );
-    const { result } = (await answerSiteRecovery({}, tables.tiers ?? [], tables, {})).source;
+    const { result } = (await askPage("site", {}, { "vms.csv": vms, ...(tiers && { "tiers.csv": tiers }) })).source;
     const { verdict, warnings, tiers: expected } = await planTables(vms, tiers);
     const targets = expected.map(({ name, rto, rpo }) => ({ name, rto, rpo }));
     // Only the page is free to restore, and then says where it takes the backup to be.

@@ -1,4 +1,3 @@
-import { sumBy } from "../../../kernel/collections.js";
 import type { DividedQuestion } from "../../../api/ask/askedQuestion.js";
 import { readInventoryInputs, readScenarioInputs } from "../../../api/ask/askPlanning.js";
 import { unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
@@ -6,6 +5,7 @@ import { createDesignCache } from "../../../jobs/plan/planJudge.js";
 import { planJob } from "../../../jobs/plan.js";
 import { asksForSiteRecovery, chooseScenarioPlan, planInventoryInputs } from "../../../jobs/question/planInputs.js";
 import type { QuestionTables } from "../../../jobs/question/questionTables.js";
+import { sumBy } from "../../../kernel/collections.js";
 import { formatApplicationsCsv } from "../../../report/portfolio/applicationsCsv.js";
 import { hasPortfolio } from "../../../report/portfolio/portfolioSentences.js";
 import { formatRunbookCsv } from "../../../report/recoveryPlan/runbookCsv.js";
@@ -52,8 +52,7 @@ function findFullCost(source: KindedResult): JobAnswer["fullCost"] {
  */
 export const answerPlan = (text: string, view: View, tables: QuestionTables): JobAnswer =>
   answerView(text, view, (question) => {
-    const { kind, result } = plan(question, tables);
-    const source = { kind, result } as KindedResult;
+    const source = plan(question, tables);
     return {
       ...displayAnswer(source, listNamedFields(view)),
       ...reproduceView(text, view),

@@ -1,16 +1,14 @@
 // Moves the problems of a question to the fields that show their keys.
 import type { DividedQuestion } from "../../../api/ask/askedQuestion.js";
-import { catchInputProblems, extractInputProblems, InputError } from "../../../input/diagnostics/inputError.js";
+import { extractInputProblems, InputError } from "../../../input/diagnostics/inputError.js";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { foldCaseAndSeparators as fold } from "../../../input/document/foldCaseAndSeparators.js";
-import { parsePurchaseOptions } from "../../../jobs/requests/purchaseOptions.js";
 import { keepDistinct } from "../../../kernel/collections.js";
 import { isWithin } from "../../../scenario/question/flagsOfKeys.js";
 import { type Form, toFlag } from "../../forms/field.js";
 import { QUESTION_FILE, VIEWS, type View } from "../../forms/views.js";
 import { divideFor, toField } from "./keys.js";
 import { listShownKeys, type ShownKey } from "./readForm.js";
-import { listHostParts } from "./writeForm.js";
 
 /**
  * Does the job of a view.
@@ -35,15 +33,14 @@ const toName = (path: string): string =>
   fold(toField(path.replace(/\[(\d+)\]/g, ".$1")).replace(/^(defaults|platform\.settings)\.|[\\"]/g, ""));
 
 function isCause({ key }: ShownKey, { file, path }: Problem): boolean {
-  if (key.flag !== undefined && file === `--${key.flag}`) return true;
+  if (key.flag !== undefined && file.split(" ")[0] === `--${key.flag}`) return true;
   return (file === QUESTION_FILE || file === "--set") && isWithin(toName(path), toName(key.path));
 }
 
 /** Chooses among the fields of one key: those of a target, or the parts of a host. */
-function chooseField(values: Form, { path }: Problem): string {
+function chooseField(values: Form, { file, path }: Problem): string {
   const names = Object.keys(values).filter((name) => values[name] !== "");
-  const isRefused = (host: string): boolean => "problems" in catchInputProblems(() => parsePurchaseOptions({ host }));
-  const [part] = listHostParts(values).find(([, host]) => isRefused(host)) ?? [];
+  const part = names.find((name) => file === `--host ${name}`);
   const ofSite = /\bsite$/.test(path) ? names.find((name) => name.startsWith("site-")) : undefined;
   return part ?? ofSite ?? names[0] ?? Object.keys(values)[0]!;
 }

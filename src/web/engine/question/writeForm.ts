@@ -49,7 +49,8 @@ export function writeForm(question: string, view: View, values: Form): string {
 function writeFields(question: string, view: View, values: Form): string {
   const form = { ...readForm(divideFor(question, VIEWS[view].job), view), ...values };
   const flags = unique(Object.keys(values).map(toFlagName));
-  const ofList: string[] = view === "architectures" ? flags.filter((flag) => flag === "arch" || flag === "safeguards") : [];
+  const ofList: string[] =
+    view === "architectures" ? flags.filter((flag) => flag === "arch" || flag === "safeguards") : [];
   // The parts of a typed host replace a model that is written out.
   if (HOST_PARTS.some((name) => name in values)) delete form.models;
   return flags
@@ -62,22 +63,17 @@ function writeFields(question: string, view: View, values: Form): string {
 
 function composeValue(flag: string, form: Form, view: View): string {
   if (flag === "rto" || flag === "rpo") return joinTarget(flag, form, view);
-  return flag === "host"
-    ? (
-        form.models ??
-        listHostParts(form)
-          .map(([, part]) => part)
-          .join()
-      ).trim()
-    : form[flag]!.trim();
+  return (flag === "host" ? (form.models ?? joinHostParts(form)) : form[flag]!).trim();
 }
 
-/** Lists the parts of a typed host as `--host` takes them, each with its field. A price without a currency is in dollars. */
-export const listHostParts = (form: Form): [field: string, part: string][] =>
-  HOST_PARTS.filter((name) => form[name]?.trim()).map((name) => {
-    const text = form[name]!.trim();
-    return [name, `${name}=${name === "price" ? text.replace(/^[\d.,]+[km]?$/i, "$$$&") : text}`];
-  });
+/** Writes a typed host as `--host` takes it. A price without a currency is in dollars. */
+const joinHostParts = (form: Form): string =>
+  HOST_PARTS.filter((name) => form[name]?.trim())
+    .map((name) => {
+      const text = form[name]!.trim();
+      return `${name}=${name === "price" ? text.replace(/^[\d.,]+[km]?$/i, "$$$&") : text}`;
+    })
+    .join();
 
 /** A list of architectures has other defaults than the usual ones, so it is written with all that the tab shows. */
 function writeArchitectures(question: string, { arch = "", safeguards, services }: Form): string {

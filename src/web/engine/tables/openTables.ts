@@ -83,7 +83,11 @@ interface Assigned {
 }
 
 /** Gives each file its role. A table of targets holds tiers if there are VMs of the user's to group, and otherwise applications. */
-async function assignRoles(question: string, offered: readonly OfferedFile[], view: View | undefined): Promise<Assigned[]> {
+async function assignRoles(
+  question: string,
+  offered: readonly OfferedFile[],
+  view: View | undefined,
+): Promise<Assigned[]> {
   const keys = listKeys(question);
   const named = listNamedTables(keys);
   const assigned: Assigned[] = [];

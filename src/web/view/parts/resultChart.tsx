@@ -47,7 +47,7 @@ const WIDTH_STEP = 20;
  * Shows a chart of a result as the command draws it, or nothing if the result has no such chart.
  * `name` is that of `--draw`, and differs among the charts of a tab. Default: the main chart.
  */
-export function ResultChart({ source, name }: { source: KindedResult; name?: string }) {
+export function ResultChart({ source, name }: { source: KindedResult; name?: string | undefined }) {
   const { shown, drawing } = getSlot(source, name);
   const { box, width: exact } = useWidth();
   const width = exact - (exact % WIDTH_STEP);
