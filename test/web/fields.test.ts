@@ -50,13 +50,19 @@ it.each([
 });
 
 describe("a default that an answer names", () => {
-  it("has a field that sets what the command's arguments do, whichever it is", () => {
-    const presets = [...loadPresetCatalog().presets.values()].map(({ id, value }) => ({ what: id, preset: id, value }));
+  it("has a field that sets what the command's arguments do, and is shown afterwards", { tags: "deep" }, () => {
+    // No answer names a table of sizes.
+    const presets = [...loadPresetCatalog().presets.values()]
+      .filter(({ id }) => !id.startsWith("sizes."))
+      .map(({ id, value }) => ({ what: id, preset: id, value }));
     const keys = ["repair", "detection", "takeover", "coverage", "prices.server"];
     for (const one of [...presets, ...keys.map((what) => ({ what, preset: "", value: 1 }))]) {
       const setWith = listArgumentsForDefault(one, one.value, true);
       const [field] = listNamedDefaults([{ setWith }]);
-      expectWrittenAsFlag({ [field.name]: field.hint.replace("such as ", "") }, setWith);
+      const form = { [field.name]: field.hint.replace("such as ", "") };
+      expectWrittenAsFlag(form, setWith);
+      const question = fillView("service", form);
+      if (!/\[/.test(setWith[1])) expect.soft(showQuestion(question, "decide").form, question).not.toEqual({});
     }
   });
 

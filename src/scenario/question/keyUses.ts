@@ -279,7 +279,11 @@ const isNeed = (path: string): boolean => isWithin(path, "needs");
 /** The applications have their own servers, so the keys of a service's design are not theirs. */
 const appliesToApplications = ({ path }: StatedKey, { describesService }: Context): boolean =>
   path === "needs" ||
-  !(NEVER_FOR_TABLES.test(path) || (describesService && (OF_EITHER.test(path) || isOfServiceDesign(path))));
+  !(
+    NEVER_FOR_TABLES.test(path) ||
+    isWithin(path, "needs.constraints.architectures") ||
+    (describesService && (OF_EITHER.test(path) || isOfServiceDesign(path)))
+  );
 
 const isOfServiceDesign = (path: string): boolean =>
   path !== "needs.data.size" && OF_ONE_CLUSTER.test(findPathOutsideNeeds(path) ?? path);

@@ -4,7 +4,7 @@ import { parseYesOrNo } from "../../input/document/coerceScalar.js";
 import type { ParsedValidScenario } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { getValueAtPath, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { declinesWitness } from "../../scenario/completeQuorum.js";
-import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
+import { type NormalizedScenarioData, parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import { parseScenario } from "../../scenario/parseScenario.js";
 
 /**
@@ -31,8 +31,14 @@ function restoreDeclined(cluster: UnvalidatedScenarioObject, written: unknown): 
 }
 
 /** Returns data that means the same as a scenario's text with these flags. */
-export function parseOverriddenScenario(text: string, overrides: ScenarioOverrides): UnvalidatedScenarioObject {
-  const { data, stated } = parseAndNormalizeScenario(text, "", loadPresetCatalog(), overrides);
+export const parseOverriddenScenario = (text: string, overrides: ScenarioOverrides): UnvalidatedScenarioObject =>
+  toPlainScenario(parseAndNormalizeScenario(text, "", loadPresetCatalog(), overrides));
+
+/** Returns a normalized document as data that means the same as what was stated. */
+export function toPlainScenario({
+  data,
+  stated,
+}: Pick<NormalizedScenarioData, "data" | "stated">): UnvalidatedScenarioObject {
   const root: UnvalidatedScenarioObject = JSON.parse(JSON.stringify(data));
   if (!root?.safeguards) return root;
   for (const written of [stated?.written, stated?.after]) {

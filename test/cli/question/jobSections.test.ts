@@ -10,7 +10,7 @@ import { TABLES } from "./questions.js";
 
 const FILES = { ...TABLES, "bia.csv": "Application,Cost per hour,RTO\nERP,$3000,4d\n" };
 
-const QUESTION = `needs: {downtimeCost: $500/h, constraints: {architectures: [single]}}
+const QUESTION = `needs: {downtimeCost: $500/h}
 run:
   architecture: n+1
   nodes: 4
@@ -36,9 +36,9 @@ describe("a question with a section for each job", () => {
     ["run", undefined, `design.yaml ${PRICE}`],
     ["compare", undefined, `single.yaml pair.yaml ${PRICE}`],
     ["compare", "architectures", `--arch single,quorum ${PRICE}`],
-    ["plan", "service", `--architectures single --budget $90k/y ${PRICE}`],
+    ["plan", "service", `--budget $90k/y ${PRICE}`],
     ["plan", "site", `vms.csv --quotes quotes.csv --survive site --budget $90k/y ${PRICE}`],
-    ["plan", "applications", `bia.csv --budget $90k/y --architectures single ${PRICE}`],
+    ["plan", "applications", `bia.csv --budget $90k/y ${PRICE}`],
     ["capacity", undefined, `--demand 1000/s --capacity-per-node 900/s --growth 10% ${PRICE}`],
     ["capacity", "inventory", `vms.csv quotes.csv ${PRICE}`],
   ])("answers %s, for the subject %s, as the flags %s do", { tags: "deep" }, async (job, subject, flags) => {

@@ -1,15 +1,19 @@
+import type { DividedQuestion } from "../../../api/ask/askedQuestion.js";
 import { readCompareRequest } from "../../../api/ask/comparedDesigns.js";
+import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import { createInputError } from "../../../input/diagnostics/inputError.js";
-import { compareJob } from "../../../jobs/compare.js";
+import { type CompareRequest, compareJob } from "../../../jobs/compare.js";
 import { parseMethodOptions } from "../../../jobs/question/methodOptions.js";
 import { addSurvival } from "../../../jobs/survive.js";
 import { formatPurchaseName } from "../../../report/comparison/comparedDesigns.js";
 import { withShownName } from "../../../report/comparison/shownDesigns.js";
 import type { DesignSplitBrain } from "../../../results/comparisonResultSchema.js";
 import { listComparedDesigns } from "../../../results/comparisonRows.js";
+import { parseAndNormalizeScenario } from "../../../scenario/parseNormalizedDocument.js";
 import { findScenarioSource } from "../../../scenario/parseScenario.js";
 import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import type { ComparisonExtent } from "../../../study/compare/comparisonExtent.js";
+import { toPlainScenario } from "../parseScenarioText.js";
 import { answerView } from "../question/blameFields.js";
 import { getValues } from "../question/keys.js";
 import { displayAnswer, type JobAnswer, listNamedFields, reproduceView } from "./jobAnswer.js";
@@ -30,6 +34,16 @@ export interface ComparedCluster {
 export interface ComparisonAnswer extends JobAnswer {
   /** Stacks are left out. */
   readonly clusters: readonly ComparedCluster[];
+}
+
+/** Writes one of the compared designs as a scenario. The user's own come first, and may decline a safeguard. */
+function writeContender({ split }: DividedQuestion, { contenders }: CompareRequest, index: number): string {
+  const own = split.sections[index] ?? (index === 0 && split.subject === "design" ? split.text : "{}");
+  const { document } = findScenarioSource(contenders[index]!.scenario)!;
+  return serializeScenario(
+    toPlainScenario({ ...parseAndNormalizeScenario(own, "", loadPresetCatalog()), data: document }),
+    own,
+  );
 }
 
 /**
@@ -55,11 +69,10 @@ export const answerComparison = (
       .filter(({ services }) => !services)
       .map((design) => {
         const { copies, splitBrain, recovery } = design.purchase;
-        const { document } = findScenarioSource(request.contenders[design.purchase.design]!.scenario)!;
         return {
           name: formatPurchaseName(design),
           design: withShownName(design).name,
-          scenario: serializeScenario(document, text),
+          scenario: writeContender(question, request, design.purchase.design),
           copies,
           splitBrain,
           serverTime: recovery?.serverFailure?.recoveryTime,

@@ -8,7 +8,8 @@ import { isWithin } from "../../../scenario/question/flagsOfKeys.js";
 import { type Form, toFlag } from "../../forms/field.js";
 import { QUESTION_FILE, VIEWS, type View } from "../../forms/views.js";
 import { divideFor, toField } from "./keys.js";
-import { listShownKeys, type ShownKey } from "./readForm.js";
+import { listShownKeys } from "./readForm.js";
+import type { ShownKey } from "./settingFields.js";
 
 /**
  * Does the job of a view.

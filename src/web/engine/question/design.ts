@@ -10,7 +10,7 @@ import type { StatedKey } from "../../../scenario/question/statedKeys.js";
 import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import { EXAMPLES, isExampleScenario } from "../../examples.js";
 import { QUESTION_FILE } from "../../forms/views.js";
-import { parseScenarioUnvalidated } from "../parseScenarioText.js";
+import { parseScenarioUnvalidated, toPlainScenario } from "../parseScenarioText.js";
 import { getData, hasKey, isEmptyQuestion, listKeys, removeKeys, setKeys, setSharedKeys, toField } from "./keys.js";
 import { findView } from "./showQuestion.js";
 
@@ -24,16 +24,11 @@ const MAX_COMPARED_DESIGNS = 8;
 export function readDesign(question: string): string | undefined {
   const applied = catchInputProblems(() => applyQuestion(question, QUESTION_FILE, "run", {}, isOptionOfRun));
   if ("problems" in applied) return undefined;
-  const { data, problems } = parseAndCompleteScenario(
-    applied.text,
-    QUESTION_FILE,
-    loadPresetCatalog(),
-    applied.overrides,
-  );
-  if (!DESIGN_KEYS.some((key) => key in Object(data))) return undefined;
+  const parsed = parseAndCompleteScenario(applied.text, QUESTION_FILE, loadPresetCatalog(), applied.overrides);
+  if (!DESIGN_KEYS.some((key) => key in Object(parsed.data))) return undefined;
   if (applied.text === question && Object.keys(applied.overrides).length === 0) return question;
-  if (problems.length > 0) throw new InputError(problems);
-  return serializeScenario(data, question);
+  if (parsed.problems.length > 0) throw new InputError(parsed.problems);
+  return serializeScenario(toPlainScenario(parsed), question);
 }
 
 const sortKeys = (_: string, value: unknown): unknown =>

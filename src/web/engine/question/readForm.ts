@@ -4,22 +4,16 @@ import { USUAL_ARCHITECTURES, USUAL_SERVICE_COUNT } from "../../../architectures
 import { parseYesOrNo } from "../../../input/document/coerceScalar.js";
 import { isWithin, namesSubject } from "../../../scenario/question/flagsOfKeys.js";
 import type { StatedKey } from "../../../scenario/question/statedKeys.js";
-import { SET_NAME_PREFIX } from "../../forms/defaultFields.js";
 import type { Form } from "../../forms/field.js";
 import { FIELDS_OF_VIEWS, FLAGGED_DEFAULTS, HOST_FIELDS, TABLE_FIELDS } from "../../forms/jobFields.js";
 import { VIEWS, type View } from "../../forms/views.js";
-import { getValues, hasKey, toField } from "./keys.js";
+import { getValues, hasKey } from "./keys.js";
+import { type ShownKey, showSettings } from "./settingFields.js";
 import { readTarget } from "./targets.js";
-
-/** A key, and the values of the fields that show it. */
-export interface ShownKey {
-  readonly key: StatedKey;
-  readonly values: Form;
-}
 
 /** The keys that describe a design, or change no answer. Only the text of the question shows them. */
 const HAS_NO_FIELD =
-  /^(title|description|\$schema|x-.*|needs$|needs\.today|expect|experiment|drill|slo|architecture|nodes)(\.|$)/;
+  /^(title|description|\$schema|x-.*|needs$|needs\.today|expect|experiment|drill|slo|architecture|nodes|stack)(\.|$)/;
 
 /** Whether a comparison without a list has the usual architectures, and no design of the user's. */
 export const comparesUsualDesigns = (keys: readonly StatedKey[]): boolean =>
@@ -31,7 +25,8 @@ export function listShownKeys({ split }: DividedQuestion, view: View): ShownKey[
     // A purchase takes only a part of a target.
     const key = split.keys.find(({ path }) => path === taken.path) ?? taken;
     const values = namesSubject(key.path) ? undefined : showKey(key, view, split.keys);
-    return values ? { key, values } : [];
+    if (values) return { key, values };
+    return key.isOfQuestion || HAS_NO_FIELD.test(key.path) ? [] : showSettings(key);
   });
 }
 
@@ -74,13 +69,8 @@ function showKey(key: StatedKey, view: View, all: readonly StatedKey[]): Form | 
       `${name}=${text}` === "prices=own-hardware" || (view === "site" && `${name}=${text}` === "survive=site");
     return { [name]: isDefault ? "" : text };
   }
-  const isBlock = /^[[{]/.test(yaml) && path !== "needs.survive";
-  return isOfQuestion || isBlock ? undefined : { [nameSetting(path)]: yaml };
+  return undefined;
 }
-
-/** Names the field of a key that has no flag, as `--set` names that key. */
-const nameSetting = (path: string): string =>
-  SET_NAME_PREFIX + toField(path).replace(/^(defaults|platform\.settings)\.|\\/g, "");
 
 /** Writes today's design as its id. One that has a gap, such as settings without a number of nodes, has none. */
 function showToday(keys: readonly StatedKey[]): Form | undefined {

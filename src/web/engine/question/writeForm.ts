@@ -7,7 +7,7 @@ import { findFieldOfFlag } from "../../../scenario/overrides/flaggedFields.js";
 import { findKeyOfFlag, isWithin } from "../../../scenario/question/flagsOfKeys.js";
 import { isSharedKey } from "../../../scenario/question/keyUses.js";
 import type { StatedKey } from "../../../scenario/question/statedKeys.js";
-import { findDefaultField } from "../../forms/defaultFields.js";
+import { findDefaultField, getSetKey } from "../../forms/defaultFields.js";
 import { type Form, toFlag } from "../../forms/field.js";
 import { FIELDS_OF_VIEWS, HOST_FIELDS } from "../../forms/jobFields.js";
 import { VIEWS, type View } from "../../forms/views.js";
@@ -110,7 +110,10 @@ function writeFlag(question: string, view: View, flag: string, value: string): s
     return setKeys(removeKeys(question, others), { [path.name]: items.map(toScalar) });
   }
   const override = path && toOverride(path.name, value);
-  const replaced = current.filter((key) => toField(key.path) !== toField(override?.path ?? ""));
+  // `--set` finds its key by itself.
+  const keeps = (key: StatedKey): boolean =>
+    path !== undefined && (getSetKey(flag) !== undefined || toField(key.path) === toField(override!.path));
+  const replaced = current.filter((key) => !keeps(key));
   const shared = replaced.filter((key) => isSharedKey(key.path)).map((key) => [toField(key.path), undefined]);
   const rest = setSharedKeys(removeKeys(question, replaced), Object.fromEntries(shared));
   if (!override) return rest;

@@ -108,12 +108,19 @@ const dependsOnPrice = (): boolean =>
     ? DECIDING_FIELDS.every((name) => !shownForm.value[name])
     : reasons.result.value?.dependsOnPrice === true;
 
+/** Only the plan knows whether today's design meets the targets as it is, or needs its safeguards first. */
+function nameDesign({ isToday, choice, outline }: NamedDesign): string {
+  if (!isToday) return `${CHOICE_TITLES[choice]}: ${outline}`;
+  const [kept = `Keep what you run today: ${outline}`] = reasons.isBusy.value
+    ? []
+    : (reasons.result.value?.conclusion ?? []);
+  return kept;
+}
+
 function Recommendation({ design }: { design: NamedDesign | null }) {
   const isWaiting = useSignal(false);
   const isOpen = dependsOnPrice();
-  const title =
-    design &&
-    `${design.isToday ? "What you run today meets your targets" : CHOICE_TITLES[design.choice]}: ${design.outline}`;
+  const title = design && nameDesign(design);
   const watch = async () => {
     isWaiting.value = true;
     const scenario = (await reasons.whenCurrent())?.scenario;

@@ -28,12 +28,10 @@ export function SimulateTab() {
             <LongRunAnswer play={play} />
             {play.application && <ApplicationPanel application={play.application} setting={play.setting} />}
             <section class="card inputs design" aria-label="Design">
-              {play.hasCluster && (
-                <div class="stack">
-                  {play.application && <h2>Design of {play.setting.service}</h2>}
-                  <DesignControls play={play} />
-                </div>
-              )}
+              <div class="stack">
+                {play.application && play.hasCluster && <h2>Design of {play.setting.service}</h2>}
+                <DesignControls play={play} />
+              </div>
               <div class="stack secondary">
                 <ScopeChooser play={play} />
                 <AddToCompare />
