@@ -87,8 +87,11 @@ async function recordComparison() {
 async function recordDecision() {
   await showTab("Decide");
   await captureFrame(2400);
-  await slide("RTO", 10);
+  await press("Back within (RTO) 24h, Data loss (RPO) 15m");
   await captureFrame(1800);
+  await press("Applications");
+  await slide("Budget", 14);
+  await captureFrame(2400);
 }
 
 async function recordPurchase() {
