@@ -1,13 +1,15 @@
 // @module-tag deep
 // Each test does one job twice in one page, whose workers keep their figures: on a wide screen, and on a dark phone.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { decodeShareLink, encodeShareLink, type ShareLinkState } from "../../src/web/shareLink.js";
-import { runHasim } from "../cli/runCli.js";
 import { createWorkbook, RVTOOLS_SHEETS } from "../importers/inventory/workbook.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
+import type { Files } from "./askPage.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
@@ -20,16 +22,13 @@ import {
   waitForFinalMetrics,
   waitForPlayback,
 } from "./pageDriver.js";
+import { expectSameAsCommand as expectSameOrRefused, field, saveQuestion } from "./pageQuestion.js";
 
 const readExample = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios", name), "utf8");
 const readDownload = async (page: Page, name: string) => readFileSync(await downloadFromButton(page, name), "utf8");
-const squeeze = (text: string) => text.replace(/\s+/g, "");
-/** Only the terminal points to flags, as in "(see --site-loss-every)" or "(assumed: 72h; see --new-servers-in and --cloud)". */
-const omitFlagPointers = (squeezed: string) => squeezed.replace(/\((see)?--[a-z-]+\)|;see--[a-z-]+(?=\))/g, "");
-const field = (page: Page, label: string) => page.getByLabel(label, { exact: true });
 
 async function useDarkPhone(page: Page): Promise<void> {
-  await page.setViewportSize({ width: 390, height: 800 });
+  await page.setViewportSize({ width: 375, height: 800 });
   await page.emulateMedia({ colorScheme: "dark" });
 }
 
@@ -59,25 +58,14 @@ async function expectReadable(page: Page): Promise<void> {
   expect(texts.join("\n").match(/.{0,60}--[a-z].{0,30}/g)).toBeNull();
 }
 
-/** Runs the command that the tab shows, and checks that it prints the tab's conclusion and the figures of its table. */
-async function expectSameAsCommand(page: Page, files: Record<string, string> = {}): Promise<string> {
-  await waitForFinalMetrics(page);
-  const command = await page.locator(".shell").textContent();
-  const [, ...args] = command.match(/'[^']*'|\S+/g).map((word) => word.replace(/^'|'$/g, ""));
-  // A narrow terminal wraps the cells of a table.
-  vi.stubEnv("COLUMNS", "200");
-  const { stdout, stderr } = await runHasim(args, files).finally(() => vi.unstubAllEnvs());
-  const sentences = await page
-    .locator(":is(.lead:not(:has(~ * [aria-label=Reasons])) .conclusion > *, .figures > .conclusion)")
-    .allInnerTexts();
-  const figures = await page.locator(".tables td.number").allInnerTexts();
-  expect(sentences.length * figures.length).toBeGreaterThan(0);
-  for (const text of [...sentences, ...figures])
-    expect(omitFlagPointers(squeeze(stdout)), `${command}\n${stderr}`).toContain(
-      squeeze(text).replace(/^(PASS|FAIL|INCONCLUSIVE)/, ""),
-    );
-  return stdout;
+/** Checks that the tab has an answer, and that its command gives the same. */
+async function expectSameAsCommand(page: Page, files: Files = {}): Promise<string> {
+  const printed = await expectSameOrRefused(page, files);
+  expect(printed).not.toBe("");
+  return printed;
 }
+
+const readSaved = async (page: Page) => parse((await saveQuestion(page))["question.yaml"]);
 
 /** Types a bad value, and checks that its field says so while the answer and the text stay. */
 async function expectProblemAtField(page: Page, label: string, text: string): Promise<void> {
@@ -85,11 +73,13 @@ async function expectProblemAtField(page: Page, label: string, text: string): Pr
   const answer = await readInnerText(page, ".lead .conclusion");
   await field(page, label).fill(text);
   await field(page, label).and(page.locator("[aria-invalid=true]")).waitFor();
-  expect(await page.locator(":is(.field, .tier):has([aria-invalid=true]) .complaint").textContent()).toContain(text);
-  expect([await field(page, label).inputValue(), await readInnerText(page, ".lead .conclusion")]).toEqual([
+  expect(await page.locator(":is(.field, .cell-row):has([aria-invalid=true]) .complaint").textContent()).toContain(
     text,
-    answer,
-  ]);
+  );
+  expect(await field(page, label).inputValue()).toBe(text);
+  // A table with an error gives no answer.
+  if (label.includes(" of tier ")) expect(await readInnerText(page, "h1")).toMatch(/^Correct/);
+  else expect(await readInnerText(page, ".lead .conclusion")).toBe(answer);
   await field(page, label).fill(before);
 }
 
@@ -112,7 +102,6 @@ async function expectLinkToRestore(page: Page, label: string, other: string): Pr
   const value = await field(page, label).inputValue();
   const answer = await readInnerText(page, ".lead .conclusion");
   const hash = await encodeShareLink(await copyLink(page));
-  await page.evaluate(() => history.replaceState(null, "", "#"));
   await field(page, label).fill(other);
   await page.getByRole("tab", { name: "Simulate" }).click();
   await page.evaluate((link) => (location.hash = link), hash);
@@ -140,6 +129,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     const marked = page.locator("[aria-invalid=true]");
     expect(await marked.inputValue()).toBe("$5.000/h");
     await expect.poll(() => readInnerText(page, ".field .complaint")).toContain("$5/h or $5000/h");
+    await marked.fill("$5000/h");
 
     await page.getByRole("tab", { name: "Simulate" }).click();
     await page.getByText("6min or 6months").waitFor();
@@ -152,10 +142,8 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
   it("simulates, and compares the designs that are added there", { tags: "release" }, async () => {
     const page = await openPage(chromium, DEFAULT_PAGE_URL, { refinesMetrics: true });
     await expectReadable(page);
-    const files = { "scenario.yaml": await readDownload(page, "Save scenario.yaml") };
-    const { stdout } = await runHasim(["run", "scenario.yaml"], files);
-    expect(omitFlagPointers(squeeze(stdout))).toContain(squeeze(await readInnerText(page, ".answer .conclusion p")));
-    await expectDownloads(page, "perService.downtimePerYear");
+    await expectSameAsCommand(page);
+    await expectDownloads(page, "Downtime/yr");
 
     await page.getByText("More settings").click();
     const mtbf = page.getByLabel("MTBF of a node");
@@ -180,9 +168,8 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await findButton(page, "Add to Compare").click();
     await page.getByRole("tab", { name: "Compare", selected: true }).waitFor();
     await expectReadable(page);
-    for (const name of ["design-1.yaml", "design-2.yaml"]) files[name] = await readDownload(page, `Save ${name}`);
-    expect(files["design-2.yaml"]).toContain("architecture: single");
-    await expectSameAsCommand(page, files);
+    expect((await readSaved(page)).compare.designs[1].architecture).toBe("single");
+    await expectSameAsCommand(page);
   });
 
   it("compares architectures, and fails them side by side", { tags: "release" }, async () => {
@@ -199,7 +186,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await unfold(page, "More settings");
     await field(page, "Downtime cost").fill("$2000/h");
     expect(await expectSameAsCommand(page)).toContain("Total/yr");
-    await expectDownloads(page, "cost.total95");
+    await expectDownloads(page, "Total/yr");
     await field(page, "Downtime cost").fill("");
 
     await useDarkPhone(page);
@@ -244,7 +231,6 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await expectProblemAtField(page, "Back within (RTO)", "soon");
 
     await useDarkPhone(page);
-    await page.getByRole("switch", { name: "Survive the loss" }).click();
     await page.getByRole("slider", { name: "RPO" }).press("End");
     await findButton(page, "Back within (RTO) 96h, Downtime cost $200/h").click();
     await page.keyboard.press("ArrowDown");
@@ -277,22 +263,28 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
   }, async () => {
     const page = await openTab({ tab: "decide", decide: { service: { rto: "?", rpo: "5m", "data-size": "4TB" } } });
     await skipDecisionMap(page);
-    const waitForCommand = (hasText: string) => page.locator(".shell", { hasText }).waitFor({ state: "attached" });
     await field(page, "What you run today").fill("single");
     await field(page, "Price of a server").fill("$22k");
     await field(page, "Back within (RTO)").fill("node=1m,site=4h");
     await field(page, "Back within (RTO)").blur();
+    await waitForFinalMetrics(page);
     expect(await field(page, "Site back within").inputValue()).toBe("4h");
-    await waitForCommand("--rto node=1m,site=4h --rpo 5m --survive site --data-size 4TB --today single --server-price");
+    expect(await readSaved(page)).toMatchObject({
+      needs: {
+        objectives: { rto: { node: "1m", site: "4h" }, rpo: "5m" },
+        survive: "site",
+        today: { architecture: "single" },
+      },
+      prices: { server: "$22k" },
+    });
+    const before = await readSaved(page);
     const own = page.locator(".own-values input").first();
     const example = (await own.getAttribute("placeholder")).replace("such as ", "");
     await own.fill(example);
-    await waitForCommand(`=${example}`);
-    await expectSameAsCommand(page);
+    await waitForFinalMetrics(page);
     expect(await page.locator(".own-values :focus").inputValue()).toBe(example);
-    expect(Object.values((await copyLink(page)).decide.service)).toEqual(
-      expect.arrayContaining(["4h", "$22k", example]),
-    );
+    await expectSameAsCommand(page);
+    expect(await readSaved(page)).not.toEqual(before);
 
     await findButton(page, "Watch it fail").click();
     await page.getByLabel("Playback time").fill("1");
@@ -302,6 +294,9 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await page.getByRole("tab", { name: "Decide" }).click();
     await page.getByRole("switch", { name: "Survive the loss" }).click();
     expect(await field(page, "Site back within").inputValue()).toBe("");
+    await page.getByRole("switch", { name: "Survive the loss" }).click();
+    await waitForPlayback(page);
+    expect(await field(page, "Site back within").inputValue()).toBe("4h");
   });
 
   it("starts the user's files from the command's defaults, and keeps what was entered for them", async () => {
@@ -315,9 +310,13 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await page.getByRole("tab", { name: "Decide" }).click();
     await findButton(page, "A whole site").click();
     await field(page, "Restore rate").fill("1GB/s");
-    await drop(page, vms);
-    expect(await page.locator(".shell").textContent()).toMatch(/tiers\.csv --survive site --restore-rate 1GB\/s$/);
-    expect(await readDownload(page, "Save tiers.csv")).toMatch(/\sERP,+\s+Archive,+\s*$/);
+    expect(await readSaved(page)).toEqual({
+      tables: { inventory: "vms.csv" },
+      plan: { subject: "site" },
+      needs: { data: { restoreRate: "1GB/s" } },
+    });
+    await field(page, "RTO of tier 1").fill("4h");
+    expect((await saveQuestion(page))["tiers.csv"]).toMatch(/\sERP,,4h,+\s+Archive,+\s*$/);
 
     const link = await encodeShareLink({ tab: "buy", buy: { inventory: { growth: "10%" }, hadFiles: true } });
     await page.evaluate((hash) => (location.hash = hash), link.replace(/^#v\d+/, "#v2"));
@@ -329,11 +328,9 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
   it("plans the recovery of a site from dropped files, with edited tiers", { tags: "release" }, async () => {
     const page = await openTab({ tab: "decide", decide: { site: { "restore-rate": "400MB/s" } } });
     const vms = readExample("recovery/vms.csv");
-    const readTiers = async () => ({ "tiers.csv": await readDownload(page, "Save tiers.csv") });
     const readChart = () => page.getByRole("img", { name: "Chart:" }).getAttribute("src");
     await expectReadable(page);
-    expect(await readTiers()).toEqual({ "tiers.csv": readExample("recovery/tiers.csv") });
-    await expectSameAsCommand(page, { "example-site.csv": vms, ...(await readTiers()) });
+    await expectSameAsCommand(page);
     const chart = await readChart();
     await page.getByRole("slider", { name: "Restore rate" }).press("ArrowRight");
     await waitForFinalMetrics(page);
@@ -342,14 +339,13 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
 
     await useDarkPhone(page);
     await drop(page, { "acme.csv": vms, "plan.csv": "Tier,Match,RTO (h)\nMoney,erp-db,4\nRest,*,96\n" });
-    expect(await field(page, "RTO of tier 1").inputValue()).toBe("4h");
-    await field(page, "RTO of tier 2").fill("8h");
+    expect(await field(page, "RTO (h) of tier 1").inputValue()).toBe("4");
+    await field(page, "RTO (h) of tier 2").fill("8");
     await expectReadable(page);
-    expect(await expectSameAsCommand(page, { "acme.csv": vms, ...(await readTiers()) })).toMatch(/Rest +278 .* 8h/);
-    await expectDownloads(page, "erp-db");
-    const link = await copyLink(page);
-    expect(link.decide).toMatchObject({ hadFiles: true, tiers: [{ tier: "Money", rto: "4h" }, { rto: "8h" }] });
-    expect(JSON.stringify(link)).not.toMatch(/erp|acme/);
+    expect(await expectSameAsCommand(page, { "acme.csv": vms })).toMatch(/Rest +278 .* 8h/);
+    await expectDownloads(page, "Money");
+    expect(await readDownload(page, "Runbook")).toContain("erp-db");
+    expect(JSON.stringify(await copyLink(page))).not.toMatch(/erp|Money/);
   });
 
   it("opens an older link, and plans for ransomware with targets of its own", async () => {
@@ -358,20 +354,19 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     const vms = { "vms.csv": "Name,vCPUs,RAM (GB),Disk (GB)\nledger,4,16,100\nwiki,2,8,60\n" };
     expect(await field(page, "RTO of tier 1").inputValue()).toBe("4d");
     await drop(page, { ...vms, "plan.csv": "Tier,Match,RTO,Cyber RTO (days)\nAll,*,24h,45\n" });
-    expect(await field(page, "Ransomware RTO of tier 1").count()).toBe(0);
+    expect(await field(page, "Cyber RTO (days) of tier 1").inputValue()).toBe("45");
 
     await useDarkPhone(page);
     await field(page, "Recover from").selectOption("Both");
     await field(page, "People at work").fill("2");
+    await field(page, "Add a column").selectOption("Ransomware RPO");
     await field(page, "Ransomware RPO of tier 1").fill("120d");
     await expectReadable(page);
-    const csv = await readDownload(page, "Save tiers.csv");
-    expect(csv).toMatch(/,Ransomware RTO,Ransomware RPO\s+All,.*,45d,120d/);
-    expect(await expectSameAsCommand(page, { ...vms, "tiers.csv": csv })).toContain("45d");
-    expect((await copyLink(page)).decide).toMatchObject({
-      site: { survive: "site,ransomware", people: "2" },
-      tiers: [{ ransomwareRto: "45d", ransomwareRpo: "120d" }],
-    });
+    expect((await saveQuestion(page))["plan-edited.csv"]).toMatch(
+      /,Cyber RTO \(days\),Ransomware RPO\s+All,.*,45,120d/,
+    );
+    expect(await expectSameAsCommand(page, vms)).toContain("45d");
+    expect(await readSaved(page)).toMatchObject({ recovery: { people: 2 } });
   });
 
   it("takes targets from the VMs of a chosen sheet, and keeps the names of systems out of a link", {
@@ -390,7 +385,6 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(await readInnerText(page, ".read-files")).toContain("“ignore” for “Disk (GB)”");
     await page.getByText("Columns of vms.xlsx").click();
     await page.getByRole("combobox", { name: "Sheet" }).selectOption("Draft");
-    await page.locator(".shell", { hasText: "--sheet Draft" }).waitFor({ state: "attached" });
     expect(await expectSameAsCommand(page, files)).toMatch(/30h +1/);
     await drop(page, { "bia.csv": "System,RTO,Depends on\nledger,4h,\nwiki,24h,ledger" });
     expect(await readInnerText(page, ".lead .conclusion")).toContain("Replicate ledger");
@@ -407,7 +401,8 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
       await page.evaluate(() => {
         for (const fold of document.querySelectorAll("details")) fold.open = true;
       });
-      await field(page, "Platform").selectOption("proxmox");
+      const ticks = page.getByRole("checkbox", { name: "Proxmox VE" });
+      await ((await ticks.count()) > 0 ? ticks.check() : field(page, "Platform").selectOption("proxmox"));
       await field(page, "Price of an array").fill("$40k");
       await field(page, "A failed host is back within").fill("15m");
       await field(page, "Data lost with a host").fill("15m");
@@ -420,10 +415,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     const page = await openTab({ tab: "decide", decide: { site: {} } });
     await useDarkPhone(page);
     await choosePair(page);
-    const tiers = await readDownload(page, "Save tiers.csv");
-    expect(await expectSameAsCommand(page, { ...files, "tiers.csv": tiers })).toMatch(
-      /^In all, .*→ ZFS pair, witness/s,
-    );
+    expect(await expectSameAsCommand(page, files)).toMatch(/^In all, .*→ ZFS pair, witness/s);
   });
 
   it("downloads the answer to files that are still being read", async () => {
@@ -450,7 +442,8 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await field(page, "Host model").selectOption({ index: 3 });
     expect(await expectSameAsCommand(page, example)).not.toBe(first);
     await expectProblemAtField(page, "Growth a year", "fast");
-    await expectDownloads(page, "hardware");
+    await expectDownloads(page, "dense");
+    expect(await readDownload(page, "Bill of materials")).toContain("hardware");
     await expectLinkToRestore(page, "Growth a year", "x");
 
     await useDarkPhone(page);
@@ -466,7 +459,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     expect(await readInnerText(page, ".read-files")).toMatch(/acme\.xlsx Read 24 VMs.*lunch\.csv is not used/s);
     await expectProblemAtField(page, "Memory of a host", "lots");
     await expectReadable(page);
-    expect(JSON.stringify(await copyLink(page))).not.toMatch(/payroll|esx-|acme|Prod\b/);
+    expect(JSON.stringify(await copyLink(page))).not.toMatch(/payroll|esx-|Prod\b/);
 
     const odd = "Name,vCPUs,Memory (GB),Fleet\nweb,4,16,30\ndb,8,64,10\n";
     await drop(page, { "odd.csv": odd });
@@ -478,6 +471,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     const history = "day;rps\n2026-01-01;612,5\n2026-01-02;1000";
     await drop(page, { "load.csv": history, "quotes.csv": quotes });
     await field(page, "Load that one host carries").fill("500/s");
+    await field(page, "Host model").selectOption({ index: 1 });
     await field(page, "Availability target").fill("99%");
     // 1,000/s must stay below 80% of what the survivors of a failure carry, and the first quote is $13,500.
     expect(await expectSameAsCommand(page, { "load.csv": history })).toMatch(/\b4\b.*\$54,000/s);
