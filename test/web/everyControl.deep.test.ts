@@ -29,7 +29,7 @@ const TABLES = {
 };
 
 const QUESTION = `needs: {downtimeCost: $900/h}
-run: {architecture: active-passive, mtbf: 30d}
+run: {architecture: active-passive, mtbf: 30d, detection: {heartbeat: {every: 1s, misses: 3}}}
 compare:
   designs: [{architecture: single, mtbf: 30d}, {architecture: active-passive, mtbf: 30d}]
   architectures: [single, active-passive]
@@ -145,7 +145,7 @@ describe("every control of the page, in Chromium", { tags: "chromium", timeout: 
     const page = await openPage(chromium, DEFAULT_PAGE_URL, { refinesMetrics: true });
     await page.addInitScript(allowSkippingJobs);
     const reload = async (skipsJobs: boolean) => {
-      await page.evaluate((flag) => void (sessionStorage.skipsJobs = flag), skipsJobs ? "yes" : "");
+      await page.evaluate((flag) => sessionStorage.setItem("skipsJobs", flag), skipsJobs ? "yes" : "");
       await page.reload();
       await waitForPlayback(page);
     };
@@ -154,6 +154,8 @@ describe("every control of the page, in Chromium", { tags: "chromium", timeout: 
     await showView(page, tab, subject);
     expect(await readAnswer(page)).not.toEqual([]);
     const start = { ...TABLES, ...(await saveQuestion(page)) };
+    // Only an answer offers these fields.
+    const own = await page.locator(".own-values label").allInnerTexts();
     // The rows of a table are alike, and so are its columns.
     const controls = (await listControls(page)).filter(
       ({ label, kind, value, options }, i, all) =>
@@ -189,17 +191,15 @@ describe("every control of the page, in Chromium", { tags: "chromium", timeout: 
       expect(await readAnswer(page), `${control.label} after opening`).toEqual(answer);
     }
 
-    // Only an answer offers these fields.
-    const own = await page.locator(".own-values label").allInnerTexts();
     await reload(true);
     await openFiles(page, start);
     for (const control of controls) {
       if (!(await find(page, control)).now && (own.includes(control.label) || control.kind !== "text")) continue;
       const { saved, value } = await changeAndSave(control);
-      // A file is no longer used once it is taken for something that it is not.
       expect.soft(saved, `${control.label} is saved`).not.toEqual(start);
       await reopen(saved);
-      if (control.label !== "The file holds") {
+      // These two do not keep showing what was entered.
+      if (!/^(The file holds|Any key)/.test(control.label)) {
         expect.soft(value, `${control.label} changes`).not.toBe(control.value);
         expect.soft((await find(page, control)).now?.value, `${control.label} after opening`).toBe(value);
       }

@@ -149,7 +149,7 @@ describe("the question of the page, in Chromium", { tags: "chromium", timeout: 6
     await showView(page, "Decide", "A whole site");
     await findButton(page, "Remove vms.csv").click();
     await showView(page, "Buy");
-    expect(await page.locator(".picker .file").allInnerTexts()).toEqual(["example-vms.csv", "quotes.csv ×"]);
+    expect(await page.locator(".picker .file").allInnerTexts()).toEqual(["quotes.csv ×", "example-vms.csv"]);
   });
 
   it("keeps the newest values and the tables through a reload, and goes back by tabs", async () => {

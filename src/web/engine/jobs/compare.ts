@@ -1,7 +1,6 @@
 import type { DividedQuestion } from "../../../api/ask/askedQuestion.js";
 import { readCompareRequest } from "../../../api/ask/comparedDesigns.js";
 import { loadPresetCatalog } from "../../../api/presetCatalog.js";
-import { createInputError } from "../../../input/diagnostics/inputError.js";
 import { type CompareRequest, compareJob } from "../../../jobs/compare.js";
 import { parseMethodOptions } from "../../../jobs/question/methodOptions.js";
 import { addSurvival } from "../../../jobs/survive.js";
@@ -15,7 +14,6 @@ import { serializeScenario } from "../../../scenario/serializeScenario.js";
 import type { ComparisonExtent } from "../../../study/compare/comparisonExtent.js";
 import { toPlainScenario } from "../parseScenarioText.js";
 import { answerView } from "../question/blameFields.js";
-import { getValues } from "../question/keys.js";
 import { displayAnswer, type JobAnswer, listNamedFields, reproduceView } from "./jobAnswer.js";
 
 /** A cluster of a comparison, which can be played. */
@@ -57,9 +55,6 @@ export const answerComparison = (
   extent: ComparisonExtent,
 ): ComparisonAnswer =>
   answerView(text, view, (question) => {
-    // The command would add the usual ones, which are not ticked.
-    if (getValues(question.taken, "compare.architectures").length === 1)
-      throw createInputError("--arch", "tick at least two");
     const request = readCompareRequest(question, extent);
     const start = performance.now();
     const method = parseMethodOptions(question.flags, { readClockMs: () => performance.now() - start });

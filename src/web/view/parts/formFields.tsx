@@ -112,7 +112,7 @@ function Ticks(props: { field: Field; value: string; enter(text: string): void; 
   const options = addStatedOptions(field.options!, ticked);
   const toggle = (toggled: string) =>
     enter(options.flatMap(([name]) => (ticked.includes(name) !== (name === toggled) ? name : [])).join());
-  // An architecture is known by its name, and without any, the usual ones would be compared.
+  // An architecture is known by its name, and with fewer than two, the usual ones would be compared.
   const isByName = field.name === "arch";
   return (
     <fieldset id={`field-${field.name}`} class={isByName ? "ticks" : "ticks inline"}>
@@ -122,7 +122,7 @@ function Ticks(props: { field: Field; value: string; enter(text: string): void; 
           <input
             type="checkbox"
             checked={ticked.includes(name)}
-            disabled={isByName && value === name}
+            disabled={isByName && ticked.length <= 2 && ticked.includes(name)}
             onChange={() => toggle(name)}
           />
           <b>{isByName ? name : text}</b> {isByName && <small>{text}</small>}
