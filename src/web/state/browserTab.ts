@@ -1,7 +1,6 @@
 // Keeps the page's state for a reload, and its tabs in the history. The storage ends with the browser tab.
 import { effect } from "@preact/signals";
 import { parse, stringify } from "devalue";
-import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
 import { TABS } from "../forms/views.js";
 import { activeTab, userNoticeMessage } from "./activeTab.js";
 import { capturePage, listRefusedOffers, type PageState } from "./pageState.js";
@@ -24,12 +23,20 @@ interface StoredState extends PageState {
   readonly link: string;
 }
 
+/** Returns undefined if nothing is stored, or the browser allows no storage. */
+function read<Value>(key: string): Value | undefined {
+  try {
+    return parse(sessionStorage.getItem(key)!);
+  } catch {
+    return undefined;
+  }
+}
+
 /** Returns the state from before a reload. `isCurrent` is false if the address has another link since. */
 export function readStoredState(): { state: PageState; isCurrent: boolean } | undefined {
-  const read = (key: string) => undefinedIfThrows(() => parse(sessionStorage.getItem(key)!));
-  const stored: StoredState | undefined = read(STATE_KEY);
+  const stored = read<StoredState>(STATE_KEY);
   if (!stored) return undefined;
-  const { files = [], offered = [] }: PageState = read(FILES_KEY) ?? {};
+  const { files = [], offered = [] } = read<PageState>(FILES_KEY) ?? {};
   const state = {
     ...stored,
     files: files.map((file) => ({ ...file, id: createFileId() })),
@@ -39,12 +46,15 @@ export function readStoredState(): { state: PageState; isCurrent: boolean } | un
 }
 
 /** Returns false if the browser has no room for a value, or allows no storage. */
-const store = (key: string, value: unknown): boolean =>
-  undefinedIfThrows(() => {
+function store(key: string, value: unknown): boolean {
+  try {
     sessionStorage.removeItem(key);
     sessionStorage.setItem(key, stringify(value));
     return true;
-  }) ?? false;
+  } catch {
+    return false;
+  }
+}
 
 function storeState(): void {
   const { files, offered, ...state } = capturePage();
@@ -55,13 +65,11 @@ function followFiles(): void {
   let wereStored = true;
   effect(() => {
     const files = openFiles.value;
-    const areStored = store(FILES_KEY, { files, offered: listRefusedOffers() });
+    const areStored = store(FILES_KEY, { files, offered: listRefusedOffers() }) || store(FILES_KEY, { files });
     // What was typed exists nowhere else.
-    if (!areStored && !store(FILES_KEY, { files })) {
-      store(FILES_KEY, { files: files.filter(({ cells }) => cells) });
-      if (wereStored && files.length > 0)
-        userNoticeMessage.value = "The browser has no room for these files. After a reload, open them again.";
-    }
+    if (!areStored) store(FILES_KEY, { files: files.filter(({ cells }) => cells) });
+    if (!areStored && wereStored && files.length > 0)
+      userNoticeMessage.value = "The browser has no room for these files. After a reload, open them again.";
     wereStored = areStored || files.length === 0;
   });
 }

@@ -9,8 +9,8 @@ import { findBuiltAnswer } from "./builtAnswers.js";
 import { enqueueAction, isChanging, quickCallEngineWorker } from "./changeQueue.js";
 import { LiveResult } from "./liveResult.js";
 import { currentPlayback } from "./playbackState.js";
+import { preview } from "./playedDesign.js";
 import { commit, findShown, question } from "./question.js";
-import { preview } from "./scenarioAndFaultActions.js";
 
 /** The fault that is played in all designs, if one is. */
 export const sharedFault = signal<SharedFault>();

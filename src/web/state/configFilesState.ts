@@ -6,7 +6,8 @@ import { EngineWorker } from "../engineWorker.js";
 import { userNoticeMessage } from "./activeTab.js";
 import { pendingChangeCount } from "./changeQueue.js";
 import { currentPlayback } from "./playbackState.js";
-import { adoptScenario, applyScenarioText, givenScenario } from "./scenarioAndFaultActions.js";
+import { givenScenario } from "./playedDesign.js";
+import { adoptScenario, applyScenarioText } from "./scenarioAndFaultActions.js";
 
 /** The open files. They stay in memory: links and saved pages carry only the scenario derived from them. */
 export const openedFiles = signal<readonly OpenedFile[]>([]);

@@ -11,9 +11,9 @@ import { enqueueAction, quickCallEngineWorker as worker } from "./changeQueue.js
 import { closeFiles, configReview, openedFiles } from "./configFilesState.js";
 import { type Draft, drafts, enterValues, parkedSiteTargets } from "./formEdits.js";
 import { currentPlayback } from "./playbackState.js";
+import { captureSimulation, restoreSimulation } from "./playedDesign.js";
 import { commit, openFiles, question } from "./question.js";
 import { refusedText } from "./refusedText.js";
-import { captureSimulation, restoreSimulation } from "./scenarioAndFaultActions.js";
 import { commitTables, refusedFiles, unloadedTables } from "./tables.js";
 
 /** What a link has, and what only this browser has. */

@@ -6,8 +6,8 @@ import { encodeShareLink, type PlaybackScenarioAndFaults, type ShareLinkState } 
 import { activeTab, userNoticeMessage } from "./activeTab.js";
 import { enqueueAction, quickCallEngineWorker as worker } from "./changeQueue.js";
 import { configReview } from "./configFilesState.js";
+import { captureSimulation, hasOwnDesign, preview } from "./playedDesign.js";
 import { getWork, openFiles, question } from "./question.js";
-import { captureSimulation, hasOwnDesign, preview } from "./scenarioAndFaultActions.js";
 
 /** Removes what hasim does not read from a scenario, unless hasim wrote it. */
 async function reduceSetting(setting: PlaybackScenarioAndFaults | undefined): Promise<typeof setting> {

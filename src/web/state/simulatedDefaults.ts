@@ -3,9 +3,9 @@ import { computed, effect, signal } from "@preact/signals";
 import type { Problem } from "../../input/diagnostics/inputProblem.js";
 import type { EngineError } from "../engineWorker.js";
 import type { EditableForm, Form } from "../forms/field.js";
-import { quickCallEngineWorker, toProblems } from "./changeQueue.js";
+import { enqueueAction, quickCallEngineWorker, toProblems } from "./changeQueue.js";
 import { currentPlayback } from "./playbackState.js";
-import { givenScenario, rewriteScenario } from "./scenarioAndFaultActions.js";
+import { changeDesign, givenScenario, preview } from "./playedDesign.js";
 
 const values = signal<Form>({});
 export const simulatedDefaults: EditableForm = {
@@ -19,6 +19,8 @@ export const simulatedDefaults: EditableForm = {
 export const simulatedDefaultProblems = signal<readonly Problem[]>([]);
 /** The scenario without those values, so that clearing a field brings its default back. */
 export const baseScenario = signal("");
+/** The preview that it was, if any. */
+let basePreview: string | undefined;
 let writtenScenario: string | undefined;
 
 const playedScenario = computed(() => currentPlayback.value?.setting.scenario ?? "");
@@ -29,22 +31,20 @@ effect(() => {
   if (writtenScenario !== undefined && givenScenario.peek() === writtenScenario) return;
   writtenScenario = undefined;
   baseScenario.value = scenario;
+  basePreview = preview.peek();
   values.value = {};
   simulatedDefaultProblems.value = [];
 });
 
 export const applySimulatedDefaults = (): Promise<void> =>
-  rewriteScenario(async () => {
+  enqueueAction(async () => {
     simulatedDefaultProblems.value = [];
+    const before = { scenario: writtenScenario ?? baseScenario.value, preview: basePreview };
     try {
-      writtenScenario = await quickCallEngineWorker.call(
-        "writeStatedDefaults",
-        baseScenario.value,
-        simulatedDefaults.value,
-      );
-      return writtenScenario;
+      writtenScenario = await quickCallEngineWorker.call("writeStatedDefaults", baseScenario.value, values.value);
+      const play = currentPlayback.value!;
+      await changeDesign({ ...play.setting, scenario: writtenScenario }, play, undefined, before);
     } catch (error) {
       simulatedDefaultProblems.value = toProblems(error as EngineError);
-      return undefined;
     }
   });

@@ -1,5 +1,5 @@
 // The answers of the views that read tables, and of the plan for a stack.
-import { computed } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import type { JobAnswer } from "../engine/jobs/jobAnswer.js";
 import { toKey } from "../exampleAnswers.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
@@ -17,10 +17,10 @@ const createJob = (view: "service" | "applications" | "site" | "inventory" | "lo
       const read = readTables.value;
       if (!shown || !read?.isComplete || (view === "service" && !shown.isStack)) return undefined;
       const { text } = shown;
-      const subject = usedTables.value!.key;
+      const { key } = usedTables.value!;
       return {
-        key: toKey(view, text, subject),
-        subject,
+        key: toKey(view, text, key),
+        subject: view === "applications" ? toKey(key, { ...shown.form, budget: undefined }) : key,
         run: (worker) =>
           view === "inventory" || view === "load"
             ? worker.call("answerPurchase", text, view, read.tables)
@@ -38,3 +38,22 @@ export const tableJobs = {
   inventory: createJob("inventory"),
   load: createJob("load"),
 };
+
+/** The tables for which the worker has searched a plan within a budget. */
+let budgetedTables: string | undefined;
+
+// The first such search takes longest, so it is done before the slider moves.
+effect(() => {
+  const { result, isBusy, problems, worker } = tableJobs.applications;
+  const shown = findShown("applications");
+  const read = readTables.value;
+  const cost = result.value?.fullCost;
+  if (!shown || !read?.isComplete || !cost || isBusy.value || problems.value.length > 0) return;
+  if (budgetedTables === usedTables.value!.key) return;
+  budgetedTables = usedTables.value!.key;
+  worker
+    .call("editQuestion", shown.text, "applications", { budget: `${Math.ceil(cost.amount / 2)} ${cost.currency}/y` })
+    .then((text) => worker.call("answerPlan", text, "applications", read.tables))
+    // The slider's own search reports any problem.
+    .catch(() => {});
+});

@@ -3,7 +3,8 @@ import type { Block } from "../../report/format/document.js";
 import { describeFixedFigures } from "../formatTimeAndMetricChanges.js";
 import { appliedFixes, configReview, toggleFix } from "../state/configFilesState.js";
 import { metricsByScenario } from "../state/longRunMetrics.js";
-import { givenScenario, playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
+import { givenScenario } from "../state/playedDesign.js";
+import { playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
 import { renderInline } from "./renderInline.js";
 
 /** Further findings are folded, unless they are errors, so that the simulation stays near. */

@@ -4,11 +4,8 @@ import type { DesignSettingControl } from "../engine/designControls.js";
 import type { ExperimentPlayback } from "../engine/experimentPlayback.js";
 import { describeProblem } from "../forms/field.js";
 import { currentPlayback } from "../state/playbackState.js";
-import {
-  changeDesignControlAndReplay,
-  openedSetupCount,
-  pendingDesignControlValues,
-} from "../state/scenarioAndFaultActions.js";
+import { openedSetupCount } from "../state/playedDesign.js";
+import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
 import { FieldProblem } from "./parts/formFields.js";
 
 const VISIBLE_CONTROLS = 5;

@@ -1,6 +1,7 @@
 import { EXAMPLES } from "../examples.js";
 import { selectedService } from "../state/applicationState.js";
-import { hasOwnDesign, playOwnDesign, playScenarioFromStart, preview } from "../state/scenarioAndFaultActions.js";
+import { hasOwnDesign, preview } from "../state/playedDesign.js";
+import { playOwnDesign, playScenarioFromStart } from "../state/scenarioAndFaultActions.js";
 
 export const ExampleGallery = () => (
   <nav class="gallery" aria-label="Examples">

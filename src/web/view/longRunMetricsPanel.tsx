@@ -13,7 +13,8 @@ import { listStatedDefaults } from "../forms/defaultFields.js";
 import { withDefaultLabel } from "../state/defaultLabels.js";
 import { errorsByScenario, metricsByScenario, scenarioAwaitingMetrics } from "../state/longRunMetrics.js";
 import { currentPlayback, previousPlayback } from "../state/playbackState.js";
-import { changeDesignControlAndReplay, pendingDesignControlValues, preview } from "../state/scenarioAndFaultActions.js";
+import { preview } from "../state/playedDesign.js";
+import { changeDesignControlAndReplay, pendingDesignControlValues } from "../state/scenarioAndFaultActions.js";
 import {
   applySimulatedDefaults,
   baseScenario,

@@ -72,7 +72,7 @@ function lacksSubject(keys: readonly StatedKey[], view: View): boolean {
 }
 
 /** Adds what the job of a view needs to answer for it, without the example's targets. */
-export function completeQuestion(question: string, view: View): string {
+function completeQuestion(question: string, view: View): string {
   const keys = listKeys(question);
   const { subject = {} } = EXAMPLES_OF_VIEWS[view];
   const { job } = VIEWS[view];

@@ -8,7 +8,7 @@ import type { View } from "../../forms/views.js";
 const isOfHosts = (view: View): boolean => view === "site" || view === "inventory" || view === "load";
 
 /** Names the two fields of a target. */
-export const nameTargetFields = (target: string, view: View): { server: string; site: string } => ({
+const nameTargetFields = (target: string, view: View): { server: string; site: string } => ({
   server: isOfHosts(view) ? `host-${target}` : target,
   site: `site-${target}`,
 });
