@@ -68,7 +68,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/guides/compare.md": {
     codes: [0, 0, 1, 0, 0],
     pictures: ["compare", "failures", "places"],
-    constants: ["by less than 1%"],
+    constants: ["by less than 1%", "active-passive, failover 5s"],
   },
   "docs/guides/plan.md": {
     codes: [0, 0],
@@ -96,6 +96,7 @@ const WALKTHROUGHS: Readonly<Record<string, Walkthrough>> = {
   "docs/guides/check.md": { codes: [1, 0, 1], constants: ["up to about 10%"] },
   "docs/guides/pull-requests.md": { codes: [0], constants: ["Node 20 (from 20.19), 22 (from 22.13), or 24 or newer"] },
   "docs/guides/one-file.md": { codes: [0, 0], writes: { "company.yaml": "purchase:\n  growth: 10%" } },
+  "docs/guides/page.md": { constants: ["about 3 MB of files"] },
   "docs/guides/automate.md": { constants: ["Redis 6.2 or later", "PostgreSQL 13 or later"] },
   "docs/reference/library.md": { constants: ["16,384 GPUs"] },
 };

@@ -91,6 +91,12 @@ describe("dropped files", () => {
     expect(listTables(await dropFiles({ "bia.csv": BIA, ...others }, view))[key]).toBe("bia.csv");
   });
 
+  it("with the data of each application do not replace the tiers of a site", async () => {
+    const site = await dropFiles({ "vms.csv": VMS, "tiers.csv": "Tier,Match,RTO\nAll,*,4h\n" }, "site");
+    const opened = await dropFiles({ "bia.csv": "Application,RTO,Data size\nERP,4h,2 TB\n" }, "site", site);
+    expect(listTables(opened)).toMatchObject({ tiers: "tiers.csv", applications: "bia.csv" });
+  });
+
   it("take the choices that were made for them along when they go", async () => {
     const opened = await dropFiles({ "vms.csv": VMS, "a.csv": quote("A", 9000), "b.csv": quote("B", 9500) });
     const chosen = {

@@ -61,7 +61,6 @@ describe("the question of the page, in Chromium", { tags: "chromium", timeout: 6
     }
 
     await field(page, "Growth a year").fill("5%");
-    await page.getByText("More settings").click();
     await field(page, "A failed host is back within").fill("10m");
     await field(page, "Downtime cost").fill("");
     await waitForPlayback(page);
@@ -179,6 +178,9 @@ describe("the question of the page, in Chromium", { tags: "chromium", timeout: 6
     expect(await findButton(page, "Remove notes.csv").count()).toBe(1);
     expect(await page.evaluate(() => localStorage.length)).toBe(0);
 
+    await findButton(page, "Remove quotes.csv").click();
+    await findButton(page, "Undo").click();
+    expect(await readAnswer(page)).toEqual(answer);
     await findButton(page, "Start over").click();
     await page.locator(".example-mark", { hasText: "example-vms.csv" }).waitFor();
     await findButton(page, "Undo").click();

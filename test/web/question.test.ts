@@ -73,6 +73,20 @@ describe("a field", () => {
     expect(["inventory", "load"].map((view) => readView(question, view).growth)).toEqual(["5%", "30%"]);
   });
 
+  it("for VMs does not apply to a history of load", () => {
+    const tables = "tables: {inventory: vms.csv, load: load.csv}\n";
+    const question = fillView("load", { "capacity-per-node": "5/s" }, fillView("inventory", { growth: "5%" }, tables));
+    expect(readView(question, "load")).toEqual({ "capacity-per-node": "5/s" });
+  });
+
+  it("of Compare is marked as an example until it is stated", () => {
+    const question = fillView("service", { rto: "4h" });
+    expect(showQuestion(question, "compare").examples).toEqual(["arch", "safeguards", "services"]);
+    expect(showQuestion(fillView("architectures", { services: "2" }, question), "compare").examples).not.toContain(
+      "services",
+    );
+  });
+
   it("changes the key that a file has, and nothing else of it", () => {
     const text =
       "# Reviewed\nneeds:\n  services: [{demand: 900/s, capacityPerNode: 500/s}]\nobjectives: {rto: 4h} # SLA\n";

@@ -159,6 +159,8 @@ function useQuestionKey(key: StatedKey, context: Context): KeyUse {
     case "tables":
       return useTable(name, context);
     case "purchase":
+      // A load that has terms of its own leaves these to the inventory.
+      if (subject === "load" && has("tables.inventory") && has("capacity.capacityPerNode")) return "unused";
       return flagIf(appliesToPurchase(name, key, context));
     case "compare":
       if (job !== "compare" || name === "designs") return "unused";

@@ -6,7 +6,7 @@ import { addConfigFiles } from "./configFilesState.js";
 import { loadFiles } from "./loadFiles.js";
 import { replacePage } from "./pageState.js";
 import { getWork, openFiles } from "./question.js";
-import { commitTables, toOffers, unloadedTables } from "./tables.js";
+import { changeTables, commitTables, toOffers, unloadedTables } from "./tables.js";
 
 const TABLE_FILE = /\.(?:xls[xm]?|csv|tsv|md)$/i;
 
@@ -32,7 +32,7 @@ export const openAnyFiles = (files: readonly File[]): Promise<void> =>
     if (found) {
       const offered = toOffers(loaded.filter((file) => file !== found.file));
       await replacePage({ question: { text: found.text }, files: openFiles.value, offered });
-    } else if (takesTables) await commitTables(getWork(), toOffers(loaded));
+    } else if (takesTables) await changeTables(() => commitTables(getWork(), toOffers(loaded)));
     else {
       activeTab.value = "simulate";
       // It queues changes of its own.

@@ -1,12 +1,12 @@
 // The whole state of the page: capturing it, restoring it, and replacing it in a way that can be undone.
-import { batch, signal } from "@preact/signals";
+import { batch } from "@preact/signals";
 import type { DisplayedReview } from "../../api/reviewForPage.js";
 import type { OfferedFile } from "../engine/tables/openTables.js";
 import { EngineError } from "../engineWorker.js";
 import type { Form } from "../forms/field.js";
 import type { TableFile } from "../forms/tableFile.js";
 import type { ShareLinkState } from "../shareLink.js";
-import { activeTab, userNoticeMessage } from "./activeTab.js";
+import { activeTab, offerUndo, userNoticeMessage, watchTabChoice } from "./activeTab.js";
 import { enqueueAction, quickCallEngineWorker as worker } from "./changeQueue.js";
 import { closeFiles, configReview, openedFiles } from "./configFilesState.js";
 import { type Draft, drafts, enterValues, parkedSiteTargets } from "./formEdits.js";
@@ -56,13 +56,11 @@ function refuse(state: PageState, { message }: EngineError): void {
 
 /** @throws EngineError if the question has an error, in which case nothing has changed. */
 async function restore(state: PageState): Promise<void> {
-  const tabBefore = activeTab.value;
+  const hasChosenTab = watchTabChoice();
   const { files = [], offered = [], ...link } = state;
   const older = link.question ? undefined : await worker.call("convertOlderLink", link);
   const read = await worker.call("readQuestionFile", link.question?.text ?? older!.question);
   const work = { question: read.question, files: [...(older?.files ?? []), ...files] };
-  // The user may have chosen a tab meanwhile.
-  const tab = activeTab.value === tabBefore ? (state.tab ?? read.tab) : activeTab.value;
   if (openedFiles.value.length > 0) await closeFiles(openedFiles.value.map(({ name }) => name));
   batch(() => {
     refusedText.value = undefined;
@@ -73,13 +71,11 @@ async function restore(state: PageState): Promise<void> {
     parkedSiteTargets.value = state.parkedSiteTargets ?? {};
   });
   const named = { ...work, files: await worker.call("listNamedFiles", work) };
+  const tab = hasChosenTab() ? activeTab.value : (state.tab ?? read.tab);
   await (offered.length > 0 ? commitTables(named, offered, tab) : commit(named, tab));
   await restoreSimulation(state);
   for (const { view, values } of state.drafts ?? []) void enterValues(view, values);
 }
-
-/** The state that was last replaced, and the notice that offers to bring it back. */
-export const undoable = signal<{ readonly state: PageState; readonly notice: string }>();
 
 /**
  * Replaces the state of the page, or offers its question for correction. Only a queued change may call it.
@@ -98,13 +94,10 @@ export async function replacePage(
     return refuse(state, error);
   }
   if (before.question!.text === "" || before.question!.text === question.value) return;
-  undoable.value = { state: before, notice };
-  userNoticeMessage.value = notice;
+  offerUndo(notice, () => restore(before));
 }
 
 export const startOver = (): Promise<void> =>
   enqueueAction(() =>
     replacePage({ question: { text: "" }, tab: activeTab.value }, "The page shows its examples again."),
   );
-
-export const undo = (): Promise<void> => enqueueAction(() => restore(undoable.value!.state));

@@ -5,7 +5,7 @@ import type { Work } from "../engine/tables/changeTables.js";
 import { toKey } from "../exampleAnswers.js";
 import type { TableFile } from "../forms/tableFile.js";
 import { type Tab, VIEWS, type View } from "../forms/views.js";
-import { activeTab } from "./activeTab.js";
+import { activeTab, watchTabChoice } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
 import { enqueue, enqueueAction, quickCallEngineWorker as worker } from "./changeQueue.js";
 
@@ -36,6 +36,7 @@ export const findShown = (view: View): ShownQuestion | undefined =>
  */
 export async function commit(work: Pick<Work, "question"> & Partial<Work>, tab?: Tab): Promise<void> {
   const { question: text, files = openFiles.value } = work;
+  const hasChosenTab = watchTabChoice();
   const target = tab ?? activeTab.value;
   const shown = target === "simulate" ? undefined : await worker.call("showQuestion", text, target);
   // The files that come back from a worker are copies.
@@ -45,7 +46,7 @@ export async function commit(work: Pick<Work, "question"> & Partial<Work>, tab?:
     question.value = text;
     if (!isSame) openFiles.value = kept;
     lastShown.value = shown && { question: text, shown };
-    if (tab) activeTab.value = tab;
+    if (tab && !hasChosenTab()) activeTab.value = tab;
   });
 }
 

@@ -1,8 +1,10 @@
 // The tables of the view on display: reading, opening, typing and removing them.
+
 import { computed, signal } from "@preact/signals";
 import type { TableRole } from "../../api/namedTables.js";
 import type { Cells } from "../../api/tableContents.js";
 import type { InputFile } from "../../importers/tables/sheets.js";
+import { joinWithAnd } from "../../input/format/wordingHelpers.js";
 import type { Work } from "../engine/tables/changeTables.js";
 import type { OfferedFile, RefusedFile } from "../engine/tables/openTables.js";
 import type { ReadTables } from "../engine/tables/readTables.js";
@@ -12,7 +14,7 @@ import type { TableFile } from "../forms/tableFile.js";
 import type { TypedRole } from "../forms/tierCells.js";
 import { findUsedTables } from "../forms/usedTables.js";
 import { type Tab, VIEWS, type View } from "../forms/views.js";
-import { activeTab } from "./activeTab.js";
+import { activeTab, offerUndo, watchTabChoice } from "./activeTab.js";
 import { findBuiltAnswer } from "./builtAnswers.js";
 import { enqueueAction, quickCallEngineWorker } from "./changeQueue.js";
 import { LiveResult } from "./liveResult.js";
@@ -59,16 +61,29 @@ export const toOffers = (files: readonly InputFile[]): OfferedFile[] =>
  * @param tab the tab to show. Default: the one that takes the new tables.
  */
 export async function commitTables(work: Work, offered: readonly OfferedFile[], tab?: Tab): Promise<void> {
+  const hasChosenTab = watchTabChoice();
   const opened = await tableWorker.call("openTables", work, offered, tab ? undefined : shownQuestion.value?.view);
   // Only Decide and Buy say why a file is refused.
   const fallback = opened.refused.length > 0 && activeTab.value !== "decide" ? "buy" : undefined;
-  await commit(opened, tab ?? (opened.view ? VIEWS[opened.view].tab : fallback));
+  await commit(opened, hasChosenTab() ? undefined : (tab ?? (opened.view ? VIEWS[opened.view].tab : fallback)));
   const others = refusedFiles.value.filter(({ file }) => offered.every((one) => one.file.name !== file.name));
   refusedFiles.value = [...others, ...opened.refused];
 }
 
+/** Makes a change, and offers to undo it if it closes a table of the user's. */
+export async function changeTables(change: () => Promise<void>): Promise<void> {
+  const before = getWork();
+  await change();
+  const closed = before.files.filter((file) => !openFiles.value.includes(file));
+  const names = closed.map(({ name }) =>
+    openFiles.value.some((file) => file.name === name) ? `the earlier ${name}` : name,
+  );
+  if (closed.length > 0) offerUndo(`The question no longer has ${joinWithAnd(names)}.`, () => commit(before));
+}
+
 /** Tries a refused file again, with what the user says about it. */
-export const retryFile = (offer: OfferedFile): Promise<void> => enqueueAction(() => commitTables(getWork(), [offer]));
+export const retryFile = (offer: OfferedFile): Promise<void> =>
+  enqueueAction(() => changeTables(() => commitTables(getWork(), [offer])));
 
 async function removeFrom(view: View, name: string): Promise<Work> {
   const work = getWork();
@@ -78,13 +93,15 @@ async function removeFrom(view: View, name: string): Promise<Work> {
 
 export function removeTable(name: string): Promise<void> {
   const { view } = shownQuestion.value!;
-  return enqueueAction(async () => commit(await removeFrom(view, name)));
+  return enqueueAction(() => changeTables(async () => commit(await removeFrom(view, name))));
 }
 
 /** Takes a file that is in use for another kind of table. */
 export function changeRole(file: TableFile, role: TableRole): Promise<void> {
   const { view } = shownQuestion.value!;
-  return enqueueAction(async () => commitTables(await removeFrom(view, file.name), [{ file, role }]));
+  return enqueueAction(() =>
+    changeTables(async () => commitTables(await removeFrom(view, file.name), [{ file, role }])),
+  );
 }
 
 /** The cells that the editor shows until they are in the question's table. */

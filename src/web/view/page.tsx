@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { TABS, type Tab } from "../forms/views.js";
-import { activeTab, userNoticeMessage } from "../state/activeTab.js";
-import { isChanging } from "../state/changeQueue.js";
+import { activeTab, chooseTab, undoable, userNoticeMessage } from "../state/activeTab.js";
+import { enqueueAction, isChanging } from "../state/changeQueue.js";
 import { openPastedText } from "../state/configFilesState.js";
 import { openAnyFiles } from "../state/openAnyFiles.js";
-import { startOver, undo, undoable } from "../state/pageState.js";
+import { startOver } from "../state/pageState.js";
 import { copyLink, savePage, saveQuestion } from "../state/sharing.js";
 import { whenParsed } from "../whenParsed.js";
 import { RefusedScenario } from "./refusedScenario.js";
@@ -104,8 +104,7 @@ function QuestionButtons() {
 
 async function showTab(tab: Tab): Promise<void> {
   await whenParsed;
-  activeTab.value = tab;
-  userNoticeMessage.value = "";
+  chooseTab(tab);
   document.getElementById(`tab-${tab}`)!.focus();
 }
 
@@ -144,7 +143,7 @@ function Notice() {
         <>
           <p>{userNoticeMessage.value}</p>
           {undoable.value?.notice === userNoticeMessage.value && (
-            <button type="button" onClick={undo}>
+            <button type="button" onClick={() => enqueueAction(undoable.value!.undo)}>
               Undo
             </button>
           )}

@@ -11,7 +11,7 @@ import type { Form } from "../../forms/field.js";
 import { chooseMapRows, RTO } from "../../forms/jobFields.js";
 import { type JobTab, VIEWS, type View } from "../../forms/views.js";
 import { divideFor, getData, hasKey, isEmptyQuestion, listKeys, readChoices, setKeys } from "./keys.js";
-import { listShownKeys, readForm } from "./readForm.js";
+import { comparesUsualDesigns, listShownKeys, readForm } from "./readForm.js";
 import { writeForm } from "./writeForm.js";
 
 export interface ShownQuestion {
@@ -138,14 +138,19 @@ export function showQuestion(question: string, tab: JobTab): ShownQuestion {
   const divided = divideFor(text, VIEWS[view].job);
   const { keys } = divided.split;
   const form = readForm(divided, view);
-  const ofExample = listShownKeys(divided, view).filter(({ key }) => subject[key.path] === key.yaml);
+  const own = listShownKeys(divided, view).filter(({ key }) => !isEmpty && subject[key.path] !== key.yaml);
+  // The switch for the site follows from a target of the user's.
+  const isOwn = (name: string): boolean =>
+    own.some(({ values: shown }) => name in shown) || (name === "survive" && !isEmpty);
   const designs = [getData(keys, "compare.designs") ?? []].flat();
   return {
     view,
     text,
     isBorrowed: !isEmpty && lacksSubject(listKeys(question), view),
     form,
-    examples: Object.keys(isEmpty ? form : Object.assign({}, ...ofExample.map((shown) => shown.values))),
+    examples: Object.keys(form).filter(
+      (name) => !isOwn(name) && (isEmpty || comparesUsualDesigns(keys) || view === "load"),
+    ),
     tables: listTakenTables(divided),
     choices: readChoices(text),
     designs: designs.map((design) => serializeScenario(design, "")),

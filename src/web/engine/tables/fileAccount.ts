@@ -69,7 +69,12 @@ async function listHeaders(file: TableFile, choices: Form): Promise<Pick<FileAcc
   const sheet = sheets.find(({ name = "" }) => choices.sheet?.split("\n").includes(name)) ?? sheets[0];
   const headers = unique((sheet?.rows[0]?.cells ?? []).map(String).filter(Boolean));
   return {
-    columns: headers.map((header) => ({ header, role: null, unit: null })),
+    // A file that is no text has no headers.
+    columns: (headers.some((header) => /[^\P{Cc}\s]/u.test(header)) ? [] : headers).map((header) => ({
+      header,
+      role: null,
+      unit: null,
+    })),
     sheets: sheets.flatMap(({ name }) => name ?? []),
   };
 }

@@ -63,12 +63,15 @@ async function recognize(file: TableFile, choices: Form, view: View | undefined)
   return view === "load" || view === "applications" ? view : "inventory";
 }
 
-/** Whether a table of targets has rules that select VMs. */
-async function hasRules(file: TableFile, choices: Form): Promise<boolean> {
+/**
+ * Whether a table of targets lists applications, and no tiers. One with rules that select VMs never does. One with facts
+ * about servers does unless it is the first to group VMs, and any other if there are no VMs to group.
+ */
+async function listsApplications({ file, choices }: Assigned, groupsVms: boolean, hasTiers: boolean): Promise<boolean> {
   const reading = await readFiles("applications", [file], choices);
-  return "uses" in reading
-    ? reading.uses.some(({ role }) => role === "match")
-    : "uses" in (await readFiles("tiers", [file], choices));
+  if ("problems" in reading) return !groupsVms && "problems" in (await readFiles("tiers", [file], choices));
+  const has = (...roles: string[]): boolean => reading.uses.some(({ role }) => roles.includes(role!));
+  return !has("match") && (!groupsVms || (hasTiers && has("size", "servers", "today")));
 }
 
 interface Assigned {
@@ -82,7 +85,7 @@ interface Assigned {
   readonly isGuessed: boolean;
 }
 
-/** Gives each file its role. A table of targets holds tiers if there are VMs of the user's to group, and otherwise applications. */
+/** Gives each file its role. */
 async function assignRoles(
   question: string,
   offered: readonly OfferedFile[],
@@ -99,8 +102,9 @@ async function assignRoles(
   }
   const hasOwnVms = getValues(keys, "tables.inventory").some((path) => !isExampleFile(path));
   const groupsVms = (view === "site" && hasOwnVms) || assigned.some(({ role }) => role === "inventory");
+  const hasTiers = getValues(keys, "tables.tiers").some((path) => !isExampleFile(path));
   for (const one of assigned)
-    if (one.role === "tiers" && one.isGuessed && !groupsVms && !(await hasRules(one.file, one.choices)))
+    if (one.role === "tiers" && one.isGuessed && (await listsApplications(one, groupsVms, hasTiers)))
       one.role = "applications";
   return assigned;
 }

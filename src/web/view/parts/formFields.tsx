@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
 import type { Problem } from "../../../input/diagnostics/inputProblem.js";
 import { describeProblem, type EditableForm, type Field, isProblemOf } from "../../forms/field.js";
 import type { View } from "../../forms/views.js";
@@ -26,12 +27,14 @@ export function findNearestStop({ stops = [], measure }: Field, text = ""): numb
 /** Shows the fields of a form, with the less usual ones folded away. Each shows its own problem. */
 export function FormFields({ fields, form, problems, children }: FormProps & { children?: ComponentChildren }) {
   const render = (field: Field) => <FormField key={field.name} {...{ field, fields, form, problems }} />;
-  const folded = fields.filter(({ isFolded }) => isFolded);
+  // A value from another tab or from a file changes this answer too, so it is in plain view.
+  const [stated] = useState(() => form.value);
+  const folded = fields.filter(({ name, isFolded }) => isFolded && !stated[name]);
   const entered = folded.filter(({ name }) => form.value[name]?.trim()).length;
   const hasProblem = folded.some((field) => problems.some((problem) => isProblemOf(field, problem)));
   return (
     <>
-      {fields.filter(({ isFolded }) => !isFolded).map(render)}
+      {fields.filter((field) => !folded.includes(field)).map(render)}
       {children}
       {folded.length > 0 && (
         <details ref={(details) => void (details && hasProblem && details.setAttribute("open", ""))}>

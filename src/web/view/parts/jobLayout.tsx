@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { download } from "../../downloadFile.js";
 import type { JobAnswer, KindedResult } from "../../engine/jobs/jobAnswer.js";
 import type { ShownQuestion } from "../../engine/question/showQuestion.js";
@@ -39,7 +40,7 @@ interface JobProps {
 function describeLack(): string | undefined {
   const { isComplete = true, missing = [], accounts = [] } = readTables.value ?? {};
   if (isComplete) return undefined;
-  if (missing.length > 0) return `Open ${missing.join(" and ")} to see the answer.`;
+  if (missing.length > 0) return `Open ${joinWithAnd(missing)} to see the answer.`;
   return `Correct ${accounts.find(({ problems }) => problems.length > 0)!.name} to see the answer.`;
 }
 
@@ -97,7 +98,7 @@ export function JobLayout(props: JobProps) {
       </LiveCard>
       <section class="card inputs" aria-label="Inputs">
         {inputs}
-        <FormFields fields={fields} form={shownForm} problems={problems} />
+        <FormFields key={shown.view} fields={fields} form={shownForm} problems={problems} />
       </section>
       <div class="evidence">
         {above}

@@ -49,7 +49,7 @@ function listLoadFields({ form, tables }: ShownQuestion, { history, quotes = [] 
       (field) => !(form.models && options.length > 0 && isPartOfHost(field)) && !(history && field.name === "demand"),
     )
     .map((field) => (history && field.name === "growth" ? { ...field, hint: "from the file" } : field));
-  const model: Field = { name: "models", label: "Host model", options: [["", "Another model"], ...options] };
+  const model: Field = { name: "models", label: "Host model", options: [["", "None of the quotes"], ...options] };
   return options.length > 0 ? [model, ...own] : own;
 }
 

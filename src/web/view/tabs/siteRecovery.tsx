@@ -10,7 +10,7 @@ import { ReadFiles } from "../parts/readFiles.js";
 import { TableEditor } from "../parts/tableEditor.js";
 import { TableFiles } from "../parts/tableFiles.js";
 
-/** With quotes or with hosts that are already there, the plan keeps a second site even if a cloud is cheaper. */
+/** With quotes or with hosts that are already there, the plan keeps a second site even if a cloud is cheaper, unless a budget forbids it. */
 const keepSecondSite = (field: Field): Field => ({
   ...field,
   options: field.options!.map(([value, label]) => [value, value === "" ? "A second site, for your hosts" : label]),
@@ -20,7 +20,7 @@ const keepSecondSite = (field: Field): Field => ({
 export function SiteRecovery({ shown, chooser }: { shown: ShownQuestion; chooser: ComponentChildren }) {
   const { inventory, quotes, restores } = reading.result.value?.tables ?? {};
   const { form } = shown;
-  const hasHosts = Boolean(quotes ?? form.owned ?? form.models);
+  const hasHosts = Boolean(quotes ?? form.owned ?? form.models) && !form.budget;
   const fields = FIELDS_OF_VIEWS.site
     .filter(({ name }) => name !== "restore-rate" || !restores || form[name])
     .map((field) => (hasHosts && field.name === "recovery-place" ? keepSecondSite(field) : field));
