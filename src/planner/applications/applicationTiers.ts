@@ -12,6 +12,7 @@ import { findProduct } from "../../platforms/products.js";
 import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import { toOutagePrice } from "../../scenario/prices/outagePrice.js";
 import { formatExampleExchangeRate } from "../../scenario/prices/pricesSchema.js";
+import { readBlock } from "../../scenario/scenarioFields.js";
 import { findUnusedInputs, warnOfUnusedInputs } from "../../study/unusedInputs/findUnusedInputs.js";
 import {
   createDefaultTier,
@@ -53,10 +54,14 @@ export function resolveApplicationTerms(request: PlanRequest): RecoveryTerms {
   const document = readDocument({ ...request, overrides: {} });
   const leavesSiteOut = readDocument(request).needs?.survive === "none";
   const overrides = filterOverrides(request.overrides ?? {}, (path) => !(leavesSiteOut && path === "needs.survive"));
+  const needs = readBlock(document.needs);
   const base = {
     ...document,
+    // A plan prefers the targets and the price under `needs`, where `--save` writes them.
+    objectives: { ...readBlock(document.objectives), ...readBlock(needs.objectives) },
+    downtimeCost: needs.downtimeCost ?? document.downtimeCost,
     backup: { in: "on-and-off-site", ...Object(document.backup) },
-    needs: { ...Object(document.needs), ...(leavesSiteOut && { survive: undefined }) },
+    needs: { ...needs, objectives: undefined, downtimeCost: undefined, ...(leavesSiteOut && { survive: undefined }) },
   };
   const terms = unwrapOrThrowInputError(resolveRecoveryTerms({ ...request, overrides }, base));
   return leavesSiteOut ? { ...terms, survive: [], places: ["new-hardware"] } : terms;

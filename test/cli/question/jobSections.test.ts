@@ -8,7 +8,7 @@ import { splitQuestion } from "../../../src/scenario/question/splitQuestion.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 import { TABLES } from "./questions.js";
 
-const FILES = { ...TABLES, "bia.csv": "Application,Cost per hour,RTO\nERP,$3000,4d\n" };
+const FILES = { ...TABLES, "bia.csv": "Application,RTO\nERP,4d\n" };
 
 const QUESTION = `needs: {downtimeCost: $500/h}
 run:
@@ -59,6 +59,16 @@ describe("a question with a section for each job", () => {
     expect(expected).toMatch(/\d{4}/);
     expect(await readFigures(["q.yaml"])).toBe(expected);
     expect(toFigures((await ask(job, text, FILES)).result)).toBe(expected);
+  });
+
+  it("plans applications by the targets and the price under needs", { tags: "deep" }, async () => {
+    const files = {
+      ...FILES,
+      "q.yaml": "needs: {objectives: {rpo: 1h}, downtimeCost: $500/h}\ntables: {tiers: bia.csv}",
+    };
+    const typed = await runHasim(["plan", "bia.csv", "--rpo", "1h", "--downtime-cost", "$500/h"], files);
+    expect(typed.stdout).toContain("in expected losses");
+    expect((await runHasim(["plan", "q.yaml"], files)).stdout).toBe(typed.stdout);
   });
 
   it("takes the usual subject if the file lacks the stated one, or a flag asks for another", () => {
