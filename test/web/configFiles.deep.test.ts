@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
 import { sampleCases } from "../releaseRun.js";
@@ -168,7 +169,12 @@ describe("config files on the page", { tags: "chromium" }, () => {
       readFileSync(join(import.meta.dirname, "../released/0.2.0/files/link.json"), "utf8"),
     );
     const page = await openPage(chromium, new URL(link, DEFAULT_PAGE_URL).href);
-    expect(await readScenario(page)).toBe(sent.setting.scenario);
+    // The target that the link had for its plan holds for every tab.
+    expect(parse(await readScenario(page))).toEqual({
+      ...parse(sent.setting.scenario),
+      platform: { name: "patroni" },
+      objectives: { rto: sent.answers["needs.objectives.rto"] },
+    });
     expect(await page.title()).toContain("Orders in Zürich");
     expect(await readInnerText(page, ".notice")).toBe("");
   });

@@ -424,7 +424,8 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     const download = page.waitForEvent("download", { timeout: 120_000 });
     await findButton(page, "Download the table").evaluate((button: HTMLElement) => {
       const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File(["Name,Cores,Memory (GB),Price\nacme,64,1024,$30000\n"], "quotes.csv"));
+      const quotes = "Name,Cores,Memory (GB),Price\nacme,64,1024,$30000\nzenith,32,512,$20000\n";
+      dataTransfer.items.add(new File([quotes], "quotes.csv"));
       dispatchEvent(new DragEvent("drop", { dataTransfer }));
       button.click();
     });

@@ -74,7 +74,7 @@ async function restore(state: PageState): Promise<void> {
   const tab = hasChosenTab() ? activeTab.value : (state.tab ?? read.tab);
   await (offered.length > 0 ? commitTables(named, offered, tab) : commit(named, tab));
   await restoreSimulation(state);
-  for (const { view, values } of state.drafts ?? []) void enterValues(view, values);
+  for (const { view, values } of older?.refused ?? state.drafts ?? []) void enterValues(view, values);
 }
 
 /**
