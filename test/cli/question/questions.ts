@@ -46,7 +46,7 @@ const VALUES = Object.fromEntries(
 /** The flags that name a file or a part of one, that need another subject or flag, or whose result depends on the clock. */
 const NOT_GENERATED =
   `service cluster sheet columns env render gpus slo-name max-time history history-service tiers restores quotes
-  measured fault-at time-unit latency-unit load-unit upgrades keep-services thorough missed-heartbeats timeout`.split(
+  model measured fault-at time-unit latency-unit load-unit upgrades keep-services thorough missed-heartbeats timeout`.split(
     /\s+/,
   );
 
