@@ -1,5 +1,8 @@
 import { spawnSync } from "node:child_process";
 
+/** The command whose CPU time is the unit of the others. */
+export const MAIN_JOB = "run --arch n+1 --nodes 6";
+
 /** The seconds that a program took. */
 export interface ProcessTimes {
   readonly cpu: number;

@@ -6,6 +6,7 @@ import { join } from "node:path";
 /** The file of each benchmark, and what it measures. */
 const BENCHMARKS = {
   speed: ["speed.ts", "CPU time of the default screens, in main jobs"],
+  questions: ["questions/main.ts", "CPU time, refusals and contradictions of generated questions"],
   simulators: ["simulators.ts", "Speed against other simulators"],
   scale: ["scale.ts", "Time and memory for large clusters"],
   stack: ["stack.ts", "Time and memory for large stacks and repositories"],

@@ -5,7 +5,7 @@ import { parseArgs } from "node:util";
 import { maxBy } from "../src/kernel/collections.js";
 import { splitCommand } from "../test/corpus/questions.js";
 import { samplePlanCommands } from "../test/corpus/systems.js";
-import { measureNodeProcess, median } from "./measure.js";
+import { MAIN_JOB, measureNodeProcess, median } from "./measure.js";
 
 /*
  * `npm run bench -- speed` measures the CPU time of default screens as multiples of the main job. Every command runs in a fresh
@@ -23,7 +23,6 @@ const { values: flags } = parseArgs({
   },
 });
 
-const MAIN_JOB = "run --arch n+1 --nodes 6";
 const FLEET = "plan --prices cloud --state stateless --demand 8000/s --capacity-per-node 500/s";
 const COMMANDS = [
   MAIN_JOB,

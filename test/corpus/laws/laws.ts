@@ -1,3 +1,4 @@
+import { checkAnswerAlone } from "./answerAlone.js";
 import { checkApplicationPrice, checkBudgets, checkOneApplication } from "./applications.js";
 import { checkBillTotal } from "./billTotal.js";
 import { checkComparedDesigns } from "./comparedDesign.js";
@@ -15,7 +16,7 @@ import { checkCloseCall, checkRelaxations, checkSeed, checkSharedSearch, checkTi
 import { checkForcedPurchase, checkPlatformRows, checkPricedPurchase } from "./purchaseSearch.js";
 import { checkContainedDesigns, checkDeadServer, checkIdleStandbys, checkSiteLoss } from "./recovery.js";
 import { checkExportedPurchase, checkSavedQuestion } from "./reopenedAnswer.js";
-import { checkAnswerAlone, checkShortAnswer } from "./shortAnswer.js";
+import { checkShortAnswer } from "./shortAnswer.js";
 import { checkStatedChoice } from "./statedChoice.js";
 import { checkTickedFigures } from "./tickedFigures.js";
 import { checkUnusedInputs } from "./unusedInput.js";

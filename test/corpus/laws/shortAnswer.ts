@@ -1,6 +1,5 @@
 // The key `answer` against the screen, whose figures are read back from its text.
 
-import { isDeepStrictEqual } from "node:util";
 import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
 import { parseDuration } from "../../../src/input/units/duration.js";
 import { sumBy } from "../../../src/kernel/collections.js";
@@ -10,11 +9,7 @@ import { renderDocument } from "../../../src/report/format/renderDocument.js";
 import { completeAnswer } from "../../../src/report/shortAnswer/figures.js";
 import { summarizeClusterPlan } from "../../../src/report/shortAnswer/summarizePlan.js";
 import { type AnswerFigures, type ShortAnswer, shortAnswerSchema } from "../../../src/results/shortAnswerSchema.js";
-import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
-import { REPOSITORY } from "../answerSystem.js";
-import { isClusterPlan, splitCommand } from "../questions.js";
-import { checkEach, type Law } from "./law.js";
+import type { Law } from "./law.js";
 import { buildScreen } from "./screen.js";
 
 const MONEY = String.raw`[$€£₹]?\d[\d,]*(?:\.\d+)?`;
@@ -171,13 +166,3 @@ export const checkShortAnswer: Law = ({ answers }) =>
     ];
     return problems.filter(Boolean).map((problem) => ({ problem, commands: [command, `${command} --format answer`] }));
   });
-
-export const checkAnswerAlone: Law = ({ answers }) => {
-  const cases = answers.filter(({ question }) => !isClusterPlan(question));
-  return checkEach(sampleCases(40, cases, answers.length), async ({ command, result }) => {
-    const { stdout } = await runHasim([...splitCommand(command), "--format", "answer"], {}, REPOSITORY);
-    return isDeepStrictEqual(JSON.parse(stdout), result.answer)
-      ? []
-      : [{ problem: "The two answers differ.", commands: [`${command} --json`, `${command} --format answer`] }];
-  });
-};

@@ -1,0 +1,50 @@
+// What a refusal owes its reader: it speaks of the flags that they typed, and its hint works.
+import { listFlagNames } from "../../src/cli/flags/flagAliases.js";
+import { splitCommand } from "../../test/corpus/questions.js";
+import { formatArgs } from "./drawQuestion.js";
+import type { LimitedRun } from "./runLimited.js";
+
+const listFlags = (text: string): string[] => text.match(/(?<![\w-])--[a-z][a-z\d-]*/g) ?? [];
+
+/** Returns the flag, file or key that a message begins with. */
+const readSubject = (message: string): string => message.split(": ")[0];
+
+/** Lists what a message names although it was not typed. Its advice, which follows a semicolon, may name anything. */
+function listUntyped(message: string, args: readonly string[]): string[] {
+  const isTyped = (flag: string) => listFlagNames(flag.slice(2)).some((name) => args.includes(`--${name}`));
+  const subject = readSubject(message);
+  const isKey = listFlags(subject).length === 0 && !args.includes(subject.split(/[: ]/)[0]);
+  return [...(isKey ? [subject] : []), ...listFlags(message.split("; ")[0]).filter((flag) => !isTyped(flag))];
+}
+
+/** Returns the arguments with a hint pasted in. A hint is a whole command, some flags, or a value for the message's flag. */
+function pasteHint(hint: string, subject: string, args: readonly string[]): string[] {
+  const words = splitCommand(hint);
+  if (words[0] === "hasim") return words.slice(1);
+  const added = words[0].startsWith("--") ? words : [subject, hint];
+  const isReplaced = (word = "") => word.startsWith("--") && added.includes(word);
+  const kept = args.filter((word, i) => !isReplaced(word) && (word.startsWith("--") || !isReplaced(args[i - 1])));
+  return [...kept, ...added];
+}
+
+/** Pastes the hint of a message. It works if the command is then answered, or refused only for other flags. */
+function checkHint(message: string, args: readonly string[], run: (args: string[]) => LimitedRun): string[] {
+  const hint = /; try "(.+)"$/.exec(message)?.[1];
+  if (hint === undefined) return [];
+  const subject = readSubject(message);
+  const pasted = pasteHint(hint, subject, args);
+  const { ending, stderr } = run(pasted);
+  const isAboutHint = (line: string) => [subject, ...listFlags(hint)].includes(readSubject(line));
+  const fails = ending === "crashed" || (ending === "refused" && stderr.split("\n").some(isAboutHint));
+  return fails ? [`The hint does not work: ${formatArgs(pasted)}\n${stderr}`] : [];
+}
+
+/** Lists the faults of the messages with which a command was refused. */
+export const checkRefusal = (stderr: string, args: readonly string[], run: (args: string[]) => LimitedRun): string[] =>
+  stderr
+    .split("\n")
+    .filter((line) => /^\S/.test(line) && !/^(warning|note)\b/i.test(line))
+    .flatMap((message) => [
+      ...listUntyped(message, args).map((name) => `The refusal names ${name}, which was not typed.`),
+      ...checkHint(message, args, run),
+    ]);
