@@ -137,6 +137,9 @@ function warnOfUnjudgedTarget({ field, name, disasters }: UnjudgedTarget): Scena
 /** The fields about lost data and a lost site. A run of the recommended size may count these where a purchase does not. */
 const LOSS_FIELDS = /^(needs\.(dataLossCost|dataValue|countSiteLoss|siteLossEvery|constraints\.cloud)$|recovery\.)/;
 
+/** The size for a stated load always depends on these, and its result repeats them. */
+const LOAD_FIELDS = /^service\.(demand|capacityPerNode)$/;
+
 /** Sizes the subject, and warns of the stated values that have no effect and of the tables that are in doubt. */
 function sizeAndCheckInputs(given: SubjectRequest): SizeOutcome {
   const inventory = given.kind === "inventoryCapacity" ? given.inventory : undefined;
@@ -150,7 +153,7 @@ function sizeAndCheckInputs(given: SubjectRequest): SizeOutcome {
         scenario,
         purchase: { ...given.purchase, ...(omitted && { [omitted]: undefined }) },
       } as SubjectRequest),
-    { alwaysRepeated: LOSS_FIELDS },
+    { alwaysRepeated: LOSS_FIELDS, alwaysUsed: given.kind === "capacity" && !given.history ? LOAD_FIELDS : undefined },
   );
   if (given.kind !== "inventoryCapacity" || outcome.kind !== "inventoryCapacity") return outcome;
   const purchase = { ...given.purchase, quotes: selectChosenQuotes(given.purchase.quotes, outcome.result) };

@@ -1,4 +1,4 @@
-import type { DesignValidationError } from "../../architectures/architecture.js";
+import type { Architecture, DesignValidationError } from "../../architectures/architecture.js";
 import { buildClusterDesign, findArchitecture } from "../../architectures/registry.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { applyPlatformFailoverTiming } from "../platform/applyPlatformTiming.js";
@@ -16,10 +16,27 @@ import { withStorageGroupOutages } from "./storageGroups.js";
 export function buildDesignFromScenario(
   given: Scenario,
 ): ScenarioWithDesign | { validationErrors: DesignValidationError[] } {
-  const architecture = findArchitecture(given.architecture);
-  if (!architecture) throw new RangeError(`unknown architecture "${given.architecture}"`);
-  const validationErrors = architecture.complaints(given.spec);
-  if (validationErrors.length > 0) return { validationErrors };
+  const validationErrors = validateDesign(given);
+  return validationErrors.length > 0 ? { validationErrors } : buildValidatedDesign(given);
+}
+
+/**
+ * Lists how a scenario does not fit the design that it names. It builds nothing, and samples no platform.
+ * @throws RangeError if the architecture is not in the registry.
+ */
+export function validateDesign({ architecture, spec }: Scenario): DesignValidationError[] {
+  return getArchitecture(architecture).complaints(spec);
+}
+
+/** Builds the design of a scenario in which `validateDesign` has found no error. */
+export function buildValidatedDesign(given: Scenario): ScenarioWithDesign {
+  const architecture = getArchitecture(given.architecture);
   const scenario = withStorageGroupOutages(applyOwnPartitionBehavior(applyPlatformFailoverTiming(given)));
   return addStandby(dropReplacedStrategy({ scenario, design: buildClusterDesign(architecture.name, scenario.spec) }));
+}
+
+function getArchitecture(name: string): Architecture {
+  const architecture = findArchitecture(name);
+  if (!architecture) throw new RangeError(`unknown architecture "${name}"`);
+  return architecture;
 }

@@ -348,8 +348,7 @@ function mixOverClasses(
 
 /** Describes when an outage counts as over, with the mean times until the server and the clients are back. */
 function describeOutageEnd(platform: DerivedPlatform, fault: FaultKind, at: RtoMeasurementPoint): string {
-  // Nobody reads the notes of a rough estimate, and this one takes a second sample.
-  if (platform.isRough) return "";
+  if (platform.omitsMeans) return "";
   const [server, clients] = (["server", "clients"] as const).map((end) =>
     meanIncidentTime(distillFault(platform, fault, end)),
   );

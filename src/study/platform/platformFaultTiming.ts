@@ -18,6 +18,8 @@ export interface DerivedPlatform extends ResolvedPlatform {
   /** For a workload on a pool: the platform of the pool. */
   readonly base?: ResolvedPlatform | undefined;
   readonly isRough?: boolean;
+  /** Whether the notes leave out the mean times of the server and the clients, which take a second sample of each fault. */
+  readonly omitsMeans?: boolean;
 }
 
 /** The number of incidents that gives a mean failover time to a few percent. */
@@ -25,8 +27,18 @@ const ROUGH_SAMPLE_SIZE = 512;
 
 /** Makes the timing of a scenario's platform come from a small sample, for a rough estimate of one of many clusters. */
 export function withRoughPlatformTiming(scenario: Scenario): Scenario {
-  const platform: DerivedPlatform | undefined = scenario.platform && { ...scenario.platform, isRough: true };
+  const platform: DerivedPlatform | undefined = scenario.platform && {
+    ...scenario.platform,
+    isRough: true,
+    omitsMeans: true,
+  };
   return { ...scenario, platform };
+}
+
+/** Spares a scenario whose notes nobody reads the samples that only those notes need. Its figures stay the same. */
+export function withoutPlatformMeans(scenario: Scenario): Scenario {
+  const platform: DerivedPlatform | undefined = scenario.platform && { ...scenario.platform, omitsMeans: true };
+  return platform ? { ...scenario, platform } : scenario;
 }
 
 /**

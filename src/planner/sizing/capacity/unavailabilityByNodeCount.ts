@@ -3,20 +3,22 @@ import { isMultiSiteArchitecture, runsSingleJob } from "../../../cluster/archite
 import { unwrapOrThrowInputError } from "../../../input/diagnostics/inputError.js";
 import type { InvalidInputResult, Problem } from "../../../input/diagnostics/inputProblem.js";
 import { omitUndefined } from "../../../kernel/collections.js";
-import { getOrCompute } from "../../../kernel/memoize.js";
+import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { currentTaskPool, registerTaskFunction, type SubmittedTaskHandle } from "../../../kernel/tasks/taskPool.js";
 import { computeExactMetrics } from "../../../metrics/fromMarkovChain.js";
 import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
 import type { RunResult } from "../../../results/runResult.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
+import type { Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
 import { toScenarioFields } from "../../../scenario/scenarioFields.js";
 import { spreadOverFailureDomains } from "../../../scenario/spreadOverFailureDomains.js";
 import { sumCostOfClusters } from "../../../study/cost/annualCost.js";
-import { buildDesignFromScenario } from "../../../study/design/buildDesignFromScenario.js";
+import { buildValidatedDesign, validateDesign } from "../../../study/design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { listDefaultsUsedByDesign } from "../../../study/design/usedDefaults.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
+import { withoutPlatformMeans } from "../../../study/platform/platformFaultTiming.js";
 import { kOutOfNUnavailability, meanFractionOfServicesDown } from "../../designs/kOutOfN.js";
 import { addRequiredSafeguards } from "../../designs/safeguards/requiredSafeguards.js";
 import { getArchitectureDefaultServices } from "../../designs/servicesPerArchitecture.js";
@@ -72,7 +74,10 @@ export interface SizedDesign extends ScenarioWithDesign {
   readonly changes: ScenarioFields;
 }
 
-type SizingResult = SizedDesign | InvalidInputResult;
+/** A size that the design supports. It is not built yet, since that samples a platform's protocol for each size anew. */
+type ValidSize = Omit<SizedDesign, "design">;
+
+type SizingResult = ValidSize | InvalidInputResult;
 
 /**
  * Returns the requested design as a function of its size, or the reasons why capacity planning does not apply to it.
@@ -90,7 +95,7 @@ export function createDesignSizingModel(
   const mayBeSingle =
     context.document.architecture === undefined &&
     (context.needs.constraints?.architectures?.includes(DEFAULT_ARCHITECTURE.name) ?? true);
-  const build = (need: number, requested: number): SizingResult => {
+  const resolve = (need: number, requested: number): SizingResult => {
     // A pool has at least one spare.
     const spares = spread === "pooled" ? Math.max(1, requested) : requested;
     const [copies, nodes] = spread === "own" ? [need, 1 + spares] : [1, need + spares];
@@ -101,7 +106,7 @@ export function createDesignSizingModel(
     const { data } = spreadOverFailureDomains(unplaced, isPlaced ? { zones: `${zones}` } : {}, context.request.catalog);
     const { prices: _, ...placed } = toScenarioFields(data);
     const isAlone = nodes === 1 && !isPlaced && mayBeSingle;
-    const pair = isAlone ? build(1, 1) : undefined;
+    const pair = isAlone ? resolve(1, 1) : undefined;
     const design =
       pair && "scenario" in pair
         ? { architecture: DEFAULT_ARCHITECTURE.name, state: pair.scenario.state, service: undefined }
@@ -111,15 +116,19 @@ export function createDesignSizingModel(
       ? addRequiredSafeguards(context, findArchitecture(design.architecture)!, nodes, bare).changes
       : bare;
     const result = resolveVariant(context, changes);
-    return "problems" in result ? result : { ...result, copies, changes };
+    return "problems" in result ? result : { scenario: result, copies, changes };
   };
-  const built = new Map<string, SizingResult>();
-  const buildValid = (need: number, spares: number): SizingResult =>
-    getOrCompute(built, `${need} ${spares}`, () => {
-      const result = build(need, spares);
-      const larger = "problems" in result ? build(need, spares + 1) : result;
+  const resolved = new Map<string, SizingResult>();
+  const resolveValid = (need: number, spares: number): SizingResult =>
+    getOrCompute(resolved, `${need} ${spares}`, () => {
+      const result = resolve(need, spares);
+      const larger = "problems" in result ? resolve(need, spares + 1) : result;
       return "problems" in larger ? result : larger;
     });
+  const buildOnce = memoize(
+    (size: ValidSize): SizedDesign => ({ ...size, ...buildValidatedDesign(withoutPlatformMeans(size.scenario)) }),
+  );
+  const build = (need: number, spares: number) => buildOnce(unwrapOrThrowInputError(resolveValid(need, spares)));
   const cache = new Map<string, EvaluatedSize["result"]>();
   const pending = new Map<string, SubmittedTaskHandle<EvaluatedSize["result"]>>();
   const submit = (need: number, { scenario, design }: SizedDesign): string => {
@@ -131,27 +140,26 @@ export function createDesignSizingModel(
   return {
     spread,
     listProblems(need) {
-      const result = buildValid(need, 0);
+      const result = resolveValid(need, 0);
       return "problems" in result ? result.problems : [];
     },
     nodes(need, spares) {
-      const result = buildValid(need, spares);
+      const result = resolveValid(need, spares);
       return "problems" in result ? undefined : result.copies * result.scenario.spec.nodes;
     },
-    build: (need, spares) => unwrapOrThrowInputError(buildValid(need, spares)),
+    build,
     evaluate(need, spares) {
-      const sized = unwrapOrThrowInputError(buildValid(need, spares));
+      const sized = build(need, spares);
       const size = submit(need, sized);
       progress(cache.size, null);
       return { ...sized, result: getOrCompute(cache, size, () => pending.get(size)!.result()) };
     },
-    bound: (need, spares, scope) =>
-      boundUnavailability(unwrapOrThrowInputError(buildValid(need, spares)).scenario, need, spread, scope),
+    bound: (need, spares, scope) => boundUnavailability(build(need, spares).scenario, need, spread, scope),
     prefetch(need, spares) {
-      submit(need, unwrapOrThrowInputError(buildValid(need, spares)));
+      submit(need, build(need, spares));
     },
     closedForm(need, spares, down) {
-      const { nodes } = unwrapOrThrowInputError(buildValid(need, spares)).scenario.spec;
+      const { nodes } = unwrapOrThrowInputError(resolveValid(need, spares)).scenario.spec;
       if (spread === "shared") return kOutOfNUnavailability(nodes, need, down);
       if (spread === "pooled") return meanFractionOfServicesDown(nodes, need, down);
       return kOutOfNUnavailability(
@@ -161,12 +169,12 @@ export function createDesignSizingModel(
       );
     },
     assumptions(need, spares) {
-      const { scenario, design } = unwrapOrThrowInputError(buildValid(need, spares));
+      const { scenario, design } = build(need, spares);
       const used = listDefaultsUsedByDesign(scenario, design).filter((assumed) => !isAboutLoad(assumed));
       return [...used, ...context.base.assumptions.filter(isAboutLoad)];
     },
     infrastructure(need, spares) {
-      const { scenario, design, copies } = unwrapOrThrowInputError(buildValid(need, spares));
+      const { scenario, design, copies } = build(need, spares);
       return sumCostOfClusters(copies, scenario, design);
     },
   };
@@ -203,7 +211,7 @@ export function solveNodeUnavailability(context: ParsedPlanRequest): number {
     undefined,
   ]);
   const changes = { architecture: DEFAULT_ARCHITECTURE.name, nodes: 1, ...Object.fromEntries(ofSeveralNodes) };
-  const { design } = unwrapOrThrowInputError(resolveVariant(context, changes));
+  const { design } = buildValidatedDesign(unwrapOrThrowInputError(resolveVariant(context, changes)));
   return computeExactMetrics(design.model, 0, { insight: false }).unavailability.mean ?? 0;
 }
 
@@ -218,14 +226,15 @@ const NO_WORKLOAD: ScenarioFields = {
   experiment: undefined,
 };
 
-function resolveVariant(context: ParsedPlanRequest, changes: ScenarioFields): ScenarioWithDesign | InvalidInputResult {
+function resolveVariant(context: ParsedPlanRequest, changes: ScenarioFields): Scenario | InvalidInputResult {
   const derived = deriveCandidateScenario(context, { ...NO_WORKLOAD, ...changes });
   // The document was generated here, so its line numbers mean nothing to the user.
   if ("problems" in derived) return { problems: derived.problems.map((problem) => ({ ...problem, line: undefined })) };
-  const resolved = buildDesignFromScenario({ ...derived, spec: { ...derived.spec, load: undefined } });
-  if (!("validationErrors" in resolved)) return resolved;
+  const scenario = { ...derived, spec: { ...derived.spec, load: undefined } };
+  const errors = validateDesign(scenario);
+  if (errors.length === 0) return scenario;
   return {
-    problems: resolved.validationErrors.map(({ path, ...details }) => ({
+    problems: errors.map(({ path, ...details }) => ({
       file: context.request.fileName,
       path,
       ...details,
