@@ -92,11 +92,13 @@ export function sizeInventory({
   return { result, document, zoneFailover, addedCostPerYear, verdict };
 }
 
-/** Rejects any target but the availability, the RTO and the RPO, and the fields of a load or of a recovery. */
+/** Rejects any target but the availability, the RTO and the RPO, an architecture, its nodes, and the fields of a load or of a recovery. */
 function rejectUnjudgedFields(overrides: ScenarioOverrides): void {
   const unjudged = Object.keys(overrides).find((path) =>
-    /^(objectives\.(?!(?:availability|rto|rpo|compliance)\b)|service\.|needs\.|recovery\.)/.test(path),
+    /^(architecture$|nodes$|objectives\.(?!(?:availability|rto|rpo|compliance)\b)|service\.|needs\.|recovery\.)/.test(
+      path,
+    ),
   );
-  const message = say`does not apply to an inventory, which is sized by ${flag("--availability")}, ${flag("--rto")}, ${flag("--rpo")} and ${flag("--downtime-cost")}; remove it`;
+  const message = say`does not apply to an inventory; remove it. An inventory is sized by ${flag("--availability")}, ${flag("--rto")}, ${flag("--rpo")} and ${flag("--downtime-cost")}`;
   if (unjudged) throw createInputError(nameOverride(unjudged), message);
 }

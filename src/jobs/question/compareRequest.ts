@@ -14,7 +14,12 @@ import { createRequestForUsualDesigns } from "../compare/usualDesigns.js";
 import type { CompareRequest } from "../compare.js";
 import { createRequestForArchitectures, createRequestForDesigns, MAX_COMPARED_SERVICES } from "../compare.js";
 import { resolveClusterOrStackOrThrow } from "../requests/resolveScenarioDesigns.js";
-import { type ChoosePlatformFn, createRequestForVariants, resolveVariant } from "./compareVariants.js";
+import {
+  type ChoosePlatformFn,
+  createRequestForVariants,
+  rejectVariantsOfSeveralScenarios,
+  resolveVariant,
+} from "./compareVariants.js";
 import { parseIntegerFlag } from "./flagValues.js";
 import type { StatedScenario } from "./statedScenario.js";
 import { parseStatedDesign, peekStatedDesign, peekStatedScenario, resolveStatedCluster } from "./statedScenario.js";
@@ -49,7 +54,10 @@ function chooseDesigns(question: CompareQuestion, services: number | undefined):
   const [scenario] = scenarios;
   const files = scenarios.flatMap(({ file }) => file ?? []);
   const names = overrides.architecture?.split(",").map((name) => name.trim());
-  if (files.length > 1) return createRequestForDesigns(resolveEach(scenarios, names, overrides), files, services);
+  if (files.length > 1) {
+    rejectVariantsOfSeveralScenarios(overrides);
+    return createRequestForDesigns(resolveEach(scenarios, names, overrides), files, services);
+  }
   const variants = createRequestForVariants(scenario, overrides, services, question.choosePlatform);
   if (variants) return variants;
   if (names === undefined || names.length === 1)
@@ -96,7 +104,8 @@ function applyPeak({ scenarios, overrides, peak }: CompareQuestion): ScenarioOve
     throw createInputError(
       "--peak",
       "is a multiple of a load; give that too",
-      "--demand 4000/s --capacity-per-node 500/s",
+      // One node carries this load at its peak, so that it fits every design.
+      `--demand 1000/s --capacity-per-node ${Math.ceil(2000 * factor)}/s`,
     );
   const demand = parseThroughput(String(stated));
   // The parser of the scenario reports a faulty load.

@@ -12,6 +12,7 @@ import { findProduct } from "../../platforms/products.js";
 import type { DesignPlaces } from "../../results/comparisonResultSchema.js";
 import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { toScenarioFields } from "../../scenario/scenarioFields.js";
+import { nameOverride } from "../../scenario/statedInputs.js";
 import { countCopiesForEqualWorkload } from "../../study/compare/clusterCountForWorkload.js";
 import type { ScenarioWithDesign } from "../../study/design/scenarioWithDesign.js";
 import { leadToSameResult } from "../../study/droppedValues/leadToSameResult.js";
@@ -31,6 +32,24 @@ interface Variant {
 }
 
 const split = (list?: string): string[] => list?.split(",").map((item) => item.trim()) ?? [];
+
+/** A comma before three digits separates thousands. */
+const isListOfSizes = (nodes = ""): boolean => /^\d+(, ?\d{1,2})+$/.test(nodes);
+
+/** The fields besides the architecture and the nodes that may list the variants of one scenario. */
+const LISTED_FIELDS = ["platform.name", "service.spares", "regions", "siteCount", "zones"];
+
+/** @throws InputError if the overrides list variants, which several scenarios cannot have. */
+export function rejectVariantsOfSeveralScenarios(overrides: ScenarioOverrides): void {
+  const listed = isListOfSizes(overrides.nodes)
+    ? "nodes"
+    : LISTED_FIELDS.find((path) => overrides[path]?.includes(","));
+  if (listed)
+    throw createInputError(
+      nameOverride(listed),
+      "a list compares the variants of one scenario, and there are several scenarios; give one value, or one file",
+    );
+}
 
 /** Builds one of the designs that flags make of a scenario. It is named after that design, unless the scenario has its own. */
 export function resolveVariant(scenario: StatedScenario, overrides: ScenarioOverrides): ScenarioWithDesign {
@@ -105,8 +124,7 @@ function listDesigns(
   { architecture, "platform.name": platform, nodes, "service.spares": spares, ...shared }: ScenarioOverrides,
   choosePlatform: ChoosePlatformFn,
 ): ScenarioOverrides[] {
-  // A comma before three digits separates thousands.
-  const sizes = /^\d+(, ?\d{1,2})+$/.test(nodes ?? "") ? split(nodes) : nodes === undefined ? [] : [nodes];
+  const sizes = isListOfSizes(nodes) ? split(nodes) : nodes === undefined ? [] : [nodes];
   const designs = split(architecture);
   const product = designs.find(findProduct);
   if (product && platform !== undefined)

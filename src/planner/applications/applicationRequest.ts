@@ -1,7 +1,6 @@
 // The requests to the planner for one service from which the applications of a table get their designs.
 
 import { createInputError, unwrapOrThrowInputError } from "../../input/diagnostics/inputError.js";
-import { flag, say } from "../../input/format/messages/message.js";
 import { formatForInput } from "../../input/units/parseNumber.js";
 import { isObject } from "../../kernel/collections.js";
 import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
@@ -49,7 +48,7 @@ function rejectOtherNeeds(context: ParsedPlanRequest): void {
   if (other)
     throw createInputError(
       request.fileName,
-      say`a table of applications is planned by its prices, its RTOs and its RPOs, and does not take ${other}; remove that, or plan one application without ${flag("--tiers")}`,
+      `a table of applications is planned by its prices, its RTOs and its RPOs, and does not take ${other}; remove that, or plan one application without the table`,
     );
 }
 

@@ -3,6 +3,7 @@ import { loadPresetCatalog } from "../../../api/presetCatalog.js";
 import { readCapacityTables } from "../../../api/readQuestionTables.js";
 import {
   catchInputProblems,
+  createInputError,
   runStepsCollectingProblemsAsync,
   unwrapOrThrowInputError,
 } from "../../../input/diagnostics/inputError.js";
@@ -102,13 +103,22 @@ export const parseCommandInputs = (flags: Flags, tables: QuestionTables) =>
       const request = readRequest(flags, tables);
       if (!tables.replacesScenario && !isStackPlanRequest(request)) unwrapOrThrowInputError(parsePlanRequest(request));
     },
-    () => flags.scenario === undefined && requireLoad(flags),
+    () => flags.scenario === undefined && !flags.drillsPurchase && requireLoad(flags),
     () => parseChartAndReportFlags(flags),
     () => parseStartDateFlag(flags),
     () => flags.zones !== undefined && flags.scenario === undefined && parseIntegerFlag("--zones", flags.zones, 2),
     () => validateOutputPathFlag(flags, "out", [".yaml", ".yml"]),
     () => validateOutputPathFlag(flags, "csv", [".csv"], BILL_CSV_HEADER),
   );
+
+/** @throws InputError if `drill` has passed on the flags of a purchase without an inventory to size. */
+function requireInventoryToDrill(flags: Flags, { inventory }: QuestionTables): void {
+  if (flags.drillsPurchase && !inventory)
+    throw createInputError(
+      flags.host === undefined ? "--quotes" : "--host",
+      "describes the hosts for an inventory, and this drill has none; remove it, or add a table of VMs",
+    );
+}
 
 function readRequest(flags: Flags, { replacesScenario, inventory }: QuestionTables): PlanRequest {
   const file = flags.scenario as string | undefined;
@@ -123,6 +133,7 @@ function readRequest(flags: Flags, { replacesScenario, inventory }: QuestionTabl
 
 /** Computes how many nodes are needed, and from when. For an inventory or a stack, computes how many hosts it needs. */
 export async function handler(flags: Flags, tables: QuestionTables): Promise<number> {
+  requireInventoryToDrill(flags, tables);
   const visuals = await parseChartAndReportFlags(flags);
   const file = flags.scenario as string | undefined;
   rejectSeveralRegions(flags);
@@ -132,7 +143,8 @@ export async function handler(flags: Flags, tables: QuestionTables): Promise<num
     warnOfUnusedFlags(["--env", "--render", "--service"], "it applies to a repository or to config files");
   if (history) warnOfUnusedFlags(["--cluster"], "it applies to an inventory");
   const sizing = createSizeRequest(flags, tables, request);
-  if (flags.drillsPurchase) return (await import("./hostCapacity.js")).printPurchaseFaults(flags, sizing);
+  if (sizing.kind === "inventoryCapacity" && flags.drillsPurchase)
+    return (await import("./hostCapacity.js")).printPurchaseFaults(flags, sizing);
   if (sizing.kind === "inventoryCapacity")
     return (await import("./hostCapacity.js")).printInventoryCapacity(flags, sizing, visuals);
   if (sizing.kind === "poolCapacity")

@@ -56,9 +56,10 @@ export async function printInventoryCapacity(
 }
 
 /** Prints what the purchase for an inventory survives. */
-export function printPurchaseFaults(flags: Flags, request: SizeRequest): Promise<number> {
-  if (request.kind !== "inventoryCapacity")
-    throw createInputError("--fault", "all takes --quotes or --host only with an inventory; remove them");
+export function printPurchaseFaults(
+  flags: Flags,
+  request: Extract<SizeRequest, { kind: "inventoryCapacity" }>,
+): Promise<number> {
   rejectFlagsOfOneFault(flags);
   const stray = ["out", "csv", "save", "buy", "explain"].find((flag) => flags[flag] !== undefined);
   if (stray)
