@@ -1,10 +1,14 @@
 // What a refusal owes its reader: it speaks of the flags that they typed, and its hint works.
 import { listFlagNames } from "../../src/cli/flags/flagAliases.js";
+import { unique } from "../../src/kernel/collections.js";
 import { splitCommand } from "../../test/corpus/questions.js";
 import { formatArgs } from "./drawQuestion.js";
 import type { LimitedRun } from "./runLimited.js";
 
 const listFlags = (text: string): string[] => text.match(/(?<![\w-])--[a-z][a-z\d-]*/g) ?? [];
+
+/** Lists the dotted keys of a scenario, such as `service.demand`. The name of a file looks the same. */
+const listKeys = (text: string): string[] => text.match(/\b[a-z]\w+(?:\.[a-z]\w+)+/g) ?? [];
 
 /** Returns the flag, file or key that a message begins with. */
 const readSubject = (message: string): string => message.split(": ")[0];
@@ -14,7 +18,12 @@ function listUntyped(message: string, args: readonly string[]): string[] {
   const isTyped = (flag: string) => listFlagNames(flag.slice(2)).some((name) => args.includes(`--${name}`));
   const subject = readSubject(message);
   const isKey = listFlags(subject).length === 0 && !args.includes(subject.split(/[: ]/)[0]);
-  return [...(isKey ? [subject] : []), ...listFlags(message.split("; ")[0]).filter((flag) => !isTyped(flag))];
+  const [statement] = message.split("; ");
+  return unique([
+    ...(isKey ? [subject] : []),
+    ...listFlags(statement).filter((flag) => !isTyped(flag)),
+    ...listKeys(statement).filter((key) => !args.some((word) => word.includes(key))),
+  ]);
 }
 
 /** Returns the arguments with a hint pasted in. A hint is a whole command, some flags, or a value for the message's flag. */

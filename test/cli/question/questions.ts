@@ -33,7 +33,7 @@ export const QUESTIONS = [
 const VALUES = Object.fromEntries(
   `nodes=3 need=1 spares=1 zones=2 sites=2 regions=2 standby=warm quorum=majority witness=node storage=san clients=majority
   state=stateful platform=patroni environment=datacenter survive=site recovery-strategy=restore recovery-place=cloud
-  replica-kind=vm recovery-space=owned crews=2 scope=infrastructure rto-from=detection rto-at=service covers=cluster
+  replica-kind=vm recovery-space=owned crews=2 scope=infrastructure rto-from=declaration rto-at=server covers=cluster
   prices=own-hardware years=3 seed=7 power-price=$0.2 method=monte-carlo runs=20 length=2y precision=20%
   max-events=100000 max-states=5000 services=2 fault=kill people=3 max-sites=2 third-site=true max-nodes=6 cloud=false
   settings=false new-practices=false downgrades=true safeguards=true waive=fencing automatic-site-failover=false overcommit=3
