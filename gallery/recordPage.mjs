@@ -78,17 +78,13 @@ async function recordComparison() {
   await showTab("Compare");
   await captureFrame(2800);
   await press("Fail a server");
-  for (const share of [0.4, 1]) {
-    await slide("Time since the fault", share);
-    await captureFrame(share === 1 ? 2000 : 900);
-  }
+  await slide("Time since the fault", 1);
+  await captureFrame(2400);
 }
 
 async function recordDecision() {
   await showTab("Decide");
   await captureFrame(2400);
-  await press("Back within (RTO) 24h, Data loss (RPO) 15m");
-  await captureFrame(1800);
   await press("Applications");
   await slide("Budget", 14);
   await captureFrame(2400);
