@@ -47,9 +47,9 @@ async function recordFailover() {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await seekPlayback(0.2);
   await page.screenshot({ path: join(PICTURES, "page.png") });
-  for (let percent = 0; percent <= 63; percent += 3) {
+  for (let percent = 0; percent <= 63; percent += 4.5) {
     await seekPlayback(percent / 100);
-    await captureFrame(percent === 0 || percent === 63 ? 900 : 240);
+    await captureFrame(percent === 0 || percent === 63 ? 900 : 360);
   }
   await page.emulateMedia({ reducedMotion: "reduce" });
 }
