@@ -264,3 +264,21 @@ it.each([
   expect(back.required / played[1800]).toBeGreaterThan(0.9);
   expect(back.required / played[1800]).toBeLessThan(1.25);
 });
+
+it("times a tier behind restores that may fail alike, whichever plan was simulated before", () => {
+  const create = (sizes) =>
+    createSimulator(
+      sizes.map((terabytes, i) => ({ name: `t${i}`, terabytes, count: 1 })),
+      0.5,
+      AMPLE,
+    );
+  const first = create([1, 3, 2]);
+  const second = create([2, 2, 2]);
+  const findLastTime = (simulator) =>
+    simulator.simulate({ strategies: range(3).map(() => "restore"), order: range(3) })(2).back.required;
+  const earlier = findLastTime(first);
+  // It shares its cache with the first, and the last tier waits for as many bytes.
+  const swapped = first.withTiers([...second.tiers.slice(0, 2), first.tiers[2]]);
+  expect(findLastTime(second)).not.toBe(earlier);
+  expect(findLastTime(swapped)).toBe(findLastTime(second));
+});
