@@ -443,7 +443,10 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await field(page, "Host model").selectOption({ index: 3 });
     expect(await expectSameAsCommand(page, example)).not.toBe(first);
     await expectProblemAtField(page, "Growth a year", "fast");
-    await expectDownloads(page, "dense");
+    // Only the report of a growing load has a chart.
+    await field(page, "Growth a year").fill("15%");
+    await waitForFinalMetrics(page);
+    await expectDownloads(page, "(N+2)");
     expect(await readDownload(page, "Bill of materials")).toContain("hardware");
     await expectLinkToRestore(page, "Growth a year", "x");
 
