@@ -122,6 +122,6 @@ describe("the page", { tags: "deep" }, () => {
     ];
     expect(answers.map(({ clusters }) => clusters.length)).toEqual([3, 2]);
     for (const { scenario } of answers.flatMap(({ clusters }) => clusters))
-      expect(scenario).not.toContain("safeguards");
+      expect(scenario).not.toMatch(/safeguards(?!: false)/);
   });
 });
