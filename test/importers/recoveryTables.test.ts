@@ -16,7 +16,7 @@ it.each([
   ],
   [
     "words",
-    "Tier\tRTO\tRPO\tDowntime cost\tAfter\nCore\t1h 30m\t< 15 minutes\t0\t\nR&D\t4 hours\t1 day\t$1,500 per hour\tCore\nRest\t3 days\t\t$480/d\tCore and R&D",
+    "Tier\tRTO\tRPO\tDowntime cost\tAfter\nCore\t1h 30m\t< 15 minutes\tn/a\t\nR&D\t4 hours\t1 day\t$1,500 per hour\tCore\nRest\t3 days\t\t$480/d\tCore and R&D",
   ],
   [
     "a point for thousands, and commas between the cells",
@@ -26,6 +26,14 @@ it.each([
   ["a row for each dependency", `${CLEAN.replace(";R&D", "")}\nrest,,,,R&D`],
 ])("reads tiers with %s", async (_, text) => {
   expect(await readTiers(toFile("t.csv", text))).toEqual(await readTiers(toFile("t.csv", CLEAN)));
+});
+
+it("tells a cost of zero from none", async () => {
+  const tiers = await readTiers(toFile("t.csv", "Tier,RTO,Downtime cost\nFree,1h,0\nUnpriced,2h,"));
+  expect(tiers.map(({ downtimeCost, isFree }) => [downtimeCost, isFree])).toEqual([
+    [undefined, true],
+    [undefined, undefined],
+  ]);
 });
 
 it("refuses 1.440 minutes, unless other cells show the decimal mark", async () => {

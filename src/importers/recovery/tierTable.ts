@@ -122,7 +122,7 @@ export function readTierTableWithCells(
       say`is no known header, and no other column has the names; call it "${listsApplications ? "Application" : "Tier"}"${advice`, or use ${columnChoice(listsApplications ? "system" : "tier", table.identify(unknown))}`}`,
     );
   table.require({
-    ...(!columns.system && (listsApplications ? { system: "Application" } : { tier: "Tier" })),
+    ...(!(columns.system ?? columns.tier) && (listsApplications ? { system: "Application" } : { tier: "Tier" })),
     ...(listTargetColumns(table).length === 0 && !statesCosts(table) && { rto: "RTO" }),
   });
   settleRivals(table, "downtimeCost", "larger", (column) => (row) => readCost(table, row, column)?.perSecond);
