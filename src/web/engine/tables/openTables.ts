@@ -131,6 +131,12 @@ async function findRefusals(role: TableRole, group: readonly Assigned[]): Promis
   return refusals;
 }
 
+/** Whether only the question's choices keep a file that it names from being read. It then opens, so that they can be changed. */
+async function failsByQuestion({ file, role, isNamed, choices }: Assigned): Promise<boolean> {
+  const fails = async (used: Form): Promise<boolean> => "problems" in (await readFiles(role, [file], used));
+  return isNamed && (await fails(choices)) && !(await fails({}));
+}
+
 /** The example's load says nothing about the user's history. */
 function omitExampleLoad(question: string): string {
   const keys = listKeys(question);
@@ -150,8 +156,10 @@ export async function openTables(given: Work, offered: readonly OfferedFile[], s
   const added: TableRole[] = [];
   let work = given;
   for (const role of Object.keys(TAKERS) as TableRole[]) {
-    const group = assigned.filter((one) => one.role === role);
+    // If only one can be used, it is the one that the question names, such as an edited table beside its original.
+    const group = assigned.filter((one) => one.role === role).sort((a, b) => Number(b.isNamed) - Number(a.isNamed));
     const refusals = await findRefusals(role, group);
+    for (const one of [...refusals.keys()]) if (await failsByQuestion(one)) refusals.delete(one);
     for (const [{ file, own, choices, isGuessed }, reading] of refusals) {
       const account = await accountForFile(role, file, reading, choices);
       refused.push({ file, role: isGuessed ? undefined : role, choices: own, account });
