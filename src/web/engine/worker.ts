@@ -44,6 +44,11 @@ const computeQuickMetrics = (text: string) =>
   computeDisplayedMetrics(text, { ...QUICK_ESTIMATE_RUN_OPTIONS, ...timeLimit(150) });
 const computeRefinedMetrics = (text: string) => computeDisplayedMetrics(text, timeLimit(700));
 
+const answerTimedComparison: typeof answerComparison = (text, view, extent) => {
+  const start = performance.now();
+  return answerComparison(text, view, extent, () => performance.now() - start);
+};
+
 const CALLS = {
   /** Returns once the worker has started and answered all earlier calls. */
   ping: (): void => {},
@@ -58,7 +63,7 @@ const CALLS = {
   importConfigFiles,
   findConfigText,
   reviewConfigFiles,
-  answerComparison,
+  answerComparison: answerTimedComparison,
   failClusters,
   tabulateClusters,
   setUpFailure,

@@ -47,17 +47,18 @@ function writeContender({ split }: DividedQuestion, { contenders }: CompareReque
 /**
  * Answers as `hasim compare` does.
  * @param extent "all" adds what only the report shows.
+ * @param readClockMs returns the time that counts toward `simulation.maxTime`. Default: no time passes.
  * @throws InputError
  */
 export const answerComparison = (
   text: string,
   view: "architectures" | "designs",
   extent: ComparisonExtent,
+  readClockMs: () => number = () => 0,
 ): ComparisonAnswer =>
   answerView(text, view, (question) => {
     const request = readCompareRequest(question, extent);
-    const start = performance.now();
-    const method = parseMethodOptions(question.flags, { readClockMs: () => performance.now() - start });
+    const method = parseMethodOptions(question.flags, { readClockMs });
     const outcome = compareJob(request, method, extent);
     const result = extent === "all" ? addSurvival(outcome.result, request) : outcome.result;
     const clusters = listComparedDesigns(result)
