@@ -77,7 +77,9 @@ const CONTROLS = "main :is(input, select):not([hidden], :disabled)";
 
 /** Unfolds everything, and lists the controls of the tab in their order. */
 const listControls = (page: Page): Promise<Control[]> =>
-  page.locator(CONTROLS).evaluateAll((elements) => {
+  page.evaluate((selector) => {
+    // A locator would find them in an earlier task, after which the page may have replaced one.
+    const elements = [...document.querySelectorAll(selector)];
     for (const fold of document.querySelectorAll("details")) fold.open = true;
     const labels = elements.map((element) => {
       const label = element.labels[0]?.cloneNode(true);
@@ -92,7 +94,7 @@ const listControls = (page: Page): Promise<Control[]> =>
       hint: element.placeholder ?? "",
       options: [...(element.options ?? [])].map(({ value }) => value),
     }));
-  });
+  }, CONTROLS);
 
 async function find(page: Page, { label, nth }: Control): Promise<{ locator: Locator; now: Control | undefined }> {
   await page.locator("main[aria-busy=false]:not(:has(.read-files[aria-busy=true]))").waitFor();
