@@ -92,7 +92,7 @@ export function sizeInventory({
   return { result, document, zoneFailover, addedCostPerYear, verdict };
 }
 
-/** Rejects any target but the availability, the RTO and the RPO, an architecture, its nodes, and the fields of a load or of a recovery. */
+/** Rejects an architecture, a number of nodes, a load, a recovery, and any target but the availability, the RTO and the RPO. */
 function rejectUnjudgedFields(overrides: ScenarioOverrides): void {
   const unjudged = Object.keys(overrides).find((path) =>
     /^(architecture$|nodes$|objectives\.(?!(?:availability|rto|rpo|compliance)\b)|service\.|needs\.|recovery\.)/.test(

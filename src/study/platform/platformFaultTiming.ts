@@ -35,7 +35,7 @@ export function withRoughPlatformTiming(scenario: Scenario): Scenario {
   return { ...scenario, platform };
 }
 
-/** Spares a scenario whose notes nobody reads the samples that only those notes need. Its figures stay the same. */
+/** Skips the samples that only the notes need, for a scenario whose notes are not shown. Its figures stay the same. */
 export function withoutPlatformMeans(scenario: Scenario): Scenario {
   const platform: DerivedPlatform | undefined = scenario.platform && { ...scenario.platform, omitsMeans: true };
   return platform ? { ...scenario, platform } : scenario;

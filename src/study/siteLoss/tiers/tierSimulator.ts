@@ -71,7 +71,7 @@ interface Transfer {
   readonly bytes: number;
   /** The tiers so far whose restores may fail and be repeated. */
   readonly repeating: readonly number[];
-  /** Equal for transfers that repeat the same bytes of the same tiers. */
+  /** The cache key of those tiers, with the bytes that each restores. */
   readonly repeatingKey: string;
 }
 
