@@ -91,12 +91,9 @@ class LongestFirstSequencer extends BaseSequencer {
 }
 
 // Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
-const inSharedProcess = {
-  isolate: false,
-  setupFiles: "test/setup.ts",
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
-};
+const timeouts = { testTimeout: 300_000, hookTimeout: 300_000 };
+
+const inSharedProcess = { isolate: false, setupFiles: "test/setup.ts" };
 
 /** Solvers and parsers create many short-lived objects, which a larger young generation collects less often. */
 const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
@@ -108,15 +105,9 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: LongestFirstSequencer },
     projects: [
       { name: "fast", include: ["test/**/*.test.ts"], exclude: [...taggedFiles, ...otherFiles], ...inSharedProcess },
-      {
-        name: "deep",
-        include: taggedFiles,
-        exclude: [isolatedFiles, ...otherFiles],
-        ...inSharedProcess,
-        testTimeout: 300_000,
-      },
-      { name: "isolated", include: [isolatedFiles], exclude: otherFiles, testTimeout: 300_000 },
-    ].map((project) => ({ mode, plugins: [built], test: { server, tags, execArgv, ...project } })),
+      { name: "deep", include: taggedFiles, exclude: [isolatedFiles, ...otherFiles], ...inSharedProcess },
+      { name: "isolated", include: [isolatedFiles], exclude: otherFiles },
+    ].map((project) => ({ mode, plugins: [built], test: { server, tags, execArgv, ...timeouts, ...project } })),
     reporters: report ? [...reporters, ["json", { outputFile: report }]] : reporters,
   },
 }));

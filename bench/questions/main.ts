@@ -75,6 +75,7 @@ for (let index = 0; index < Number(flags.count); index++) {
   const command = `${formatArgs(question.args)} # ${index}`;
   const screen = runHasim(question.args, limits);
   console.log(`${(screen.cpu / median(units)).toFixed(1).padStart(5)} ${screen.ending.padEnd(8)} ${command}`);
+  writeFileSync(join(limits.cwd, "answer.txt"), screen.stdout + screen.stderr);
   const findings = await examine(question, screen, limits);
   for (const text of [...(screen.ending === "refused" ? [screen.stderr] : []), ...findings.problems])
     console.log(text.replace(/^/gm, "        "));
