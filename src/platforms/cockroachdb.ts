@@ -12,7 +12,11 @@ import { withDelayedFailoverStart } from "./shared/incident/delayedFailoverStart
 import { sameReactionToAllDiskFaults } from "./shared/incident/diskFaults.js";
 import { longestWaitDistribution, shortestWaitDistribution } from "./shared/incident/orderStatistics.js";
 import { createSequentialFailoverModel, type FailoverPhase } from "./shared/incident/sequentialFailoverModel.js";
-import { countRaftFollowersAndMajority, raftLeadershipTransferPhases } from "./shared/raft/leaderLossAndTransfer.js";
+import {
+  countRaftFollowersAndMajority,
+  createConstantRaftDelays,
+  raftLeadershipTransferPhases,
+} from "./shared/raft/leaderLossAndTransfer.js";
 import { type RaftElectionParams, uniformTickDistribution } from "./shared/raft/raftElection.js";
 import { createRaftElectionModel } from "./shared/raft/raftModel.js";
 import { voterCountSchema } from "./shared/settings/durationAndVoterCountSchemas.js";
@@ -153,8 +157,8 @@ function buildRaftRules({ replicas, tick, jitterTicks, roundTrip }: Settings): R
     preVote: true,
     lease: "none",
     leaseTicks: 0,
-    tick: deterministic({ value: tick }),
-    message: deterministic({ value: roundTrip / 2 }),
+    countsTicks: true,
+    ...createConstantRaftDelays(tick, roundTrip),
     roundTrip: deterministic({ value: 2 * roundTrip }),
     firstTimeout: uniformTickDistribution(1, jitterTicks),
     retryTimeout: retry,

@@ -122,6 +122,7 @@ function buildRaftRules({ members, heartbeat, election, preVote, roundTrip }: Se
     keepsTimeout: true,
     lease: "recent",
     leaseTicks: ticks,
+    countsTicks: true,
     ...createConstantRaftDelays(heartbeat, roundTrip),
     firstTimeout: uniformTickDistribution(ticks, ticks),
     retryTimeout: uniformTickDistribution(ticks, ticks),

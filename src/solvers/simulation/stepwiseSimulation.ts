@@ -115,6 +115,8 @@ export class StepwiseSimulation<W extends WorldState = WorldState>
     const timer = this.timerFor(activity, subject);
     const { kind } = distribution;
     if (kind === "immediate") return this.startImmediate(timer, speed);
+    // A stream is seeded at its first use in a replication.
+    if (kind === "deterministic" && !this.randomAges) return this.startTimed(timer, distribution.mean, speed);
     const stream = this.streams.stream(timer.id);
     // Most distributions are exponential. Drawing them inline avoids a call and a boxed float.
     if (kind === "exponential") return this.startTimed(timer, distribution.mean * stream.exponential(), speed);

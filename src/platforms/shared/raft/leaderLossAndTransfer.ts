@@ -1,5 +1,7 @@
 import { majoritySize } from "../../../cluster/quorum/majority.js";
 import { deterministic } from "../../../kernel/distributions/deterministic.js";
+import { uniform } from "../../../kernel/distributions/uniform.js";
+import { memoize } from "../../../kernel/memoize.js";
 import type { WorldState } from "../../../kernel/worldStateLayout.js";
 import type { FaultableClusterMembers, FaultKind } from "../../platformFailoverModel.js";
 import type { FailoverPhase } from "../incident/sequentialFailoverModel.js";
@@ -56,8 +58,9 @@ export function countRaftFollowersAndMajority(members: number): Pick<RaftElectio
 export const createConstantRaftDelays = (
   tick: number,
   roundTrip: number,
-): Pick<RaftElectionParams, "tick" | "message" | "roundTrip"> => ({
+): Pick<RaftElectionParams, "tick" | "waitForTick" | "message" | "roundTrip"> => ({
   tick: deterministic({ value: tick }),
+  waitForTick: memoize((n: number) => uniform({ from: (n - 1) * tick, to: n * tick })),
   message: deterministic({ value: roundTrip / 2 }),
   roundTrip: deterministic({ value: roundTrip }),
 });

@@ -23,9 +23,16 @@ export interface RaftElectionParams {
    */
   readonly lease: "recent" | "known" | "none";
   readonly leaseTicks: number;
+  /**
+   * True if the implementation itself counts ticks, so that each is an event. Otherwise they only measure the length of a
+   * timer, which is one wait.
+   */
+  readonly countsTicks?: true;
   readonly tick: DeterministicDistribution;
-  /** One-way message delay. */
-  readonly message: Distribution;
+  /** Returns the time until the nth tick from now. The first has a random phase. */
+  readonly waitForTick: (n: number) => Distribution;
+  /** One-way message delay. It is constant, so a candidate's requests arrive together, and so do its votes. */
+  readonly message: DeterministicDistribution;
   readonly roundTrip: Distribution;
   /** Ticks from the fault until a follower campaigns, and from a campaign or a higher term until the next campaign. */
   readonly firstTimeout: TickCountDistribution;
@@ -65,55 +72,66 @@ export function onRaftTick(
   scheduler: ActivityScheduler,
   node: number,
 ): void {
-  scheduler.start(RaftEventKind.TICK, node, rules.tick);
-  if (++world.elapsed[node] < world.timeout[node]) return;
-  world.elapsed[node] = 0;
+  if (rules.countsTicks) {
+    scheduler.start(RaftEventKind.TICK, node, rules.tick);
+    if (++world.elapsed[node] < world.timeout[node]) return;
+    world.elapsed[node] = 0;
+  }
   if (rules.preVote) preCampaign(rules, world, scheduler, node);
   else campaign(rules, world, scheduler, node);
 }
 
-/**
- * Handles a RequestVote. A voter that still has a leader with an unexpired lease ignores it. A higher term makes the
- * voter a leaderless follower with a new timeout. It votes once per term, and a pre-vote commits it to nothing.
- * Rejections affect no timing and are not sent. All logs are assumed to be equally up to date.
- */
-export function onVoteRequest(
+/** Delivers a candidate's RequestVote to every other follower that is up. Rejections affect no timing and are not sent. */
+export function onVoteRequests(
   rules: RaftElectionParams,
   world: RaftModelState,
   scheduler: ActivityScheduler,
-  link: number,
+  candidate: number,
 ): void {
-  const voter = link % rules.followers;
-  const candidate = (link - voter) / rules.followers;
-  const term = world.askedTerm[link];
-  if (world.away[voter] === 1) return;
-  const preVote = world.askedPreVote[link] === 1;
+  for (let voter = 0; voter < rules.followers; voter++)
+    if (voter !== candidate && world.away[voter] === 0 && castVote(rules, world, scheduler, candidate, voter))
+      world.granted[candidate]++;
+  if (world.granted[candidate] >= rules.majority) scheduler.start(RaftEventKind.ANSWER, candidate, rules.message);
+}
+
+/**
+ * Handles a RequestVote, and returns whether the voter grants it. A voter that still has a leader with an unexpired lease
+ * ignores it. A higher term makes the voter a leaderless follower with a new timeout. It votes once per term, and a
+ * pre-vote commits it to nothing. All logs are assumed to be equally up to date.
+ */
+function castVote(
+  rules: RaftElectionParams,
+  world: RaftModelState,
+  scheduler: ActivityScheduler,
+  candidate: number,
+  voter: number,
+): boolean {
+  const term = world.askedTerm[candidate];
+  const preVote = world.askedPreVote[candidate] === 1;
   const isNewer = term > world.term[voter];
-  if (term < world.term[voter]) return;
-  if (isNewer && world.follows[voter] === 1 && isLeased(rules, world.elapsed[voter])) return;
+  if (term < world.term[voter]) return false;
+  if (isNewer && world.follows[voter] === 1 && isLeased(rules, world.elapsed[voter])) return false;
   if (isNewer && !preVote) becomeFollower(rules, world, scheduler, voter, term);
   const canVote = world.vote[voter] === RAFT_NOT_VOTED && world.follows[voter] === 0;
-  if (!canVote && world.vote[voter] !== candidate && !(preVote && isNewer)) return;
+  if (!canVote && world.vote[voter] !== candidate && !(preVote && isNewer)) return false;
   if (!preVote) {
     world.vote[voter] = candidate;
     world.elapsed[voter] = 0;
   }
-  scheduler.start(RaftEventKind.ANSWER, link, rules.message);
+  return true;
 }
 
-/** Handles a granted vote, which counts only if the candidate is still in the term and role in which it asked. */
-export function onVoteGranted(
+/** Handles the votes of a majority, which count only if the candidate is still in the term and role in which it asked. */
+export function onMajorityVotes(
   rules: RaftElectionParams,
   world: RaftModelState,
   scheduler: ActivityScheduler,
-  link: number,
+  node: number,
 ): void {
-  const node = (link - (link % rules.followers)) / rules.followers;
   if (world.away[node] === 1) return;
-  const preVote = world.askedPreVote[link];
+  const preVote = world.askedPreVote[node];
   const expectedRole = preVote === 1 ? RaftRole.PRE_CANDIDATE : RaftRole.CANDIDATE;
-  if (world.role[node] !== expectedRole || world.askedTerm[link] !== world.term[node] + preVote) return;
-  if (++world.granted[node] < rules.majority) return;
+  if (world.role[node] !== expectedRole || world.askedTerm[node] !== world.term[node] + preVote) return;
   if (preVote === 1) campaign(rules, world, scheduler, node);
   else becomeLeader(rules, world, scheduler, node);
 }
@@ -145,7 +163,6 @@ export function onRaftFollowerUp(
   world: RaftModelState,
   scheduler: ActivityScheduler,
   node: number,
-  phase: Distribution,
 ): void {
   world.away[node] = 0;
   world.expected[0]--;
@@ -153,15 +170,14 @@ export function onRaftFollowerUp(
   if (world.newLeader[0] > 0 || !canElectLeader(rules, world)) return;
   world.role[node] = RaftRole.FOLLOWER;
   world.follows[node] = 0;
-  drawElectionTimeout(rules.retryTimeout, world, scheduler, node);
-  scheduler.start(RaftEventKind.TICK, node, phase);
+  startElectionTimer(rules, rules.retryTimeout, world, scheduler, node);
 }
 
 function cancelElection({ followers }: RaftElectionParams, scheduler: ActivityScheduler): void {
-  for (let node = 0; node < followers; node++) scheduler.cancel(RaftEventKind.TICK, node);
-  for (let link = 0; link < followers * followers; link++) {
-    scheduler.cancel(RaftEventKind.ASK, link);
-    scheduler.cancel(RaftEventKind.ANSWER, link);
+  for (let node = 0; node < followers; node++) {
+    scheduler.cancel(RaftEventKind.TICK, node);
+    scheduler.cancel(RaftEventKind.ASK, node);
+    scheduler.cancel(RaftEventKind.ANSWER, node);
   }
 }
 
@@ -173,7 +189,8 @@ function isLeased({ lease, leaseTicks }: RaftElectionParams, elapsed: number): b
  * Draws a follower's randomized election timeout in ticks. This happens when its term or role changes, never on a
  * heartbeat.
  */
-export function drawElectionTimeout(
+function drawElectionTimeout(
+  rules: RaftElectionParams,
   distribution: TickCountDistribution,
   world: RaftModelState,
   scheduler: ActivityScheduler,
@@ -181,6 +198,25 @@ export function drawElectionTimeout(
 ): void {
   world.elapsed[node] = 0;
   world.timeout[node] = distribution.min + scheduler.choose(RaftRandomChoiceId.TIMEOUT, node, distribution.weights);
+  if (!rules.countsTicks) scheduler.start(RaftEventKind.TICK, node, rules.waitForTick(world.timeout[node]));
+}
+
+/**
+ * Starts the timer of a follower whose ticks have not begun.
+ * @param idle the number of ticks in which no message can arrive. They pass in one wait.
+ */
+export function startElectionTimer(
+  rules: RaftElectionParams,
+  distribution: TickCountDistribution,
+  world: RaftModelState,
+  scheduler: ActivityScheduler,
+  node: number,
+  idle = 0,
+): void {
+  drawElectionTimeout(rules, distribution, world, scheduler, node);
+  if (!rules.countsTicks) return;
+  world.elapsed[node] = idle;
+  scheduler.start(RaftEventKind.TICK, node, rules.waitForTick(idle + 1));
 }
 
 /** Starts a pre-vote, which does not increment the term and so does not disrupt voters that would reject it. */
@@ -192,7 +228,7 @@ function preCampaign(
 ): void {
   world.role[node] = RaftRole.PRE_CANDIDATE;
   world.follows[node] = 0;
-  if (!rules.keepsTimeout) drawElectionTimeout(rules.retryTimeout, world, scheduler, node);
+  if (!rules.keepsTimeout) drawElectionTimeout(rules, rules.retryTimeout, world, scheduler, node);
   requestVotes(rules, world, scheduler, node, 1);
 }
 
@@ -212,14 +248,10 @@ function requestVotes(
   preVote: 0 | 1,
 ): void {
   world.granted[node] = 1;
-  for (let voter = 0; voter < rules.followers; voter++) {
-    if (voter === node) continue;
-    const link = node * rules.followers + voter;
-    world.askedTerm[link] = world.term[node] + preVote;
-    world.askedPreVote[link] = preVote;
-    scheduler.cancel(RaftEventKind.ANSWER, link);
-    scheduler.start(RaftEventKind.ASK, link, rules.message);
-  }
+  world.askedTerm[node] = world.term[node] + preVote;
+  world.askedPreVote[node] = preVote;
+  scheduler.cancel(RaftEventKind.ANSWER, node);
+  scheduler.start(RaftEventKind.ASK, node, rules.message);
 }
 
 /** Moves a node to a higher term, in which it has no leader and has not voted. */
@@ -234,7 +266,7 @@ function becomeFollower(
   world.term[node] = term;
   world.vote[node] = RAFT_NOT_VOTED;
   world.follows[node] = 0;
-  drawElectionTimeout(rules.retryTimeout, world, scheduler, node);
+  drawElectionTimeout(rules, rules.retryTimeout, world, scheduler, node);
 }
 
 /**

@@ -1,19 +1,18 @@
 import { ObserverEventKind } from "../../../cluster/nodeRolesAndEventKinds.js";
-import { uniform } from "../../../kernel/distributions/uniform.js";
 import type { ActivityScheduler, Model } from "../../../kernel/stochasticModel.js";
 import { createIncidentModel } from "../incident/incidentModelFactory.js";
 import { MemberOutageScheduler, type OtherMemberOutage } from "../incident/otherMemberOutages.js";
 import {
-  drawElectionTimeout,
   onLostMemberRequestTimeout,
+  onMajorityVotes,
   onRaftFollowerDown,
   onRaftFollowerUp,
   onRaftTick,
-  onVoteGranted,
-  onVoteRequest,
+  onVoteRequests,
   type RaftElectionParams,
   RaftEventKind,
   RaftRandomChoiceId,
+  startElectionTimer,
 } from "./raftElection.js";
 import { createRaftStateLayout, RAFT_NOT_VOTED, type RaftModelState, RaftStateGroupIndex } from "./raftModelState.js";
 
@@ -34,19 +33,15 @@ export function createRaftElectionModel(
     onDown: ({ member }: OtherMemberOutage, scheduler: ActivityScheduler) =>
       onRaftFollowerDown(rules, world, scheduler, member),
     onUp: ({ member }: OtherMemberOutage, scheduler: ActivityScheduler) =>
-      onRaftFollowerUp(rules, world, scheduler, member, phase),
+      onRaftFollowerUp(rules, world, scheduler, member),
   });
-  const phase = uniform({ from: 0, to: rules.tick.value });
-  // Unless a lease counts them, merge the ticks before the earliest possible timeout into one wait. There can be up to
-  // a thousand.
-  const idle = rules.lease === "recent" || memberOutages.length > 0 ? 0 : Math.max(0, rules.firstTimeout.min - 1);
-  const firstTick = uniform({ from: idle * rules.tick.value, to: (idle + 1) * rules.tick.value });
+  const idle = memberOutages.length > 0 ? 0 : Math.max(0, rules.firstTimeout.min - 1);
   return createIncidentModel({
     layout,
     activities: [
       { name: "tick", group: RaftStateGroupIndex.FOLLOWER },
-      { name: "ask", group: RaftStateGroupIndex.LINK },
-      { name: "answer", group: RaftStateGroupIndex.LINK },
+      { name: "ask", group: RaftStateGroupIndex.FOLLOWER },
+      { name: "answer", group: RaftStateGroupIndex.FOLLOWER },
       { name: "commit", group: RaftStateGroupIndex.CLUSTER },
       { name: "oldTick", group: RaftStateGroupIndex.CLUSTER },
       { name: "unanswered", group: RaftStateGroupIndex.CLUSTER },
@@ -60,11 +55,8 @@ export function createRaftElectionModel(
     begin(world, scheduler) {
       world.vote.fill(RAFT_NOT_VOTED);
       world.follows.fill(1);
-      for (let node = 0; node < rules.followers; node++) {
-        drawElectionTimeout(rules.firstTimeout, world, scheduler, node);
-        world.elapsed[node] = idle;
-        scheduler.start(RaftEventKind.TICK, node, firstTick);
-      }
+      for (let node = 0; node < rules.followers; node++)
+        startElectionTimer(rules, rules.firstTimeout, world, scheduler, node, idle);
       world.expected[0] = memberOutages.filter(({ lasts }) => lasts !== undefined).length;
       schedule.begin(scheduler, memberOutageHandlers(world));
       if (rules.awaits) {
@@ -73,9 +65,9 @@ export function createRaftElectionModel(
       }
       if (!cutOff) return;
       world.oldLeads[0] = 1;
-      world.oldTicks[0] =
-        rules.stepDownTimeout.min + scheduler.choose(RaftRandomChoiceId.OLD_TICKS, 0, rules.stepDownTimeout.weights);
-      scheduler.start(RaftEventKind.OLD_TICK, 0, phase);
+      const { min, weights } = rules.stepDownTimeout;
+      const ticks = min + scheduler.choose(RaftRandomChoiceId.OLD_TICKS, 0, weights);
+      scheduler.start(RaftEventKind.OLD_TICK, 0, rules.waitForTick(ticks));
     },
     fire(activity, subject, world, scheduler) {
       if (activity < RAFT_ACTIVITY_COUNT) handleActivity(rules, activity, subject, world, scheduler);
@@ -102,21 +94,17 @@ function handleActivity(
     case RaftEventKind.TICK:
       return onRaftTick(rules, world, scheduler, subject);
     case RaftEventKind.ASK:
-      return onVoteRequest(rules, world, scheduler, subject);
+      return onVoteRequests(rules, world, scheduler, subject);
     case RaftEventKind.ANSWER:
-      return onVoteGranted(rules, world, scheduler, subject);
+      return onMajorityVotes(rules, world, scheduler, subject);
     case RaftEventKind.COMMIT:
       world.newLeader[0] = 2;
       return scheduler.mark(ObserverEventKind.RESTORED, 0);
     case RaftEventKind.OLD_TICK:
-      return onOldLeaderTick(rules, world, scheduler);
+      // The partitioned leader steps down.
+      world.oldLeads[0] = 0;
+      return;
     case RaftEventKind.UNANSWERED:
       return onLostMemberRequestTimeout(rules, world, scheduler);
   }
-}
-
-/** Handles a tick of the partitioned leader, which steps down after `stepDownTimeout` ticks without a majority. */
-function onOldLeaderTick(rules: RaftElectionParams, world: RaftModelState, scheduler: ActivityScheduler): void {
-  if (--world.oldTicks[0] <= 0) world.oldLeads[0] = 0;
-  else scheduler.start(RaftEventKind.OLD_TICK, 0, rules.tick);
 }

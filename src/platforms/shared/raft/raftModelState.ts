@@ -5,11 +5,8 @@ export const RaftRole = { FOLLOWER: 0, PRE_CANDIDATE: 1, CANDIDATE: 2 } as const
 /** The vote of a follower that has not voted in its current term. */
 export const RAFT_NOT_VOTED = -1;
 
-/**
- * The state groups of the Raft model. A link carries vote requests between two surviving followers: link = candidate ×
- * followers + voter.
- */
-export const RaftStateGroupIndex = { CLUSTER: 0, FOLLOWER: 1, LINK: 2, MEMBER_OUTAGE: 3 } as const;
+/** The state groups of the Raft model. */
+export const RaftStateGroupIndex = { CLUSTER: 0, FOLLOWER: 1, MEMBER_OUTAGE: 2 } as const;
 
 /**
  * State of a Raft cluster that has lost its leader: each follower's election timer in ticks, its term and vote, and the
@@ -20,9 +17,8 @@ export interface RaftModelState extends WorldState {
   readonly newLeader: Int32Array;
   /** 1 while a request to the lost member may still be answered. */
   readonly unanswered: Int32Array;
-  /** 1 while the partitioned old leader still considers itself leader, and its ticks until it steps down. */
+  /** 1 while the partitioned old leader still considers itself leader. */
   readonly oldLeads: Int32Array;
-  readonly oldTicks: Int32Array;
   /** Ticks since the follower last heard from its leader, voted or campaigned. */
   readonly elapsed: Int32Array;
   /** The follower's randomized election timeout in ticks: E to 2E − 1 for a configured timeout of E. */
@@ -36,9 +32,9 @@ export interface RaftModelState extends WorldState {
   /** `away` is 1 while the follower is down. `expected` counts the absent followers that will return. */
   readonly away: Int32Array;
   readonly expected: Int32Array;
-  /** Votes or pre-votes that the candidate holds, including its own. */
+  /** Votes or pre-votes that the candidate was granted, including its own. */
   readonly granted: Int32Array;
-  /** Term of the request on a link, and whether it is a pre-vote request. */
+  /** Term of the candidate's latest request, and whether it is a pre-vote request. */
   readonly askedTerm: Int32Array;
   readonly askedPreVote: Int32Array;
 }
@@ -53,7 +49,7 @@ export function createRaftStateLayout(followers: number, memberOutages: number):
     {
       name: "cluster",
       size: 1,
-      fields: { newLeader: value, oldLeads: value, oldTicks: value, expected: value, unanswered: value },
+      fields: { newLeader: value, oldLeads: value, expected: value, unanswered: value },
     },
     {
       name: "follower",
@@ -66,10 +62,11 @@ export function createRaftStateLayout(followers: number, memberOutages: number):
         role: value,
         follows: value,
         granted: value,
+        askedTerm: value,
+        askedPreVote: value,
         away: value,
       },
     },
-    { name: "link", size: followers * followers, fields: { askedTerm: value, askedPreVote: value } },
     { name: "absence", size: memberOutages, fields: {} },
   ]);
 }

@@ -2,15 +2,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ObserverEventKind } from "../../../../src/cluster/nodeRolesAndEventKinds.js";
-import { deterministic } from "../../../../src/kernel/distributions/deterministic.js";
 import { deriveRngKeyFromSeed, NamedRandomStreams } from "../../../../src/kernel/random/namedStreams.js";
 import { clopperPearsonInterval } from "../../../../src/kernel/statistics/proportions/clopperPearson.js";
 import type { ActivityScheduler } from "../../../../src/kernel/stochasticModel.js";
 import { createIncidentModelState } from "../../../../src/platforms/shared/incident/incidentModelFactory.js";
+import { createConstantRaftDelays } from "../../../../src/platforms/shared/raft/leaderLossAndTransfer.js";
 import {
+  onMajorityVotes,
   onRaftTick,
-  onVoteGranted,
-  onVoteRequest,
+  onVoteRequests,
   type RaftElectionParams,
   RaftEventKind,
   uniformTickDistribution,
@@ -42,27 +42,24 @@ function createCluster(followers: number, preVote = false) {
   world.vote.fill(RAFT_NOT_VOTED);
   world.follows.fill(1);
   world.timeout.fill(E);
-  const nothing = deterministic({ value: 0 });
   const rules: RaftElectionParams = {
     followers,
     majority: Math.floor((followers + 1) / 2) + 1,
     preVote,
     lease: "recent",
     leaseTicks: E,
-    tick: deterministic({ value: 0.1 }),
-    message: nothing,
-    roundTrip: nothing,
+    countsTicks: true,
+    ...createConstantRaftDelays(0.1, 0),
     firstTimeout: uniformTickDistribution(E, E),
     retryTimeout: uniformTickDistribution(E, E),
     stepDownTimeout: uniformTickDistribution(E + 1, E),
   };
   const messages: string[] = [];
   const letter = (node: number): string => "ABCDEF"[node];
-  const link = (i: number): string => `${letter(Math.floor(i / followers))}${letter(i % followers)}`;
   const scheduler: ActivityScheduler = {
     start(activity, subject) {
-      if (activity === RaftEventKind.ASK) messages.push(`ask ${link(subject)}`);
-      if (activity === RaftEventKind.ANSWER) messages.push(`vote ${link(subject)}`);
+      if (activity === RaftEventKind.ASK) messages.push(`${letter(subject)} asks`);
+      if (activity === RaftEventKind.ANSWER) messages.push(`a majority for ${letter(subject)}`);
     },
     cancel() {},
     scale() {},
@@ -72,19 +69,18 @@ function createCluster(followers: number, preVote = false) {
     },
   };
   const takeMessages = (): string[] => messages.splice(0);
-  const at = (from: number, to: number): number => from * followers + to;
   return {
     world,
     tick(node: number) {
       onRaftTick(rules, world, scheduler, node);
       return takeMessages();
     },
-    ask(from: number, to: number) {
-      onVoteRequest(rules, world, scheduler, at(from, to));
+    ask(from: number) {
+      onVoteRequests(rules, world, scheduler, from);
       return takeMessages();
     },
-    answer(from: number, to: number) {
-      onVoteGranted(rules, world, scheduler, at(from, to));
+    answer(from: number) {
+      onMajorityVotes(rules, world, scheduler, from);
       return takeMessages();
     },
   };
@@ -94,8 +90,8 @@ describe("a Raft election", () => {
   it("a follower whose lease has not expired withholds its vote", () => {
     const { world, tick, ask } = createCluster(2);
     world.elapsed.set([E - 1, E - 1]);
-    expect(tick(A)).toEqual(["ask AB"]);
-    expect(ask(A, B)).toEqual([]);
+    expect(tick(A)).toEqual(["A asks"]);
+    expect(ask(A)).toEqual([]);
     expect([...world.term]).toEqual([1, 0]);
     expect(world.vote[B]).toBe(RAFT_NOT_VOTED);
   });
@@ -104,18 +100,18 @@ describe("a Raft election", () => {
     const { world, tick, ask, answer } = createCluster(2);
     world.elapsed.set([E - 1, E]);
     tick(A);
-    expect(ask(A, B)).toEqual(["vote AB"]);
+    expect(ask(A)).toEqual(["a majority for A"]);
     expect([world.term[B], world.vote[B], world.elapsed[B]]).toEqual([1, A, 0]);
-    expect(answer(A, B)).toEqual(["A leads"]);
+    expect(answer(A)).toEqual(["A leads"]);
   });
 
   it("in a split vote, two candidates of one term reject each other and each draws a new timeout", () => {
     const { world, tick, ask } = createCluster(2);
     world.elapsed.set([E - 1, E - 1]);
     tick(A);
-    ask(A, B);
-    expect(tick(B)).toEqual(["ask BA"]);
-    expect(ask(B, A)).toEqual([]);
+    ask(A);
+    expect(tick(B)).toEqual(["B asks"]);
+    expect(ask(B)).toEqual([]);
     expect([...world.role]).toEqual([RaftRole.CANDIDATE, RaftRole.CANDIDATE]);
     expect([...world.elapsed, ...world.timeout]).toEqual([0, 0, 2 * E - 1, 2 * E - 1]);
   });
@@ -124,26 +120,31 @@ describe("a Raft election", () => {
     const { world, tick, ask, answer } = createCluster(2, true);
     world.elapsed.set([E - 1, E - 1]);
     tick(A);
-    expect(ask(A, B)).toEqual([]);
+    expect(ask(A)).toEqual([]);
     expect([...world.term]).toEqual([0, 0]);
     tick(B);
-    expect(ask(B, A)).toEqual(["vote BA"]);
+    expect(ask(B)).toEqual(["a majority for B"]);
     expect(world.vote[A]).toBe(RAFT_NOT_VOTED);
-    expect(answer(B, A)).toEqual(["ask BA"]);
-    expect(ask(B, A)).toEqual(["vote BA"]);
-    expect(answer(B, A)).toEqual(["B leads"]);
+    expect(answer(B)).toEqual(["B asks"]);
+    expect(ask(B)).toEqual(["a majority for B"]);
+    expect(answer(B)).toEqual(["B leads"]);
     expect([...world.term]).toEqual([1, 1]);
   });
 
   it("a voter votes once per term, and three of five must agree although the leader is dead", () => {
     const { world, tick, ask, answer } = createCluster(4);
-    world.elapsed.set([E - 1, E, E - 1, E]);
+    world.elapsed.set([E - 1, E, E - 1, E - 2]);
     tick(A);
-    expect([ask(A, B), answer(A, B)]).toEqual([["vote AB"], []]);
+    expect(ask(A)).toEqual([]);
+    expect(world.vote[B]).toBe(A);
+    world.elapsed[3] = E;
     tick(C);
-    expect(ask(C, B)).toEqual([]);
-    expect(ask(A, 3)).toEqual(["vote AD"]);
-    expect(answer(A, 3)).toEqual(["A leads"]);
+    expect(ask(C)).toEqual([]);
+    expect([...world.vote]).toEqual([A, A, C, C]);
+    world.elapsed[A] = world.timeout[A] - 1;
+    tick(A);
+    expect(ask(A)).toEqual(["a majority for A"]);
+    expect(answer(A)).toEqual(["A leads"]);
   });
 });
 

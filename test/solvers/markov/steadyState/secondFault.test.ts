@@ -23,12 +23,8 @@ function withSecondFault(after: number, victim: number): Model<RaftModelState> {
   const second = deterministic({ value: after });
   function silence(world: RaftModelState, scheduler: ActivityScheduler): void {
     scheduler.cancel(RaftEventKind.TICK, victim);
-    for (let other = 0; other < FOLLOWERS; other++) {
-      for (const link of [victim * FOLLOWERS + other, other * FOLLOWERS + victim]) {
-        scheduler.cancel(RaftEventKind.ASK, link);
-        scheduler.cancel(RaftEventKind.ANSWER, link);
-      }
-    }
+    scheduler.cancel(RaftEventKind.ASK, victim);
+    scheduler.cancel(RaftEventKind.ANSWER, victim);
     // No other member has a later term, so this one ignores all requests.
     world.term[victim] = 1_000_000;
   }
