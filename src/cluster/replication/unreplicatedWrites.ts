@@ -39,8 +39,11 @@ export const unreplicatedWritesMechanism: ClusterMechanism = {
 };
 
 /** Returns a failed node that has writes which this node lacks, or −1 if there is none. */
-const findNodeAhead = ({ ahead, nodes }: Writes, node: NodeId): NodeId =>
-  ahead.findIndex((flag, other) => flag === 1 && other !== node && nodes.role[other]! >= LOST);
+function findNodeAhead({ ahead, nodes }: Writes, node: NodeId): NodeId {
+  let other = ahead.indexOf(1);
+  while (other >= 0 && (other === node || nodes.role[other]! < LOST)) other = ahead.indexOf(1, other + 1);
+  return other;
+}
 
 /**
  * Updates the state while a node serves: a failed node's unreplicated writes are lost, and any working standby has the

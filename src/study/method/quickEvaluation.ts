@@ -77,13 +77,21 @@ export function estimateByRareEventSimulation(
   return estimateFromRareEventRun(model, run, { ...RARE_EVENT_EFFORT, precision, level });
 }
 
-/** Continues a rare-event simulation until a rule stops it. Returns null if it is not applicable or not reliable. */
+/** An event takes time in proportion to the cells of the world. This many events times cells take about a second. */
+const MAX_WORK = 5e8;
+
+/**
+ * Continues a rare-event simulation until a rule stops it. Returns null if it is not applicable or not reliable, or if even its
+ * smallest sample would exceed both the rule's events and the budget of work.
+ */
 export function estimateFromRareEventRun(
   model: Model,
   run: ImportanceSamplingRun,
   rule: Pick<MonteCarloStoppingRule, "precision" | "maxEvents" | "level">,
 ): ModelMetrics | null {
-  const sample = run.runUntil({ ...rule, replications: "auto" });
+  const fitted = run.fitToBudget(rule.maxEvents);
+  if (fitted.eventsOfSmallestSample > Math.max(rule.maxEvents, MAX_WORK / model.layout.size)) return null;
+  const sample = fitted.runUntil({ ...rule, replications: "auto" });
   if ("refused" in sample || sample.diagnostics.length > 0) return null;
   return computeRareEventMetrics(model, sample, 0, rule.level);
 }

@@ -44,6 +44,11 @@ export const RARE_EVENT_TIMEOUT_REASON =
 export const PILOT_RUN_EVENT_COUNT = 3_000;
 /** The default mean number of excursions per replication. */
 const EXCURSIONS_PER_REPLICATION = 32;
+const MIN_EXCURSIONS = 3;
+/** The smallest sample may take this many times the budget, before its replications are shortened. */
+const BUDGET_TOLERANCE = 5;
+/** The replications that show what the smallest sample will take. */
+const PROBE = { replications: 3, precision: 1, level: 0.95, isLocal: true } as const;
 /**
  * Weighted samples are skewed: with fewer replications, or more frequent checks, sequential confidence intervals
  * undercover.
@@ -163,6 +168,22 @@ export class ImportanceSamplingRun {
   /** The activities that the fewest replications of a result take, judging by those so far. */
   get eventsOfSmallestSample(): number {
     return (MIN_REPLICATIONS * (this.state?.events ?? 0)) / Math.max(1, this.replications);
+  }
+
+  /**
+   * Returns a run whose smallest sample keeps to a budget of activities: this one, or else one with shorter replications. Those
+   * estimate the same downtime, less precisely.
+   */
+  fitToBudget(maxEvents: number): ImportanceSamplingRun {
+    const { model, observation, seed, tuning, pilot } = this;
+    if (tuning.excursions !== undefined) return this;
+    if (this.replications === 0) this.runUntil({ ...PROBE, maxEvents });
+    const share = (BUDGET_TOLERANCE * maxEvents) / this.eventsOfSmallestSample;
+    if (!(share < 1)) return this;
+    const excursions = Math.max(MIN_EXCURSIONS, Math.floor(share * EXCURSIONS_PER_REPLICATION));
+    const shorter = new ImportanceSamplingRun(model, observation, seed, { ...tuning, excursions }, pilot);
+    shorter.runUntil({ ...PROBE, maxEvents });
+    return shorter;
   }
 
   private begin(): RunState {

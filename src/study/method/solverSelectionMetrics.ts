@@ -17,7 +17,7 @@ import {
   RARE_EVENT_TIMEOUT_REASON,
 } from "./rareEventRun.js";
 import { SequentialMonteCarloRun } from "./runMonteCarlo.js";
-import { DEFAULT_RUN_OPTIONS, isOutOfTime, type SolverRunOptions } from "./solverRunOptions.js";
+import { isOutOfTime, type SolverRunOptions } from "./solverRunOptions.js";
 import { chooseMarkovStateLimit, hasLargeStateVector } from "./stateSpaceSize.js";
 
 /** Chains with up to this many states solve in about a second, including the mission. */
@@ -74,7 +74,7 @@ export function measureModelForSolverChoice(
     ...(early
       ? { pilot: early, run }
       : pickBetterTuning(
-          run,
+          isOutOfTime(options) ? run : run.fitToBudget(options.maxEvents),
           options,
           () => new ImportanceSamplingRun(model, observation, seed, BALANCED_TUNING, probe),
         )),
@@ -202,7 +202,7 @@ function pickBetterTuning(
   const pilot = predictEffort(run, options);
   if ("refused" in pilot || !(getPredictedEvents(pilot) > options.maxEvents) || options.effort) return { pilot, run };
   // Only one pilot goes on to give the result. Where replications are this costly, the other would add half to the time.
-  if (run.eventsOfSmallestSample > Math.max(options.maxEvents, DEFAULT_RUN_OPTIONS.maxEvents)) return { pilot, run };
+  if (run.eventsOfSmallestSample > options.maxEvents) return { pilot, run };
   const other = createBalanced();
   const second = predictEffort(other, options);
   return getPredictedEvents(second) < getPredictedEvents(pilot) ? { pilot: second, run: other } : { pilot, run };

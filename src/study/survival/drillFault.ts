@@ -34,11 +34,13 @@ import { allowForLostSyncStandbys } from "./syncStandbyRows.js";
  * With 1,000 trials, the share behind a 90th percentile has a standard error of 0.9%. Repair times vary widely, so the
  * time of a stop has a sampling error of about 15% with 1,000 trials, and 30% with 200.
  */
-const TRIALS = { usual: 1000, few: 200 };
+const TRIALS = { usual: 1000, few: 200, fewest: 20 };
 /** A larger cluster gets few trials for all faults but a failed server. */
 const MAX_SMALL_CLUSTER = 10;
 /** So does a fault whose trials take more events than this on average, as when servers fence each other for hours. */
 const MAX_EVENTS_OF_SHORT_TRIAL = 50;
+/** The budget of the first trials, in events times nodes. Beyond it, as when hundreds of servers boot, the fewest have to do. */
+const MAX_WORK = 4e6;
 
 /** A row, with the trials behind its figures. */
 export interface DrilledFault {
@@ -137,8 +139,10 @@ function sampleFault(
     }
     return trials.slice(0, count);
   };
-  take(TRIALS.few);
-  const first = wantsUsual && events <= TRIALS.few * MAX_EVENTS_OF_SHORT_TRIAL ? TRIALS.usual : TRIALS.few;
+  take(TRIALS.fewest);
+  while (trials.length < TRIALS.few && events * subject.scenario.spec.nodes < MAX_WORK) take(trials.length + 1);
+  const isShort = trials.length === TRIALS.few && events <= TRIALS.few * MAX_EVENTS_OF_SHORT_TRIAL;
+  const first = wantsUsual && isShort ? TRIALS.usual : trials.length;
   return memoize((effort: Effort) => {
     const taken = take(Math.max(first, TRIALS_BY_EFFORT[effort]));
     return {
