@@ -1,9 +1,4 @@
-import {
-  IncidentEffectKind,
-  incidentKindIndex,
-  MEASURED_IMPACTS,
-  NETWORK_OVERLAP_KIND,
-} from "../cluster/disruption/incidentEffectKind.js";
+import { IncidentEffectKind, incidentKindIndex, MEASURED_IMPACTS } from "../cluster/disruption/incidentEffectKind.js";
 import { YEAR } from "../input/units/timeConstants.js";
 import { range, sumBy } from "../kernel/collections.js";
 import { memoize } from "../kernel/memoize.js";
@@ -17,11 +12,11 @@ import {
 import type { RtoViolationStats } from "../objectives/rtoResult.js";
 import { incidentFreeYearProbability } from "../objectives/verdict.js";
 import { findDurationExceededBy, sumRateLongerThan } from "../solvers/episodes/durationTable.js";
-import { NEGLIGIBLE_KIND_SHARE, sumIncidentRateOfCause } from "../solvers/episodes/episodeExpansion.js";
 import type { EpisodeFigures, EpisodeSolution } from "../solvers/episodes/solveEpisodes.js";
 import { PLANNED_OUTAGE } from "../solvers/episodes/stepEnumerator.js";
 import type { SimulationMeasurementSpec } from "../solvers/simulation/observers/measurementSpec.js";
 import { FAILURE_CAUSE_COUNT, ReplicationResultColumn } from "../solvers/simulation/observers/measurementSpec.js";
+import { isKindCommon } from "./rtoCompliance.js";
 
 /**
  * The relative error that two resolutions may share, times the ratio of their points: 1% for the first two, and 2% for
@@ -51,16 +46,9 @@ export function estimateFromEpisodes(
 const sumIncidentRate = ({ eventRates }: EpisodeFigures, kinds: readonly number[]): number =>
   sumBy(kinds, (kind) => eventRates[ReplicationResultColumn.INCIDENTS_BY_KIND + kind]);
 
-/**
- * Whether incidents of a kind are common enough within their cause to test a target. The faults of a network are mostly
- * harmless, and do not make its outages rare.
- */
-export function isKindTested({ fine }: EpisodeSolution, kind: number): boolean {
-  const isOfNetwork = kind % FAILURE_CAUSE_COUNT === NETWORK_OVERLAP_KIND % FAILURE_CAUSE_COUNT;
-  const harmless = isOfNetwork ? sumIncidentRate(fine, [NETWORK_OVERLAP_KIND]) : 0;
-  const others = Math.max(0, sumIncidentRateOfCause(fine.eventRates, kind) - harmless);
-  return sumIncidentRate(fine, [kind]) > NEGLIGIBLE_KIND_SHARE * others;
-}
+/** Whether incidents of a kind test a target. */
+export const isKindTested = ({ fine }: EpisodeSolution, kind: number): boolean =>
+  isKindCommon((one) => sumIncidentRate(fine, [one]), kind);
 
 /** The error of a lattice, as a share of the standard error that as many random points would have. */
 const LATTICE_ERROR = 0.3;

@@ -32,6 +32,7 @@ import {
 } from "./fromMonteCarlo.js";
 import { readMetricsFromSolver } from "./metricRegistry.js";
 import {
+  createIncidentCounter,
   getDataLossCounts,
   getRewardSecondsPerReplication,
   getUnplannedDowntimeSeconds,
@@ -77,7 +78,7 @@ export function computeRareEventMetrics(
     perYear: scaleEstimate(perYear(column(count)), 1 / services),
     yearWithout: incidentFreeYearProbability(scaleEstimate(perYear(column(ahead)), 1 / services)),
     withinShare: estimateWithinShare(column(count), column(outages), level),
-    kept: estimateRtoCompliance(causes, onTime),
+    kept: estimateRtoCompliance(causes, createIncidentCounter(sample), onTime),
   });
   const metrics = readMetricsFromSolver(createRareEventSource(model, sample, mission, level));
   return {

@@ -153,6 +153,12 @@ export function countIncidentsOfKinds(
   };
 }
 
+/** Returns the function that counts the incidents of one kind. */
+export const createIncidentCounter =
+  ({ column }: Pick<MonteCarloSampleTable, "column">) =>
+  (kind: number): number =>
+    compensatedSum(column(ReplicationResultColumn.INCIDENTS_BY_KIND + kind));
+
 /**
  * Estimates the fraction of incidents after which the service was back in time, given how many were late; null without
  * incidents. Services hit at the same moment share their fate, so they count as one trial.
@@ -187,7 +193,7 @@ export function estimateSampleRtoCompliance(
   causes: readonly number[],
   level: number,
 ): Estimate | null {
-  return estimateRtoCompliance(causes, (kinds) =>
+  return estimateRtoCompliance(causes, createIncidentCounter(sample), (kinds) =>
     estimateOnTimeRecoveryShare(
       countIncidentsOfKinds(sample, kinds),
       compensatedSum(sumColumnsPerReplication(sample, ReplicationResultColumn.LATE_BY_KIND, kinds)),

@@ -1,11 +1,31 @@
-import { IncidentEffectKind, incidentKindIndex, MEASURED_IMPACTS } from "../cluster/disruption/incidentEffectKind.js";
+import {
+  IncidentEffectKind,
+  incidentKindIndex,
+  MEASURED_IMPACTS,
+  NETWORK_OVERLAP_KIND,
+} from "../cluster/disruption/incidentEffectKind.js";
+import { sumBy } from "../kernel/collections.js";
 import type { Estimate } from "../kernel/statistics/estimateArithmetic.js";
+import { NEGLIGIBLE_KIND_SHARE } from "../solvers/episodes/episodeExpansion.js";
+import { FAILURE_CAUSE_COUNT } from "../solvers/simulation/observers/measurementSpec.js";
 
 /** The share of incidents of one impact after which the service was back within the RTO. */
 export interface OnTimeRecoveryShare {
   readonly share: Estimate;
   /** The observed share. `share.mean` is null when all incidents or none were on time; this never is. */
   readonly observed: number;
+}
+
+/** Returns the number or the rate of the incidents of a kind. */
+type IncidentCounter = (incidentKind: number) => number;
+
+/**
+ * Whether incidents of a kind are common enough within their cause to test a target. The faults of a network are mostly
+ * harmless, and do not make its outages rare.
+ */
+export function isKindCommon(count: IncidentCounter, kind: number): boolean {
+  const kinds = MEASURED_IMPACTS.map((impact) => incidentKindIndex(impact, kind % FAILURE_CAUSE_COUNT));
+  return count(kind) > NEGLIGIBLE_KIND_SHARE * sumBy(kinds, (one) => (one === NETWORK_OVERLAP_KIND ? 0 : count(one)));
 }
 
 /**
@@ -18,11 +38,13 @@ export interface OnTimeRecoveryShare {
  */
 export function estimateRtoCompliance(
   causes: readonly number[],
+  count: IncidentCounter,
   estimateShare: (incidentKinds: readonly number[]) => OnTimeRecoveryShare | null,
 ): Estimate | null {
-  const byImpact = MEASURED_IMPACTS.map((impact) =>
-    estimateShare(causes.map((index) => incidentKindIndex(impact, index))),
-  );
+  const byImpact = MEASURED_IMPACTS.map((impact) => {
+    const kinds = causes.map((index) => incidentKindIndex(impact, index)).filter((kind) => isKindCommon(count, kind));
+    return kinds.length > 0 ? estimateShare(kinds) : null;
+  });
   let worst = byImpact[IncidentEffectKind.OUTAGE] ?? byImpact[IncidentEffectKind.MEMBER_LOST] ?? null;
   for (const other of byImpact) {
     if (other && other.observed < 1 && (worst === null || other.share.high < worst.observed)) worst = other;

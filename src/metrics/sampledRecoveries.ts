@@ -27,8 +27,10 @@ export const estimateSampledCompliance = (
   seconds: number,
   level: number,
 ): Estimate | null =>
-  estimateRtoCompliance([failureCauseIndex(of)], ([kind]) =>
-    estimateOnTimeRecoveryShare(kinds[kind], countLongerThan(kinds[kind].recoveries, seconds), level),
+  estimateRtoCompliance(
+    [failureCauseIndex(of)],
+    (kind) => kinds[kind].incidents,
+    ([kind]) => estimateOnTimeRecoveryShare(kinds[kind], countLongerThan(kinds[kind].recoveries, seconds), level),
   );
 
 /** Counts the recoveries longer than `seconds`, interpolating linearly within a bin. */
