@@ -192,9 +192,9 @@ export const MECHANISM_SIGNAL_WIRING: MechanismDispatchOrder<ClusterMechanismSig
     takeoverCanceled: ["takeover", "failoverLimit"],
 
     // The node is repaired and returns.
-    repairRequested: ["restartLimit", "pods", "repair"],
+    repairRequested: ["restartLimit", "pods", "repair", "rebuild"],
     rebuildRequested: ["rebuild"],
-    repairSuspended: ["repair"],
+    repairSuspended: ["repair", "rebuild"],
     faultCleared: ["repair"],
     crewSpeedChanged: ["repair"],
     crewRepairStarted: ["stock", "operator"],

@@ -6,7 +6,7 @@ import { setNodeRole } from "../node/nodeStates.js";
 import { NodeRole } from "../nodeRolesAndEventKinds.js";
 import { recordDataLoss, startServingWorkSlot } from "../service/workSlotStates.js";
 
-const { DECLARING, PROVISIONING, RESTORING } = NodeRole;
+const { DECLARING, PROVISIONING, RESTARTING, RESTORING } = NodeRole;
 
 interface Rebuild extends ClusterMechanismContext {
   readonly spec: RebuildConfig;
@@ -53,7 +53,11 @@ export const rebuildFromBackupMechanism: ClusterMechanism = {
               setNodeRole(nodes, node, DECLARING);
               declare.start(node, spec.declare);
             },
-            ...(sites && { domainStateChanged: () => reviewSteps(self) }),
+            ...(sites && {
+              domainStateChanged: () => reviewSteps(self),
+              repairRequested: (node: NodeId) => abandonRestart(self, node),
+              repairSuspended: (node: NodeId) => abandonRestart(self, node),
+            }),
           },
           onComplete: {
             declare(node) {
@@ -84,6 +88,18 @@ function needsRebuild(self: Rebuild, node: NodeId): boolean {
   if (nodes.slotOf[node]! < 0) return false;
   if (gates.isInFailedDomain(node)) return gates.isDestroyed(node) || hasPlaceAndCopy(self);
   return !hasFailedWithDomain(self, node);
+}
+
+/** Rebuilds a server whose failure domain has gone down during its restart, as if it had failed with that domain. */
+function abandonRestart(self: Rebuild, node: NodeId): void {
+  const { cluster, nodes, gates, signals, domainFaults } = self;
+  if (nodes.role[node] !== RESTARTING || !gates.isInFailedDomain(node) || !needsRebuild(self, node)) return;
+  const failing = cluster.config.sites!.flatMap(({ fails, first, end }, domain) =>
+    fails ? [end > first && gates.isDomainDown(domain)] : [],
+  );
+  // An experiment can take down a domain that never fails by itself.
+  if (failing.includes(true)) nodes.fault[node] = domainFaults.first + failing.indexOf(true);
+  signals.rebuildRequested(node);
 }
 
 const hasFailedWithDomain = ({ nodes, domainFaults }: Rebuild, node: NodeId): boolean =>

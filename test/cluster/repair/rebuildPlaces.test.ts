@@ -79,6 +79,19 @@ describe("a server whose failure domain is down", () => {
     expect(thresholds[0]!.value).toBe(5 * HOUR + DAY + 4 * HOUR);
   });
 
+  it("is rebuilt outside a domain that is destroyed during its restart", () => {
+    const measure = (failures: object): number => {
+      const server = describeServer({ kind: "rack", hasOther: true, destroys: true });
+      const backup = { ...server.backup, in: "other" };
+      return evaluate({ ...server, mtbf: undefined, mttr: undefined, backup, node: { failures } }).unavailability.mean!;
+    };
+    const restarts = { application: { mtbf: "10h", detection: "1s", mttr: "1h", recovery: "in-place" } };
+    // The restarts take one hour in eleven. Waiting for the rack in one case of eleven would add 22 hours a year.
+    const added = (measure(restarts) - 1 / 11) * YEAR;
+    expect(added).toBeGreaterThan(0.8 * REBUILD);
+    expect(added).toBeLessThan(1.2 * REBUILD);
+  });
+
   it("does not leave its region for a standby in the next zone", () => {
     const server = { ...describeServer({ kind: "region", prices: "cloud" }), recovery: { strategy: "pilot-light" } };
     const measure = (survive: string): number =>
