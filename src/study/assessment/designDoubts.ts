@@ -11,6 +11,7 @@ import { listSiteLossTargets, withoutSiteLoss } from "../../objectives/siteLoss/
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { warnOfStorageAcrossSites } from "../dataLoss/assumedStorage.js";
 import { warnOfUnknownData } from "../dataLoss/unknownData.js";
+import { doesRpoCoverSplitBrain, warnOfUnmodeledSplitBrain } from "../dataLoss/unmodeledSplitBrain.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { warnOfDesignLimit } from "../platform/designLimits.js";
 import { canHoldSyncStandbys, findConfirmingStandbys, warnOfLostSyncStandbys } from "../platform/lostSyncStandbys.js";
@@ -71,6 +72,11 @@ export const listDesignDoubts = (subject: ScenarioWithDesign): DesignDoubt[] => 
     (objective, { rpo }) => objective === "rpo" && covers(rpo, "corruption"),
   ),
   ...toDoubts(warnOfBusyReplica(subject), (objective) => objective === "rpo"),
+  ...toDoubts(
+    warnOfUnmodeledSplitBrain(subject.scenario),
+    (objective, targets) =>
+      objective === "rpo" && doesRpoCoverSplitBrain({ ...subject.scenario.objectives, ...targets }),
+  ),
   ...toDoubts(
     warnOfUnsafeLoad(subject.scenario, subject.design).filter(({ code }) => code === COLLAPSE_WARNING_CODE),
     (objective, targets) => objective === "rto" && covers(withoutSiteLoss(targets).rto, "node"),

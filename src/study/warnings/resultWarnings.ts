@@ -25,6 +25,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import { warnOfStorageAcrossSites } from "../dataLoss/assumedStorage.js";
 import { evaluateRpo } from "../dataLoss/evaluateRpo.js";
 import { warnOfUnknownData } from "../dataLoss/unknownData.js";
+import { doesRpoCoverSplitBrain, warnOfUnmodeledSplitBrain } from "../dataLoss/unmodeledSplitBrain.js";
 import { describeNetworkClients } from "../design/partitionClients.js";
 import { warnOfDesignLimit } from "../platform/designLimits.js";
 import { warnOfAssumedHosts } from "../platform/hostedOnNodes.js";
@@ -94,6 +95,7 @@ export function listResultWarnings(
     ...unsafe,
     ...describeNetworkClients(scenario),
     ...warnOfSingleCopy(scenario),
+    ...(doesRpoCoverSplitBrain(scenario.objectives) ? warnOfUnmodeledSplitBrain(scenario) : []),
     ...(scenario.state === "stateful" || scenario.objectives.rpo !== undefined ? warnOfUnknownData(scenario) : []),
     ...warnOfLostSyncStandbys(scenario),
     ...(scenario.needs?.survive === "zone" ? warnOfAssumedPlaces(scenario) : warnOfAssumedSpread(scenario)),

@@ -16,6 +16,7 @@ const DENIED_BY_CODE: Readonly<Record<string, readonly string[]>> = {
   "rerouting-exceeds-rto": ["rto"],
   "shared-storage-across-sites": ["rpo"],
   "single-copy": ["rpo"],
+  "split-brain-not-modeled": ["rpo"],
   "unknown-data": ["rpo"],
 };
 
