@@ -63,6 +63,12 @@ const size = z.object({
     .boolean()
     .exactOptional()
     .describe("For nodes that share a load: whether the others are too busy after a loss."),
+  lacksQuorum: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      "For a load on a platform: whether the loss of a node or a zone leaves too few nodes for its quorum or its copies.",
+    ),
   missesLatency: z.boolean().exactOptional().describe("For a load with a p99 target: whether this size misses it."),
   paysAbovePerMinute: numberSchema
     .nullable()

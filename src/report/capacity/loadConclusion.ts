@@ -1,10 +1,11 @@
-import { advice, flag, type Message, say } from "../../input/format/messages/message.js";
+import { advice, flag, flagAside, type Message, say } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatNumber, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
 import { formatDuration, formatRoughDuration } from "../../input/units/duration.js";
 import { formatPercent } from "../../input/units/fraction.js";
 import { USUAL_SPREAD_DOMAIN_COUNT } from "../../planner/designs/choices/nodePlacement.js";
 import { minNodesToSurviveZoneLoss } from "../../planner/designs/kOutOfN.js";
+import { ZONE_QUORUM_ROW_NAME } from "../../planner/sizing/capacity/judgeZoneQuorum.js";
 import type { Assessment } from "../../results/assessmentSchema.js";
 import type { CapacityPlanResult } from "../../results/capacityResultSchema.js";
 import type { PurchasePlan } from "../../results/purchaseSchema.js";
@@ -19,10 +20,24 @@ import { describeHostsForGrowth, describeUnmetBudget, formatQuoteName, getChosen
 export const concludeLoad = (result: CapacityPlanResult): Message[] =>
   flattenAndDropFalsy(
     explainUnmetLatency(result),
+    explainLostQuorum(result),
     result.outOfReach ? explainUnreachableTarget(result) : describeOrder(result),
     !result.outOfReach && describeUnmetBudget(result.budget),
     explainNodeCount(result),
   );
+
+const missesZoneQuorum = ({ assessment }: CapacityPlanResult): boolean =>
+  assessment?.targets.some(({ name, verdict }) => name === ZONE_QUORUM_ROW_NAME && verdict === "missed") ?? false;
+
+/** Says that the nodes have the capacity to outlast a zone, but not the votes. */
+function explainLostQuorum(result: CapacityPlanResult): Message | undefined {
+  if (!missesZoneQuorum(result)) return undefined;
+  const finding =
+    result.zoneLoss!.zones < USUAL_SPREAD_DOMAIN_COUNT
+      ? say`In two zones, no number of nodes keeps a quorum whichever zone is lost. Use a third zone${flagAside("--zones", USUAL_SPREAD_DOMAIN_COUNT)}.`
+      : `These ${formatNodes(countNodes(result))} lose their quorum with a zone.`;
+  return say`${finding} What follows holds only for the load.`;
+}
 
 export const isQuotedPurchase = (purchase: PurchasePlan | undefined): boolean =>
   purchase?.billOfMaterials.some(({ item }) => item === purchase.model) ?? false;
@@ -102,6 +117,9 @@ function explainNodeCount(result: CapacityPlanResult): string {
   if (result.latency?.decidesSize)
     return `${load} You need ${formatInteger(spares)} more, to keep the p99 latency within ${formatDuration(result.latency.target!)}.${growth}`;
   if (spread === "own") return `${load} Each needs a cluster of ${formatNodes(nodes / serving)} for failover.${growth}`;
+  const smaller = purchase?.sizes.findLast(({ hosts }) => hosts < nodes);
+  if (smaller?.lacksQuorum && !smaller.lacksHeadroom && !missesZoneQuorum(result))
+    return `${load} You need ${formatInteger(spares)} more, so that a failure leaves enough for the quorum and the copies of the platform.${growth}`;
   if (purchase?.basis === "waived" && nodes > need)
     return `${load} The smallest ${result.architecture} cluster for that has ${formatNodes(nodes)}.${growth}`;
   const survivesZone = withoutZone !== null && nodes >= withoutZone;

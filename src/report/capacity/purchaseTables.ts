@@ -158,9 +158,10 @@ export type SizeColumn = Column<PurchaseSize> | false;
 
 /** Returns the mark of a size and, for a load, why it is no pass. A size passes only with the headroom, the latency and the availability. */
 function judgeSize(size: PurchaseSize): { mark: Span; reasons: string[] } {
-  const { meetsTarget, verdict, lacksHeadroom, missesLatency } = size;
+  const { meetsTarget, verdict, lacksHeadroom, lacksQuorum, missesLatency } = size;
   const reasons = flattenAndDropFalsy(
     lacksHeadroom && "headroom",
+    lacksQuorum && "quorum",
     missesLatency && "latency",
     meetsTarget === false && verdict !== undefined && verdict !== "inconclusive" && "downtime",
   );

@@ -115,9 +115,9 @@ function listRows(result: PurchaseResult): AnswerRow[] {
 }
 
 function toSizeRow(size: PurchaseSize): AnswerRow {
-  const { meetsTarget, verdict, lacksHeadroom, missesLatency } = size;
-  const isOpen = verdict === "inconclusive" && !lacksHeadroom && !missesLatency;
-  const isMissed = meetsTarget === false || lacksHeadroom || missesLatency;
+  const { meetsTarget, verdict, lacksHeadroom, lacksQuorum, missesLatency } = size;
+  const isOpen = verdict === "inconclusive" && !lacksHeadroom && !lacksQuorum && !missesLatency;
+  const isMissed = meetsTarget === false || lacksHeadroom || lacksQuorum || missesLatency;
   return {
     name: `N+${size.spares}`,
     verdict: isMissed ? (isOpen ? "inconclusive" : "missed") : meetsTarget ? "met" : null,

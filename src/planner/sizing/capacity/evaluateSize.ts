@@ -12,6 +12,7 @@ import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesig
 import type { Measurement } from "../../../study/measureDesign.js";
 import { measureDesign, resolveSolverMethod } from "../../../study/measureDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../study/method/solverRunOptions.js";
+import { solveCluster } from "../../../study/solveCluster.js";
 import type { EvaluatedSize } from "./assessSize.js";
 import type { FleetQueue } from "./fleetQueue.js";
 import { findFleetQueue, solveFleetQueue } from "./fleetQueue.js";
@@ -22,8 +23,10 @@ const RUN_OPTIONS = { ...DEFAULT_RUN_OPTIONS, maxEvents: 200_000, mttfEvents: 1_
 /** Evaluates one size of a design. Its downtime comes from a queue where that is exact, and otherwise as in `run`. */
 export function evaluateSize(size: ScenarioWithDesign): EvaluatedSize["result"] {
   const fleet = findFleetQueue(size.design.model);
-  const measurement = fleet ? measureFleet(size, fleet) : measureAsRunDoes(size);
-  const result = buildRunResult(size.scenario, size.design, measurement, RUN_OPTIONS);
+  const finish = (measurement: Measurement) => buildRunResult(size.scenario, size.design, measurement, RUN_OPTIONS);
+  const result = fleet
+    ? finish(measureFleet(size, fleet))
+    : (solveCluster(size, DEFAULT_RUN_OPTIONS, finish) ?? finish(measureAsRunDoes(size)));
   const { perService, objectives, assessment, cost, rto, downtimeByPhase } = result;
   const solver = fleet ? "markov" : result.solver;
   return { perService, objectives, assessment, cost, rto, downtimeByPhase, ...(solver && { solver }) };

@@ -19,6 +19,9 @@ import type { RequiredSizes } from "./requiredSizes.js";
 /** If a simulated size is down for fewer seconds a year, it serves as a bound on larger ones, which are slow to evaluate. */
 const NEGLIGIBLE_DOWNTIME = 1;
 
+/** The copies of a write can take this many nodes more than a majority. */
+const MAX_EXTRA_COPIES = 2;
+
 const isSlowToImprove = (size: EvaluatedSize): boolean =>
   !isSolvedAsQueue(size) && (estimateSizeInScope(size, "cluster").mean ?? 0) * YEAR < NEGLIGIBLE_DOWNTIME;
 
@@ -66,15 +69,36 @@ export function createLoadSubject(
     const shards = usual[0] ?? counts.find(fits) ?? serving;
     return [shards, countSpares(nodes, shards)];
   };
+  /** If no outage of a size was sampled, the smallest sizes and the first that meets the target bound its downtime. */
+  const evaluateWithBound = (need: number, spares: number): EvaluatedSize => {
+    const size = sizes.evaluate(need, spares);
+    if (size.result.perService.unavailability.mean !== null) return size;
+    return [...range(3), getTargetSpares(serving)]
+      .filter((count) => count < spares)
+      .map((count) => sizes.evaluate(need, count))
+      .reduce(boundBySmallerSize, size);
+  };
   const evaluate = memoize((nodes: number): EvaluatedSize => {
     const [need, spares] = locate(nodes);
     const settled = Math.max(2, getTargetSpares(serving));
     const isSettled = spread === "shared" && spares > settled && isSlowToImprove(sizes.evaluate(need, settled));
     const evaluated = isSettled ? settled : spares;
-    const smaller = range(Math.min(3, evaluated)).map((count) => sizes.evaluate(need, count));
-    const size = addPatching(need, evaluated, smaller.reduce(boundBySmallerSize, sizes.evaluate(need, evaluated)));
-    return { ...(isSettled ? toUpperBound(size) : size), ...sizes.build(need, spares) };
+    const size = addPatching(need, evaluated, evaluateWithBound(need, evaluated));
+    return isSettled ? { ...toUpperBound(size), ...sizes.build(need, spares) } : size;
   });
+  /** Whether the nodes that a loss leaves are too few for the platform. A large cluster needs no more than its majority. */
+  const lacksQuorum = (need: number, spares: number, rule: Redundancy): boolean => {
+    const nodes = need + spares;
+    const lost = Math.max(rule.spares, rule.zones ? Math.ceil(nodes / rule.zones) : 0);
+    const mayLack = spread === "shared" && lost > 0 && need <= lastServing && nodes <= 2 * lost + MAX_EXTRA_COPIES;
+    return mayLack && nodes > 1 && nodes - lost < sizes.countNeededByPlatform(need, spares);
+  };
+  /** No size keeps a majority in each of two zones. */
+  const addSparesForQuorum = (need: number, spares: number, rule: Redundancy): number =>
+    !rule.mayFill && lacksQuorum(need, spares, rule.zones === 2 ? { spares: rule.spares } : rule)
+      ? addSparesForQuorum(need, spares + 1, rule)
+      : spares;
+  const asked: Redundancy = { spares: spec.spares ?? 1, zones: spec.spares === 0 ? undefined : zones };
   return {
     ...{ minimumHosts: serving, countSpares, locate, evaluate, zones },
     ...costs,
@@ -89,7 +113,7 @@ export function createLoadSubject(
           }
         : sizeFor(factor, rule);
       const spares = spread === "own" && rule.mayFill ? rule.spares : Math.max(0, size.minNodes - size.serving);
-      return countNodes(size.serving, spares) ?? Number.POSITIVE_INFINITY;
+      return countNodes(size.serving, addSparesForQuorum(size.serving, spares, rule)) ?? Number.POSITIVE_INFINITY;
     },
     // The size just below the one that the target needs shows why it is not enough.
     alsoShown:
@@ -110,6 +134,7 @@ export function createLoadSubject(
         ...(!isSampled && { maxDowntimePerYear: Math.min(1, estimate.high) * YEAR }),
         maintenanceDowntimePerYear: (size.patching ?? 0) * YEAR,
         downtimeCostPerYear: sumExpectedLoss(size, scope),
+        ...(lacksQuorum(...locate(hosts), asked) && { lacksQuorum: true }),
         meetsTarget: verdict === "met",
         verdict,
         ...describeAllowedDowntime(objectives),

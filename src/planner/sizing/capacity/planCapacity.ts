@@ -1,11 +1,16 @@
+import { findArchitecture } from "../../../architectures/registry.js";
 import { countNodesForLoad } from "../../../cluster/workload/loadPeriods.js";
 import type { InvalidInputResult } from "../../../input/diagnostics/inputProblem.js";
-import { forTerminal, type Message, say } from "../../../input/format/messages/message.js";
+import { flagAside, forTerminal, type Message, say } from "../../../input/format/messages/message.js";
 import { storeMessages } from "../../../input/format/messages/storedMessages.js";
+import { joinWithAnd } from "../../../input/format/wordingHelpers.js";
 import { createPresetDefaultsTracker } from "../../../input/presets/defaultsTracker.js";
 import { YEAR } from "../../../input/units/timeConstants.js";
 import { maxBy } from "../../../kernel/collections.js";
 import { getObjectiveLabel } from "../../../objectives/registry.js";
+import { formatPlatformName } from "../../../platforms/productNames.js";
+import { USUAL_DESIGNS } from "../../../platforms/usualDesigns.js";
+import type { Assessment } from "../../../results/assessmentSchema.js";
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
 import type { CapacityPlanResult, NodeCountMilestone } from "../../../results/capacityResultSchema.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
@@ -29,6 +34,7 @@ import { assessSize, boundBySmallerSize, estimateSizeInScope } from "./assessSiz
 import { derateLoad, findCurrentLoad } from "./demandGrowthSteps.js";
 import { exportSize } from "./exportSize.js";
 import { judgeHeadroom } from "./judgeHeadroom.js";
+import { judgeZoneQuorum } from "./judgeZoneQuorum.js";
 import { createLoadSubject } from "./loadSubject.js";
 import { describeLossBasis } from "./lossBasis.js";
 import { priceNodes } from "./nodePrices.js";
@@ -169,6 +175,8 @@ export function planCapacity(
     serving + getTargetSpares(serving),
   );
   const latency = isShared && assessLatency(context, today, { nodes: hosts, serving, nodesWithoutTarget });
+  const assessed = assessSize(context, now, scope, isShared ? today : undefined, chosen.rule.spares > 0);
+  const assessment = judgeZoneQuorum(assessed, now, chosen.rule.zones);
   const result: CapacityPlanResult = {
     formatVersion: "1.0",
     scenario: base.title,
@@ -179,10 +187,7 @@ export function planCapacity(
       final.reduce(boundBySmallerSize, sizes.evaluate(lastServing, lastSpares)),
       scope,
     ),
-    ...addBudgetVerdict(
-      assessSize(context, now, scope, isShared ? today : undefined, chosen.rule.spares > 0),
-      affordable?.verdict,
-    ),
+    ...addBudgetVerdict(assessment, affordable?.verdict),
     ...describeLossBasis(now),
     solver: now.result.solver,
     ...(unmetScope && {
@@ -215,7 +220,8 @@ export function planCapacity(
     ],
     ...storeMessages({
       notes: [
-        ...listCapacityNotes(context, sizes),
+        ...(isShared ? noteServingStandbys(context, zones) : []),
+        ...listCapacityNotes(context, sizes, assessment),
         ...noteOmittedCosts(listOmittedCosts(orders, prices.omitted ?? [], prices.lifetime)),
       ],
     }),
@@ -267,12 +273,34 @@ function parseWithTarget(request: PlanRequest): ParsedPlanRequest | InvalidInput
   return "problems" in context ? context : { ...context, assumed: [target, ...context.assumed] };
 }
 
-/** Returns notes on the parts of the request that capacity planning ignores. */
-function listCapacityNotes(context: ParsedPlanRequest, { spread }: DesignSizingModel): Message[] {
+/** Says that all nodes are taken to share the load, although the usual design of their platform has one leader. */
+function noteServingStandbys(
+  { base: { platform }, document }: ParsedPlanRequest,
+  zones: number | undefined,
+): Message[] {
+  if (!platform || document.architecture !== undefined) return [];
+  const usual = findArchitecture(USUAL_DESIGNS[platform.name].architecture)!;
+  if (!usual.majorityDecides && !usual.standbysFollow) return [];
+  // Separate clusters are not sized for zones.
+  const how = zones === undefined ? flagAside("--arch", usual.name) : "";
+  return [
+    say`This assumes that every node of ${formatPlatformName(platform.name)} serves, as for reads. If only the leader does, split the load over several clusters${how}.`,
+  ];
+}
+
+/** Returns notes on the parts of the request that capacity planning ignores, unless the size meets them anyway. */
+function listCapacityNotes(
+  context: ParsedPlanRequest,
+  { spread }: DesignSizingModel,
+  { targets }: Assessment,
+): Message[] {
+  const isMet = (objective: string): boolean =>
+    targets.every(({ name, verdict }) => name.split(" ")[0] !== objective || verdict === "met");
   const others = listStatedObjectives(extractPlanRequirements(context)).filter(
-    (objective) => objective !== "availability" && !(objective === "latencyP99" && spread === "shared"),
+    (objective) =>
+      objective !== "availability" && !(objective === "latencyP99" && spread === "shared") && !isMet(objective),
   );
-  const names = others.map(getObjectiveLabel).join(", ");
+  const names = joinWithAnd(others.map(getObjectiveLabel));
   return [
     ...(others.length === 0
       ? []

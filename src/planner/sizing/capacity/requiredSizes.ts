@@ -18,7 +18,7 @@ import { estimateSpareNodeCount } from "../../designs/estimateSpareNodes.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
 import { sizeForLoad } from "../../designs/safeSizes.js";
 import { checkDemandWithinPlanLimits, MAX_PLAN_NODES, type ParsedPlanRequest } from "../../request/planRequest.js";
-import { type EvaluatedSize, meetsAvailability, withPatching } from "./assessSize.js";
+import { type EvaluatedSize, getKnownShare, meetsAvailability, withPatching } from "./assessSize.js";
 import { type DemandGrowthStep, listDemandGrowthSteps, MAX_DEMAND_GROWTH_STEPS } from "./demandGrowthSteps.js";
 import { findMinSpares } from "./minSpares.js";
 import {
@@ -136,6 +136,11 @@ export function findRequiredSizes(
   };
 }
 
+/** If a simulation is too short to see an outage, another spare would confirm no more. The verdict on that size stays inconclusive. */
+const isEnough = (size: EvaluatedSize, scope: DowntimeScope, allowed: number): boolean =>
+  meetsAvailability(size, scope, allowed) ||
+  (size.result.perService.unavailability.mean === null && getKnownShare(size, scope) <= allowed);
+
 /** Finds the fewest spares for each number of serving nodes in a range; null if some size cannot meet the target. */
 function searchSpares(
   sizes: DesignSizingModel,
@@ -150,9 +155,7 @@ function searchSpares(
   const meetsTarget = (need: number, spares: number): boolean => {
     if (!mayMeet(need, spares)) return false;
     const size = sizes.evaluate(need, spares);
-    return (
-      meetsAvailability(size, scope, allowed) && meetsAvailability(addPatching(need, spares, size), scope, allowed)
-    );
+    return isEnough(size, scope, allowed) && isEnough(addPatching(need, spares, size), scope, allowed);
   };
   return findMinSpares(first, last, maxSpares, meetsTarget, (need, spares) => {
     if (currentTaskPool.lookahead() > 0 && mayMeet(need, spares)) sizes.prefetch(need, spares);

@@ -6,6 +6,7 @@ import { omitUndefined } from "../../../kernel/collections.js";
 import { getOrCompute, memoize } from "../../../kernel/memoize.js";
 import { currentTaskPool, registerTaskFunction, type SubmittedTaskHandle } from "../../../kernel/tasks/taskPool.js";
 import { computeExactMetrics } from "../../../metrics/fromMarkovChain.js";
+import { findNodeRequirement } from "../../../platforms/clusterRules/nodesNeeded.js";
 import type { LoadSharingMode } from "../../../results/capacityResultSchema.js";
 import type { RunResult } from "../../../results/runResult.js";
 import type { DowntimeScope } from "../../../scenario/environment/scope.js";
@@ -18,7 +19,8 @@ import { buildValidatedDesign, validateDesign } from "../../../study/design/buil
 import type { ScenarioWithDesign } from "../../../study/design/scenarioWithDesign.js";
 import { listDefaultsUsedByDesign } from "../../../study/design/usedDefaults.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
-import { withoutPlatformMeans } from "../../../study/platform/platformFaultTiming.js";
+import { withoutPlatformMeans, withRoughPlatformTiming } from "../../../study/platform/platformFaultTiming.js";
+import { toPlatformCluster } from "../../../study/platform/platformQuorum.js";
 import { kOutOfNUnavailability, meanFractionOfServicesDown } from "../../designs/kOutOfN.js";
 import { addRequiredSafeguards } from "../../designs/safeguards/requiredSafeguards.js";
 import { getArchitectureDefaultServices } from "../../designs/servicesPerArchitecture.js";
@@ -48,7 +50,9 @@ export interface DesignSizingModel {
    * if the design cannot have that many spares.
    */
   nodes(need: number, spares: number): number | undefined;
-  /** Builds a size that the design supports, without evaluating it. */
+  /** Returns how many of its nodes the platform of a size needs, for its quorum or the copies of a write. */
+  countNeededByPlatform(need: number, spares: number): number;
+  /** Builds a size that the design supports, for its bill and its defaults. The times of its platform are only rough. */
   build(need: number, spares: number): SizedDesign;
   /** Evaluates a size in the cluster scope. Results are cached. */
   evaluate(need: number, spares: number): EvaluatedSize;
@@ -125,10 +129,14 @@ export function createDesignSizingModel(
       const larger = "problems" in result ? resolve(need, spares + 1) : result;
       return "problems" in larger ? result : larger;
     });
-  const buildOnce = memoize(
-    (size: ValidSize): SizedDesign => ({ ...size, ...buildValidatedDesign(withoutPlatformMeans(size.scenario)) }),
-  );
-  const build = (need: number, spares: number) => buildOnce(unwrapOrThrowInputError(resolveValid(need, spares)));
+  const createBuilder = (setSample: (scenario: Scenario) => Scenario) => {
+    const buildOnce = memoize(
+      (size: ValidSize): SizedDesign => ({ ...size, ...buildValidatedDesign(setSample(size.scenario)) }),
+    );
+    return (need: number, spares: number) => buildOnce(unwrapOrThrowInputError(resolveValid(need, spares)));
+  };
+  const build = createBuilder(withRoughPlatformTiming);
+  const buildToEvaluate = createBuilder(withoutPlatformMeans);
   const cache = new Map<string, EvaluatedSize["result"]>();
   const pending = new Map<string, SubmittedTaskHandle<EvaluatedSize["result"]>>();
   const submit = (need: number, { scenario, design }: SizedDesign): string => {
@@ -147,16 +155,21 @@ export function createDesignSizingModel(
       const result = resolveValid(need, spares);
       return "problems" in result ? undefined : result.copies * result.scenario.spec.nodes;
     },
+    countNeededByPlatform(need, spares) {
+      const result = resolveValid(need, spares);
+      if ("problems" in result || !result.scenario.platform) return 1;
+      return findNodeRequirement(toPlatformCluster(result.scenario, result.scenario.platform)).needed;
+    },
     build,
     evaluate(need, spares) {
-      const sized = build(need, spares);
+      const sized = buildToEvaluate(need, spares);
       const size = submit(need, sized);
       progress(cache.size, null);
       return { ...sized, result: getOrCompute(cache, size, () => pending.get(size)!.result()) };
     },
     bound: (need, spares, scope) => boundUnavailability(build(need, spares).scenario, need, spread, scope),
     prefetch(need, spares) {
-      submit(need, build(need, spares));
+      submit(need, buildToEvaluate(need, spares));
     },
     closedForm(need, spares, down) {
       const { nodes } = unwrapOrThrowInputError(resolveValid(need, spares)).scenario.spec;
