@@ -9,7 +9,7 @@ export interface MoneyPeriod {
 }
 
 export const MONEY_PERIOD_HOUR: MoneyPeriod = { seconds: HOUR, label: "an hour" };
-export const MONEY_PERIOD_DAY: MoneyPeriod = { seconds: DAY, label: "a day" };
+const MONEY_PERIOD_DAY: MoneyPeriod = { seconds: DAY, label: "a day" };
 export const MONEY_PERIOD_YEAR: MoneyPeriod = { seconds: YEAR, label: "a year" };
 
 const PERIODS: readonly MoneyPeriod[] = [

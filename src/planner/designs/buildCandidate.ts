@@ -63,6 +63,11 @@ export function buildCandidate(
       why: resolved.validationErrors.at(-1)?.message ?? "it does not fit the scenario",
     };
   const { scenario, design } = resolved;
+  // Nobody runs one server with the rule that a write needs several copies.
+  if (nodes === 1 && scenario.spec.neverWorks && scenario.platform) {
+    const alone = { ...choice, changes: { ...choice.changes, platform: undefined } };
+    return buildCandidate(context, architecture, nodes, alone, contract, alreadyAdded);
+  }
   const copyCount = context.services / design.model.services.count;
   if (!Number.isInteger(copyCount))
     return {

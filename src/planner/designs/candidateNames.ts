@@ -32,24 +32,10 @@ function formatDesignName(candidate: Design): string {
 }
 
 /**
- * Names a candidate within a sentence: "a 2-node active-passive cluster (in 2 racks, 4-hour hardware support)".
+ * Names a candidate within a sentence: "a 2-node active-passive cluster (in 2 racks, 4-hour hardware support) and a pilot light".
  * @param reference if given, the repair contract and the practices are named only where they differ from its own.
  */
 export function describeCandidate(candidate: Design, reference?: Design): string {
-  const { noun, recovery, details } = splitDescription(candidate, reference);
-  return joinWithAnd([noun, ...recovery]) + details;
-}
-
-/** Names a candidate with the details of its cluster before its recovery: "one server (log shipping) and a pilot light". */
-export function describeClusterThenRecovery(candidate: Design, reference: Design): string {
-  const { noun, recovery, details } = splitDescription(candidate, reference);
-  return joinWithAnd([noun + details, ...recovery]);
-}
-
-function splitDescription(
-  candidate: Design,
-  reference: Design | undefined,
-): { noun: string; recovery: string[]; details: string } {
   const { one, many } = describeDesign(candidate);
   const recovery = getFeatures(candidate).filter(isRecovery);
   const details = listDetails(
@@ -57,11 +43,10 @@ function splitDescription(
     reference,
   );
   const noun = candidate.copies > 1 ? `${formatInteger(candidate.copies)} ${many}` : one;
-  return {
-    noun,
-    recovery: recovery.map(describeFeature),
-    details: details.length === 0 ? "" : ` (${details.join(", ")})`,
-  };
+  return joinWithAnd([
+    details.length === 0 ? noun : `${noun} (${details.join(", ")})`,
+    ...recovery.map(describeFeature),
+  ]);
 }
 
 /**

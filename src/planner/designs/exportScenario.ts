@@ -48,7 +48,8 @@ export function exportCandidateScenario(
       ...stated.backup,
       ...changes.backup,
     }),
-    objectives: omitIfEmpty({ ...document.objectives, ...objectives }),
+    // Only a platform tells the recovery of clients from that of the server.
+    objectives: omitIfEmpty({ ...document.objectives, ...objectives, ...(!scenario.platform && { rtoAt: undefined }) }),
     requests: exportRequests(context),
     needs: omitIfEmpty<SectionFields<"needs">>({
       survive,

@@ -1,3 +1,4 @@
+import { activePassiveArchitecture } from "../../architectures/activePassive.js";
 import { findArchitecture } from "../../architectures/registry.js";
 import { listOccupiedPlaces } from "../../cluster/failureDomains/separateSites.js";
 import { getRecoveryTargetForDisruption } from "../../objectives/rtoRpoTargets.js";
@@ -51,6 +52,13 @@ interface LossyFailover {
   readonly isBetweenSites: boolean;
 }
 
+/** Whether the members of a quorum lag, although their platform would let standbys confirm each write. */
+function electsLaggingMember({ architecture, nodes, scenario: { platform, spec } }: PlanCandidate): boolean {
+  if (!platform || !findArchitecture(architecture)!.majorityDecides || spec.replication?.lag === undefined)
+    return false;
+  return chooseStandbyData({ name: platform.name }, activePassiveArchitecture, nodes) === "sync";
+}
+
 /** Lists those that the planner has chosen. Within a site, any other mode is the request's own or that of its platform. */
 function listLossyFailovers(candidate: PlanCandidate): LossyFailover[] {
   const { scenario, features, architecture } = candidate;
@@ -58,6 +66,7 @@ function listLossyFailovers(candidate: PlanCandidate): LossyFailover[] {
   const promotesStandby = !scenario.spec.recovery && findArchitecture(architecture)!.standbysFollow === true;
   const failovers: LossyFailover[] = [];
   if (mode !== "sync" && promotesStandby) failovers.push({ mode, isBetweenSites: spansSeveralSites(candidate) });
+  if (electsLaggingMember(candidate)) failovers.push({ mode: "async", isBetweenSites: spansSeveralSites(candidate) });
   if (failsOverToAsyncSite(candidate)) failovers.push({ mode: "async", isBetweenSites: true });
   return failovers;
 }

@@ -2,7 +2,7 @@ import { joinMessages } from "../../input/format/messages/combineMessages.js";
 import { type Message, toTypedText } from "../../input/format/messages/message.js";
 import { formatInteger, formatMoneyAmount, formatRoughMoney } from "../../input/format/numbers.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
-import { describeClusterThenRecovery } from "../../planner/designs/candidateNames.js";
+import { describeCandidate } from "../../planner/designs/candidateNames.js";
 import { getFeatures } from "../../planner/designs/settingLabels.js";
 import { formatOperatingPractices } from "../../planner/request/environment/operatingPractices.js";
 import type { PlanLookups, PlanSummary } from "../../results/planSummary.js";
@@ -65,7 +65,7 @@ export const DEPENDS_ON_PRICE = "The choice depends on what an hour of downtime 
 /** Names the recommended design, with where it runs. */
 export function nameRecommendedDesign(plan: PlanSummary): string {
   const own = { ...plan.recommendation!.candidate, practices: [] };
-  const name = describeClusterThenRecovery(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
+  const name = describeCandidate(own, { ...own, features: [], repairContract: USUAL_CONTRACT });
   return locateRecommendedDesign(plan, name);
 }
 

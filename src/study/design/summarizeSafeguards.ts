@@ -79,7 +79,10 @@ function describeFencing(scenario: Scenario): string[] | null {
   if (findSplitBrainRisk(scenario) !== undefined) return null;
   const witness = spec.quorum?.witness && WITNESS_LABELS.anywhere;
   if (design.majorityDecides || spec.quorum?.commits)
-    return flattenAndDropFalsy(witness, "synchronous replication to a majority of nodes");
+    return flattenAndDropFalsy(
+      witness,
+      spec.replication?.lag ? "a quorum" : "synchronous replication to a majority of nodes",
+    );
   if (platform && !spec.fencing && getPartitionServingRules(platform.name, platform.settings, spec.nodes).lacksFencing)
     return [`a master that stops writing without its replicas (minReplicas: ${Object(platform.settings).minReplicas})`];
   if (hasFenceDevices(scenario))

@@ -62,8 +62,10 @@ export function warnOfUncountedIsolation(scenario: Scenario): ScenarioWarning[] 
 /** Names the safeguards that a design has because of the key `safeguards`, along with those that it states. */
 export function describeUsualSafeguards(scenario: Scenario, design: ClusterDesign): ScenarioWarning[] {
   if (!scenario.hasUsualSafeguards) return [];
-  const names = unique(summarizeDataSafeguards(scenario, design, []).included.map(({ text }) => text));
-  const { waive = [] } = scenario.needs?.safeguards ?? {};
+  const { included } = summarizeDataSafeguards(scenario, design, []);
+  const names = unique(included.map(({ text }) => text));
+  // A design can have a safeguard by its nature, whatever is waived.
+  const waive = (scenario.needs?.safeguards?.waive ?? []).filter((kind) => included.every(({ name }) => name !== kind));
   const text = `includes ${joinWithAnd(names)}${waive.length > 0 ? ` (waived: ${joinWithAnd(waive)})` : ""}`;
   return names.length > 0 ? [{ code: USUAL_SAFEGUARDS_CODE, text }] : [];
 }

@@ -45,7 +45,7 @@ describe("if no design fits", () => {
   test("the first sentence says what blocks the nearest design", () => {
     const load = { "service.demand": "4000/s", "service.capacityPerNode": "1500/s" };
     expect(first(cachedPlan("needs: {}", load))).toMatch(
-      /active-active, .* assumed to be stateful \(see --state stateless\)/,
+      /active-active: .* assumed to be stateful \(see --state stateless\)/,
     );
     expect(first(cachedPlan("needs: {}", { ...load, state: "stateful" }))).toMatch(
       /active-active, .* the service is stateful/,
@@ -54,7 +54,7 @@ describe("if no design fits", () => {
 
   test("the obstacle names the constraint to drop", () => {
     const { obstacle } = cachedPlan("needs: {constraints: {architectures: [n+1]}}");
-    expect(obstacle?.text).toMatch(/^No architecture fits\. The closest is n\+1, .* only one service\.$/);
+    expect(obstacle?.text).toMatch(/^No architecture fits\. The closest is n\+1: .* only one service\.$/);
     expect(obstacle?.relaxations[0]?.text).toMatch(/^Allow another architecture, and choose /);
     expect(obstacle?.relaxations[0]?.objective).toBe("constraints.architectures");
   });

@@ -16,11 +16,12 @@ import { applyTuningToCandidate } from "../../designs/deriveCandidate.js";
 import { getCandidateBeforePractices } from "../../designs/environment/candidateBeforePractices.js";
 import { computeOutagesUnderPractices } from "../../designs/environment/computeExternalOutages.js";
 import { getCandidateHostingEnvironment } from "../../designs/environment/reportHostingEnvironment.js";
-import { findDeliveredChoice } from "../../designs/haDrChoice.js";
+import { findDeliveredChoice, includesDr } from "../../designs/haDrChoice.js";
 import { describeFeature } from "../../designs/settingLabels.js";
 import { backupIntervalSetting, logShippingSetting, snapshotSetting } from "../../designs/settings/backups.js";
 import { assessCandidate, computeCandidateCost } from "../../judgment/assessCandidate.js";
 import { toSentence } from "../../judgment/sentences.js";
+import { listSiteLossVerdicts } from "../../judgment/siteLossJudgment.js";
 import { sumPracticeStaffHours } from "../../request/environment/externalOutageProfile.js";
 import { formatOperatingPractices, type OperatingPracticeName } from "../../request/environment/operatingPractices.js";
 import { planRequestIfTuningAllowed } from "../../search/tuneSettings.js";
@@ -67,6 +68,12 @@ export function listUncoveredDisruptions(plan: RecommendedPlan): OpenGap[] {
   const hasReleases = spec.disruptions?.some(({ origin }) => origin === "release");
   const { lostPlaces = [] } = requirements.objectives;
   const isRented = chosen.scenario.prices.name === "cloud";
+  // A design that moves away from the outage of a building is judged for its loss.
+  const movesAway =
+    !isRented &&
+    lostPlaces.length === 0 &&
+    listSiteLossVerdicts(chosen, Number.isFinite(rto) ? "rto" : "rpo", requirements).length > 0;
+  const isSiteJudged = movesAway || isModeled("site", "region");
   const isCorruptionLeftOut = state === "stateful" && !spec.corruption && listDataThreats(spec).length === 0;
   const toSiteGap = (place: LostPlace): OpenGap => {
     const gap = { class: place === "zone" ? place : "region", label: `${place} loss` };
@@ -81,7 +88,7 @@ export function listUncoveredDisruptions(plan: RecommendedPlan): OpenGap[] {
     // Outside a cloud, the loss of a building is that of the site.
     isRented && lostPlaces.length === 0 && !isModeled("zone", "site", "region") && toSiteGap("zone"),
     lostPlaces.every((place) => place === "zone") &&
-      !isModeled("site", "region") &&
+      !(isSiteJudged && includesDr(findDeliveredChoice(chosen))) &&
       toSiteGap(isRented ? "region" : "site"),
     isCorruptionLeftOut && toGap("corruption", "data corruption", listCorruptionRemedies),
     Number.isFinite(rto) && !hasReleases && toGap("release", "bad releases", listReleaseRemedies),

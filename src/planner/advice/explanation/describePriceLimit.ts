@@ -1,10 +1,5 @@
 import { formatMoneyAmount } from "../../../input/format/numbers.js";
-import {
-  MONEY_PERIOD_DAY,
-  MONEY_PERIOD_HOUR,
-  MONEY_PERIOD_YEAR,
-  type MoneyPeriod,
-} from "../../../objectives/moneyRatePeriod.js";
+import { MONEY_PERIOD_HOUR, type MoneyPeriod } from "../../../objectives/moneyRatePeriod.js";
 import type { BreakEvenPoint } from "../../../results/planResultSchema.js";
 import type { PlanCandidate } from "../../designs/planCandidate.js";
 
@@ -20,15 +15,15 @@ export function describePriceLimit(
   return `${direction === "above" ? "over" : "under"} ${price}${average}${initial}`;
 }
 
+const SMALLEST_AMOUNT = 0.01;
+
 /**
- * Formats a cost per second in the period that the request used. If there is none, or the amount would be below 1, it
- * uses the shortest period in which the amount is at least 100.
+ * Formats a cost per second in the period that the request used, or else by the hour. An amount for a day or a year would read
+ * as what all outages of that period cost.
  */
 function formatCostRate(perSecond: number, currency: string, inputPeriod: MoneyPeriod | undefined): string {
-  const fallback =
-    [MONEY_PERIOD_HOUR, MONEY_PERIOD_DAY].find(({ seconds }) => perSecond * seconds >= 100) ?? MONEY_PERIOD_YEAR;
-  const period = inputPeriod && perSecond * inputPeriod.seconds >= 1 ? inputPeriod : fallback;
-  const amount = Number((perSecond * period.seconds).toPrecision(3));
+  const period = inputPeriod && perSecond * inputPeriod.seconds >= 1 ? inputPeriod : MONEY_PERIOD_HOUR;
+  const amount = Math.max(SMALLEST_AMOUNT, Number((perSecond * period.seconds).toPrecision(3)));
   // Whole units are within 1% only from 50 on.
   return `${formatMoneyAmount(amount, currency, 50)} ${period.label}`;
 }

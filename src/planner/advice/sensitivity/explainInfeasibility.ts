@@ -110,7 +110,7 @@ export function explainInfeasibility(
   nearest: ExcludedDesign | undefined,
 ): { readonly report: Omit<InfeasibilityReport, "searchEnd">; readonly closestInBudget?: readonly PlanCandidate[] } {
   if (candidateSet.candidates.length === 0) {
-    const closest = nearest ? say` The closest is ${nearest.architecture}, but ${nearest.why}.` : "";
+    const closest = nearest ? say` The closest is ${nearest.architecture}: ${nearest.why}.` : "";
     return {
       report: {
         excludes: [],
