@@ -26,9 +26,9 @@ export function rejectMembershipSections(
   );
 }
 
-/** Rejects `network:`, `quorum:` and `fencing:` in a single-node design. */
+/** Rejects `network:`, `quorum:` and `fencing:` in a single-node design. With more nodes, hasim may have added them for those. */
 export const rejectQuorumSetupOnOneNode = (spec: ClusterSpec, name: string): DesignValidationError[] =>
-  rejectMembershipSections(spec, `does not apply to ${name}, which has only one node`);
+  spec.nodes > 1 ? [] : rejectMembershipSections(spec, `does not apply to ${name}, which has only one node`);
 
 /** Rejects `network:`, `quorum:` and `fencing:` in a design that fails over by site. */
 export const rejectQuorumSetupAcrossSites = (spec: ClusterSpec, name: string): DesignValidationError[] =>

@@ -16,6 +16,8 @@ import { withRecommendation } from "../study/compare/recommendDesign.js";
 import type { DesignFromOverridesFn, SizedDesigns, WorkloadRequest } from "../study/compare/sizeForEqualWorkload.js";
 import { sizeForEqualWorkload } from "../study/compare/sizeForEqualWorkload.js";
 import type { ScenarioWithDesign } from "../study/design/scenarioWithDesign.js";
+import { leadToSameComparison } from "../study/droppedValues/leadToSameResult.js";
+import { withdrawWarnings } from "../study/droppedValues/probeSuspects.js";
 import { reportDroppedValues } from "../study/droppedValues/reportDroppedValues.js";
 import { isOutOfTime, type SolverRunOptions } from "../study/method/solverRunOptions.js";
 import type { JobOutcome } from "./jobOutcome.js";
@@ -87,7 +89,11 @@ export function compareJob(
     extent,
     measureServerFailure: (cluster, run) => (isOutOfTime(solver) ? undefined : measureServerFailure(cluster, run)),
   });
-  const results = reportDroppedValues(contenders, compared.results);
+  const results = reportDroppedValues(contenders, compared.results, leadToSameComparison).map((one) => ({
+    ...one,
+    // The sizing for equal work reads this key, and sets it too.
+    warnings: withdrawWarnings(one.warnings, ["service.need"]),
+  }));
   const result = { formatVersion: "1.0", ...withRecommendation({ ...compared, results }) };
   const areTargetsMet = listFailingDesigns(listComparedDesigns(result)).length === 0;
   return { kind: "comparison", result, areTargetsMet };

@@ -68,7 +68,10 @@ function chooseDesigns(question: CompareQuestion, services: number | undefined):
   const { nodes, architecture: _, ...others } = overrides;
   const stated = peekStatedDesign(scenario);
   const workload = { services, nodes: nodes ?? stated.nodes?.toString(), architecture: stated.architecture };
-  const ofOneNode = filterOverrides(others, (path) => !OF_PEERS.includes(path.split(".")[0]!));
+  const ofOneNode = filterOverrides(
+    others,
+    (path) => path !== "service.spares" && !OF_PEERS.includes(path.split(".")[0]!),
+  );
   const statedOfPeers = OF_PEERS.filter((key) => key in peekStatedScenario(scenario));
   const build = (sizing: ScenarioOverrides) =>
     resolveVariant(scenario, {

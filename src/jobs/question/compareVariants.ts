@@ -1,16 +1,17 @@
 // The designs that lists of platforms, sizes, spares and places ask for, each named by what tells it apart.
 
 import { USUAL_IN_PLACES } from "../../architectures/commonChoices.js";
+import { findArchitecture } from "../../architectures/registry.js";
 import {
   catchInputProblems,
   createInputError,
   runStepsCollectingProblems,
 } from "../../input/diagnostics/inputError.js";
 import { flattenAndDropFalsy, formatCountWithNoun, joinWithAnd } from "../../input/format/wordingHelpers.js";
-import { unique } from "../../kernel/collections.js";
+import { groupBy, unique } from "../../kernel/collections.js";
 import { findProduct } from "../../platforms/products.js";
 import type { DesignPlaces } from "../../results/comparisonResultSchema.js";
-import type { ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
+import { filterOverrides, type ScenarioOverrides } from "../../scenario/commandLineOverrides.js";
 import { toScenarioFields } from "../../scenario/scenarioFields.js";
 import { nameOverride } from "../../scenario/statedInputs.js";
 import { countCopiesForEqualWorkload } from "../../study/compare/clusterCountForWorkload.js";
@@ -138,10 +139,18 @@ function listDesigns(
     sizes.map((size) => ({ nodes: size })),
     split(spares).map((count) => ({ "service.spares": count })),
   ];
-  return axes
+  const all = axes
     .filter((axis) => axis.length > 0)
-    .reduce((all, axis) => all.flatMap((variant) => axis.map((value) => ({ ...value, ...variant }))), [shared]);
+    .reduce((some, axis) => some.flatMap((variant) => axis.map((value) => ({ ...value, ...variant }))), [shared]);
+  if (designs.length < 2) return all;
+  return [...groupBy(all.map(omitSizeOfOneServer), (one) => JSON.stringify(one)).values()].map(([first]) => first!);
 }
+
+/** The sizes and the spares of a list are for the designs that can have them. */
+const omitSizeOfOneServer = (design: ScenarioOverrides): ScenarioOverrides =>
+  findArchitecture(design.architecture ?? "")?.defaultNodes === 1
+    ? filterOverrides(design, (path) => path !== "nodes" && path !== "service.spares")
+    : design;
 
 /** Sizes each variant for the same work, with a server in each of its places, and to survive the loss of one of those. */
 function sizeVariants(scenario: StatedScenario, variants: readonly Variant[], services = 1): CompareRequest {
@@ -219,8 +228,8 @@ function nameVariants(request: CompareRequest, variants: readonly Variant[]): Co
     );
     const sized = flattenAndDropFalsy(
       design.join(" on "),
-      differ("nodes") && formatCountWithNoun(Number(nodes), "node"),
-      differ("service.spares") && formatCountWithNoun(Number(spares), "spare"),
+      differ("nodes") && nodes !== undefined && formatCountWithNoun(Number(nodes), "node"),
+      differ("service.spares") && spares !== undefined && formatCountWithNoun(Number(spares), "spare"),
     ).join(", ");
     return flattenAndDropFalsy(sized, placement).join(" in ");
   });

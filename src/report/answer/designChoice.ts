@@ -170,8 +170,9 @@ function describeRival(
   const getCost = createCostGetter([choice, ...others]);
   if (!getCost || others.length === 0) return undefined;
   const rival = findLeastDown(others);
-  const relation = relateDowntime(comparison, rival, choice);
   const [theirs, own] = [rival, choice].map(formatDecidingDowntime);
+  const found = relateDowntime(comparison, rival, choice);
+  const relation = theirs === own && found !== "unclear" ? "matches" : found;
   const cost = `costs ${describeCostRatio(getCost(rival), getCost(choice))}`;
   const isDearer = getCost(rival) > getCost(choice);
   if (relation === "less")

@@ -196,7 +196,7 @@ export function buildSurvivalAnswer(result: SurvivalResult): Answer {
           .filter(({ wouldMiss }) => wouldMiss)
           .map(
             (row) =>
-              `${row.name} alone would miss the ${joinWithAnd(row.wouldMiss!.map((one) => one.toUpperCase()))}, but enough of all ${nameIncidents(row)} meet it.`,
+              `The row "${row.name}" is over the ${joinWithAnd(row.wouldMiss!.map((one) => one.toUpperCase()))}, but is too rare among all ${nameIncidents(row)} to miss it.`,
           ),
         rows.some(({ fault, unknown, outcome }) => fault === "storage" && unknown && outcome !== "not-modeled") &&
           say`The storage is not described.${advice` To time it, give its kind, as with ${flag("--storage", "san")}.`}`,

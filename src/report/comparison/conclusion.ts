@@ -86,9 +86,9 @@ export function describeDowntimeAndCost(
 }
 
 function describeRelation(relation: DowntimeRelation, subject: ComparedDesign, rival: ComparedDesign): string {
-  if (relation === "matches") return `matches ${rival.name} on downtime`;
   if (relation === "unclear") return `shows no significant difference in downtime from ${rival.name}`;
   const [own, other] = [subject, rival].map(formatDecidingDowntime);
+  if (relation === "matches" || own === other) return `matches ${rival.name} on downtime`;
   return `has ${relation} downtime than ${rival.name} (${own} vs ${other} a year)`;
 }
 

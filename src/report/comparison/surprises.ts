@@ -24,16 +24,15 @@ export function listTiedDesigns(choice: ComparedDesign, others: readonly Compare
   });
 }
 
-/** Returns the downtime of one service by its cause. */
-const listCauses = ({ source, perService, assessment }: ComparedDesign, scope: DowntimeScope): Map<string, number> =>
-  new Map([
-    ...Object.entries("downtimeByOrigin" in source ? source.downtimeByOrigin : {}).map(
-      ([origin, { mean }]) => [origin, (mean ?? 0) / perService.services] as const,
-    ),
-    ...assessment.causes
-      .filter((cause) => isWithinScope(cause.scope, scope))
-      .map(({ cause, downtimePerYear }) => [cause, downtimePerYear] as const),
-  ]);
+/** Returns the downtime of one service in a scope by its cause. A simulation may have included causes of a wider one. */
+function listCauses({ source, perService, assessment }: ComparedDesign, scope: DowntimeScope): Map<string, number> {
+  const origins = Object.entries("downtimeByOrigin" in source ? source.downtimeByOrigin : {});
+  const causes = new Map(origins.map(([origin, { mean }]) => [origin, (mean ?? 0) / perService.services]));
+  for (const { cause, scope: from, downtimePerYear } of assessment.causes)
+    if (isWithinScope(from, scope)) causes.set(cause, downtimePerYear);
+    else causes.delete(cause);
+  return causes;
+}
 
 const REASONS: Readonly<Record<string, string>> = {
   replication: "writes wait for a failed replica",
@@ -42,6 +41,18 @@ const REASONS: Readonly<Record<string, string>> = {
   application: "a crashed process takes longer to replace",
   storage: "its storage can fail",
 };
+
+const SERVER_CAUSES: readonly string[] = ["hardware", "os", "application"];
+
+const getServerTime = ({ purchase: { recovery } }: ComparedDesign): number =>
+  recovery?.serverFailure?.recoveryTime ?? recovery?.failoverTime ?? Number.POSITIVE_INFINITY;
+
+/** Words the cause that adds most to the downtime of a design. The table may show that its usual failover is the quicker one. */
+function explainCause(cause: string, design: ComparedDesign, choice: ComparedDesign): string {
+  if (SERVER_CAUSES.includes(cause) && getServerTime(design) < getServerTime(choice))
+    return "its failovers, although usually quicker, are more frequent or now and then slow";
+  return REASONS[cause] ?? `of ${formatCauseLabel(cause).replace(/ outages$/, "")} outages`;
+}
 
 /** The most designs that one sentence explains. */
 const MAX_EXPLAINED = 2;
@@ -76,7 +87,7 @@ export function explainDearerButWorse(
       name: other.name,
       column: scopes.indexOf(scope),
       isOffset,
-      reason: REASONS[cause] ?? `of ${formatCauseLabel(cause).replace(/ outages$/, "")} outages`,
+      reason: explainCause(cause, other, choice),
     };
   });
   const shown = clauses.toSorted((a, b) => a.column - b.column).slice(0, MAX_EXPLAINED);

@@ -169,7 +169,9 @@ function sizeDesign(given: ScenarioWithDesign, work: Workload, resolve: DesignFr
     return "problems" in query ? undefined : query;
   };
   if (!given.design.model.services.marked) return sizeSharing(given, work, resize) ?? withCopies(given);
-  if (work.nodes !== undefined) return withCopies(given);
+  // A design that cannot have the requested nodes stands in with its usual size, which may be for other work.
+  const standsIn = Number.isInteger(Number(work.nodes)) && Number(work.nodes) !== given.scenario.spec.nodes;
+  if (work.nodes !== undefined && !standsIn) return withCopies(given);
   const { defaultNodes, failsOver, standbysFollow, placesPods } = findArchitecture(architecture)!;
   if (placesPods) return withCopies(resize({ "pods.count": `${work.services}` }) ?? given);
   const spareNodes = given.scenario.spec.nodes - given.design.model.services.count;

@@ -12,7 +12,7 @@ import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
 import { withRoughPlatformTiming } from "../platform/platformFaultTiming.js";
 import { buildStackClusterDesigns } from "../stack/buildStackClusterDesigns.js";
 import { isServerOutageTime } from "./explainDroppedValues.js";
-import { leadToSameResult } from "./leadToSameResult.js";
+import { leadToSameResult, type ResultComparison } from "./leadToSameResult.js";
 import { hasEffect, omitField } from "./probeSuspects.js";
 
 /** The keys that say what is evaluated and how, the targets, and what a shorthand adds. Their use is not in question. */
@@ -78,7 +78,10 @@ export function tryAlternatives(
 }
 
 /** Creates the function that finds out whether a scenario's result depends on one of its values. */
-export function createValueProbe(findSource: () => ScenarioSource | undefined): ValueProbe {
+export function createValueProbe(
+  findSource: () => ScenarioSource | undefined,
+  areSame: ResultComparison = leadToSameResult,
+): ValueProbe {
   const getFound = lazily(() => ({ source: findSource() }));
   const getSource = (): ScenarioSource | undefined => getFound().source;
   const getBase = memoize((isRough: boolean) => build(getSource()!.withDocument(getSource()!.document), isRough));
@@ -98,7 +101,7 @@ export function createValueProbe(findSource: () => ScenarioSource | undefined): 
       const compared =
         platform && path[0] === "mttr" ? { ...other, scenario: { ...other.scenario, repairPrices } } : other;
       // Such a time is meant for the failure of a server, so an effect on partitions alone is no use of it.
-      return leadToSameResult(base, compared, isServerOutageTime(stated));
+      return areSame(base, compared, isServerOutageTime(stated));
     });
   };
   const known = new Map<string, ValueUse>();
@@ -110,13 +113,17 @@ export function createValueProbe(findSource: () => ScenarioSource | undefined): 
 }
 
 /** Checks whether the model, the bill or a verdict of a scenario depends on a field that a reason suspects. */
-export function dependsOnSuspect(subject: ComparedScenario, field: string): boolean {
+export function dependsOnSuspect(
+  subject: ComparedScenario,
+  field: string,
+  areSame: ResultComparison = leadToSameResult,
+): boolean {
   const source = findScenarioSource(subject.scenario);
   const base = source && build(source.withDocument(source.document), false);
   if (!source || typeof base !== "object") return false;
   const isSame = (document: unknown): boolean | undefined => {
     const other = build(source.withDocument(document), false);
-    return typeof other === "object" ? leadToSameResult(base, other, false) : undefined;
+    return typeof other === "object" ? areSame(base, other, false) : undefined;
   };
   const isSameWithout = (omitsEmptyBlocks: boolean): boolean | undefined =>
     isSame(omitField(source.document, field.split("."), omitsEmptyBlocks));

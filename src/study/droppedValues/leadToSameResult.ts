@@ -16,6 +16,8 @@ import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { replaceSpecAndReapplyPlatform } from "../environment/removeEnvironmentOutages.js";
 import { type Measurement, measureDesign } from "../measureDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../method/solverRunOptions.js";
+import { assessSiteLoss } from "../siteLoss/assessSiteLoss.js";
+import { findWidestLostPlace } from "../siteLoss/planRecovery.js";
 import { findClusterInEnvironment, type ServiceStackWithDesigns } from "../stack/clusterDesignsAndDomains.js";
 import { getPoolFailures, listWorkloadFailures } from "../stack/pools/poolAnalysis.js";
 import { listStackCosts } from "../stack/stackCost.js";
@@ -176,3 +178,16 @@ export function leadToSameResult(
   if (isCluster(base)) return isCluster(other) && areClustersAlike(base, other, ignoresEnvironment);
   return !isCluster(other) && areStacksAlike(base, other);
 }
+
+/** A check of whether two scenarios have the same result. */
+export type ResultComparison = typeof leadToSameResult;
+
+const recoverAlike = compareBy((cluster: ScenarioWithDesign) => {
+  const { recoveryTime, dataLoss } = assessSiteLoss(cluster, findWidestLostPlace(cluster.scenario));
+  return [recoveryTime, dataLoss];
+});
+
+/** Also compares the recovery from a lost site, which a comparison shows whether or not anything is asked about it. */
+export const leadToSameComparison: ResultComparison = (base, other, ignoresEnvironment) =>
+  leadToSameResult(base, other, ignoresEnvironment) &&
+  (ignoresEnvironment || !isCluster(base) || !isCluster(other) || recoverAlike(base, other));

@@ -21,6 +21,7 @@ import {
   selectExaminedValues,
 } from "./droppedValues.js";
 import { explainDroppedValues, isServerOutageTime, listObjectivesMissedBy } from "./explainDroppedValues.js";
+import { leadToSameResult, type ResultComparison } from "./leadToSameResult.js";
 import { listSuspects, withdrawWarnings } from "./probeSuspects.js";
 
 /** Each value of a stack takes rebuilding all its services. Beyond the values of flags, this many are rebuilt. */
@@ -52,13 +53,14 @@ function listValues({ scenario }: ComparedScenario): StatedValue[] {
 function confirmSuspects<Result extends ClusterOrStackResult | StackResult>(
   subjects: readonly ComparedScenario[],
   results: readonly Result[],
+  areSame: ResultComparison,
 ): Result[] {
   const step = Math.ceil(subjects.length / MAX_DESIGNS);
   const suspects = results.map(({ warnings }) => listSuspects(warnings));
   const used = unique(suspects.flat()).filter((field) =>
     subjects
       .filter((_, i) => suspects[i]!.includes(field))
-      .some((subject, i) => i % step === 0 && dependsOnSuspect(subject, field)),
+      .some((subject, i) => i % step === 0 && dependsOnSuspect(subject, field, areSame)),
   );
   if (used.length === 0) return [...results];
   return results.map((result, i) => {
@@ -76,9 +78,10 @@ function confirmSuspects<Result extends ClusterOrStackResult | StackResult>(
 export function reportDroppedValues<Result extends ClusterOrStackResult | StackResult>(
   subjects: readonly ComparedScenario[],
   results: readonly Result[],
+  areSame: ResultComparison = leadToSameResult,
 ): Result[] {
-  const probes = subjects.map(({ scenario }) => createValueProbe(() => findScenarioSource(scenario)));
-  return confirmSuspects(subjects, results).map((result, i) => {
+  const probes = subjects.map(({ scenario }) => createValueProbe(() => findScenarioSource(scenario), areSame));
+  return confirmSuspects(subjects, results, areSame).map((result, i) => {
     const { scenario } = subjects[i]!;
     const isDecisive = (value: StatedValue): boolean =>
       listObjectivesMissedBy(value, scenario).some((objective) => isObjectiveMet(result.assessment, objective));
