@@ -33,14 +33,20 @@ const SUGGESTED_FIELD_PATHS: Readonly<Record<string, string>> = {
   architecture: "architecture",
   nodes: "nodes",
   max: "needs.sites.max",
+  demand: "service.demand",
+  capacityPerNode: "service.capacityPerNode",
 };
 
-/** Rewrites a suggestion for a file as a flag: `nodes: 3` becomes `--nodes 3`. */
+/** Rewrites a suggestion for a file as flags: `nodes: 3` becomes `--nodes 3`, and so does each key of one block. */
 export function rewriteYamlHintAsCliFlag(suggestion: string): string {
-  const [, field = "", value] = /^(\w+): (.+)$/.exec(suggestion) ?? [];
-  return Object.hasOwn(SUGGESTED_FIELD_PATHS, field)
-    ? `${getCliFlagForField(SUGGESTED_FIELD_PATHS[field]!)} ${value}`
-    : suggestion;
+  const lines = /^\w+: \{(.+)\}$/.exec(suggestion)?.[1]?.split(", ") ?? [suggestion];
+  const flags = lines.map((line) => {
+    const [, field = "", value] = /^(\w+): (.+)$/.exec(line) ?? [];
+    return (
+      Object.hasOwn(SUGGESTED_FIELD_PATHS, field) && `${getCliFlagForField(SUGGESTED_FIELD_PATHS[field]!)} ${value}`
+    );
+  });
+  return flags.every(Boolean) ? flags.join(" ") : suggestion;
 }
 
 /** A document with overrides. */

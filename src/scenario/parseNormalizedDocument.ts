@@ -35,7 +35,7 @@ import {
 import { warnOfOrdinaryRepairs } from "./gpuJob/gpuFailures.js";
 import { expandNodeShorthand, listReplacedFailureModes } from "./nodeShorthand.js";
 import { completePriceList } from "./overrides/completePriceList.js";
-import { getFlagOfOverride, getFlagOfRespelled } from "./overrides/flaggedFields.js";
+import { getFlagOfOverride, getFlagOfRespelled, SET_FLAG } from "./overrides/flaggedFields.js";
 import { resolveOverrideKeys } from "./overrides/resolveKeys.js";
 import { parseScenarioYaml } from "./parseYamlWithinLimits.js";
 import { sharePricesWithAlternatives } from "./prices/alternativeLists.js";
@@ -122,10 +122,12 @@ export function parseAndNormalizeScenario(
       return { ...locate({ ...finding, path: file.sourcePath(expanded.sourcePath(rawPath)) }), value };
 
     const suggestion = finding.suggestion === undefined ? undefined : rewriteYamlHintAsCliFlag(finding.suggestion);
-    const path = formatFieldPath(toOverrideSpelling(finding.path, flag, spellings.get(flag)));
+    const name = spellings.has(flag) ? getFlagOfRespelled(flag, spellings.get(flag)!) : getFlagOfOverride(flag);
+    // Whoever typed a flag has not named the block around its field.
+    const isAboutBlock = name !== SET_FLAG && finding.path.length < resolveOverridePath(flag).field.length;
     return {
-      file: spellings.has(flag) ? getFlagOfRespelled(flag, spellings.get(flag)!) : getFlagOfOverride(flag),
-      path,
+      file: name,
+      path: isAboutBlock ? flag : formatFieldPath(toOverrideSpelling(finding.path, flag, spellings.get(flag))),
       value,
       ...toProblemText(getProblemMessage(finding), suggestion),
     };

@@ -20,6 +20,7 @@ import { formatNumber } from "../input/format/numbers.js";
 import { formatCountWithNoun } from "../input/format/wordingHelpers.js";
 import { listPresetNames, type PresetCatalog } from "../input/presets/catalog.js";
 import { createPresetDefaultsTracker } from "../input/presets/defaultsTracker.js";
+import { formatForInput } from "../input/units/parseNumber.js";
 import { YEAR } from "../input/units/timeConstants.js";
 import { sum } from "../kernel/collections.js";
 import type { ClusterSize } from "../platforms/clusterRules/clusterSize.js";
@@ -261,11 +262,13 @@ function checkNodeCounts(raw: RawScenario): ValidationFinding[] {
 
 function checkLoad({ service, pattern }: RawScenario, nodes: number | undefined): ValidationFinding[] {
   const { demand, capacityPerNode, minimum = 1 } = service ?? {};
-  const requires = (field: string, partner: string): ValidationFinding[] => [
-    { path: ["service", field], message: `also requires service.${partner}, in the same unit` },
+  const requires = (field: string, partner: string, example: string): ValidationFinding[] => [
+    { path: ["service", field], message: `also requires ${partner}; add it in the same unit`, example },
   ];
-  if (demand !== undefined && capacityPerNode === undefined) return requires("demand", "capacityPerNode");
-  if (demand === undefined && capacityPerNode !== undefined) return requires("capacityPerNode", "demand");
+  if (demand !== undefined && capacityPerNode === undefined)
+    return requires("demand", "the capacity of a node", `capacityPerNode: ${formatForInput(demand)}/s`);
+  if (demand === undefined && capacityPerNode !== undefined)
+    return requires("capacityPerNode", "the demand", `demand: ${formatForInput(capacityPerNode)}/s`);
   if (demand === undefined || capacityPerNode === undefined || nodes === undefined) return [];
   if (demand === 0) return [{ path: ["service", "demand"], message: "must be greater than zero" }];
   if (nodes * capacityPerNode >= minimum * demand) return [];

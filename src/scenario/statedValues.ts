@@ -61,6 +61,13 @@ function listAlternatives(
   return isTime && "value" in parseDuration(String(value)) ? [...scaled, LONG_TIMES] : scaled;
 }
 
+/** Names the flag that sets a value and, if that takes a block, the key in it: "--fencing action". */
+function nameWithinOverride(path: readonly string[], override: string, spelling: string | undefined): string {
+  const name = nameOverride(override, spelling);
+  const keys = path.slice(resolveOverridePath(override).field.length);
+  return keys.length === 0 ? name : `${name}${name.includes(" ") ? "." : " "}${keys.join(".")}`;
+}
+
 /** Lists the values of a document, in its order. */
 export function listStatedValues({
   data,
@@ -81,9 +88,8 @@ export function listStatedValues({
       .filter((list) => list.length > 0);
     if (alternatives.length === 0) return [];
     const flag = findOverrideForPath(path, overrides);
-    const isWholeFlag = flag !== undefined && resolveOverridePath(flag).field.length === path.length;
     const inFile = formatFieldPath(path.map((key) => (/^\d+$/.test(key) ? Number(key) : key)));
-    const name = isWholeFlag ? nameOverride(flag, spellings.get(flag)) : inFile;
+    const name = flag === undefined ? inFile : nameWithinOverride(path, flag, spellings.get(flag));
     return [{ path, value, name, isFlag: flag !== undefined, alternatives }];
   };
   return visit(data, [scenarioSchema], []);

@@ -353,7 +353,7 @@ describe("errors are reported with a source location and a fix", () => {
     [
       "demand without capacity",
       `${n1}service: {demand: 100/s}`,
-      "x.yaml:3:19 service.demand: also requires service.capacityPerNode",
+      "x.yaml:3:19 service.demand: also requires the capacity of a node",
       "",
     ],
     [

@@ -95,10 +95,8 @@ export const jobCheckpointsSection = defineScenarioSection({
       const takes = raw.takes ?? defaults.seconds("checkpoints.takes", "training.takes");
       return [...checkInterval(raw, takes), ...checkWriteTimes(raw, takes)];
     }
-    const message = "has no effect unless all nodes run a single job";
-    return [
-      { path: ["checkpoints"], message, suggestion: `architecture: ${listDesigns(runsSingleJob)[0]}`, at: "key" },
-    ];
+    const message = `has no effect unless all nodes run a single job, as in the architecture ${listDesigns(runsSingleJob)[0]}; remove it`;
+    return [{ path: ["checkpoints"], message, at: "key" }];
   },
   delays: ({ checkpoints: spec }: SpecFields) => (spec ? [spec.restart] : []),
   memorySpan: ({ checkpoints: spec }: SpecFields) => (spec && maxUnsavedWork(spec)) ?? 0,

@@ -54,8 +54,8 @@ export const stragglersSection = defineScenarioSection({
   },
   findings({ stragglers: raw }: Document, { design, listDesigns }): ValidationFinding[] {
     if (raw === undefined || runsSingleJob(design)) return [];
-    const message = "has no effect unless all nodes run a single job";
-    return [{ path: ["stragglers"], message, suggestion: `architecture: ${listDesigns(runsSingleJob)[0]}`, at: "key" }];
+    const message = `has no effect unless all nodes run a single job, as in the architecture ${listDesigns(runsSingleJob)[0]}; remove it`;
+    return [{ path: ["stragglers"], message, at: "key" }];
   },
   delays: ({ stragglers: spec }: SpecFields) => (spec ? [spec.found, spec.repair] : []),
   lifetimes: ({ stragglers: spec }: SpecFields) => (spec ? [spec.every] : []),

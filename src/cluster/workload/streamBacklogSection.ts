@@ -58,6 +58,6 @@ function hasStandbyWithoutCopy(
  */
 export function checkDemandIsSet(section: string, raw: unknown, service: Document["service"]): ValidationFinding[] {
   if (raw === undefined || service?.demand !== undefined) return [];
-  const message = "requires service.demand and service.capacityPerNode";
+  const message = "requires a load; state the demand and the capacity of a node";
   return [{ path: [section], message, example: "service: {demand: 700/s, capacityPerNode: 1000/s}", at: "key" }];
 }

@@ -31,8 +31,14 @@ export function parseLoadPurchaseOptions(options: LoadPurchaseOptions, exchangeR
   const { models, owned, license, powerPrice } = request;
   if (models.length > 1)
     throw createInputError("--host", "can be given only once for a load, whose capacity per node is that of one model");
-  if (!models[0]?.price && (models[0] ?? license?.stated[0] ?? powerPrice))
+  if (models[0] && !models[0].price)
     throw createInputError("--host", "needs the price of a node, which replaces the price list", "price=$8k");
+  if (!models[0] && (license?.stated[0] ?? powerPrice))
+    throw createInputError(
+      powerPrice ? "--power-price" : "--license",
+      "applies to a load only if you describe its nodes",
+      "--host 'cores=16,power=450W,price=$8k'",
+    );
   if (license?.stated.some(({ per }) => per === "core") && !models[0]!.cores)
     throw createInputError("--host", "needs the cores of a node, for the license", "cores=16,price=$8k");
   if (owned === "all") throw createInputError("--owned", "must be a number of nodes for a load", "4");

@@ -182,7 +182,7 @@ describe("a demand pattern that has no effect or is not fully modeled", () => {
       all(`service: {demand: 1/s, capacityPerNode: 1/s}\npattern: {months: ${formatShares(Array(12).fill(0))}}`),
     ).toContain("must have at least one value above 0");
     expect(all(`service: {demand: 5/s, capacityPerNode: 1/s}\n${hours}`)).toContain("be down at every peak");
-    expect(all(hours)).toContain("pattern: requires service.demand");
+    expect(all(hours)).toContain("pattern: requires a load");
   });
 });
 

@@ -220,11 +220,11 @@ requests: {takes: 10ms, p99: 100ms}`;
 
 describe("an invalid workload", () => {
   it.each([
-    ["stream: {}", "stream: requires service.demand"],
-    ["requests: {takes: 1s}", "requests: requires service.demand"],
+    ["stream: {}", "stream: requires a load"],
+    ["requests: {takes: 1s}", "requests: requires a load"],
     ["service: {demand: 1/s, capacityPerNode: 2/s}\nrequests: {takes: 1ms}", "less than one request in progress"],
     ["service: {demand: 1/s, capacityPerNode: 1000/s}\nrequests: {takes: 1d}", "more than the queueing model supports"],
-    ["pattern: {growth: 10%}", "pattern: requires service.demand"],
+    ["pattern: {growth: 10%}", "pattern: requires a load"],
     ["pattern: {hours: [1, 1]}", "pattern.hours: needs at least 24"],
     ["horizon: 10000y\nstream: {}\npattern: {growth: 10%}", "too long to simulate hour by hour"],
     ["batch: {takes: 3h, deadline: 2h}", "is longer than the deadline"],
