@@ -17,6 +17,8 @@ const LAWS_OF_JSON = [checkDenyingWarnings, checkFaultTables, checkLossCurve];
 const LAWS_OF_SCREEN_AND_BILL = [checkBillTotal, checkShortAnswer, checkTickedFigures];
 
 function readTargets(args: readonly string[]): Targets {
+  // The rows of a table have targets of their own.
+  if (args.includes("applications.csv")) return {};
   const read = (flag: string) => (args.includes(flag) ? args[args.indexOf(flag) + 1] : undefined);
   const [rto, rpo, availability] = ["--rto", "--rpo", "--availability"].map(read);
   return {

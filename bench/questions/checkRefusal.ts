@@ -1,9 +1,8 @@
 // What a refusal owes its reader: it speaks of the flags that they typed, and its hint works.
 import { listFlagNames } from "../../src/cli/flags/flagAliases.js";
 import { unique } from "../../src/kernel/collections.js";
-import { splitCommand } from "../../test/corpus/questions.js";
 import { formatArgs } from "./drawQuestion.js";
-import type { LimitedRun } from "./runLimited.js";
+import { pasteHint, type RunCommand } from "./pasteHint.js";
 
 const listFlags = (text: string): string[] => text.match(/(?<![\w-])--[a-z][a-z\d-]*/g) ?? [];
 
@@ -26,19 +25,9 @@ function listUntyped(message: string, args: readonly string[]): string[] {
   ]);
 }
 
-/** Returns the arguments with a hint pasted in. A hint is a whole command, some flags, or a value for the message's flag. */
-function pasteHint(hint: string, subject: string, args: readonly string[]): string[] {
-  const words = splitCommand(hint);
-  if (words[0] === "hasim") return words.slice(1);
-  const added = words[0].startsWith("--") ? words : [subject, hint];
-  const isReplaced = (word = "") => word.startsWith("--") && added.includes(word);
-  const kept = args.filter((word, i) => !isReplaced(word) && (word.startsWith("--") || !isReplaced(args[i - 1])));
-  return [...kept, ...added];
-}
-
 /** Pastes the hint of a message. It works if the command is then answered, or refused only for other flags. */
-function checkHint(message: string, args: readonly string[], run: (args: string[]) => LimitedRun): string[] {
-  const hint = /; try "(.+)"$/.exec(message)?.[1];
+function checkHint(message: string, args: readonly string[], run: RunCommand): string[] {
+  const hint = (/; try "(.+)"$/.exec(message) ?? /\(such as (--.+)\)$/.exec(message))?.[1];
   if (hint === undefined) return [];
   const subject = readSubject(message);
   const pasted = pasteHint(hint, subject, args);
@@ -49,7 +38,7 @@ function checkHint(message: string, args: readonly string[], run: (args: string[
 }
 
 /** Lists the faults of the messages with which a command was refused. */
-export const checkRefusal = (stderr: string, args: readonly string[], run: (args: string[]) => LimitedRun): string[] =>
+export const checkRefusal = (stderr: string, args: readonly string[], run: RunCommand): string[] =>
   stderr
     .split("\n")
     .filter((line) => /^\S/.test(line) && !/^(warning|note)\b/i.test(line))

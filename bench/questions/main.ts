@@ -7,6 +7,7 @@ import { checkLaws } from "./checkLaws.js";
 import { checkRefusal } from "./checkRefusal.js";
 import { drawQuestion, formatArgs, type GeneratedQuestion } from "./drawQuestion.js";
 import { FRONT_ENDS, SAVED_QUESTION } from "./frontEnds.js";
+import { checkAnswerHints } from "./pasteHint.js";
 import { type LimitedRun, type Limits, runHasim } from "./runLimited.js";
 import { formatSummary, type Outcome } from "./summary.js";
 
@@ -50,10 +51,14 @@ async function examineAnswer(question: GeneratedQuestion, limits: Limits): Promi
   return { problems, frontEnds };
 }
 
-async function examine(question: GeneratedQuestion, { ending, stderr }: LimitedRun, limits: Limits): Promise<Findings> {
-  if (ending === "answered" && takeForLaws()) return examineAnswer(question, limits);
-  if (ending === "refused")
-    return { problems: checkRefusal(stderr, question.args, (args) => runHasim(args, limits)), frontEnds: [] };
+async function examine(question: GeneratedQuestion, screen: LimitedRun, limits: Limits): Promise<Findings> {
+  const { ending, stderr } = screen;
+  const run = (args: string[]) => runHasim(args, limits);
+  if (ending === "answered" && takeForLaws()) {
+    const { problems, frontEnds } = await examineAnswer(question, limits);
+    return { problems: [...problems, ...checkAnswerHints(screen, question.args, run)], frontEnds };
+  }
+  if (ending === "refused") return { problems: checkRefusal(stderr, question.args, run), frontEnds: [] };
   return { problems: ending === "crashed" ? [stderr] : [], frontEnds: [] };
 }
 

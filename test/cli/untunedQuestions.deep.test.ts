@@ -1,0 +1,130 @@
+// @module-tag deep
+// Plain questions with an unusual combination of flags. `npm run bench -- questions` generates more of them.
+import { describe, expect, it } from "vitest";
+import { splitCommand } from "../corpus/questions.js";
+import { runHasim } from "./runCli.js";
+
+const run = (command: string) => runHasim(splitCommand(command));
+const readJson = async (command: string) => JSON.parse((await run(`${command} --json`)).stdout);
+const readAnswer = async (command: string) => JSON.parse((await run(`${command} --format answer`)).stdout);
+const readScreen = async (command: string) => (await run(command)).stdout.replace(/\s+/g, " ");
+const listCodes = ({ warnings }) => warnings.map(({ code }) => code);
+
+describe("a verdict", () => {
+  it.each(["episodes", "rare-event"])("on an RTO leaves out negligible outages, by %s", async (method) => {
+    const answer = await readAnswer(`run --arch orchestrated --rto 5m --method ${method}`);
+    expect(answer.serverFails.recoverySeconds).toBeLessThan(5);
+    expect(answer.verdict).toBe("met");
+  });
+
+  it.each([
+    ["--rpo 1h", "inconclusive"],
+    ["--rpo 1h,network=any", "met"],
+    ["--rpo 1h --scope cluster", "met"],
+  ])("on an RPO needs the loss in a split brain: %s", async (flags, verdict) => {
+    expect((await readAnswer(`run --platform kubernetes ${flags}`)).verdict).toBe(verdict);
+  });
+
+  it.each([
+    ["etcd", 2, "missed"],
+    ["galera", 2, "missed"],
+    ["etcd", 3, "met"],
+    ["haproxy", 2, "met"],
+  ])("on the size of %s in %i zones needs a quorum without one of them", async (platform, zones, verdict) => {
+    const load = "--demand 400/s --capacity-per-node 500/s";
+    expect((await readAnswer(`capacity ${load} --platform ${platform} --zones ${zones}`)).verdict).toBe(verdict);
+  });
+});
+
+describe("the size for a small load", () => {
+  it.each([
+    ["--platform etcd", 3],
+    ["--platform etcd --spares 2", 5],
+    ["--platform etcd --zones 3", 3],
+    ["--platform kafka", 4],
+    ["--platform haproxy", 2],
+  ])("keeps its quorum after a failure: %s", async (flags, servers) => {
+    expect((await readAnswer(`capacity --demand 400/s --capacity-per-node 500/s ${flags}`)).servers).toBe(servers);
+  });
+});
+
+it("does not blame the cluster for a target that its brief simulation cannot confirm", async () => {
+  const load = "--demand 20000/s --capacity-per-node 300/s --stalls 5s/week";
+  const { outOfReach } = await readJson(`capacity ${load} --availability 99.99%`);
+  expect(outOfReach.phase).toBeUndefined();
+});
+
+describe("a plan", () => {
+  it("elects no lagging member of Patroni without consent", async () => {
+    const answer = await readAnswer("plan --availability 99.99% --nodes 3 --platform patroni --prices cloud");
+    expect(answer.serverFails.dataLossSeconds).toBe(0);
+  });
+
+  it("does not compare with a single broker that can never work", async () => {
+    const { rows } = await readAnswer("plan --platform kafka --downtime-cost $30000/h");
+    expect(Math.max(...rows.map(({ totalPerYear }) => totalPerYear))).toBeLessThan(1e6);
+  });
+
+  it("takes --rto-at without a platform", async () => {
+    expect((await run("plan --rto 5m --rto-at server")).code).toBe(0);
+  });
+
+  it.each([
+    ["--rpo 0s --regions 2", true],
+    ["--rto 4h --mtbf 1y --zones 2", false],
+  ])("says that the site is not covered unless it is judged: %s", async (flags, isOpen) => {
+    const screen = await readScreen(`plan ${flags}`);
+    expect(screen).toContain("Not covered by the RTO and RPO:");
+    expect(screen.includes("Not covered by the RTO and RPO: site loss")).toBe(isOpen);
+  });
+});
+
+describe("a comparison", () => {
+  it.each(["--nodes 3", "--spares 1", "--nodes 4,6"])("takes a single server beside %s", async (flags) => {
+    const { rows } = await readAnswer(`compare --arch single,n+1 ${flags}`);
+    expect(rows.filter(({ name }) => name.startsWith("single"))).toHaveLength(1);
+  });
+
+  it("sizes a design that cannot have the nodes for the same work", async () => {
+    const { rows } = await readAnswer("compare --arch single,n+1 --nodes 1");
+    expect(rows.map(({ servers }) => servers)).toEqual([1, 2]);
+  });
+
+  it("uses a restore rate that only the lost site depends on", async () => {
+    const ask = (rate: string) =>
+      readAnswer(`compare --arch active-active,quorum --data-size 50TB --restore-rate ${rate}`);
+    const slow = await ask("100MB/s");
+    const fast = await ask("1GB/s");
+    expect(fast.siteIsLost.recoverySeconds).toBeLessThan(slow.siteIsLost.recoverySeconds);
+    expect(listCodes(fast)).not.toContain("setting-without-effect");
+  });
+
+  it("does not warn of a key that it has set itself", async () => {
+    const screen = await readScreen("compare --arch active-active,quorum --platform galera --nodes 5");
+    expect(screen).toContain("Take ");
+    expect(screen).not.toContain("--need");
+  });
+
+  it("explains the downtime of a design's own failures by one of those", async () => {
+    const screen = await readScreen("compare --arch active-passive,n+1 --nodes 6 --downtime-cost $8000/h");
+    expect(screen).toContain("active-passive is down longer than n+1 because writes wait for a failed replica.");
+  });
+});
+
+describe("a message", () => {
+  it.each(["--demand 100/s", "--capacity-per-node 100/s", "--request-time 400ms"])(
+    "about %s names no key, and its hint works",
+    async (flags) => {
+      const { code, stderr } = await run(`run --arch active-active ${flags}`);
+      expect(code).toBe(2);
+      expect(stderr).toMatch(new RegExp(`^${flags.split(" ")[0]}: [^.]+\\(such as `));
+      const [, hint] = /\(such as (.+)\)/.exec(stderr);
+      expect((await run(`run --arch active-active ${flags} ${hint}`)).code).toBeLessThan(2);
+    },
+  );
+
+  it("about a key within a flag names that flag", async () => {
+    const { warnings } = await readJson("run --platform galera --fencing action=30s");
+    expect(warnings.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^--fencing action has no effect/));
+  });
+});
