@@ -68,7 +68,7 @@ const REFUSALS: [commandAndFlag: RegExp, reason: string][] = [
   [/^(run|plan|capacity) --checkpoint-/, "unless all nodes run a single job"],
   [/^(plan|capacity) --(overcommit|memory-overcommit|host-overhead|array-price)$/, "applies only to an inventory"],
   [/^plan --latency-p99$/, "requires demand"],
-  [/^(run|plan) --request-time$/, "service.demand"],
+  [/^(run|plan) --request-time$/, "requires a load"],
   [/^plan vms.csv --max-sites$/, "takes a second place"],
   [/^capacity --power-price$/, "only if you describe its nodes"],
   [/^capacity( vms.csv)? --regions$/, "sizes the cluster of one region"],
