@@ -37,9 +37,9 @@ const SUGGESTED_FIELD_PATHS: Readonly<Record<string, string>> = {
   capacityPerNode: "service.capacityPerNode",
 };
 
-/** Rewrites a suggestion for a file as flags: `nodes: 3` becomes `--nodes 3`, and so does each key of one block. */
+/** Rewrites a suggestion for a file as flags: `nodes: 3` becomes `--nodes 3`, and so does each of several keys. */
 export function rewriteYamlHintAsCliFlag(suggestion: string): string {
-  const lines = /^\w+: \{(.+)\}$/.exec(suggestion)?.[1]?.split(", ") ?? [suggestion];
+  const lines = (/^\w+: \{(.+)\}$/.exec(suggestion)?.[1] ?? suggestion).split(", ");
   const flags = lines.map((line) => {
     const [, field = "", value] = /^(\w+): (.+)$/.exec(line) ?? [];
     return (

@@ -123,6 +123,11 @@ describe("a message", () => {
     },
   );
 
+  it("gives an example of several keys as flags", async () => {
+    const { stderr } = await run("plan --latency-p99 200ms");
+    expect(stderr).toContain("(such as --demand 4000/s --capacity-per-node 1500/s)");
+  });
+
   it("about a key within a flag names that flag", async () => {
     const { warnings } = await readJson("run --platform galera --fencing action=30s");
     expect(warnings.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^--fencing action has no effect/));

@@ -67,7 +67,7 @@ const REFUSALS: [commandAndFlag: RegExp, reason: string][] = [
   [/^(run|plan|capacity) --need$/, "nodes must be up"],
   [/^(run|plan|capacity) --checkpoint-/, "unless all nodes run a single job"],
   [/^(plan|capacity) --(overcommit|memory-overcommit|host-overhead|array-price)$/, "applies only to an inventory"],
-  [/^plan --latency-p99$/, "requires demand"],
+  [/^plan --latency-p99$/, "requires a load"],
   [/^(run|plan) --request-time$/, "requires a load"],
   [/^plan vms.csv --max-sites$/, "takes a second place"],
   [/^capacity --power-price$/, "only if you describe its nodes"],

@@ -36,7 +36,7 @@ export function findImpossibleRequirements(raw: RawScenario): ValidationFinding[
     const { latencyP99 } = service;
     const hasLoad = (service.demand ?? stated?.demand) && (service.capacityPerNode ?? stated?.capacityPerNode);
     if (latencyP99 !== undefined && !hasLoad) {
-      const message = "depends on node utilization, so it requires demand and capacityPerNode";
+      const message = "depends on node utilization, so it requires a load; state the demand and the capacity of a node";
       findings.push({
         path: ["needs", "services", i, "latencyP99"],
         message,
