@@ -132,6 +132,7 @@ describe("the four jobs in Chromium", { tags: "chromium", timeout: 600_000 }, ()
     await marked.fill("$5000/h");
 
     await page.getByRole("tab", { name: "Simulate" }).click();
+    await waitForPlayback(page);
     await page.getByText("6min or 6months").waitFor();
     await marked.fill((await marked.inputValue()).replace("6m", "6months"));
     await findButton(page, "Open the scenario").click();

@@ -1,4 +1,5 @@
 import { activeTab } from "../state/activeTab.js";
+import { isChanging } from "../state/changeQueue.js";
 import { refusedText, retryRefusedText } from "../state/refusedText.js";
 import { FieldProblem } from "./parts/formFields.js";
 
@@ -16,6 +17,8 @@ export function RefusedScenario() {
         aria-describedby="refused-problem"
         aria-invalid="true"
         spellcheck={false}
+        // A change that is under way may replace the text.
+        readOnly={isChanging.value}
         rows={Math.min(16, text.split("\n").length)}
         value={text}
         onInput={(event) => edit(event.currentTarget.value)}
