@@ -48,7 +48,7 @@ describe("if no design fits", () => {
       /active-active: .* assumed to be stateful \(see --state stateless\)/,
     );
     expect(first(cachedPlan("needs: {}", { ...load, state: "stateful" }))).toMatch(
-      /active-active, .* the service is stateful/,
+      /active-active: the service is stateful/,
     );
   });
 
