@@ -26,7 +26,10 @@ export function rejectMembershipSections(
   );
 }
 
-/** Rejects `network:`, `quorum:` and `fencing:` in a single-node design. With more nodes, hasim may have added them for those. */
+/**
+ * Rejects `network:`, `quorum:` and `fencing:` in a single-node design. If it was given several nodes, these sections may be
+ * default safeguards, and the number of nodes is the error to report.
+ */
 export const rejectQuorumSetupOnOneNode = (spec: ClusterSpec, name: string): DesignValidationError[] =>
   spec.nodes > 1 ? [] : rejectMembershipSections(spec, `does not apply to ${name}, which has only one node`);
 

@@ -47,7 +47,7 @@ const SERVER_CAUSES: readonly string[] = ["hardware", "os", "application"];
 const getServerTime = ({ purchase: { recovery } }: ComparedDesign): number =>
   recovery?.serverFailure?.recoveryTime ?? recovery?.failoverTime ?? Number.POSITIVE_INFINITY;
 
-/** Words the cause that adds most to the downtime of a design. The table may show that its usual failover is the quicker one. */
+/** Describes the cause that adds most to the downtime of a design. The table may show that its usual failover is the quicker one. */
 function explainCause(cause: string, design: ComparedDesign, choice: ComparedDesign): string {
   if (SERVER_CAUSES.includes(cause) && getServerTime(design) < getServerTime(choice))
     return "its failovers, although usually quicker, are more frequent or now and then slow";

@@ -77,7 +77,7 @@ export function estimateByRareEventSimulation(
   return estimateFromRareEventRun(model, run, { ...RARE_EVENT_EFFORT, precision, level });
 }
 
-/** An event takes time in proportion to the cells of the world. This many events times cells take about a second. */
+/** The budget of work, in events times cells of the world, since an event costs time for each cell. It is about a second. */
 const MAX_WORK = 5e8;
 
 /**

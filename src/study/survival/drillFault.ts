@@ -39,7 +39,7 @@ const TRIALS = { usual: 1000, few: 200, fewest: 20 };
 const MAX_SMALL_CLUSTER = 10;
 /** So does a fault whose trials take more events than this on average, as when servers fence each other for hours. */
 const MAX_EVENTS_OF_SHORT_TRIAL = 50;
-/** The budget of the first trials, in events times nodes. Beyond it, as when hundreds of servers boot, the fewest have to do. */
+/** Sampling stops early at this many events times nodes, as when hundreds of servers boot, but not before `TRIALS.fewest`. */
 const MAX_WORK = 4e6;
 
 /** A row, with the trials behind its figures. */

@@ -19,7 +19,7 @@ import type { RequiredSizes } from "./requiredSizes.js";
 /** If a simulated size is down for fewer seconds a year, it serves as a bound on larger ones, which are slow to evaluate. */
 const NEGLIGIBLE_DOWNTIME = 1;
 
-/** The copies of a write can take this many nodes more than a majority. */
+/** The most nodes that a platform may need beyond a majority, for the copies of a write. */
 const MAX_EXTRA_COPIES = 2;
 
 const isSlowToImprove = (size: EvaluatedSize): boolean =>
@@ -93,7 +93,7 @@ export function createLoadSubject(
     const mayLack = spread === "shared" && lost > 0 && need <= lastServing && nodes <= 2 * lost + MAX_EXTRA_COPIES;
     return mayLack && nodes > 1 && nodes - lost < sizes.countNeededByPlatform(need, spares);
   };
-  /** No size keeps a majority in each of two zones. */
+  /** Adds spares until a loss leaves a quorum. Two zones are ignored, because no size keeps a majority whichever is lost. */
   const addSparesForQuorum = (need: number, spares: number, rule: Redundancy): number =>
     !rule.mayFill && lacksQuorum(need, spares, rule.zones === 2 ? { spares: rule.spares } : rule)
       ? addSparesForQuorum(need, spares + 1, rule)

@@ -136,7 +136,10 @@ export function findRequiredSizes(
   };
 }
 
-/** If a simulation is too short to see an outage, another spare would confirm no more. The verdict on that size stays inconclusive. */
+/**
+ * Whether the search for spares stops at a size. It also stops if the simulation saw no outage, since it would see none with
+ * another spare either. The verdict on that size stays inconclusive.
+ */
 const isEnough = (size: EvaluatedSize, scope: DowntimeScope, allowed: number): boolean =>
   meetsAvailability(size, scope, allowed) ||
   (size.result.perService.unavailability.mean === null && getKnownShare(size, scope) <= allowed);
