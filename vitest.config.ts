@@ -90,8 +90,11 @@ class LongestFirstSequencer extends BaseSequencer {
   }
 }
 
-// Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
-const timeouts = { testTimeout: 300_000, hookTimeout: 300_000 };
+/** Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed. Before a release, a test has up to 64 times the cases. */
+function getTimeouts(mode: string): { testTimeout: number; hookTimeout: number } {
+  const milliseconds = mode === "release" ? 3_600_000 : 300_000;
+  return { testTimeout: milliseconds, hookTimeout: milliseconds };
+}
 
 const inSharedProcess = { isolate: false, setupFiles: "test/setup.ts" };
 
@@ -107,7 +110,11 @@ export default defineConfig(({ mode }) => ({
       { name: "fast", include: ["test/**/*.test.ts"], exclude: [...taggedFiles, ...otherFiles], ...inSharedProcess },
       { name: "deep", include: taggedFiles, exclude: [isolatedFiles, ...otherFiles], ...inSharedProcess },
       { name: "isolated", include: [isolatedFiles], exclude: otherFiles },
-    ].map((project) => ({ mode, plugins: [built], test: { server, tags, execArgv, ...timeouts, ...project } })),
+    ].map((project) => ({
+      mode,
+      plugins: [built],
+      test: { server, tags, execArgv, ...getTimeouts(mode), ...project },
+    })),
     reporters: report ? [...reporters, ["json", { outputFile: report }]] : reporters,
   },
 }));
