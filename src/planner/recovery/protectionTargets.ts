@@ -81,7 +81,9 @@ export function resolveTargets(offers: readonly ProtectionOffer[]): PlaceTargets
   const { site, terms, pricing } = quickest;
   const { tiers } = pricing;
   const ofServer = site.applications?.serverTargets;
-  const needsPlace = terms.needsPlace && terms.survive.includes("site") && !site.applications;
+  // With neither a target nor a price to decide, the cheapest plan would prepare nothing.
+  const isUndecided = tiers.every(({ rto, rpo, downtimeCost }) => (rto ?? rpo) === undefined && downtimeCost === 0);
+  const needsPlace = (terms.needsPlace || isUndecided) && terms.survive.includes("site") && !site.applications;
   const findRto = (i: number): number => Math.min(tiers[i]!.rto ?? Number.MAX_VALUE, ofServer?.[i]?.rto ?? NEVER);
   const byUrgency = range(tiers.length)
     .filter(

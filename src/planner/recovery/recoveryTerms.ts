@@ -38,7 +38,7 @@ export interface RecoveryTerms {
   readonly lostPlace: LostPlace;
   /** The events that the targets cover. */
   readonly survive: readonly ("site" | "ransomware")[];
-  /** True if the request asks to survive the loss of the place, so that even a tier without targets gets a recovery. */
+  /** True if the request asks to survive the loss of the place, or says where to recover, so that even a tier without targets gets a recovery. */
   readonly needsPlace: boolean;
   /** The targets for the loss of the place, in seconds. */
   readonly rto: number | undefined;
@@ -108,7 +108,7 @@ export function resolveRecoveryTerms(
     catalog,
     survive,
     otherOverrides,
-    needsPlace: place !== undefined && !isOnlyPriced,
+    needsPlace: (place ?? stated.recovery?.place) !== undefined && !isOnlyPriced,
   });
 }
 

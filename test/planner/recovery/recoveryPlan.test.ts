@@ -115,8 +115,9 @@ it("holds a dependency to the tighter RTO of a tier that waits for it, and says 
 });
 
 it.each([
-  ["Core,5m,,", {}, {}, "steps"],
-  ["Core,3h,,ERP", {}, {}, "dependency"],
+  // At a second site, a stretched cluster would meet these three targets.
+  ["Core,5m,,", { "recovery.place": "cloud" }, {}, "steps"],
+  ["Core,3h,,ERP", { "recovery.place": "cloud" }, {}, "dependency"],
   ["Core,,0,", { "recovery.place": "cloud" }, {}, "lag"],
   ["Core,,24h,", {}, { link: "100Mbit/s" }, "link"],
   ["Core,,5m,", {}, { link: "200Mbit/s" }, "link"],
@@ -158,6 +159,14 @@ it("names VMs without a size or a tier, and gives them time", async () => {
   expect(result.tiers.map(({ transferEnd }) => inHours(transferEnd))).toEqual([14, 16]);
   // As large as the largest, it would take 19 hours and the steps.
   expect([result.verdict, (await ask("24h")).verdict]).toEqual(["inconclusive", "met"]);
+});
+
+it("prepares a place without a target or a price, and takes a stated one that the price alone would not pay for", async () => {
+  const findPlace = async (tiers, overrides) => (await planSite(THREE, tiers, overrides)).disasterRecovery.place;
+  const cheap = "Tier,Downtime cost\nCore,$1/h\nERP,$1/h\nOther,$1/h";
+  expect(await findPlace(undefined, {})).toBe("cloud");
+  expect(await findPlace(cheap, {})).toBe("new-hardware");
+  expect(await findPlace(cheap, { "recovery.place": "second-site" })).toBe("second-site");
 });
 
 it("takes the cheaper place, unless hosts are stated and within the budget", {
