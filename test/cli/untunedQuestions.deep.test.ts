@@ -32,7 +32,9 @@ describe("a verdict", () => {
     ["haproxy", 2, "met"],
   ])("on the size of %s in %i zones needs a quorum without one of them", async (platform, zones, verdict) => {
     const load = "--demand 400/s --capacity-per-node 500/s";
-    expect((await readAnswer(`capacity ${load} --platform ${platform} --zones ${zones}`)).verdict).toBe(verdict);
+    const command = `capacity ${load} --platform ${platform} --zones ${zones}`;
+    expect((await readAnswer(command)).verdict).toBe(verdict);
+    expect(/\bbuy\b/.test(await readScreen(command))).toBe(verdict === "met");
   });
 });
 

@@ -196,11 +196,11 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
     );
   });
 
-  it("names the objectives that it ignores", { tags: ["deep", "release"] }, async () => {
-    const { stdout } = await runHasim(["capacity", ...LOAD, "--rto", "5min", "--rpo", "0s"]);
-    expect(stdout).toMatch(
-      /based on availability alone\.\s+Use\s+hasim\s+plan\s+to\s+include\s+the\s+RTO,\s+the\s+RPO/,
-    );
+  it("names the objectives that it ignores, unless the size meets them", { tags: ["deep", "release"] }, async () => {
+    const ask = async (rto) =>
+      (await runHasim(["capacity", ...LOAD, "--rto", rto, "--rpo", "0s"])).stdout.replace(/\s+/g, " ");
+    expect(await ask("1s")).toContain("based on availability alone. Use hasim plan to include the RTO.");
+    expect(await ask("5min")).not.toContain("availability alone");
   });
 
   it("shows steps as dates", { tags: "deep" }, async () => {

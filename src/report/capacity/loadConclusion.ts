@@ -32,20 +32,20 @@ const missesZoneQuorum = ({ assessment }: CapacityPlanResult): boolean =>
 /** Says that the nodes have the capacity to outlast a zone, but not the votes. */
 function explainLostQuorum(result: CapacityPlanResult): Message | undefined {
   if (!missesZoneQuorum(result)) return undefined;
-  const finding =
-    result.zoneLoss!.zones < USUAL_SPREAD_DOMAIN_COUNT
-      ? say`In two zones, no number of nodes keeps a quorum whichever zone is lost. Use a third zone${flagAside("--zones", USUAL_SPREAD_DOMAIN_COUNT)}.`
-      : `These ${formatNodes(countNodes(result))} lose their quorum with a zone.`;
-  return say`${finding} What follows holds only for the load.`;
+  return result.zoneLoss!.zones < USUAL_SPREAD_DOMAIN_COUNT
+    ? say`In two zones, no number of nodes keeps a quorum whichever zone is lost. Use a third zone${flagAside("--zones", USUAL_SPREAD_DOMAIN_COUNT)}.`
+    : `These ${formatNodes(countNodes(result))} lose their quorum with a zone.`;
 }
 
 export const isQuotedPurchase = (purchase: PurchasePlan | undefined): boolean =>
   purchase?.billOfMaterials.some(({ item }) => item === purchase.model) ?? false;
 
 /** Says how many nodes to buy or rent now, and for how much. */
-function describeOrder({ purchase, steps, assessment, availability }: CapacityPlanResult): string {
+function describeOrder(result: CapacityPlanResult): string {
+  const { purchase, steps, assessment, availability } = result;
   const nodes = formatCountWithNoun(purchase?.hosts ?? steps[0]!.nodes, "node");
   if (!assessment) return `You need ${nodes} for ${formatPercent(availability)}.`;
+  if (missesZoneQuorum(result)) return `The load alone would need ${nodes}.`;
   const { currency } = purchase ?? assessment;
   const target = findAvailabilityTarget(assessment);
   const need = `You need ${nodes}${target ? ` for ${labelTargets([target])}` : ""}`;
