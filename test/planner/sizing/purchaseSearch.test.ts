@@ -176,7 +176,22 @@ describe("on generated quotes", { tags: ["deep", "release"] }, () => {
     });
     fc.assert(property, { seed: 1, numRuns, endOnFailure: true });
     expect(compared).toBeGreaterThan(5 * numRuns);
-  }, 600_000);
+  });
+
+  it("buys a host sooner if that saves downtime, and growth would buy it anyway", () => {
+    const asked = {
+      offers: [[48, 384, 23_620, 15]],
+      count: 104,
+      arrayPrice: 56,
+      growth: "15%",
+      price: 200,
+      availability: "99.98%",
+      mtbf: "120d",
+    };
+    const [free, forced] = [{}, { spares: 4 }].map((more) => ask(asked, { arrayPrice: undefined, ...more })!.result.purchase);
+    expect(free.totalCost).toBe(forced.totalCost);
+    expect(free.hosts).toBe(forced.hosts);
+  });
 
   it("a price of downtime takes no host from a quote, and loses no target", () => {
     const property = fc.property(question, (generated) => {
@@ -188,5 +203,5 @@ describe("on generated quotes", { tags: ["deep", "release"] }, () => {
       expect(priced!.areTargetsMet || !unpriced!.areTargetsMet).toBe(true);
     });
     fc.assert(property, { seed: 1, numRuns: 3 * numRuns, endOnFailure: true });
-  }, 600_000);
+  });
 });

@@ -170,8 +170,9 @@ function listSizesThatPay(
     const itsOrders = planOrders(more, more.terms);
     const added = itsOrders.totalCost - orders.totalCost;
     if (added >= avoidable || more.hosts >= MAX_POOL_HOSTS) break;
-    // Calling an idle host a spare changes no order.
-    if (added !== 0 && scoreModel(more, itsOrders) < score)
+    // Calling an idle host a spare changes no order. Buying a host sooner does, even if the total stays.
+    const changesOrders = added !== 0 || more.hosts > best.hosts;
+    if (changesOrders && scoreModel(more, itsOrders) < score)
       sizes.push({ ...more, basis: "cost", withoutSpare: first.withoutSpare });
   }
   return sizes;
