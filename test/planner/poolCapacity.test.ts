@@ -55,6 +55,14 @@ describe("the capacity of a pool", () => {
     expect(explain(2).text).toContain("N+2 is the smallest size that runs everything while 2 hosts are down.");
   });
 
+  it("has no spare if the user waives it, even without a target or a price", () => {
+    const text = stack("cores: 4", "pool: p, count: 8, cores: 2");
+    const findSpares = (spares?: number) =>
+      planPoolCapacity({ text, fileName: "x.yaml", catalog, overrides: {} }, { models: [], spares }).result.pools[0]
+        .recommendation.spares;
+    expect([findSpares(), findSpares(0)]).toEqual([1, 0]);
+  });
+
   const HOSTS = "cores: 4, mtbf: 1y, mttr: 2d, crews: unlimited, detection: 0s, failover: 1min, coverage: 100%";
 
   it.each([

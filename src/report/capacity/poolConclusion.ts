@@ -48,6 +48,7 @@ export function describeMissed({ missed }: PoolSize): string {
 /** What the rules that can decide a size ensure. */
 const RULES: Partial<Record<PurchasePlan["basis"], Message>> = {
   spare: say`runs everything while a host has failed or is patched${advice` (to go without, ${setFlag("--spares", "0")})`}`,
+  waived: "runs everything while no host is down",
   quorum: "keeps its quorum and runs everything while a host is down",
   ceiling: say`stays within ${forTerminal("--max-utilization", "the limit on utilization")}`,
   zone: "runs everything after the loss of a zone",

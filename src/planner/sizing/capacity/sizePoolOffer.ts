@@ -67,6 +67,8 @@ export function sizePoolOffer(
   const fewest = countFloor(1, { spares: 0, mayFill: true });
   const { targets, size: smallest } = evaluate(fewest);
   const hasGoal = targets > 0 || smallest.cost.downtime !== null;
+  // Without a goal, spares are added until more hardly help, unless the user has waived them.
+  const seeksLeastDowntime = !hasGoal && request.spares !== 0;
   const findAmple = memoize((first: number): PoolSize => {
     const gains = (hosts: number) =>
       listDowntimes(getSize(hosts - 1)).some((down, i) => down > NO_GAIN * listDowntimes(getSize(hosts))[i]!);
@@ -78,7 +80,7 @@ export function sizePoolOffer(
   const getAmple = (): PoolSize => findAmple(Math.max(fewest + SPARES.shown - 1, countFloor(1, { spares: 1, zones })));
   const isEnoughToday = (hosts: number): boolean => {
     const size = getSize(hosts);
-    if (hosts >= MAX_POOL_HOSTS || (hasGoal && size.missed.length === 0)) return true;
+    if (hosts >= MAX_POOL_HOSTS || (!seeksLeastDowntime && size.missed.length === 0)) return true;
     // A target that is out of reach gets no fewer hosts than one that is barely within it.
     const ample = getAmple();
     const ratio = hasGoal ? 1 + NEGLIGIBLE_GAIN : NEARLY_LEAST;
