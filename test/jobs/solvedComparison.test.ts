@@ -102,7 +102,8 @@ describe("a solved comparison", { tags: "deep", timeout: 120_000 }, () => {
     const [short, whole] = (["charts", "all"] as const).map((extent) =>
       answerComparison(fillView("architectures", { ...form, services: "", safeguards: "" }), "architectures", extent),
     );
-    expect(charts(short.source.result)).toEqual(charts(whole.source.result));
+    // Only a report needs the drills behind the chart of failures.
+    expect({ ...charts(short.source.result), failures: expect.any(Object) }).toEqual(charts(whole.source.result));
   });
 
   it("takes from a simulation what a solution lacks, and nothing else from the seed", async () => {

@@ -41,7 +41,9 @@ it("names exactly the targets that running twice meets, and tiers that are enoug
         return `${name},${rto / 2}s,${count < 3 ? 5 : rpo}s,${awaited},${twice.includes(name)}`;
       });
       const table = ["Tier,RTO,RPO,After,Runs twice", ...rows].join("\n");
-      return (await planSite(vms, table, { "needs.data.restoreRate": "400MB/s" })).disasterRecovery;
+      // At a second site, a stretched cluster would meet every target.
+      const overrides = { "needs.data.restoreRate": "400MB/s", "recovery.place": "cloud" };
+      return (await planSite(vms, table, overrides)).disasterRecovery;
     };
     const listMet = ({ tiers }) =>
       tiers.flatMap((tier) => [
