@@ -318,6 +318,17 @@ describe("other units and prices", () => {
     });
     expect(fleet.createShortage(3, 1)(1)).toBe(1 / 5);
   });
+
+  it("lets VMs of all sizes wait, and not only the few largest", () => {
+    // Two hosts hold 80 of the 100 vCPUs. Leaving out one large VM would do, but it may be on a host that is up.
+    const fleet = new HostFleet({
+      workloads: [vms(2, 20, 1), vms(60, 1, 1)],
+      owned: [],
+      added: size(40, 99),
+      maxUtilization: 1,
+    });
+    expect(fleet.createShortage(3, 1)(1)).toBeCloseTo(1 / 5, 12);
+  });
 });
 
 describe("published examples", () => {

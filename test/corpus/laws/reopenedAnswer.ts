@@ -56,28 +56,36 @@ const listSizes = ({ result }: Reply): number[] =>
     split ? Array(split.clusters).fill(split.hostsPerCluster) : hosts,
   );
 
-/** The downtime of an inventory is that of its average VM, and that of a pool the longest of any service. */
+/** An inventory estimates which VMs wait for room, whereas a pool runs its scheduler. */
 const DOWNTIME_ERROR = 0.1;
+
+/** Returns the cost of downtime, which covers all VMs. The time is that of an inventory's average VM, but a pool's longest. */
+function measureDowntime(purchases): { amount: number; unit: string } {
+  const sizes = purchases.map(({ hosts, sizes }) => sizes.find((size) => size.hosts === hosts));
+  return sizes.every(({ downtimeCostPerYear }) => downtimeCostPerYear !== null)
+    ? { amount: sumBy(sizes, ({ downtimeCostPerYear }) => downtimeCostPerYear), unit: "dollars" }
+    : { amount: sumBy(sizes, ({ downtimePerYear }) => downtimePerYear) / sizes.length, unit: "seconds" };
+}
 
 function compareHosts(first: Reply, again: Reply): string[] {
   const [before, after] = [first, again].map((reply) => {
-    const purchases = listPurchases(reply.result);
-    const getDowntime = ({ hosts, sizes }) => sizes.find((size) => size.hosts === hosts).downtimePerYear;
     const names = reply.result.assessment.targets.map(({ name }) => name.split(" ")[0]);
     return {
       sizes: listSizes(reply).join(" + "),
-      downtime: sumBy(purchases, getDowntime) / purchases.length,
+      downtime: measureDowntime(listPurchases(reply.result)),
       targets: unique(names.filter((name) => name !== "budget"))
         .sort()
         .join(),
     };
   });
+  const own = before.downtime;
+  const other = after.downtime;
   return flattenAndDropFalsy(
     before.sizes !== after.sizes && `The answer has ${before.sizes} hosts, and its export ${after.sizes}.`,
     before.targets !== after.targets && `The answer judges [${before.targets}], and its export [${after.targets}].`,
     first.isMet !== again.isMet && `Only ${first.isMet ? "the answer" : "its export"} meets the targets.`,
-    !(Math.abs(after.downtime - before.downtime) <= DOWNTIME_ERROR * before.downtime + 1) &&
-      `The answer is down for ${before.downtime}s a year, and its export for ${after.downtime}s.`,
+    !(Math.abs(other.amount - own.amount) <= DOWNTIME_ERROR * own.amount + 1) &&
+      `The answer loses ${own.amount} ${own.unit} a year, and its export ${other.amount} ${other.unit}.`,
   );
 }
 

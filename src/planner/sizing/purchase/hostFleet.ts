@@ -227,7 +227,7 @@ export class HostFleet {
 
   /**
    * Returns a function that gives the share of the workloads without room while a number of hosts is down. The hosts are
-   * then filled completely. As few workloads wait as the packing allows, and at most those of the hosts beyond the spares.
+   * then filled completely. At most the workloads of the hosts beyond the spares wait.
    */
   createShortage(hosts: number, factor: number): (down: number) => number {
     const listLeft = (spares: number) => this.listSurvivors(hosts, { spares });
@@ -341,13 +341,15 @@ export class HostFleet {
   }
 }
 
-/** Counts the items that must be left out for the others to be packed, up to `most`. Those that are largest in the scarcest resource go first. */
+/**
+ * Estimates how many items find no room, trying to leave out up to `most`. The items of a failed host are of all sizes, so their share is at least
+ * that of the scarcest resource which is missing. It is larger if the packing fails even without that many of the largest.
+ */
 function countLeftOut(groups: readonly PackingGroup[], bins: readonly ResourceVector[], most: number): number {
   const getDemand = (d: number) => sumBy(groups, ({ size, count }) => size[d]! * count);
-  const getExcess = (d: number) => getDemand(d) - sumBy(bins, (bin) => bin[d]!);
-  const scarcest = maxBy(range(groups[0]!.size.length), (d) =>
-    getDemand(d) > 0 ? getExcess(d) / getDemand(d) : -Infinity,
-  );
+  const getMissingShare = (d: number) =>
+    getDemand(d) > 0 ? 1 - sumBy(bins, (bin) => bin[d]!) / getDemand(d) : -Infinity;
+  const scarcest = maxBy(range(groups[0]!.size.length), getMissingShare);
   const order = groups.toSorted((a, b) => b.size[scarcest]! - a.size[scarcest]!);
   const fitsWithout = (items: number): boolean => {
     let rest = items;
@@ -365,7 +367,8 @@ function countLeftOut(groups: readonly PackingGroup[], bins: readonly ResourceVe
       ) !== undefined
     );
   };
-  return findFirst(0, fitsWithout, most);
+  const inProportion = getMissingShare(scarcest) * sumBy(groups, ({ count }) => count);
+  return Math.max(findFirst(0, fitsWithout, most), inProportion);
 }
 
 /** Finds the first number from `first` up for which a monotone condition holds. It is taken to hold at `last`. */
