@@ -7,11 +7,18 @@ import { type Answers, QUESTIONS } from "./frontEnds.js";
 
 includeVariedDefaults();
 
-/** Converts a result to JSON. The commands for runs and comparisons do not print the id and the range of each default. */
+const REVIVERS = {
+  // The commands for runs and comparisons do not print the id and the range of each default.
+  assumptions: (all) => all.map(({ preset: _, low: __, high: ___, ...printed }) => printed),
+  // The page and the command open the files in different orders.
+  columns: (all) => all.toSorted((a, b) => a.file.localeCompare(b.file)),
+  // Only the report of a comparison has this, and the page computes its result for that.
+  survival: () => undefined,
+};
+
+/** Converts a result to JSON, as far as the front ends share it. */
 const toJson = (result: object) =>
-  JSON.parse(JSON.stringify(result), (key, value) =>
-    key === "assumptions" ? value.map(({ preset: _, low: __, high: ___, ...printed }) => printed) : value,
-  );
+  JSON.parse(JSON.stringify(result), (key, value) => (Object.hasOwn(REVIVERS, key) ? REVIVERS[key](value) : value));
 
 /** Runs the command, and holds the whole result of each other front end against its JSON. */
 async function expectAgreement({ page, library, command = page.command, files }: Answers) {
