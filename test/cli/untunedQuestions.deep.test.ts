@@ -62,6 +62,17 @@ describe("a plan", () => {
     expect(answer.serverFails.dataLossSeconds).toBe(0);
   });
 
+  it.each(["--automatic-site-failover true", "--set recovery.declare=automatic"])(
+    "takes a pilot light that starts by itself with %s",
+    async (consent) => {
+      const screen = await readScreen(
+        `plan --mtbf 60d --mttr 24h --scope cluster --compliance 99% --rto 4h --rpo 15m --max-nodes 2 ${consent}`,
+      );
+      expect(screen).toMatch(/^Use DR: one server .*pilot light.* by itself/);
+      expect(screen).not.toContain("no effect");
+    },
+  );
+
   it("does not compare with a single broker that can never work", async () => {
     const { rows } = await readAnswer("plan --platform kafka --downtime-cost $30000/h");
     expect(Math.max(...rows.map(({ totalPerYear }) => totalPerYear))).toBeLessThan(1e6);

@@ -49,6 +49,10 @@ function countsPlacedCoordinators({ path }: StatedValue, { platform, spec }: Sce
 const READ_BY_PLANNER =
   /^(needs(?!\.data\.(dailyChange|link|reduction)|\.siteLossEvery)|replication|requests|dataLossCost|dataValue|changes|repairContracts)\b|^defaults\.(settings|safeguards|practice|rollout|licenses|hosts\.(horizon|availability)|backup\.(every|restore)$|recovery\.lag|fencing\.success)|\.minHosts$/;
 
+/** An automatic decision is also a consent, as `needs.constraints.automaticSiteFailover` is. */
+const isReadByPlanner = ({ path, value }: StatedValue): boolean =>
+  READ_BY_PLANNER.test(path.join(".")) || (path.join(".") === "recovery.declare" && value === "automatic");
+
 /**
  * Lists the values that none of a plan's designs uses, and the times that the first one drops although they would miss a target.
  * @param designs the recommended one first. The others are read only if it leaves a value unused.
@@ -74,7 +78,7 @@ export function listDroppedPlanInputs(
     yield* listOthers();
   }
   const dropped = values.filter((value) => {
-    if (READ_BY_PLANNER.test(value.path.join("."))) return false;
+    if (isReadByPlanner(value)) return false;
     // The probes lack the places, and with them the effect of their number.
     if (!keepsPlaces && countsPlacedCoordinators(value, recommended)) return false;
     if (listObjectivesMissedBy(value, recommended).length > 0) return isDroppedByAll(value, own);

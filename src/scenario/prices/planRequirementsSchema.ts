@@ -240,7 +240,9 @@ export const planRequirementsSchema = strictObjectSchema({
     automaticSiteFailover: z
       .boolean()
       .optional()
-      .describe("If false, an operator must declare a site lost before another site takes over. Default: true."),
+      .describe(
+        "If false, an operator must declare a site lost before another site takes over. If true, a plan may also choose an automatic failover that loses writes, or that starts a pilot light. Default: a standby site may take over by itself, and may lose only the writes that an RPO allows.",
+      ),
     keep: z
       .union([z.literal("all"), z.array(nameSchema).min(1)])
       .optional()

@@ -44,11 +44,16 @@ function describePlan({ result }: Pick<Answer, "result">): string {
   return `${architecture}/${nodes} for ${infrastructure?.toFixed()}, down ${downtime?.toPrecision(3)}s (${causes.join("; ")})`;
 }
 
-/** Stated sync replication accepts slow writes between regions, as a generous `--write-within` does. */
-function takesAcceptedRisk(plan: Answer, setting: string, restated: Pick<Answer, "result">): boolean {
+/**
+ * Returns the flag that accepts the same risk as a stated value, if the plan then takes it. Stated sync replication accepts
+ * slow writes between regions, and a stated automatic decision a pilot light that starts by itself.
+ */
+function findEqualConsent(plan: Answer, setting: string, restated: Pick<Answer, "result">): string | undefined {
   const isDelayed = (answer: Pick<Answer, "result">): boolean =>
     !!getChosen(answer) && delaysWrites(getChosen(answer), plan.result.outcome.requirements);
-  return setting.startsWith("replication.mode=") && isDelayed(restated) && !isDelayed(plan);
+  if (setting.startsWith("replication.mode=") && isDelayed(restated) && !isDelayed(plan)) return "--write-within 1s";
+  const isPilotLight = getChosen(restated)?.changes.recovery?.strategy === "pilot-light";
+  return setting === "recovery.declare=automatic" && isPilotLight ? "--automatic-site-failover true" : undefined;
 }
 
 async function restate(plan: Answer, setting: string, { planner }: AnsweredSystem): Promise<Violation[]> {
@@ -63,9 +68,8 @@ async function restate(plan: Answer, setting: string, { planner }: AnsweredSyste
   });
   // A value that is valid only with others, such as a watchdog with a quorum, gets a message and no answer.
   if (!result) return [];
-  const expected = takesAcceptedRisk(plan, setting, { result })
-    ? { result: await planner.answer(withFlags("--write-within 1s")) }
-    : plan;
+  const consent = findEqualConsent(plan, setting, { result });
+  const expected = consent ? { result: await planner.answer(withFlags(consent)) } : plan;
   const [before, after] = [expected, { result }].map(describePlan);
   return before === after
     ? []

@@ -88,17 +88,27 @@ function listAllowedChoices(
           leadTime: undefined,
           ...declare,
         };
-        const manual = { strategy, features, changes: { recovery } };
         // Where a database can replicate itself, no other kind is cheaper or loses less.
-        if (strategy === "pilot-light" && stated.replica === undefined && replicaKinds?.includes("database") === false)
-          return replicaKinds.map((replica) => ({
+        const choosesReplica =
+          strategy === "pilot-light" && stated.replica === undefined && replicaKinds?.includes("database") === false;
+        const manual = choosesReplica
+          ? replicaKinds.map((replica) => ({
+              strategy,
+              features: replica === "disk" ? [...features, { kind: "diskReplica" } as const] : features,
+              changes: { recovery: { ...recovery, replica } },
+            }))
+          : [{ strategy, features, changes: { recovery } }];
+        // A pilot light that starts its servers without an operator is unusual, so the user has to ask for that.
+        const isReady = automaticSiteFailover ? keepsReplica(strategy) : isStandby(strategy);
+        if (!mayAutomate || !isReady) return manual;
+        const automatic = manual.map(
+          (one): RecoveryChoice => ({
             strategy,
-            features: replica === "disk" ? [...features, { kind: "diskReplica" }] : features,
-            changes: { recovery: { ...recovery, replica } },
-          }));
-        if (!mayAutomate || !isStandby(strategy)) return [manual];
-        const changes = { recovery: { ...recovery, declare: "automatic", thirdSite } };
-        return [manual, { strategy, features: [...features, { kind: "thirdSiteWitness" }], changes }];
+            features: [...one.features, { kind: "thirdSiteWitness" }],
+            changes: { recovery: { ...one.changes.recovery, declare: "automatic", thirdSite } },
+          }),
+        );
+        return [...manual, ...automatic];
       }),
     );
 }
