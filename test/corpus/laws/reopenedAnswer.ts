@@ -38,9 +38,14 @@ function compareFigures(first: Reply, again: Reply): string[] {
   return difference ? [`Only in one answer ${difference}.`] : [];
 }
 
+/** `--save` refuses these. */
+const comparesFiles = (command: string): boolean => /^compare \S+\.yaml \S+\.yaml/.test(command);
+
 /** A saved question has the same figures, bill, choice and verdicts. The whole plan of a cluster is too slow for CI. */
 export const checkSavedQuestion: Law = ({ answers }) => {
-  const cases = answers.filter(({ question, result }) => !isClusterPlan(question) || (isReleaseRun && result.screen));
+  const cases = answers.filter(({ question, command, result }) =>
+    isClusterPlan(question) ? isReleaseRun && result.screen : !comparesFiles(command),
+  );
   return checkEach(sampleCases(40, cases, answers.length), ({ command }) =>
     reopen(command, ["--save", command.split(" ")[0]], compareFigures),
   );

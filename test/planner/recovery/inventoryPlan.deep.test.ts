@@ -105,7 +105,7 @@ it("agrees with capacity and with the recovery alone, and its total is their sum
   });
   const check = ({ count, storage, growth }) => {
     const workloads = [vms(count, 4, 12, 200)];
-    const options = { host: `${HOST},support=$900/y`, storage, growth: `${growth}%` };
+    const options = { host: `${HOST},support=$900/y`, storage, growth: `${growth}%`, license: "none" };
     const { total, purchase, disasterRecovery } = recoveryPlanResultSchema.parse(
       planAll(toInventory({ workloads }), BOTH, options).result,
     );

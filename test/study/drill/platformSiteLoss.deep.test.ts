@@ -7,7 +7,7 @@ import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../../src/
 import { runHasim } from "../../cli/runCli.js";
 import { sampleCases, selectCount } from "../../releaseRun.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
-import { parseValidScenario } from "../../scenario/fixtures.js";
+import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { checkSurvival, listSites, NEVER_FAILS, runDrill } from "./siteLossHelpers.js";
 
 const PLATFORMS = (Object.keys(PLATFORM_REGISTRY) as PlatformName[]).map((name, seed) => ({ name, seed }));
@@ -39,7 +39,9 @@ describe("the loss of a site on a platform", () => {
     { tags: "release" },
     ({ name, seed }) => {
       const property = fc.property(anySizes, fc.integer({ min: 0, max: 1 }), (sizes, lost) => {
-        const { drill, run } = checkSurvival(build(chooseArchitecture(name), { name }, sizes, lost), lost);
+        const cluster = build(chooseArchitecture(name), { name }, sizes, lost);
+        fc.pre(!listScenarioProblems(JSON.stringify(cluster)).some((problem) => problem.includes("too many")));
+        const { drill, run } = checkSurvival(cluster, lost);
         expect(drill).toBe(run);
       });
       fc.assert(property, { seed, numRuns: selectCount(1, 8), endOnFailure: true });
