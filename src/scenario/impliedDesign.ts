@@ -2,6 +2,7 @@ import { singleServerArchitecture } from "../architectures/single.js";
 import { trainingArchitecture } from "../architectures/training.js";
 import type { ClusterSpec } from "../cluster/clusterSpec.js";
 import { chooseSpares } from "../cluster/training/chooseSpares.js";
+import { findStatedVoters } from "../platforms/clusterRules/clusterSize.js";
 import { findProduct } from "../platforms/products.js";
 import { USUAL_DESIGNS } from "../platforms/usualDesigns.js";
 import type { ScenarioOverrides } from "./commandLineOverrides.js";
@@ -47,14 +48,16 @@ export function inferDesign(
 
 function inferUsualDesign({ platform, nodes, nodeClasses, sites, network }: DesignFields): ScenarioOverrides {
   // The name of an unknown platform is reported, and any design will do until then.
-  const usual = USUAL_DESIGNS[findProduct(String(platform?.name))?.platforms[0] ?? "haproxy"];
+  const name = findProduct(String(platform?.name))?.platforms[0] ?? "haproxy";
+  const usual = USUAL_DESIGNS[name];
   // A hypervisor's hosts share their spare, however its platform runs a single service.
   const { architecture } =
     Object(platform?.settings).role === "machine" && Number(nodes) > 2 ? USUAL_DESIGNS.vsphere : usual;
   const isSized = (nodes ?? nodeClasses ?? sites ?? Object(network).racks) !== undefined;
+  const count = isSized ? nodes : (findStatedVoters(name, platform?.settings) ?? usual.nodes);
   return {
-    architecture: nodes === 1 ? singleServerArchitecture.name : architecture,
-    ...(!isSized && { nodes: `${usual.nodes}` }),
+    architecture: count === 1 ? singleServerArchitecture.name : architecture,
+    ...(!isSized && { nodes: `${count}` }),
   };
 }
 

@@ -48,6 +48,14 @@ export interface ClusterSize {
   readonly isEveryMember?: boolean;
 }
 
+/** Returns the number of voting members that some settings state, if it is valid. The settings need not be. */
+export function findStatedVoters(name: PlatformName, settings: unknown): number | undefined {
+  const size = SIZE_SETTINGS[name];
+  if (!size || size.isGroup || size.isRing) return undefined;
+  const count = Number(getSettingAt(Object(settings), size.path));
+  return Number.isInteger(count) && count >= size.min && count <= size.max ? count : undefined;
+}
+
 /**
  * Returns the given settings with those that follow from the size of the cluster, such as etcd's `members`. A value
  * that is the default anyway is left out.
