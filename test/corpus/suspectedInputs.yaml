@@ -122,6 +122,7 @@ reasons:
     backup.in: capacity vms.csv <--backup-in off-site|>
     downtimeCost: capacity two.csv <--downtime-cost $9000/h|>
   planner/recovery/recoveryWarnings.ts:
+    needs.siteLossEvery: SITE <--site-loss-every 9y|>
     needs.safeguards.waive: SITE <--waive backup|>
     needs.data.restoreRate: SITE --restores restores.csv <--restore-rate 1MB/s|>
     ransomware.restore: plan vms.csv --survive ransomware <--set ransomware.restore=90d|>

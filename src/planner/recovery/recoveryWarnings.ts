@@ -1,6 +1,6 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { ALL_TARGET_KINDS, TARGET_LABELS } from "../../importers/tables/targetColumns.js";
-import { advice, flag, type Message, say, setFlag } from "../../input/format/messages/message.js";
+import { advice, flag, type Message, say, seeFlag, setFlag } from "../../input/format/messages/message.js";
 import { restoreMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy, listSome } from "../../input/format/wordingHelpers.js";
 import { formatDuration } from "../../input/units/duration.js";
@@ -62,6 +62,10 @@ function listUnusedRecoveryInputs({ site, terms, request: { restores, spent } }:
       ...Object.fromEntries(Object.keys(others).map((field) => [field, reason])),
       ...Object.fromEntries(uncovered.flatMap((event) => FIELDS_BY_EVENT[event].map((field) => [field, toCover]))),
       ...(crossesLinkAfterAttack(site) && { "needs.data.link": false }),
+      "needs.siteLossEvery":
+        isAlone &&
+        site.tiers.every(({ downtimeCost }) => downtimeCost === 0) &&
+        say`no total counts the loss of the site${seeFlag("--downtime-cost")}`,
       "needs.safeguards.waive": isAlone && "the plan for a whole site always keeps backups",
       "needs.data.restoreRate": restores && "the measured restores replace it",
       "ransomware.restore":
