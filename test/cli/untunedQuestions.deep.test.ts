@@ -2,7 +2,7 @@
 // Plain questions with an unusual combination of flags. `npm run bench -- questions` generates more of them.
 import { describe, expect, it } from "vitest";
 import { splitCommand } from "../corpus/questions.js";
-import { runHasim } from "./runCli.js";
+import { createTempFolder, runHasim } from "./runCli.js";
 
 const run = (command: string) => runHasim(splitCommand(command));
 const readJson = async (command: string) => JSON.parse((await run(`${command} --json`)).stdout);
@@ -36,6 +36,19 @@ describe("a verdict", () => {
     expect((await readAnswer(command)).verdict).toBe(verdict);
     expect(/\bbuy\b/.test(await readScreen(command))).toBe(verdict === "met");
   });
+});
+
+it.each(["etcd --set members=5", "consul --set servers=5"])("--platform %s has five nodes", async (flags) => {
+  expect((await readAnswer(`run --platform ${flags}`)).servers).toBe(5);
+});
+
+it("a saved plan keeps its architecture and its number of nodes", async () => {
+  const folder = createTempFolder();
+  const flags = "--arch quorum --nodes 5 --rto 1h --format answer --save q.yaml";
+  const first = await runHasim(["plan", ...flags.split(" ")], {}, folder);
+  const again = await runHasim(["plan", "q.yaml", "--format", "answer"], {}, folder);
+  expect(JSON.parse(first.stdout).servers).toBe(5);
+  expect(again.stdout).toBe(first.stdout);
 });
 
 describe("the size for a small load", () => {

@@ -200,11 +200,13 @@ function findKey(flag: string, flags: Flags, job: Job, subject: Subject): string
       ? ["platform", "witness"].includes(flag)
       : subject !== "inventory" && FLAGS_OF_SERVICE.includes(flag);
   const isList = String(flags[flag]).includes(",") || ["services", "nodes", "spares", "peak"].includes(flag);
+  // At the top of a file, these describe a design, which a plan replaces.
+  const limitsPlan = subject === "cluster" && ["arch", "nodes"].includes(flag);
   const own = {
     run: find("simulation") ?? (flag === "columns" ? undefined : find("history")),
     compare: find("simulation") ?? (isList ? find("compare") : undefined),
     drill: flag === "columns" && flags.measured === undefined ? undefined : find("drill"),
-    plan: ofPurchase && !staysOutside ? find("purchase") : undefined,
+    plan: limitsPlan ? find("plan") : ofPurchase && !staysOutside ? find("purchase") : undefined,
     capacity: ofPurchase && !staysOutside ? find("purchase") : undefined,
     check: undefined,
   };

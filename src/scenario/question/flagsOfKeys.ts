@@ -42,6 +42,7 @@ const OTHER_FLAGS: Readonly<Record<string, string | undefined>> = {
   "capacity.platforms": "platform",
   // Its value "site" says the same as that flag.
   "plan.subject": "survive",
+  "plan.architecture": "arch",
   "history.service": "history-service",
   "compare.architectures": "arch",
   "compare.platforms": "platform",

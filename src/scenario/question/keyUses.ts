@@ -151,7 +151,7 @@ function useQuestionKey(key: StatedKey, context: Context): KeyUse {
     case "run":
       return "unused";
     case "plan":
-      return flagIf(job === "plan");
+      return flagIf(job === "plan" && (name === "budget" || subject === "service" || subject === "design"));
     case "capacity":
       if (job !== "capacity" || subject === "stack" || (subject === "inventory") !== (name === "platforms"))
         return "unused";

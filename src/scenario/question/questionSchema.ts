@@ -81,6 +81,8 @@ const plan = strictObjectSchema({
     "What to plan for, if the file has several subjects. With site, it is the recovery of the inventory.",
   ),
   budget: one("The budget of the plan, such as $50k/y."),
+  architecture: one("The only architecture to consider for the service, as with --arch."),
+  nodes: one("The only number of nodes to consider for the service, as with --nodes."),
 }).describe("The values that only hasim plan uses. Optional.");
 
 const capacity = strictObjectSchema({
