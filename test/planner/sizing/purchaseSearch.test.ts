@@ -188,7 +188,9 @@ describe("on generated quotes", { tags: ["deep", "release"] }, () => {
       availability: "99.98%",
       mtbf: "120d",
     };
-    const [free, forced] = [{}, { spares: 4 }].map((more) => ask(asked, { arrayPrice: undefined, ...more })!.result.purchase);
+    const [free, forced] = [{}, { spares: 4 }].map(
+      (more) => ask(asked, { arrayPrice: undefined, ...more })!.result.purchase,
+    );
     expect(free.totalCost).toBe(forced.totalCost);
     expect(free.hosts).toBe(forced.hosts);
   });
