@@ -18,10 +18,10 @@ interface DesignFields {
 
 /** Whether a document leaves its design to a platform or to a number of GPUs. */
 export function leavesDesignOpen(document: unknown): boolean {
-  const { gpus, platform, architecture, needs, drill, stack }: DesignFields = Object(document);
+  const { gpus, platform, architecture, needs, stack }: DesignFields = Object(document);
   if (stack !== undefined) return false;
   if (gpus !== undefined) return true;
-  return (needs ?? architecture ?? drill) === undefined && (platform !== undefined || isGpuPool(document));
+  return (needs ?? architecture) === undefined && (platform !== undefined || isGpuPool(document));
 }
 
 /** Whether a document, which need not be valid, describes GPU servers that serve requests. */

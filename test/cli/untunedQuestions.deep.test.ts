@@ -42,6 +42,15 @@ it.each(["etcd --set members=5", "consul --set servers=5"])("--platform %s has f
   expect((await readAnswer(`run --platform ${flags}`)).servers).toBe(5);
 });
 
+it.each([
+  "platform: patroni\nreplication: {mode: async, lag: 2s}",
+  "platform: etcd\nnetwork: {partitions: [{kind: one, mtbf: 90d}]}",
+])("drill takes the keys that fit the usual design of a platform: %s", async (text) => {
+  const { code, stdout, stderr } = await runHasim(["drill", "x.yaml"], { "x.yaml": text });
+  expect(code, stderr).toBe(0);
+  expect(stdout).toContain("Clients recover");
+});
+
 it("a saved plan keeps its architecture and its number of nodes", async () => {
   const folder = createTempFolder();
   const flags = "--arch quorum --nodes 5 --rto 1h --format answer --save q.yaml";
