@@ -190,3 +190,10 @@ it("the playback axis gives a year no more room than a minute, and maps position
   expect(axis.jumps().map(({ from }) => from)).toEqual([3, 63]);
   for (const moment of [0, 2.5, 63, 1e6]) expect(axis.toMoment(axis.toPosition(moment))).toBeCloseTo(moment);
 });
+
+it("plays a scenario with a price as `hasim drill` does", async () => {
+  const { drill, json } = simulateExperimentPlayback({
+    scenario: "architecture: active-passive\ndowntimeCost: $900/h\n",
+  });
+  expect(json).toBe((await runHasim(["drill", "drill.yaml", "--json"], { "drill.yaml": drill })).stdout);
+});

@@ -8,6 +8,7 @@ import {
   resolveClusterOrStackOrThrow,
   resolveDesignOrThrow,
   resolveStackDesignsOrThrow,
+  withStatedScope,
 } from "../../jobs/requests/resolveScenarioDesigns.js";
 import { getPlatform } from "../../platforms/registry.js";
 import { formatEventKind } from "../../report/drill/drillLabels.js";
@@ -252,7 +253,7 @@ export function buildExperiment(
     setting.scenario,
   );
   try {
-    return { ...resolveDesignOrThrow(parseScenarioOrThrow(drill, "drill.yaml")), drill, faults };
+    return { ...resolveDesignOrThrow(withStatedScope(parseScenarioOrThrow(drill, "drill.yaml"))), drill, faults };
   } catch (error) {
     const invalid = extractInputProblems(error).map(
       ({ path }) => /^experiment\.faults\[(\d+)\]\.(target|kind)/.exec(path)?.[1],
