@@ -39,7 +39,8 @@ describe("a verdict", () => {
 });
 
 it.each(["etcd --set members=5", "consul --set servers=5"])("--platform %s has five nodes", async (flags) => {
-  expect((await readAnswer(`run --platform ${flags}`)).servers).toBe(5);
+  const { nodes, warnings } = await readJson(`run --platform ${flags}`);
+  expect([nodes, warnings.filter(({ code }) => code === "setting-without-effect")]).toEqual([5, []]);
 });
 
 it.each([

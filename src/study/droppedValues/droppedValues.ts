@@ -3,9 +3,11 @@
 import type { ScenarioWarning } from "../../cluster/scenarioSection.js";
 import { getOrCompute, lazily, memoize } from "../../kernel/memoize.js";
 import { undefinedIfThrows } from "../../kernel/undefinedIfThrows.js";
+import { findStatedVoters } from "../../platforms/clusterRules/clusterSize.js";
 import { getValueAtPath, withField } from "../../scenario/commandLineOverrides.js";
 import { findScenarioSource, type ScenarioParseResult, type ScenarioSource } from "../../scenario/parseScenario.js";
 import { isSimulatedNeed } from "../../scenario/prices/planRequirementsSchema.js";
+import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { StatedValue } from "../../scenario/statedValues.js";
 import type { ComparedScenario } from "../compare/comparedScenario.js";
 import { buildDesignFromScenario } from "../design/buildDesignFromScenario.js";
@@ -77,6 +79,12 @@ export function tryAlternatives(
   return use;
 }
 
+/** Checks whether a platform's setting gives the number of nodes. The document has that number too, and so hides its effect. */
+function countsNodes({ path, value }: StatedValue, { platform, spec }: Scenario): boolean {
+  if (!platform || !path.join(".").startsWith("platform.settings.")) return false;
+  return findStatedVoters(platform.name, withField({}, path.slice(2), value)) === spec.nodes;
+}
+
 /** Creates the function that finds out whether a scenario's result depends on one of its values. */
 export function createValueProbe(
   findSource: () => ScenarioSource | undefined,
@@ -92,6 +100,7 @@ export function createValueProbe(
     const isRough = /^(platform|defaults\.platforms)\./.test(path.join("."));
     const base = getBase(isRough);
     if (typeof base !== "object") return "unknown";
+    if (countsNodes(stated, base.scenario)) return "used";
     return tryAlternatives(stated, (candidate) => {
       const other = build(source.withDocument(withField(source.document, path, candidate)), isRough);
       if (other === undefined) return undefined;
