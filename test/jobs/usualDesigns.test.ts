@@ -92,7 +92,7 @@ describe("the exit code", { tags: "deep" }, () => {
     sampleCases(3, [
       ["--rto 2m", 0, undefined],
       ["--rto 1s", 1, "All miss the RTO, so the exit code is 1."],
-      ["--arch single --rto 2m", 1, "your single misses the RTO, so the exit code is 1."],
+      ["--arch single --rto 2m", 1, "single misses the RTO, so the exit code is 1."],
       ["--arch quorum --rto 2m", 0, undefined],
     ]),
   )("of compare %s is %d", async (flags, expected, sentence) => {

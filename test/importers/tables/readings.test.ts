@@ -170,7 +170,7 @@ describe("a table of tiers", () => {
     [VMS, "System,RTO (current),RTO (target),Freshness\nShop,9d,9h,15m\nR&D,9d,2d,1h"],
     [`${VM},Disk (GB),RTO\na,2,8,50,4h\nb,2,8,50,9h`, undefined],
   ])("%# has the same targets and doubts on the page", { tags: "release" }, async (vms, tiers) => {
-    const { result } = (await askPage("site", {}, { "vms.csv": vms, ...(tiers && { "tiers.csv": tiers }) })).source;
+    const { result } = (await askPage("site", {}, { "vms.csv": vms, ...(tiers && { "list.csv": tiers }) })).source;
     const { verdict, warnings, tiers: expected } = await planTables(vms, tiers);
     const targets = expected.map(({ name, rto, rpo }) => ({ name, rto, rpo }));
     // Only the page is free to restore, and then says where it takes the backup to be.

@@ -55,7 +55,7 @@ describe("site constraints", () => {
     const { obstacle } = cachedPlan(needs("max: 1", "", "rto: {region: 1h}, compliance: {years: 99%}"));
     const relaxation = obstacle?.relaxations.find(({ objective }) => objective === "sites.max");
     expect(relaxation).toMatchObject({ value: 2, to: expect.stringContaining("warm-standby") });
-    expect(relaxation?.text).toMatch(/^Allow a second site, and choose one server and a warm standby/);
+    expect(relaxation?.text).toMatch(/^Allow a second site, and choose one server \(.*\) and a warm standby/);
   });
 
   test("considers sites if their distance or number is given, even without a target for their loss", () => {

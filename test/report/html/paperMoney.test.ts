@@ -53,10 +53,15 @@ describe.each(CLUSTER_PLANS)("the plan %s", (name) => {
 
   it("gives the figures that turn the choice in its details and on page one, and no second rate", async () => {
     const { nextStep, siteLossTurn, disasterRecovery } = plan.recommendation ?? {};
-    for (const text of [unwrap(formatPlanDetails(plan, STYLE)), await readFirstPage(buildPlanReport(plan))]) {
-      for (const turn of [nextStep, siteLossTurn].filter(Boolean)) expect(text).toContain(turn.text);
-      if (siteLossTurn && disasterRecovery.breakEven) expect(text).not.toContain(disasterRecovery.breakEven.text);
+    const details = unwrap(formatPlanDetails(plan, STYLE));
+    const page = await readFirstPage(buildPlanReport(plan));
+    for (const { text } of [nextStep, siteLossTurn].filter(Boolean)) {
+      expect(details).toContain(text);
+      // A paper names no flag.
+      expect(page).toContain(text.replace(/; see --[a-z-]+/, ""));
     }
+    if (siteLossTurn && disasterRecovery.breakEven)
+      expect(details + page).not.toContain(disasterRecovery.breakEven.text);
   });
 
   it("explains each term of the trade on page one", async () => {
@@ -108,9 +113,12 @@ describe("a plan that must survive a lost site", () => {
     expect(read("cash that you pay is #")).toBe(fees + read("Cash up front #"));
   });
 
-  it("prices a lost site by its mean outage", () => {
-    for (const { disasterRecovery: loss } of plan.comparison.rows)
-      expect(loss.costPerLoss).toBeCloseTo((loss.meanTime / 3600) * 12_000);
+  it("prices a lost site by its mean outage and its mean loss of writes", () => {
+    for (const { disasterRecovery: loss } of plan.comparison.rows) {
+      // A daily backup that takes two hours is 2 to 26 hours old.
+      const lostHours = loss.dataLoss === 26 * 3600 ? 14 : loss.dataLoss / 3600;
+      expect(loss.costPerLoss).toBeCloseTo((loss.meanTime / 3600 + lostHours) * 12_000);
+    }
   });
 
   it("offers a much faster recovery and the cover of corruption, with their prices", async () => {

@@ -55,10 +55,10 @@ describe("the first page of a plan's report", () => {
   it("sets the four choices against today, with costs and a mark for each target", async () => {
     const page = await readFirstPage(buildPlanReport(readStoredPlan("lost-site")));
     expect(page).toMatch(
-      /Loss avoided Cost\/yr Outages Lost site Total A\. Neither, as today \(misses.* B\. Disaster recovery \(DR\) \(misses.* C\. High availability \(HA\) \(misses.* D\. Both \(recommended\)/,
+      /Loss avoided Cost\/yr Outages Lost site Total A\. Neither, as today \(misses.* B\. Disaster recovery \(DR\) One server.* C\. High availability \(HA\) \(misses.* D\. Both \(recommended\)/,
     );
     expect(page).toMatch(
-      /A server fails The site is lost Your targets [^✓✗]+ A\.[^✓✗]+✗[^✓✗]+✗[^✓✗]+ B\.[^✓✗]+✗[^✓✗]+✓[^✓✗]+ C\.[^✓✗]+✓[^✓✗]+✗[^✓✗]+ D\.[^✓✗]+✓[^✓✗]+✓/,
+      /A server fails The site is lost Your targets [^✓✗]+ A\.[^✓✗]+✗[^✓✗]+✗[^✓✗]+ B\.[^✓✗]+✓[^✓✗]+✓[^✓✗]+ C\.[^✓✗]+✓[^✓✗]+✗[^✓✗]+ D\.[^✓✗]+✓[^✓✗]+✓/,
     );
   });
 
