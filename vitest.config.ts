@@ -90,16 +90,20 @@ class LongestFirstSequencer extends BaseSequencer {
   }
 }
 
-/** Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed. Before a release, a test has up to 64 times the cases. */
-function getTimeouts(mode: string): { testTimeout: number; hookTimeout: number } {
-  const milliseconds = mode === "release" ? 3_600_000 : 300_000;
-  return { testTimeout: milliseconds, hookTimeout: milliseconds };
-}
+// Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
+const timeouts = { testTimeout: 300_000, hookTimeout: 300_000 };
 
 const inSharedProcess = { isolate: false, setupFiles: "test/setup.ts" };
 
 /** Solvers and parsers create many short-lived objects, which a larger young generation collects less often. */
 const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+
+/** Before a release, a test has up to 64 times the cases, and the corpus keeps the designs of all cases of a system. */
+const releaseLimits = {
+  testTimeout: 3_600_000,
+  hookTimeout: 3_600_000,
+  execArgv: [...execArgv, "--max-old-space-size=8192"],
+};
 
 export default defineConfig(({ mode }) => ({
   test: {
@@ -113,7 +117,7 @@ export default defineConfig(({ mode }) => ({
     ].map((project) => ({
       mode,
       plugins: [built],
-      test: { server, tags, execArgv, ...getTimeouts(mode), ...project },
+      test: { server, tags, execArgv, ...timeouts, ...(mode === "release" && releaseLimits), ...project },
     })),
     reporters: report ? [...reporters, ["json", { outputFile: report }]] : reporters,
   },
