@@ -12,7 +12,7 @@ export async function planTables(vms, tiers?, options = {}) {
   const result = planSiteRecovery(
     await parseCapacityFile(toFile(vms), options),
     { "needs.data.restoreRate": "1GB/s", "recovery.strategy": "pilot-light" },
-    tiers ? { tiers: await parseTiersFile(toFile(tiers)) } : {},
+    { varyDefaults: false, ...(tiers && { tiers: await parseTiersFile(toFile(tiers)) }) },
   );
   const { conclusion, caveats } = buildRecoveryAnswer(result);
   const plan = result.disasterRecovery;
