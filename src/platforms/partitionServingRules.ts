@@ -4,6 +4,7 @@ import {
   type NodeDisconnectionKind,
 } from "../cluster/membership/platformPartitions/partitionBehavior.js";
 import type { QuorumSpec } from "../cluster/quorum/quorumSpec.js";
+import { REDIS_REPLICA_LAG_LIMIT } from "./clusterRules/isolatedWrites.js";
 import { getVotingRules } from "./clusterRules/voting.js";
 import type { FaultKind } from "./platformFailoverModel.js";
 import type { PlatformName } from "./registry.js";
@@ -97,9 +98,10 @@ const RULES_BY_PLATFORM: {
   repmgr: diverges,
   orchestrator: diverges,
   // Sentinel cannot fence. A master stops by itself if no minority of the nodes has the replicas that its writes need.
-  sentinel: ({ minReplicas }, nodes) => {
+  // It notices that only after the limit on their lag, so an earlier failover leaves two masters for a few seconds.
+  sentinel: ({ minReplicas, downAfter }, nodes) => {
     const safe = Math.floor(nodes / 2);
-    if (minReplicas >= safe) return { oldPrimary: "stops", lacksFencing: true };
+    if (minReplicas >= safe && downAfter >= REDIS_REPLICA_LAG_LIMIT) return { oldPrimary: "stops", lacksFencing: true };
     return { oldPrimary: "keepsWriting", lacksFencing: true, singleWriterSettings: { minReplicas: safe } };
   },
   // A master refuses writes once it has been cut off from the majority for the node timeout, which is before its

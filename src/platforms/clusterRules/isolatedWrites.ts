@@ -9,7 +9,7 @@ import { getMongoWriteConcern } from "./grayFailures.js";
 export type IsolatedWriteRule = "acknowledges" | "waits" | number;
 
 /** The default of Redis's min-replicas-max-lag, in seconds. */
-const REDIS_REPLICA_LAG_LIMIT = 10;
+export const REDIS_REPLICA_LAG_LIMIT = 10;
 
 const waitIf = (isSynchronous: boolean): IsolatedWriteRule => (isSynchronous ? "waits" : "acknowledges");
 
