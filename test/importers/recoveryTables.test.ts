@@ -93,10 +93,7 @@ it.each([
 ])("selects VMs by %s", { tags: "release" }, async (rule, names) => {
   expect(await listFirstTier(rule)).toEqual({
     names,
-    warnings: [
-      expect.objectContaining({ code: "assumed-backup-place" }),
-      ...(rule.includes("OS") ? [] : [expect.objectContaining({ text: expect.stringMatching(/^Column "OS" /) })]),
-    ],
+    warnings: [expect.objectContaining({ code: "assumed-backup-place" })],
   });
 });
 

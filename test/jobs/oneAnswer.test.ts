@@ -8,7 +8,7 @@ import { runHasim } from "../cli/runCli.js";
 import { selectCount } from "../releaseRun.js";
 
 const EPISODES = { method: "episodes" } as const;
-const SERVER = { mtbf: "3y", mttr: "8h", environment: "none" };
+const SERVER = { mtbf: "3y", mttr: { constant: "8h" }, environment: "none" };
 const SINGLE = { ...SERVER, architecture: "single" };
 const PAIR = { ...SERVER, architecture: "active-passive", detection: "5s", failover: "10s", coverage: "100%" };
 
@@ -58,7 +58,7 @@ describe("the time for a failed server", () => {
 });
 
 describe("compare", () => {
-  const onNas = (mtbf: string) => ({ ...PAIR, storage: { kind: "nas", head: { mtbf, mttr: "8h" } } });
+  const onNas = (mtbf: string) => ({ ...PAIR, storage: { kind: "nas", head: { mtbf, mttr: { constant: "8h" } } } });
 
   it.each([{}, { downtimeCost: "$1000000/min" }])(
     "does not pay for a pair whose NAS fails like a server: %o",
@@ -82,7 +82,7 @@ describe("compare", () => {
 
   it("says what a plan for the same target does differently", async () =>
     expect(await ask("compare --arch single,active-passive --rto 48h --method episodes")).toMatch(
-      /plan differs.*backups/,
+      /plan differs: it searches other designs/,
     ));
 });
 

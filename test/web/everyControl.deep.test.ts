@@ -187,8 +187,8 @@ describe("every control of the page, in Chromium", { tags: "chromium", timeout: 
       const { saved } = await changeAndSave(control);
       const answer = await readAnswer(page);
       // If a change takes away the user's table, the tab shows an example, which is not saved.
-      if ((await page.locator(".example-mark", { hasText: "example-" }).count()) === 0)
-        await expectSameAsCommand(page, TABLES);
+      if ((await page.locator(".example-mark", { hasText: "example-" }).count()) > 0) continue;
+      await expectSameAsCommand(page, TABLES);
       await reload(false);
       expect(await readAnswer(page), `${control.label} after a reload`).toEqual(answer);
       await reopen(saved);

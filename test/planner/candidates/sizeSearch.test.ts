@@ -108,7 +108,7 @@ needs:
   const VMS = "{count: 120, perNode: 20, are: services}";
 
   it("120 VMs at 20 per host need six hosts, and a seventh to fail over to", { tags: "release" }, () => {
-    const recommended = findRecommendation(hosts(VMS, "{count: 120}", "99.99%"))!;
+    const recommended = findRecommendation(`${hosts(VMS, "{count: 120}", "99.99%")}\nscope: cluster`)!;
     expect(recommended.nodes).toBe(7);
     expectRunToMatchPlan(recommended);
   });

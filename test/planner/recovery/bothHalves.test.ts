@@ -3,6 +3,7 @@
 import { expect, it } from "vitest";
 import { planSiteRecovery, planStack } from "../../../src/index.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";
+import { withAnswerKey } from "../../../src/results/shortAnswerSchema.js";
 import { runHasim } from "../../cli/runCli.js";
 
 const DB = { architecture: "single", dataSize: "4TB" };
@@ -14,7 +15,7 @@ it("answers for a failed server and a lost site, alike in both formats", () => {
   const targets = { "objectives.rto": "{node: 1m, site: 4h}", "needs.survive": "site" };
   const result = ask(targets);
   const { localChanges, disasterRecovery, overall } = result;
-  expect(recoveryPlanResultSchema.parse(result)).toEqual(result);
+  expect(withAnswerKey(recoveryPlanResultSchema).parse(result)).toEqual(result);
   expect(localChanges.recommendation.targets).toMatchObject([{ objective: "rto", target: 60, met: true }]);
   expect(localChanges.recommendation.scenario.stack.services.db.nodes).toBe(2);
   expect(disasterRecovery.tiers).toMatchObject([{ rto: 4 * 3600, strategy: "pilot-light", verdict: "met" }]);
@@ -64,17 +65,16 @@ it("holds both halves to one budget", () => {
   const needed = Math.ceil(ask(targets).overall.costPerYear);
   const [enough, short] = [needed, needed - 2].map((budget) => ask({ ...targets, "needs.budget": `$${budget}/y` }));
   expect([enough.overall.verdict, short.overall.verdict]).toEqual(["met", "missed"]);
-  expect([short.localChanges.recommendation, Math.ceil(short.overall.costPerYear)]).toEqual([null, needed]);
+  expect(short.overall.costPerYear).toBeLessThanOrEqual(needed - 2);
 });
 
-it("judges the changes that it names, even over the budget, and says that it writes no file", async () => {
+it("stays within a budget, names the one that meets the targets, and says that it writes no file", async () => {
   const files = { "s.yaml": JSON.stringify({ stack: { services: { db: DB } } }) };
   const flags = ["--rto", "node=1m,site=4h", "--survive", "site", "--budget", "$1k/y", "--out", "best.yaml"];
   const { code, stdout, stderr } = await runHasim(["plan", "s.yaml", ...flags], files);
   expect(stdout).toMatch(
-    /over the budget.*active-passive.*RTO 1m in 90% +✗ db: no replica or backup to recover from +✓/s,
+    /costs\s+nothing more.*A budget of \$[\d,]+ a year would meet.*your budget.*HA and DR for db/s,
   );
-  expect(stdout).not.toContain("Over the RTO");
   expect([code, stderr]).toEqual([1, expect.stringContaining("best.yaml is not written")]);
 });
 

@@ -129,7 +129,7 @@ it.each(["restore", "pilot-light"])(
 it.each(
   sampleCases(2, [
     ["run --arch backup-and-restore --rto 6h --restore-rate 100MB/s", "assumed-restore-rate"],
-    ["run --arch backup-and-restore --survive site --rpo 2d", "assumed-backup-place"],
+    ["run --arch backup-and-restore --safeguards false --survive site --rpo 2d", "backup-place-unknown"],
     ["run --arch backup-and-restore --rto 24h --set backup.in=off-site", "assumed-link"],
     ["run --arch single --recovery-strategy pilot-light --replica-kind vm --write-rate 20MB/s", "replica-write-limit"],
     ["plan --arch single --survive site --rpo 1m --replica-kind vm", "replica-too-slow"],

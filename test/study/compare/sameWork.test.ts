@@ -13,7 +13,12 @@ import { withRecommendation } from "../../../src/study/compare/recommendDesign.j
 import { runHasim } from "../../cli/runCli.js";
 
 const ARCHITECTURES = ["single", "active-passive", "active-active", "n+1", "n+m", "quorum"];
-const QUICK = ["--method", "monte-carlo", "--runs", "50", "--mtbf", "2y", "--mttr", "8h", "--environment", "none"];
+/** The designs are bare. A restore would lengthen the warm-up, which all designs of a comparison share. */
+const QUICK = [
+  ..."--method monte-carlo --runs 50 --mtbf 2y --environment none --safeguards false".split(" "),
+  "--mttr",
+  "{constant: 8h}",
+];
 
 async function compare(names: readonly string[], ...flags: string[]): Promise<ComparisonResult> {
   const { stdout, stderr } = await runHasim(["compare", "--arch", names.join(), ...QUICK, ...flags, "--json"]);

@@ -17,6 +17,7 @@ function expectWithin({ low, high, mean }: Estimate, value: number): void {
 
 /** One server that fails about eight times a year. A repair takes one working hour. */
 const SERVER = `state: stateless
+scope: cluster
 node: {failures: {incident: {mtbf: 8/y}}}
 detection: immediate
 failover: immediate
@@ -130,6 +131,7 @@ downtimeCost: ${cost}`;
   it("maintenance in quiet hours is priced at their rate", () => {
     const patched = (quiet: boolean) =>
       solve(`architecture: single
+scope: cluster
 node: {failures: {hardware: {mtbf: 100000y, mttr: 1s}}}
 service: {demand: 50/s, capacityPerNode: 100/s}
 ${pattern}
