@@ -80,9 +80,19 @@ test.each(["", "downtimeCost: $200/h"])(
       (strategy) =>
         all
           .filter(({ candidate }) => candidate.strategy === strategy)
-          .sort((a, b) => countMissed(a) - countMissed(b))[0].candidate.id,
+          .sort((a, b) => countMissed(a) - countMissed(b))[0],
     );
-    expect(summary.comparison.rows.filter((row) => row.isBestOfStrategy).map(({ id }) => id)).toEqual(best);
+    const shown = summary.comparison.rows
+      .filter((row) => row.isBestOfStrategy)
+      .map(({ id }) => all.find(({ candidate }) => candidate.id === id));
+    // Without a price, a sync and an async replica tie.
+    const describe = (one) => [
+      one.candidate.strategy,
+      countMissed(one),
+      one.candidate.infrastructure,
+      price && one.candidate.id,
+    ];
+    expect(shown.map(describe)).toEqual(best.map(describe));
   },
 );
 
