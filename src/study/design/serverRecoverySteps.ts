@@ -80,8 +80,9 @@ export function listServerSteps({ scenario, design: { model } }: ScenarioWithDes
   const onPlatform = mode.incidents && {
     mean: sumBy(mode.incidents, ({ share, held, recovery: time }) => share * ((held?.mean ?? 0) + time.mean)),
   };
+  const fencing = membership?.fencing;
   return after(
-    [step("fence", membership?.fencing?.action), step("takeOver", onPlatform ?? takeover.law), redirect],
+    [step("fence", fencing?.watchdog?.wait ?? fencing?.action), step("takeOver", onPlatform ?? takeover.law), redirect],
     takeover.coverage,
   );
 }
