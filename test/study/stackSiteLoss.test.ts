@@ -37,7 +37,13 @@ const web = (zone: string) => `{architecture: single, state: stateless, mtbf: 1y
 
 test.each([
   ["one site", ONE_SITE, "site", TARGETS, ["missed", "missed"]],
-  ["one site with logs shipped every 5 min", withBackup("{logs: 5min}"), "site", TARGETS, ["missed", "met"]],
+  [
+    "one site with logs shipped every 5 min",
+    withBackup("{logs: 5min, in: off-site}"),
+    "site",
+    TARGETS,
+    ["missed", "met"],
+  ],
   ["one site with a daily backup", withBackup("{every: 24h}"), "region", "--rpo 15m", ["missed"]],
   ["two zones", TWO_ZONES, "zone", TARGETS, ["met", "met"]],
   ["two zones", TWO_ZONES, "region", TARGETS, ["missed", "missed"]],
@@ -70,7 +76,8 @@ test.each([
     ["missed", "missed"],
   ],
   ["one site", ONE_SITE, "", "--rpo region=15m", ["missed"]],
-  ["one site with a daily backup", withBackup("{every: 24h}"), "", "--rpo region=48h", ["met"]],
+  ["one site with a backup elsewhere", withBackup("{every: 24h, in: off-site}"), "", "--rpo region=48h", ["met"]],
+  ["one site with a backup in no stated place", withBackup("{every: 24h}"), "", "--rpo region=48h", ["inconclusive"]],
   ["one site without a target", ONE_SITE, "site", "--availability 99%", ["met", "inconclusive"]],
 ])("run judges the loss of a place for %s, case %#", async (_, stack, place, targets, verdicts) => {
   const { code, result } = await ask(`run ${targets} --max-events 20000`, stack, place && `survive: ${place}`);

@@ -15,7 +15,7 @@ import { COPY_NAMES } from "./recoveryCaveats.js";
  * - if the scenario states a strategy of recovery, which then pays for sending the backups away;
  * - if only a zone of a cloud is lost, because a cloud keeps its backups in the whole region.
  */
-function findUnplacedCopy(subject: SiteLossSubject, lostPlace: LostPlace): RestoreSource | undefined {
+export function findUnplacedCopy(subject: SiteLossSubject, lostPlace: LostPlace): RestoreSource | undefined {
   const { spec, siteLoss, prices } = subject.scenario;
   const copies = listCopies(spec.backup);
   const placed = copies.filter(({ side }) => side !== undefined);

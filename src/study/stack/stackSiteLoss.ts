@@ -22,6 +22,7 @@ import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { isEnvironmentService } from "../forecast/stackForecast.js";
 import { assessSiteLoss } from "../siteLoss/assessSiteLoss.js";
+import { findUnplacedCopy } from "../siteLoss/unplacedBackup.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
 /** The verdict on an RTO or RPO if a place is gone for good. */
@@ -180,6 +181,13 @@ export function judgeRpoAfterSiteLoss(
   const place = findLostPlace(query, cluster.scenario, of);
   if (!place || cluster.scenario.state === "stateless") return undefined;
   const lost = assessClusterLoss(cluster, place, objectives).dataLoss ?? Number.POSITIVE_INFINITY;
+  if (lost <= seconds && findUnplacedCopy(cluster, place))
+    return {
+      place,
+      row: { ...identifyLostPlace(place), dataLoss: UNMEASURED },
+      verdict: judgeCertainFailure(UNMEASURED, seconds),
+      got: `the backup may be lost with the ${place}, because backup.in does not give its place`,
+    };
   // The model of a cluster does not know that its pool has hosts in several places.
   const isKnown = lost <= seconds || cluster.scenario.spec.sites || listPlacesHolding(query, member, place).length > 0;
   const dataLoss = isKnown ? measureFixedTime(lost) : UNMEASURED;
