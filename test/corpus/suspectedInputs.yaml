@@ -16,6 +16,7 @@ files:
   no-hosts.csv: "Name,Type,Count,CPUs,Memory (GB),Disk (GB)\nv,vm,40,4,8,200\n"
   two.csv: "Name,Cluster,Type,Count,CPUs,Memory (GB)\nh,a,host,3,32,256\nv,a,vm,9,4,8\ni,b,host,3,32,256\nw,b,vm,9,4,8\n"
   tiers.csv: "Tier,Match,RTO,RPO\nAll,*,2d,1d\n"
+  priced-tiers.csv: "Tier,Match,RTO,RPO,Downtime cost\nAll,*,2d,1d,$500/h\n"
   applications.csv: "Application,Cost per hour,Data size\nwiki,$50,100 GB\n"
   restores.csv: "Size,Duration\n1TB,2h\n2TB,4h\n"
   outside.yaml: "stack: {services: {api: {availability: 99.9%}}}"
@@ -42,14 +43,14 @@ reasons:
     crews: RUN --arch single <--crews 2|--crews 1|>
     dataSize: RUN --arch backup-and-restore --data-size 1TB <--set dataSize=90TB|>
     backup.restore: RUN --arch backup-and-restore --data-size 1TB --restore-rate 90MB/s <--set backup.restore=9d|>
-    backup.restore.size: RUN --arch backup-and-restore --data-size 1TB <--set backup.restore.size=90TB|>
+    backup.restore.size: RUN --arch backup-and-restore --safeguards false --data-size 1TB <--set backup.restore.size=90TB|>
     backup.restore.rate: RUN --arch backup-and-restore --data-size 1TB --restore-rate 90MB/s <--set backup.restore.rate=1MB/s|>
     needs.data.size: RUN --arch active-active --state stateless --nodes 2 --need 1 --method exact <--data-size 90TB|>
     needs.data.restoreRate: RUN --arch backup-and-restore --set backup.restore=9h <--restore-rate 1MB/s|>
     needs.data.writeRate: RUN --arch active-passive <--write-rate 900MB/s|>
     needs.data.writePeak: RUN --arch active-passive <--set needs.data.writePeak=9|>
     safeguards: RUN --arch active-active --state stateless <--safeguards|>
-    needs.safeguards.waive: RUN --arch active-passive <--waive fencing|>
+    needs.safeguards.waive: RUN --arch active-passive --safeguards false <--waive fencing|>
   study/stack/stackInputs.ts:
     node: run outside.yaml --runs 4 <--mtbf 1d|>
     standby: run server.yaml --method exact <--standby cold|>
@@ -74,7 +75,7 @@ reasons:
     standby: PLAN ONE <--standby cold|>
     coverage: PLAN ONE <--failover-success 50%|>
     dataLossCost: PLAN PAIR --state stateless <--data-loss-cost $9000/min|>
-    dataValue: PLAN PAIR <--data-value $9M|>
+    dataValue: PLAN --state stateless <--data-value $9M|>
     needs.immutableCopy: "PLAN ONE <--set 'needs.immutableCopy={price: $900/y}'|>"
     needs.backup.every: PLAN PAIR --state stateless <--backup-every 1h|>
     needs.backup.takes: PLAN PAIR --state stateless <--set needs.backup.takes=9h|>
@@ -132,7 +133,7 @@ reasons:
     mttr: SITE <--mttr 9d|>
   planner/recovery/inventoryTiers.ts:
     needs.data.size: SITE <--data-size 900TB|>
-    downtimeCost: SITE --tiers tiers.csv <--downtime-cost $9000/h|>
+    downtimeCost: SITE --tiers priced-tiers.csv <--downtime-cost $9000/h|>
   planner/applications/applicationTiers.ts:
     downtimeCost: plan applications.csv <--downtime-cost $9000/h|>
   jobs/plan/inventoryPlan.ts:

@@ -3,9 +3,10 @@
 import { expect, test } from "vitest";
 import { runHasim } from "../cli/runCli.js";
 
+// The partitions of an environment would use the fencing, and miss an RTO by themselves.
 const FILES = {
-  "fenced.yaml": "architecture: active-active\nhorizon: 1y\nfencing: {action: 20m}",
-  "stack.yaml": "stack: {services: {db: {architecture: active-passive, mtbf: 1y, restartTime: 2h}}}",
+  "fenced.yaml": "architecture: active-active\nhorizon: 1y\nfencing: {action: 20m}\nenvironment: none",
+  "stack.yaml": "stack: {services: {db: {architecture: active-passive, mtbf: 1y, restartTime: 2h}}}\nenvironment: none",
   "pool.yaml": "stack: {pools: {p: {hosts: 3, dataLoss: {node: 0s}}}, services: {a: {pool: p}}}",
   "vms.csv": "Name,Type,Count,CPUs,Memory (GB),Disk (GB)\nh,host,3,32,256,\nv,vm,40,4,8,200\n",
 };
@@ -25,7 +26,7 @@ test.each([
   ["run fenced.yaml --arch active-passive", []],
   ["run --platform haproxy --set fencing.action=20m", ["fencing.action"]],
   ["run --arch n+1 --set recovery.declare=3m --set recovery.detect=1m", ["recovery"]],
-  ["run --arch single --crews 2 --set prices.witness=$9/y --server-price $9k", ["prices.witness", "crews"]],
+  ["run --arch single --crews 2 --set prices.witness=$9/y --server-price $9k", ["crews", "prices.witness"]],
   ["run --arch single --set storage.ceph.mtbf=1y --set site.rack.mtbf=1y", ["defaults.storage.ceph.life"]],
   ["run --arch active-active --set maintenance=[{kind:\tpatching,moves:\t5s}]", ["maintenance.0.moves"]],
   ["run --arch single --survive ransomware --set ransomware.check=2h", ["ransomware.check"]],

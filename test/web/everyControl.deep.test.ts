@@ -178,7 +178,11 @@ describe("every control of the page, in Chromium", { tags: "chromium", timeout: 
     }
     async function reopen(saved: typeof start) {
       await findButton(page, "Start over").click();
-      await openFiles(page, saved);
+      // The page would add a table that the question no longer names.
+      const named = Object.entries(saved).filter(
+        ([name]) => name === "question.yaml" || saved["question.yaml"].includes(name),
+      );
+      await openFiles(page, Object.fromEntries(named));
     }
 
     for (const control of sampleCases(controls.length, controls)) {

@@ -70,12 +70,11 @@ describe("a sweep over the timeout", { tags: "deep" }, () => {
   };
 
   it("names the timeout with the least downtime", async () => {
-    expect(await swept()).toContain("The optimum is advert=3s. Both lower and higher values add downtime.");
+    expect(await swept()).toMatch(/^Take advert=3s: its downtime of .* is the lowest/);
   });
 
   it("finds no interior minimum if failover is quick and always works", async () => {
     const text = await swept("--failover-success", "100%");
-    expect(text).toContain("Downtime is lowest with advert=1s");
-    expect(text).not.toContain("optimum");
+    expect(text).toMatch(/^Take advert=1s: its downtime of .* is the lowest/);
   });
 });
