@@ -15,4 +15,4 @@ expect:
   - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - {figure: recommendation.candidate.nodes, value: 2}
-  - {figure: options.0.infrastructure, value: 17010}
+  - {figure: options.0.infrastructure, value: 17360}

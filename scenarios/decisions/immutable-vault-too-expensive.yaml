@@ -11,6 +11,7 @@ needs:
   data: {size: 2TB}
   downtimeCost: $1000/h
   dataValue: $2M
+  dataLossCost: $0/h # the writes since the clean backup can be entered again
   immutableCopy: {price: $70000/y, retention: 90d}
   constraints: {architectures: [active-passive], repairContracts: [four-hour], maxNodes: 2}
 expect:

@@ -14,5 +14,5 @@ expect:
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - {figure: recommendation.candidate.settings, equals: logs shipped every 5 min}
   - figure: candidates.1.infrastructure
-    value: $9430
-    source: "12000/5 + 660 + 1200 for the server, 1200 for its contract, 12000/5 for the spare, 80 for the storage, 1.25 · 280 for the backups, 140 for the logs, 10 hours of labor at 100"
+    value: $9780
+    source: "12000/5 + 660 + 1200 for the server, 1200 for its contract, 12000/5 for the spare, 80 for the storage, 2 · 1.25 · 280 for the backups and their off-site copy, 140 for the logs, 10 hours of labor at 100"

@@ -6,6 +6,7 @@
 # Run: hasim plan scenarios/decisions/payment-gateway-rto-10s.yaml
 # Variant: payment-gateway-rto-2min.yaml.
 title: Payment gateway with a 10-second RTO and no data loss
+license: none # compare only the designs
 needs:
   services: [{name: payment gateway, kind: stateful}]
   objectives: {rto: 10s, rpo: 0s}

@@ -3,6 +3,7 @@
 # The failover of an active-passive pair is then fast enough, which saves the load balancer.
 # Run: hasim plan scenarios/decisions/payment-gateway-rto-2min.yaml
 title: Payment gateway with a 2-minute RTO and no data loss
+license: none # compare only the designs
 needs:
   services: [{name: payment gateway, kind: stateful}]
   objectives: {rto: 2min, rpo: 0s}

@@ -19,5 +19,5 @@ expect:
   - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-passive}
   - figure: candidates.0.infrastructure
-    value: $8192
-    source: "2 · 0.2 · 960 for two copies of the data, 2 · (1683 + 96) for the instances with their volumes, 40 hours of labor at 100, 180 for the witness, 0.2 · 1.25 · 280 for the backups"
+    value: $8342
+    source: "2 · 0.2 · 960 for two copies of the data, 2 · (1683 + 96) for the instances with their volumes, 40 hours of labor at 100, 180 for the witness, 0.2 · 1.25 · (280 + 600) for the backups and their off-site copy"

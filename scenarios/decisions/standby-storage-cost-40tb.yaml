@@ -21,5 +21,5 @@ expect:
   - {figure: recommendation.choice, equals: neither}
   - {figure: recommendation.candidate.architecture, equals: backup-and-restore}
   - figure: candidates.0.infrastructure
-    value: $55179
-    source: "40 · (960 + 1.25 · 280) for the data and its backup, 1683 + 96 for an instance with its volume, 10 hours of labor at 100"
+    value: $85319
+    source: "40 · (960 + 1.25 · (280 + 600)) for the data, its backup and the off-site copy, 140 for the logs, 1683 + 96 for an instance with its volume, 10 hours of labor at 100"

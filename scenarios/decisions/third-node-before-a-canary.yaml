@@ -12,7 +12,7 @@ needs:
   downtimeCost: $50/min
   constraints: {architectures: [active-active], maxNodes: 3}
 expect:
-  - {figure: recommendation.choice, equals: both}
+  - {figure: recommendation.choice, equals: ha}
   - {figure: recommendation.candidate.architecture, equals: active-active}
   - {figure: recommendation.candidate.nodes, value: 3}
   - {figure: recommendation.candidate.practices.0, equals: canary}

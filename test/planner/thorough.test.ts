@@ -16,7 +16,7 @@ needs: {objectives: {rto: 90.25min}, constraints: {architectures: [single, activ
 
 it("reports an inconclusive verdict, and resolves it with --thorough", { tags: "release" }, async () => {
   expect((await runHasim(["plan", "s.yaml"], { "s.yaml": close })).stdout.replaceAll(/\s+/g, " ")).toMatch(
-    /^(Use HA|DR is enough): .* A cheaper option .* may be enough: a single server.* is inconclusive.*Use --thorough to simulate/,
+    /^Use DR: .* A cheaper option .* may be enough: the same design without a restore.* is inconclusive.*Use --thorough to simulate/,
   );
   expect((await runHasim(["plan", "s.yaml", "--thorough"], { "s.yaml": close })).stdout).toMatch(
     /^You need no redundancy: use a single server/,
