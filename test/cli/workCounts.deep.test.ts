@@ -14,13 +14,13 @@ const COUNTS = ["searches", "scenarios", "passes", "trials", "events"];
  */
 const SCREENS: [command: string, counts: number[]][] = [
   ["run --arch n+1 --nodes 6", [0, 3, 56, 0, 461_000]],
-  ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", [0, 8, 8, 484, 2400]],
+  ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", [0, 10, 8, 484, 0]],
   ["plan --rto node=1m,site=4h --rpo 5m --survive site --data-size 4TB", [8, 231, 95, 2240, 0]],
-  ["plan --survive site,ransomware --rto 1h --rpo 15m --data-size 4TB", [23, 546, 43, 7650, 0]],
+  ["plan --survive site,ransomware --rto 1h --rpo 15m --data-size 4TB", [15, 578, 37, 7650, 0]],
   ["plan --gpus 1024 --mtbf 1y", [56, 69, 20, 0, 0]],
   ["plan --rto 5m --rpo 1m --downtime-cost $8000/h", [29, 240, 115, 1440, 0]],
   ["plan --rto 4h --rpo 1h", [8, 116, 78, 0, 0]],
-  ["plan --prices cloud --max-sites 3 --rto 30s --rpo 0s", [28, 141, 37, 33_700, 0]],
+  ["plan --prices cloud --max-sites 3 --rto 30s --rpo 0s", [29, 136, 30, 15_800, 0]],
   [
     "plan --environment cloud --max-sites 3 --availability 99.95% --rto 5m --rpo 1m --downtime-cost $12000/h",
     [10, 98, 52, 24_700, 0],

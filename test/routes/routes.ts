@@ -151,7 +151,8 @@ function expectAgreement(routes, downtimeCost) {
 export async function checkCluster({ design, state, prices, mtbf, targets }) {
   const cluster = { state, mtbf, ...design };
   const { architecture, ...rest } = cluster;
-  const flags = toFlags({ arch: architecture, ...rest, prices, ...targets });
+  // A file has only the safeguards that it states.
+  const flags = toFlags({ arch: architecture, ...rest, prices, ...targets, safeguards: false });
   const shared = { prices, ...toFields(targets) };
   const files = {
     "one.yaml": JSON.stringify({ ...cluster, ...shared }),
