@@ -173,8 +173,15 @@ export async function checkCluster({ design, state, prices, mtbf, targets }) {
     {
       flags: byFlags,
       "another scope": assess(files["one.yaml"], { scope: another }),
-      stack: assess(files["stack.yaml"], {}, stack),
       compare: (await ask(["compare", "one.yaml", "other.yaml", ...QUICK], files)).results[0].assessment,
+    },
+    targets.downtimeCost,
+  );
+  // A stack's assessment leaves the lost site to the plan of its recovery, which stackOfOne.test.ts compares.
+  expectAgreement(
+    {
+      "cluster without its lost site": assess(files["one.yaml"], { "needs.countSiteLoss": "false" }),
+      stack: assess(files["stack.yaml"], {}, stack),
       ...(kept.assessment && { "plan of the stack (tree)": kept.assessment }),
     },
     targets.downtimeCost,
@@ -218,7 +225,8 @@ export async function checkCurrentSetup({ design, state, prices, mtbf, targets }
       prices,
       repairContract: contract,
       service: { need },
-      objectives: { ...objectives, covers },
+      // Waiving fencing accepts the faults of the network, as the plan says and exports.
+      objectives: { ...objectives, rto: objectives.rto && { default: objectives.rto, network: "any" }, covers },
     }),
   );
   const { mean, low, high } = option.downtimePerYear;

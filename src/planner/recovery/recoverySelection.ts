@@ -2,15 +2,15 @@
 
 import { LOST_PLACES, type LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { readTargetsByClass, type TargetFieldsByClass } from "../../objectives/rtoRpoTargets.js";
+import { resolveWeighedScope } from "../../scenario/environment/hazards.js";
 import { parseAndNormalizeScenario } from "../../scenario/parseNormalizedDocument.js";
 import type { ScenarioFields } from "../../scenario/scenarioFields.js";
 import { readBlock, toScenarioFields } from "../../scenario/scenarioFields.js";
-import { hasOwnLossRate } from "../../study/siteLoss/expectedLoss.js";
 import { findPricedPlace } from "../../study/siteLoss/pricedLoss.js";
+import { modelsLossOfSite } from "../../study/stack/unpricedSiteLoss.js";
 import type { PlanRequest } from "../request/planRequest.js";
 import { getServiceFields } from "../stack/applyStackPatches.js";
 import { describesSeveralSites, parseStackPlanRequest } from "../stack/stackPlanRequest.js";
-import { resolveStackPlanScope } from "../stack/stackPlanScope.js";
 import { omitSiteWideFlags, parseLocalRequest } from "./splitStackRequest.js";
 
 /** Returns the normalized scenario of a request, with its flags. It need not be valid. */
@@ -54,7 +54,7 @@ export function isSiteOnlyPriced(request: PlanRequest): boolean {
     needs.survive === undefined &&
     needs.countSiteLoss !== false &&
     document.environment !== "none" &&
-    resolveStackPlanScope(document) !== "cluster" &&
+    resolveWeighedScope(document) !== "cluster" &&
     !mustSurviveRansomware(request) &&
     findPlaceToRecover(request) === undefined
   );
@@ -64,7 +64,5 @@ export function isSiteOnlyPriced(request: PlanRequest): boolean {
 export function findOnlyPricedPlace(request: PlanRequest): LostPlace | undefined {
   const parsed = isSiteOnlyPriced(request) ? parseStackPlanRequest(omitSiteWideFlags(request)) : undefined;
   if (!parsed || "problems" in parsed) return undefined;
-  const { scenario, stack, clusters } = parsed.today;
-  const sites = [...stack.sites, ...clusters.flatMap((cluster) => cluster?.scenario.spec.sites ?? [])];
-  return hasOwnLossRate(sites) ? undefined : findPricedPlace(scenario);
+  return modelsLossOfSite(parsed.today) ? undefined : findPricedPlace(parsed.today.scenario);
 }

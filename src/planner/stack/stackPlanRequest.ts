@@ -4,6 +4,7 @@ import type { LostPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import type { InvalidInputResult, Problem, ValidationFinding } from "../../input/diagnostics/inputProblem.js";
 import { YEAR } from "../../input/units/timeConstants.js";
 import { omitUndefined, sumBy } from "../../kernel/collections.js";
+import { resolveWeighedScope } from "../../scenario/environment/hazards.js";
 import { buildFromDocument, parseAndCompleteScenario, parseScenario } from "../../scenario/parseScenario.js";
 import type { PlanRequirementsSection } from "../../scenario/prices/planRequirementsSchema.js";
 import type { Purchase, Scenario } from "../../scenario/resolvedScenarioTypes.js";
@@ -14,7 +15,6 @@ import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAn
 import { listStackCosts } from "../../study/stack/stackCost.js";
 import { hasTargetForSiteLoss } from "../../study/stack/stackSiteLoss.js";
 import type { PlanRequest } from "../request/planRequest.js";
-import { resolveStackPlanScope } from "./stackPlanScope.js";
 
 /** A parsed request to plan a stack: what exists today, and what may be spent on changing it. */
 export interface ParsedStackPlanRequest {
@@ -82,7 +82,7 @@ export function parseStackPlanRequest(
   const asked = moveNeedsToTopLevel(written, request);
   const document = {
     ...moveNeedsToTopLevel(toScenarioFields(stated.sections), request),
-    scope: resolveStackPlanScope(asked),
+    scope: resolveWeighedScope(asked),
   };
   const parsed = parseScenario(JSON.stringify(document), fileName, catalog);
   // The file is valid as written, so only what has moved can be at fault.

@@ -30,6 +30,7 @@ const ROUTINE_ASSUMPTIONS: readonly string[] = ["assumed-outside-vote", "sla-as-
 const SITE_WIDE_ASSUMPTIONS: readonly string[] = [
   "assumed-backup-place",
   "assumed-link",
+  "assumed-no-site-loss",
   "assumed-restore-rate",
   "assumed-staff-time",
 ];

@@ -1,23 +1,39 @@
-// Which hazards a question about one cluster counts. Every command takes them from here.
+// Which hazards a question counts. Every command takes them from here.
 
 import type { FailureDomainFields } from "../../cluster/failureDomains/sitesSection.js";
+import { readBlock, type ScenarioFields, type ServiceFields } from "../scenarioFields.js";
 import type { RawScenario } from "../schema.js";
+import { serviceDefinesCluster } from "../stack/stackSpec.js";
 import { coversEnvironment, type DowntimeScope, resolveScope } from "./scope.js";
 
 /** Whether downtime has a price or a limit, so that leaving out a cause of it would change the answer. */
-export const weighsDowntime = ({ downtimeCost, slaCredit, objectives }: RawScenario): boolean =>
-  (downtimeCost ?? slaCredit ?? objectives?.availability) !== undefined;
+export const weighsDowntime = (raw: RawScenario): boolean =>
+  raw.slaCredit !== undefined ||
+  [raw, ...Object.values(raw.stack?.services ?? {})].some(
+    ({ downtimeCost, objectives }) => (downtimeCost ?? objectives?.availability) !== undefined,
+  );
+
+const needsPresets = (service: ServiceFields): boolean =>
+  service.availability === undefined &&
+  ((service.managed ?? service.pool) !== undefined || serviceDefinesCluster(service));
+
+/** Whether a stack has only services that are described by their availability, which includes every cause. */
+function isCompleteStack(stack: ScenarioFields["stack"]): boolean {
+  const services = Object.values(readBlock(stack?.services)).map(readBlock);
+  return services.length > 0 && !services.some(needsPresets);
+}
 
 /**
  * Returns the scope of a question that weighs downtime, as a plan and a purchase always do. A stated failure rate replaces
  * only the hazard that it names, so it does not narrow the scope.
  */
-export const resolveWeighedScope = (question: Parameters<typeof resolveScope>[0]): DowntimeScope =>
-  resolveScope(question, "infrastructure");
+export const resolveWeighedScope = (
+  question: Parameters<typeof resolveScope>[0] & Pick<ScenarioFields, "stack">,
+): DowntimeScope => resolveScope(question, isCompleteStack(question.stack) ? "cluster" : "infrastructure");
 
 /** Returns the scope in which a scenario is judged. */
 export const resolveScenarioScope = (raw: RawScenario): DowntimeScope =>
-  weighsDowntime(raw) && !raw.stack ? resolveWeighedScope(raw) : resolveScope(raw);
+  weighsDowntime(raw) ? resolveWeighedScope(raw) : resolveScope(raw);
 
 /** Whether a scenario explicitly leaves out the outages of its environment, and with them a split brain that it gives no rate. */
 export const omitsEnvironment = ({ scope, environment }: RawScenario): boolean =>

@@ -42,6 +42,7 @@ import { listMissedWriteLimits, listStackObjectives } from "./stackDoubts.js";
 import { tabulateStackFailures } from "./stackFailureTable.js";
 import { listUnusedStackInputs } from "./stackInputs.js";
 import { describeFailureDomains, listUserFacingServices } from "./stackStructure.js";
+import { warnOfUnpricedSiteLoss } from "./unpricedSiteLoss.js";
 
 /**
  * Evaluates a stack, returning everything that `run` and `solve` report. Each service is solved or simulated in
@@ -136,6 +137,7 @@ export function evaluateStack(query: ServiceStackWithDesigns, given: SolverRunOp
       ...metrics.warnings,
       ...single.warnings,
       ...warnOfSmallSample(rto),
+      ...(cost.outage ? warnOfUnpricedSiteLoss(query) : []),
     ],
     notModelled: listUnmodeledStackEffects(query, isolated),
     ...sumApproximations(metrics.approximation ? [metrics] : isolated.map((alone) => alone?.result)),
