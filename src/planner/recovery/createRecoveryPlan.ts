@@ -10,7 +10,7 @@ import { storeMessages } from "../../input/format/messages/storedMessages.js";
 import { flattenAndDropFalsy } from "../../input/format/wordingHelpers.js";
 import type { AssumedDefault } from "../../input/presets/assumedDefault.js";
 import { YEAR } from "../../input/units/timeConstants.js";
-import { omitUndefined, unique } from "../../kernel/collections.js";
+import { unique } from "../../kernel/collections.js";
 import type { FailureTableRow } from "../../objectives/failures/failureTable.js";
 import { identifyLostPlace } from "../../objectives/siteLoss/judgeSiteLoss.js";
 import { assumptionSchema, reportDefaults } from "../../results/assumptionSchemas.js";
@@ -18,7 +18,7 @@ import { exceedsBudget } from "../../results/budgetSchema.js";
 import { CURRENT_RELEASE } from "../../results/formatVersions.js";
 import type { OmittedCost, RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { listUncheckedRequirements } from "../../results/unusedInputWarnings.js";
-import { readBlock, type ScenarioFields } from "../../scenario/scenarioFields.js";
+import type { ScenarioFields } from "../../scenario/scenarioFields.js";
 import { listDefaultPrices } from "../../study/cost/defaultPrices.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import type { TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -47,7 +47,7 @@ import { listProtectionCaveats } from "./protectionCaveats.js";
 import { describeRansomware, judgeAttackedTiers } from "./ransomwareRecovery.js";
 import { compareTargets, type Protection } from "./recommendProtection.js";
 import { listRecoveryObligations, warnOfReplacedInterval } from "./recoveryObligations.js";
-import { createStrategyResolver, resolveRecoveryTerms } from "./recoveryTerms.js";
+import { createStrategyResolver, resolveRecoveryTerms, selectRecoveryFields } from "./recoveryTerms.js";
 import { listRecoveryWarnings } from "./recoveryWarnings.js";
 import { findTierDataLoss } from "./siteLink.js";
 import { findSiteLossCurve } from "./siteLosses.js";
@@ -92,25 +92,13 @@ export function askStackRecovery(
   stack: ServiceStackWithDesigns,
   request: RecoveryRequest,
 ): RecoveryQuestion | InvalidInputResult {
-  const { objectives, prices, environment, backup, needs } = asked;
-  const { survive, surviveRansomware, immutableCopy, budget, constraints } = readBlock(needs);
-  const { cloud, settings, automaticSiteFailover } = readBlock(constraints);
-  const { rto, rpo, compliance, rtoFrom } = readBlock(objectives);
   const terms = resolveRecoveryTerms(
     input,
     {
-      objectives: { rto, rpo, compliance, rtoFrom },
-      environment,
-      backup,
+      ...selectRecoveryFields(asked),
+      backup: asked.backup,
       ransomware: readSiteRansomware(asked),
-      prices: prices ?? stack.scenario.prices.name,
-      needs: omitUndefined({
-        survive,
-        surviveRansomware,
-        immutableCopy,
-        budget,
-        constraints: { cloud, settings, automaticSiteFailover },
-      }),
+      prices: asked.prices ?? stack.scenario.prices.name,
     },
     request.isOnlyPriced,
   );

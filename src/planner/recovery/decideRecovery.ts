@@ -1,6 +1,7 @@
 import { isElsewhere } from "../../cluster/backupPlace.js";
-import { listCopies } from "../../cluster/backupSchedule.js";
+import { findSurvivingCopy, listCopies } from "../../cluster/backupSchedule.js";
 import { readSentShare, readStatedLinkSpeed } from "../../cluster/linkLoad.js";
+import { survivesLossOf } from "../../cluster/repair/survivingBackups.js";
 import type { RawRecovery } from "../../cluster/siteRecovery/recoverySection.js";
 import type { RecoveryPlace } from "../../cluster/siteRecovery/recoveryStrategy.js";
 import { getLagPreset, REPLICA_KINDS, REPLICAS, type ReplicaKind } from "../../cluster/siteRecovery/replicaKind.js";
@@ -128,16 +129,25 @@ export function findRestoreRate({
 export const countOwnedHosts = ({ request: { purchase } }: RecoveryQuestion): number =>
   typeof purchase.owned === "object" ? purchase.owned.count : 0;
 
-/** Whether a recovery can begin without waiting for new hardware. */
+/** Whether a recovery can begin without waiting for new servers. */
 export const hasHostsElsewhere = (question: RecoveryQuestion): boolean =>
   countOwnedHosts(question) >= (question.site.hosts.minimum ?? 1) ||
   question.site.tiers.every(({ failover }) => failover);
 
-/** Finds where a tier is restored if the plan prepares nothing. As in the plan for one service, an application may rent servers. */
+const keepsData = (tier: RecoveryTier): boolean =>
+  sumTierBytes(tier) === 0 ||
+  tier.failover !== undefined ||
+  findSurvivingCopy(tier.backup, tier.survives ?? survivesLossOf("site")) !== undefined;
+
+/**
+ * Finds where a tier is restored if the plan prepares nothing. Returns undefined for the fastest way to new servers, as in
+ * the plan for one service. The VMs of an inventory wait for hosts like their own, and so does a site that has lost data.
+ */
 export function findUnpreparedPlace(question: RecoveryQuestion): RecoveryPlace | undefined {
   const { site, terms } = question;
-  if (site.applications && terms.recovery.place !== "new-hardware") return undefined;
-  return terms.survive.includes("site") && hasHostsElsewhere(question) ? "second-site" : "new-hardware";
+  if (!site.applications && terms.survive.includes("site") && hasHostsElsewhere(question)) return "second-site";
+  const mayRent = site.systemKind !== "VM" && terms.recovery.place !== "new-hardware" && site.tiers.every(keepsData);
+  return mayRent ? undefined : "new-hardware";
 }
 
 /** What any recovery of a site is simulated with, whatever protects it. */

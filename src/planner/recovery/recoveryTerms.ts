@@ -24,7 +24,7 @@ import { parseScenario } from "../../scenario/parseScenario.js";
 import { withUsualStandby } from "../../scenario/prices/machinePrices.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
 import type { ScenarioFields } from "../../scenario/scenarioFields.js";
-import { readBlock, toScenarioFields } from "../../scenario/scenarioFields.js";
+import { isMapping, readBlock, toScenarioFields } from "../../scenario/scenarioFields.js";
 import type { SiteLossSpec } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import { resolveSiteLoss, restateDailyChange } from "../../scenario/siteLoss/resolveSiteLoss.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -67,6 +67,16 @@ export const findRansomwareTarget = (objective: RtoRpoObjective | undefined): nu
 /** The fields that a plan for a whole site uses. */
 export const RECOVERY_FIELDS =
   /^(?:recovery\.|ransomware\b|data(?:Value|LossCost)$|backup\.(?:every|takes|logs|success|dailyChange|retention|reduction|in$|copy|immutable)|prices|defaults\b|failover$|startTime$|downtimeCost$|environment$|objectives\.(?:rto|rpo|compliance|rtoFrom)$|needs\.(?:survive|siteLossEvery|immutableCopy|dataValue|dataLossCost|budget|data\.|backup\.|sites\.max|constraints\.(?:cloud|settings|automaticSiteFailover)))/;
+
+/** Selects those fields from a scenario, so that its keys count wherever their flags do. */
+export const selectRecoveryFields = (fields: object, prefix = ""): ScenarioFields =>
+  Object.fromEntries(
+    Object.entries(fields).flatMap(([key, value]) => {
+      if (RECOVERY_FIELDS.test(prefix + key)) return [[key, value]];
+      const inner = isMapping(value) ? selectRecoveryFields(value, `${prefix}${key}.`) : {};
+      return Object.keys(inner).length > 0 ? [[key, inner]] : [];
+    }),
+  );
 
 /**
  * Resolves the terms of a recovery.

@@ -50,7 +50,7 @@ function scheduleRestores(simulator: TierSimulator): { schedule: RecoverySchedul
 
 /**
  * Simulates a recovery in which every tier is restored from its present backups, in the best order.
- * @param unprepared the simulator that waits for new hardware, unless the user has hosts elsewhere.
+ * @param unprepared the simulator that waits for new servers, unless the user has hosts elsewhere.
  */
 export function assessRestoreOnly(
   simulator: TierSimulator,

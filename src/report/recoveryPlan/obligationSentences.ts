@@ -27,7 +27,7 @@ function describeHosts({ hosts, ownedHosts, storageBytes }: OfKind<"provideHosts
   const name = (count: number, more = ""): string =>
     `${formatCountWithNoun(count, more + noun)}${model ? ` (${model})` : ""}${host?.clusters ? ` in ${host.clusters} clusters` : ""}`;
   if (place === "cloud") return `Make sure that you can rent ${hosts > 0 ? name(hosts) : "what it takes"} on the day.`;
-  if (place === "new-hardware") return `After the loss, buy ${name(hosts)}.`;
+  if (place === "new-hardware") return `After the loss, get ${name(hosts)}.`;
   const room = storageBytes > 0 ? `, with room for ${formatTierData(plan, storageBytes)}` : "";
   // Some may be today's standbys, so only the bill says how many are new.
   if (plan.systemKind === "server") return `Have ${name(hosts)} at the second site${room}.`;

@@ -34,7 +34,7 @@ import {
 
 const isReplicated = ({ strategy, costPerYear }: RecoveredTier): boolean => strategy !== "restore" && costPerYear > 0;
 
-/** Whether a plan leaves a lost site to new hardware, because nothing better pays or fits the budget. */
+/** Whether a plan leaves a lost site to new servers, because nothing better pays or fits the budget. */
 const isLeftAsItIs = ({ portfolio }: SiteRecovery): boolean =>
   portfolio?.applications.some(({ choice }) => choice === "neither") === true &&
   portfolio.steps.every(({ isWithinBudget }) => !isWithinBudget);
@@ -119,7 +119,7 @@ export function describeOmittedCosts(
   { costLeavesOut = [] }: SiteRecovery,
   ofHosts: readonly string[] = [],
 ): string | undefined {
-  const names = { licenses: "licenses", rent: "rent on the day", hardware: "the new hardware" };
+  const names = { licenses: "licenses", rent: "rent on the day", hardware: "the new servers" };
   const all = unique([...ofHosts, ...costLeavesOut.map((cost) => names[cost])]);
   return all[0] && `The cost leaves out ${joinWithAnd(all)}.`;
 }
@@ -140,7 +140,7 @@ function explainObstacle(
   );
   const loss = formatJudgedDuration(first.dataLoss ?? 0);
   const { bitsPerSecond, averageBitsPerSecond, neededBitsPerSecond } = plan.link;
-  const waits = plan.place === "new-hardware" ? "getting new hardware takes" : "deciding, starting and verifying take";
+  const waits = plan.place === "new-hardware" ? "getting new servers takes" : "deciding, starting and verifying take";
   return {
     steps: `${rto}: ${waits} longer, and ${best}.`,
     dependency: `${rto}, because of the wait for ${listSome(unique(tiers.flatMap(({ after }) => after.map(nameTier))), MAX_NAMES)}: ${best}.`,

@@ -26,7 +26,7 @@ export const namePlace = ({ place, lostPlace }: SiteRecovery): string =>
   ({
     "second-site": "a second site",
     cloud: lostPlace === "site" ? "a cloud" : `another ${lostPlace}`,
-    "new-hardware": "new hardware",
+    "new-hardware": "new servers",
   })[place];
 
 export const formatRate = (bytesPerSecond: number): string => `${formatDataSize(bytesPerSecond)}/s`;

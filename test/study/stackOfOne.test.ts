@@ -1,0 +1,72 @@
+// A stack of one service is that service, so both get the same verdicts and the same losses.
+import { describe, expect, it } from "vitest";
+import { readRequest } from "../cli/readRequest.js";
+import { runHasim } from "../cli/runCli.js";
+
+const SERVER = { architecture: "single", mtbf: "1y" };
+const STATELESS = { ...SERVER, state: "stateless" };
+const PRICE = { downtimeCost: "$20/min" };
+
+const toStack = (app, shared = {}) => ({ stack: { services: { app } }, ...shared });
+const toFiles = (scenario) => ({ "s.yaml": JSON.stringify(scenario) });
+const ask = async (command, scenario, ...flags) =>
+  JSON.parse((await runHasim([command, "s.yaml", ...flags, "--json"], toFiles(scenario))).stdout);
+
+describe("the scope of a stack", () => {
+  it.each([
+    ["nothing that weighs downtime", toStack(SERVER), "cluster"],
+    ["a price", toStack(SERVER, PRICE), "infrastructure"],
+    ["an availability target", toStack(SERVER, { objectives: { availability: "99.9%" } }), "infrastructure"],
+    ["a price for one service", toStack({ ...SERVER, ...PRICE }), "infrastructure"],
+    ["a target for one service", toStack({ ...SERVER, objectives: { availability: "99.9%" } }), "infrastructure"],
+    ["a price and a stated scope", toStack(SERVER, { ...PRICE, scope: "cluster" }), "cluster"],
+    ["a price and only stated availabilities", toStack({ availability: "99.9%" }, PRICE), "cluster"],
+  ])("with %s", async (_, scenario, scope) => {
+    expect((await readRequest("run s.yaml", scenario)).scenario.environment.scope).toBe(scope);
+  });
+
+  it("gives run the verdict of a plan, and of the cluster by itself", async () => {
+    // The server's own 6 hours a year are within the target. With its environment, it is down for over 7.
+    const target = { objectives: { availability: "99.925%" } };
+    const stack = toStack(STATELESS, target);
+    expect((await ask("solve", stack)).assessment.targets[0].verdict).toBe("missed");
+    expect((await ask("solve", { ...STATELESS, ...target })).assessment.targets[0].verdict).toBe("missed");
+    expect((await ask("plan", stack)).today.meetsTargets).toBe(false);
+  });
+});
+
+describe("the lost site of a stack", () => {
+  const withBackup = (place) => ({ ...SERVER, backup: { every: "1d", in: place } });
+
+  it.each([
+    ["without data", STATELESS, {}],
+    ["with a backup off site", withBackup("off-site"), {}],
+    ["with a backup that is lost too", withBackup("on-site"), {}],
+    ["without a cloud", STATELESS, { needs: { constraints: { cloud: false } } }],
+    ["with a stated rate", STATELESS, { needs: { siteLossEvery: "10y" } }],
+    ["with a price of lost writes", withBackup("off-site"), { dataLossCost: "$90000/h" }],
+    ["with a changed default", STATELESS, { defaults: { "recovery.newCloud": "20d" } }],
+  ])("costs what that of the cluster does, %s", { tags: "deep" }, async (_, service, more) => {
+    const shared = { ...PRICE, ...more };
+    const { cost } = await ask("solve", { ...service, ...shared });
+    const { portfolio } = (await ask("plan", toStack(service, shared))).disasterRecovery;
+    expect(portfolio.today.expectedLossPerYear / cost.siteLoss).toBeCloseTo(1, 1);
+  });
+
+  it.each([
+    [[], true],
+    [["--scope", "cluster"], false],
+    [["--survive", "none"], false],
+  ])("is named as left out of the losses of solve %j: %s", async (flags, isNamed) => {
+    const { warnings } = await ask("solve", toStack(STATELESS, PRICE), ...flags);
+    expect(warnings.some(({ code }) => code === "assumed-no-site-loss")).toBe(isNamed);
+  });
+
+  it.each([
+    ["off-site", "met"],
+    [undefined, "inconclusive"],
+  ])("with backup.in %s has an RPO that is %s", async (place, verdict) => {
+    const { assessment } = await ask("solve", toStack(withBackup(place)), "--rpo", "region=48h");
+    expect(assessment.targets.map((target) => target.verdict)).toEqual([verdict]);
+  });
+});
