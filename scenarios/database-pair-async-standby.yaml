@@ -7,6 +7,7 @@
 # The figures in these comments are for the cluster only. The output also forecasts the downtime in production.
 # Try: set `replication: {mode: sync}`, which loses no data but blocks writes when the standby fails. Or set `link: 1GB/s`.
 title: How much data does a failover to an async replica lose?
+scope: cluster # leave out the outages of the network, the racks and the site
 architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {mtbf: {exponential: 4y}, mttr: {exponential: 8h}}}}

@@ -1,7 +1,7 @@
 # Variant of managed-database-rds.yaml with one input changed: downtime costs $1,500 a minute.
 #
 # The 59.3s a year that Aurora's faster failover removes are now worth $1,482, more than the $1,227 that it adds. A Patroni that
-# never failed would save $8,540, still less than the $8,561 that it adds.
+# never failed would save $8,540, still less than the $8,926 that it adds.
 # Run: hasim plan scenarios/decisions/managed-database-aurora.yaml
 title: RDS, Aurora or Patroni, with downtime at $1,500 a minute?
 environment: none # compare only the databases, with their zones and region

@@ -7,6 +7,7 @@
 # The figures in these comments are for the cluster only. The output also forecasts the downtime in production.
 # Try: set `replication: {mode: async, lag: 5s}`.
 title: How much downtime does a synchronous standby cause?
+scope: cluster # leave out the outages of the network, the racks and the site
 architecture: active-passive
 nodes: 2
 node: {failures: {hardware: {mtbf: {exponential: 8766h}, mttr: {exponential: 8h}}}}

@@ -64,7 +64,8 @@ const SHORT_RUN = { level: 0.99, maxEvents: 80_000, mttfEvents: 1000, exact: { i
 /** A short run may have seen none of the rare, long outages, and then has too narrow an interval. A longer one settles a doubt. */
 function simulateRecommended({ out, downtimePerYear }: Recommended): RunResult {
   const short = simulate(out, { seed: "another" }, SHORT_RUN);
-  return short.perService.downtimePerYear.high >= downtimePerYear.low
+  const { mean, high } = short.perService.downtimePerYear;
+  return mean !== null && high >= downtimePerYear.low
     ? short
     : simulate(out, { seed: "another" }, { ...SHORT_RUN, maxEvents: 10 * SHORT_RUN.maxEvents, precision: 0.02 });
 }

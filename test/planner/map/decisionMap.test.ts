@@ -44,23 +44,19 @@ const QUESTIONS: readonly (readonly [name: string, rto: number | null, cost: num
 ];
 
 describe("the decision map", () => {
-  it.each(QUESTIONS)(
-    "has in each cell what a fresh plan recommends, for %s",
-    (_, rto, cost, ask) => {
-      const result = mapDecisions(search(ask(rto, cost)));
-      if (!("map" in result)) throw new Error(result.mapOmitted);
-      const { rtos, downtimeCostsPerHour: costs, designs, cells, own } = result.map;
-      expect([rtos[own.column], costs[own.row]]).toEqual([rto, cost]);
-      expect(designs.length).toBeGreaterThan(1);
-      const all = costs.flatMap((_, row) => rtos.map((_, column) => ({ row, column })));
-      const oneOfEach = new Map(all.map((cell) => [cells[cell.row]![cell.column], cell])).values();
-      for (const { row, column } of new Set([own, ...oneOfEach, ...sampleCases(47, all)])) {
-        const flags = ask(rtos[column] ?? null, costs[row]!);
-        expect(designs[cells[row]![column] ?? -1]?.id, JSON.stringify(flags)).toBe(search(flags).chosen?.candidate.id);
-      }
-    },
-    300_000,
-  );
+  it.each(QUESTIONS)("has in each cell what a fresh plan recommends, for %s", (_, rto, cost, ask) => {
+    const result = mapDecisions(search(ask(rto, cost)));
+    if (!("map" in result)) throw new Error(result.mapOmitted);
+    const { rtos, downtimeCostsPerHour: costs, designs, cells, own } = result.map;
+    expect([rtos[own.column], costs[own.row]]).toEqual([rto, cost]);
+    expect(designs.length).toBeGreaterThan(1);
+    const all = costs.flatMap((_, row) => rtos.map((_, column) => ({ row, column })));
+    const oneOfEach = new Map(all.map((cell) => [cells[cell.row]![cell.column], cell])).values();
+    for (const { row, column } of new Set([own, ...oneOfEach, ...sampleCases(47, all)])) {
+      const flags = ask(rtos[column] ?? null, costs[row]!);
+      expect(designs[cells[row]![column] ?? -1]?.id, JSON.stringify(flags)).toBe(search(flags).chosen?.candidate.id);
+    }
+  });
 
   it.each([
     [{}, ["async-failover"]],

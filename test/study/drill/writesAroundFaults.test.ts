@@ -13,6 +13,7 @@
 // MongoDB pair with majority writes, secondary lost             stops at once         stops at once
 
 import { describe, expect, it } from "vitest";
+import { failoverLeavesTwoWriters, getPartitionServingRules } from "../../../src/platforms/partitionServingRules.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { buildDesign } from "../../platforms/networkCutHelpers.js";
 
@@ -101,6 +102,14 @@ describe("a Redis master with min-replicas-to-write", () => {
     const result = drill(sentinel({ minReplicas: 1, downAfter: "30s" }), fault("partition", "primary", 60));
     expect(result.splitBrainSeconds).toBe(0);
     expect(result.dataLossSeconds).toBeCloseTo(10, 6);
+  });
+
+  it.each([
+    [6, true],
+    [10, false],
+  ])("with a downAfter of %d s leaves two writers in the long-run model: %s", (downAfter, leavesTwo) => {
+    const rules = getPartitionServingRules("sentinel", { minReplicas: 1, sentinels: 3, downAfter }, 3);
+    expect(failoverLeavesTwoWriters(rules, "partition")).toBe(leavesTwo);
   });
 
   it("keeps writing if a replica is cut off with it", () => {
