@@ -178,6 +178,7 @@ export const stackResultSchema = z
         infrastructure: numberSchema,
         outage: estimateSchema.nullable().describe("The downtime cost of the stack plus those of its services."),
         dataLoss: runFields.cost.shape.dataLoss,
+        isDataPriceAssumed: runFields.cost.shape.isDataPriceAssumed,
         credits: estimateSchema
           .nullable()
           .describe("Annual SLA credits paid to customers. Null if no SLA credits are defined."),

@@ -6,6 +6,7 @@ import { runHasim } from "./runCli.js";
 const FILES = {
   "stack.yaml":
     "stack: {services: {db: {architecture: active-passive, mtbf: 1y, replication: {mode: sync}}}}\nneeds: {constraints: {keep: all}}",
+  "web.yaml": "stack: {services: {web: {architecture: single, state: stateless}}}",
   "zones.yaml": `stack:
   sites: [{name: a, kind: zone}, {name: b, kind: zone}, {name: c, kind: zone}]
   services: {web: {architecture: active-active, nodes: 3, in: [a, b, c], mtbf: 1y}}
@@ -57,7 +58,8 @@ describe("an input that cannot take effect is named, and the exit code stays", (
     [`${ONE_SERVER} --peak 2`, []],
     [`${ONE_SERVER} --demand 9/s --days 5`, ["objectives.days", "service.demand"]],
     ["plan pool.yaml --availability 99% --platforms patroni --seed 2", ["seed", "needs.constraints.platforms"]],
-    ["plan stack.yaml --availability 99% --data-loss-cost $9/min", ["dataLossCost"]],
+    ["plan web.yaml --availability 99% --data-loss-cost $9/min", ["dataLossCost"]],
+    ["solve web.yaml --data-value $1M", ["needs.dataValue"]],
     ["plan stack.yaml --availability 99% --max-sites 1", []],
     ["plan zones.yaml --availability 99% --max-sites 3", []],
     ["plan racks.yaml --availability 99% --max-sites 2", []],

@@ -5,6 +5,7 @@ import { unique } from "../../kernel/collections.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import {
   explainOverriddenDefaults,
+  explainUnusedDataPrices,
   explainUnusedSimulationFields,
   explainUnusedStackQualifiers,
 } from "../../study/stack/stackInputs.js";
@@ -74,8 +75,7 @@ export function listUnusedStackPlanInputs(
     "needs.safeguards.required": noCluster,
     "needs.safeguards.waive": noCluster,
     standby: noCluster,
-    dataLossCost: document.dataLossCost === undefined && noThreat,
-    dataValue: noThreat,
+    ...explainUnusedDataPrices(today),
     "needs.immutableCopy": noThreat,
     horizon: !hasThreat && "the plan for a stack compares annual figures",
     slo: say`only ${forTerminal("hasim run", "the evaluation of one design")} reads it${advice` (a plan takes ${flag("--availability")})`}`,

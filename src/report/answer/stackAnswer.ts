@@ -7,6 +7,7 @@ import { formatScopeAvailability } from "../assessment/assessmentText.js";
 import { SERVICE_FAILURES } from "../assessment/countedCauses.js";
 import { getScenarioTitle } from "../charts/scenarioTitle.js";
 import { dropWarningsCoveredByForecast } from "../forecast/phrases.js";
+import { describeAssumedDataPrice } from "../format/assumedDataPrice.js";
 import { table } from "../format/document.js";
 import { capitalize } from "../format/labels.js";
 import { describeTotalDataLossRisk } from "../run/dataThreatsText.js";
@@ -72,6 +73,7 @@ export function buildStackAnswer(result: StackResult): Answer {
         dropWarningsCoveredByForecast(result).filter((warning) => isSeparate || !isObstacle(warning)),
         true,
       ),
+      ...essential((result.cost.dataLoss ?? 0) >= 1 && describeAssumedDataPrice(result.cost)),
       ...describeWiderScope(assessment).filter(({ isEssential }) => isEssential || !isSeparate),
       ...describeDefaults(result),
     ],

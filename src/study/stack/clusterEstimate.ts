@@ -15,6 +15,7 @@ import { DEFAULT_RARE_EVENT_TUNING } from "../../solvers/rareEvent/rareEventSimu
 import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { combineOutageUnavailability, listEnvironmentOutages } from "../environment/environmentOutages.js";
 import { estimateByRareEventSimulation, mayHaveSmallChain, solveSmallChain } from "../method/quickEvaluation.js";
+import { type ServiceStackWithDesigns, withFailuresDisabledInDomains } from "./clusterDesignsAndDomains.js";
 import { listClusterOutageKinds, simulateClusterBriefly } from "./faultTree/clusterOutageKinds.js";
 import { getOutageLengths } from "./faultTree/outageLengths.js";
 import type { OutageKind, OwnFailures } from "./faultTree/outageSources.js";
@@ -119,6 +120,19 @@ export const separateDisruptions = memoize((cluster: ScenarioWithDesign) => {
     outages,
   };
 }, new WeakMap());
+
+/** Returns a cluster without the failures of its domains, or the cluster itself if none can fail. */
+const withoutDomainFailures: (cluster: ScenarioWithDesign) => ScenarioWithDesign = memoize((cluster) => {
+  const failing = (cluster.scenario.spec.sites ?? []).flatMap(({ fails }, domain) => (fails ? [domain] : []));
+  return failing.length === 0 ? cluster : withFailuresDisabledInDomains(cluster, failing);
+}, new WeakMap());
+
+/** Returns the cluster of a service without the failures of the sites that it shares, which are causes of their own in the fault tree. */
+export function findBaseline({ stack, clusters }: ServiceStackWithDesigns, member: number): ScenarioWithDesign | null {
+  const { own } = stack.members[member]!;
+  const cluster = clusters[member] ?? null;
+  return cluster && own?.kind === "cluster" && own.sharesSites ? withoutDomainFailures(cluster) : cluster;
+}
 
 const describedMetrics = new WeakMap<ModelMetrics, OwnFailures>();
 

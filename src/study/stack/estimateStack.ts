@@ -6,31 +6,23 @@ import type { LossEvent } from "../../kernel/statistics/compoundPoisson.js";
 import { exactEstimate } from "../../kernel/statistics/estimateArithmetic.js";
 import { withoutMetTargets } from "../../results/assessmentSchema.js";
 import { coversEnvironment } from "../../scenario/environment/scope.js";
-import { findDataPrices, readLossPrices } from "../../scenario/prices/dataPrices.js";
 import type { EscalatingDowntimeCost } from "../../scenario/prices/escalatingDowntimeCost.js";
 import { priceOutage, toOutagePrice } from "../../scenario/prices/outagePrice.js";
 import { assessSystem } from "../assessment/assessSystem.js";
 import { scaleLosses, sumLosses } from "../cost/lossCurve.js";
 import { estimateFailedRequestShare } from "../cost/outageCost.js";
 import { classifyOutages } from "../cost/outageLengths.js";
-import { estimateYearlyDataLossCost } from "../dataThreats/dataLossCost.js";
-import type { ScenarioWithDesign } from "../design/scenarioWithDesign.js";
 import { isEnvironmentService } from "../forecast/stackForecast.js";
 import type { StackReliabilityDiagram } from "./bddAvailabilityEvaluator.js";
-import { type ServiceStackWithDesigns, withFailuresDisabledInDomains } from "./clusterDesignsAndDomains.js";
-import { estimateClusterFailures, estimateClusterMetrics } from "./clusterEstimate.js";
+import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
+import { estimateClusterFailures, estimateClusterMetrics, findBaseline } from "./clusterEstimate.js";
 import { buildStackDiagram } from "./faultTree/buildStackDiagram.js";
 import { OutageMixture } from "./faultTree/outageMixture.js";
 import type { StackCondition } from "./faultTree/singleFailureOutages.js";
 import { judgeFaultTree, listConditionFailures } from "./judgeFaultTree.js";
 import { sumInfrastructure } from "./stackCost.js";
+import { estimateServiceDataLoss } from "./stackDataPrices.js";
 import type { OutageEstimate, StackEstimate } from "./stackEstimate.js";
-
-/** Returns a cluster without the failures of its domains, or the cluster itself if none can fail. */
-const withoutDomainFailures: (cluster: ScenarioWithDesign) => ScenarioWithDesign = memoize((cluster) => {
-  const failing = (cluster.scenario.spec.sites ?? []).flatMap(({ fails }, domain) => (fails ? [domain] : []));
-  return failing.length === 0 ? cluster : withFailuresDisabledInDomains(cluster, failing);
-}, new WeakMap());
 
 /** The share of a stack's downtime by which the estimate for one cluster may be wrong, however small that cluster's is. */
 const TOLERATED_SHARE = 0.01;
@@ -59,10 +51,7 @@ export function buildEstimatedDiagram(
   lossTrials?: number,
 ): StackReliabilityDiagram {
   const tolerance = givenTolerance ?? chooseTolerance(query, lossTrials);
-  const baselines = query.stack.members.map(({ own }, member) => {
-    const cluster = query.clusters[member] ?? null;
-    return cluster && own?.kind === "cluster" && own.sharesSites ? withoutDomainFailures(cluster) : cluster;
-  });
+  const baselines = query.stack.members.map((_, member) => findBaseline(query, member));
   const metrics = baselines.map((cluster) => cluster && estimateClusterFailures(cluster, tolerance));
   return buildStackDiagram(query, metrics, baselines, lossTrials);
 }
@@ -95,12 +84,8 @@ export function readStackEstimate(query: ServiceStackWithDesigns, diagram: Stack
     const { downtimeCost } = stack.members[copies[0]!]!;
     return downtimeCost ? copies.length * getService(copies[0]!).priceDowntime(downtimeCost) : null;
   };
-  const priceLostData = (copies: readonly number[]): number => {
-    const cluster = clusters[copies[0]!];
-    if (!cluster) return 0;
-    const { scenario } = cluster;
-    return copies.length * estimateYearlyDataLossCost(scenario, findDataPrices(scenario, readLossPrices(scenario)));
-  };
+  const priceLostData = (copies: readonly number[]): number =>
+    copies.length * estimateServiceDataLoss(query, copies[0]!);
   const priceLosses: StackEstimate["priceLosses"] = () => {
     const ofStack = scenario.downtimeCost ? whole.priceDowntime(scenario.downtimeCost) : null;
     const priced = [ofStack, ...entries.map(([, copies]) => priceOutages(copies))].filter((cost) => cost !== null);

@@ -3,6 +3,7 @@ import type { DataThreatsResult } from "../../results/dataThreatSchemas.js";
 import { summarizeDataThreats } from "../dataThreats/summarizeDataThreats.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import type { IsolatedServiceResult } from "./isolatedServiceResult.js";
+import { estimateServiceDataLoss, findServiceDataPrices } from "./stackDataPrices.js";
 
 /** What the services of a stack stand to lose. */
 interface StackDataLoss {
@@ -12,27 +13,33 @@ interface StackDataLoss {
    */
   ofService(name: string): { readonly dataThreats?: DataThreatsResult };
   /** The expected annual cost of lost data over all services and their copies, if any has a price for it. */
-  readonly cost: { readonly dataLoss?: number };
+  readonly cost: { readonly dataLoss?: number; readonly isDataPriceAssumed?: true };
 }
 
 /** Collects the data threats and the cost of lost data from the results of a stack's clusters. */
 export function collectStackDataLoss(
-  { stack, clusters, scenario: { horizon } }: ServiceStackWithDesigns,
+  query: ServiceStackWithDesigns,
   isolated: readonly (IsolatedServiceResult | null)[],
 ): StackDataLoss {
-  const members = stack.members.map(({ name }, member) => ({
-    name,
-    cluster: clusters[member],
-    result: isolated[member]?.result,
-  }));
-  const byName = groupBy(members, ({ name }) => name);
-  const priced = members.flatMap(({ result }) => result?.cost.dataLoss ?? []);
+  const { stack, clusters } = query;
+  const { horizon } = query.scenario;
+  const byName = groupBy(stack.members.keys(), (member) => stack.members[member]!.name);
+  // A cluster's own result has only the prices that are stated for its data.
+  const priced = stack.members.flatMap((_, member) => {
+    const prices = findServiceDataPrices(query, member);
+    if (!prices) return [];
+    const stated = prices.isAssumed ? undefined : isolated[member]?.result?.cost.dataLoss;
+    return { amount: stated ?? estimateServiceDataLoss(query, member), isAssumed: prices.isAssumed };
+  });
   return {
     ofService(name) {
-      const cluster = byName.get(name)?.[0]?.cluster;
+      const cluster = clusters[byName.get(name)?.[0] ?? -1];
       const dataThreats = cluster && summarizeDataThreats({ ...cluster.scenario, horizon });
       return dataThreats ? { dataThreats } : {};
     },
-    cost: priced.length > 0 ? { dataLoss: sumBy(priced, (amount) => amount) } : {},
+    cost: {
+      ...(priced.length > 0 && { dataLoss: sumBy(priced, ({ amount }) => amount) }),
+      ...(priced.some(({ isAssumed }) => isAssumed) && { isDataPriceAssumed: true }),
+    },
   };
 }

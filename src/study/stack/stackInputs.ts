@@ -36,6 +36,13 @@ export function explainUnusedSimulationFields(hasClusters: boolean): ReasonsForN
   return { seed: reason, warmup: reason };
 }
 
+/** Explains the prices of data, if no cluster of a stack has any. */
+export function explainUnusedDataPrices({ clusters }: ServiceStackWithDesigns): ReasonsForNoEffect {
+  const hasData = clusters.some((cluster) => cluster?.scenario.state === "stateful");
+  const reason = !hasData && "no cluster of this stack keeps data";
+  return { dataLossCost: reason, dataValue: reason, "needs.dataLossCost": reason, "needs.dataValue": reason };
+}
+
 /** Explains the top-level fields that cannot affect a stack whose designs stay as they are. */
 export function explainUnusedStackFields(query: ServiceStackWithDesigns): ReasonsForNoEffect {
   const byCluster = query.clusters.flatMap((one) =>
@@ -47,6 +54,7 @@ export function explainUnusedStackFields(query: ServiceStackWithDesigns): Reason
     coverage:
       isUnusedByClusters("coverage") && !query.stack.pools && "no service fails over to a standby within its site",
     ...explainOverriddenDefaults(query),
+    ...explainUnusedDataPrices(query),
     ...explainUnusedStackQualifiers(query),
   };
 }
