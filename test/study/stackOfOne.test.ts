@@ -42,6 +42,7 @@ describe("the lost site of a stack", () => {
     ["without data", STATELESS, {}],
     ["with a backup off site", withBackup("off-site"), {}],
     ["with a backup that is lost too", withBackup("on-site"), {}],
+    ["without a backup", SERVER, {}],
     ["without a cloud", STATELESS, { needs: { constraints: { cloud: false } } }],
     ["with a stated rate", STATELESS, { needs: { siteLossEvery: "10y" } }],
     ["with a price of lost writes", withBackup("off-site"), { dataLossCost: "$90000/h" }],
@@ -51,6 +52,28 @@ describe("the lost site of a stack", () => {
     const { cost } = await ask("solve", { ...service, ...shared });
     const { portfolio } = (await ask("plan", toStack(service, shared))).disasterRecovery;
     expect(portfolio.today.expectedLossPerYear / cost.siteLoss).toBeCloseTo(1, 1);
+  });
+
+  it("loses the same data if a service without any is in front", { tags: "deep" }, async () => {
+    const db = withBackup("on-site");
+    const web = { ...STATELESS, dependsOn: ["db"] };
+    const findLoss = async (services) =>
+      (await ask("plan", { stack: { services }, ...PRICE })).disasterRecovery.portfolio.today.expectedLossPerYear;
+    expect((await findLoss({ web, db })) / (await findLoss({ db }))).toBeCloseTo(1, 1);
+  });
+
+  it("needs no second link for a backup that is off site", { tags: "deep" }, async () => {
+    const listItems = async (place) =>
+      (await ask("plan", toStack(withBackup(place)), "--survive", "site")).disasterRecovery.purchases.map(
+        ({ item }) => item,
+      );
+    expect(await listItems("on-site")).toContain("siteLine");
+    expect(await listItems("off-site")).not.toContain("siteLine");
+  });
+
+  it("makes a plan read the flags for its price", { tags: "deep" }, async () => {
+    const { warnings } = await ask("plan", toStack(STATELESS, PRICE), "--site-loss-every", "20y");
+    expect(warnings).toEqual([]);
   });
 
   it.each([
@@ -68,5 +91,25 @@ describe("the lost site of a stack", () => {
   ])("with backup.in %s has an RPO that is %s", async (place, verdict) => {
     const { assessment } = await ask("solve", toStack(withBackup(place)), "--rpo", "region=48h");
     expect(assessment.targets.map((target) => target.verdict)).toEqual([verdict]);
+  });
+});
+
+describe.each([
+  ["at the price of downtime", PRICE, 1200],
+  ["at their own price", { ...PRICE, dataLossCost: "$3000/h" }, 3000],
+])("the lost writes of a stack, %s,", (_, prices, perHour) => {
+  const db = { ...SERVER, architecture: "backup-and-restore", backup: { every: "24h", takes: "2h" } };
+  const stack = { stack: { services: { web: { availability: "99.99%", dependsOn: ["db"] }, db } }, ...prices };
+  // Once a year, a restore loses half of the interval and the time that a backup takes.
+  const expected = 14 * perHour;
+
+  it("count in its total", async () => {
+    expect((await ask("solve", stack)).cost.dataLoss / expected).toBeCloseTo(1, 1);
+  });
+
+  it("count in its plan", async () => {
+    const kept = { ...stack, needs: { survive: "none", constraints: { keep: "all" } } };
+    const { today } = await ask("plan", kept);
+    expect((today.loss - (today.downtimePerYear / 60) * 20) / expected).toBeCloseTo(1, 1);
   });
 });

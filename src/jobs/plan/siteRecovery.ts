@@ -174,19 +174,18 @@ function prepareBothHalves(
       ? parseStackPlanRequest(omitSiteWideFlags(stated))
       : parseLocalRequest(stated, place, request.restores?.rate),
   );
+  const ofToday = { ...request, today: local.today, addedBackups: local.addedBackups };
   const recover = (stack: ServiceStackWithDesigns, more: Partial<RecoveryRequest>): RecoveryPlan =>
     inventory
       ? recoverInventory({ ...inputs, scenario }, inventory, { ...more, isOnlyPriced })
-      : unwrapOrThrowInputError(
-          planRecovery(askStackRecovery(scenario, local.asked, stack, { ...request, ...more, today: local.today })),
-        );
+      : unwrapOrThrowInputError(planRecovery(askStackRecovery(scenario, local.asked, stack, { ...ofToday, ...more })));
   const unchanged = { spent: 0, varyDefaults: false, isTrial: true };
   const today = recover(local.today, unchanged);
   const hasOwnTiers = inventory !== undefined || request.tiers !== undefined;
   const listMoves = (recovery: SiteRecovery): StackChange[] => {
     const recoverAll = (strategy: TierStrategy): SiteRecovery => {
       const all = { ...scenario, overrides: { ...scenario.overrides, "recovery.strategy": strategy } };
-      const asked = { ...request, ...unchanged, place: recovery.place };
+      const asked = { ...ofToday, ...unchanged, place: recovery.place };
       return unwrapOrThrowInputError(planRecovery(askStackRecovery(all, local.asked, local.today, asked)))
         .disasterRecovery;
     };

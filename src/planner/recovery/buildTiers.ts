@@ -14,6 +14,7 @@ import { memoize } from "../../kernel/memoize.js";
 import type { RecoveryPlanResult, SiteRecovery } from "../../results/recoveryPlanResultSchema.js";
 import { UNCHECKED_REQUIREMENT_CODE } from "../../results/unusedInputWarnings.js";
 import { toOutagePrice } from "../../scenario/prices/outagePrice.js";
+import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
 import { getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
 import type { RecoveredSystem, RecoveryTier } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { warnOfDoubts } from "../sizing/purchase/unusedPurchaseInputs.js";
@@ -34,6 +35,8 @@ export interface TieredSite {
   readonly systemKind: SiteRecovery["systemKind"];
   readonly tiers: readonly RecoveryTier[];
   readonly hosts: RecoveryHosts;
+  /** The bill of a stack as it is, which may already include a link or a place for its recovery. */
+  readonly paidToday?: readonly Purchase[];
   readonly downtimeCurrency: string | undefined;
   /** The restore rate that its services state, in bytes per second. */
   readonly restoreRate?: number | undefined;

@@ -62,6 +62,8 @@ export interface RecoveryRequest {
   readonly listLocalLosses?: (() => Record<"today" | "plan", UsualLosses>) | undefined;
   /** The stack before its local changes. */
   readonly today?: ServiceStackWithDesigns | undefined;
+  /** The services of that stack whose backup exists only once the recovery pays for it. */
+  readonly addedBackups?: readonly string[] | undefined;
   /** The place that local changes count on. */
   readonly place?: RecoveryPlace | undefined;
   /** The services that local changes make pairs in two sites. */

@@ -22,6 +22,7 @@ import { addLocalChanges } from "./addLocalChanges.js";
 import type { RecoveryPlan } from "./createRecoveryPlan.js";
 import type { RecoveryRequest } from "./decideRecovery.js";
 import { findPairChange } from "./pairChanges.js";
+import { RECOVERY_FIELDS } from "./recoveryTerms.js";
 
 type Verdict = RecoveryPlanResult["disasterRecovery"]["verdict"];
 
@@ -89,6 +90,7 @@ export function planBothHalves(
       (set: ChangeSetOutcome) => (set.changes.length > 0 ? recoverChanged(set, set.cost) : today).disasterRecovery,
     ),
     recoverWithoutBudget,
+    reads: (field) => RECOVERY_FIELDS.test(field),
     moves,
     addPairs(changes, services) {
       if (!listMovesBesidePairs) return undefined;

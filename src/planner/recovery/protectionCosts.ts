@@ -13,6 +13,7 @@ import {
   omitOwnSpace,
   type PlaceNeeds,
 } from "../../study/cost/placeOfRecovery.js";
+import { nameForRecovery } from "../../study/cost/recoveryCosts.js";
 import { listBackupProtectionItems } from "../../study/dataThreats/backupProtectionCost.js";
 import { staysInRegion } from "../../study/siteLoss/standby.js";
 import type { RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
@@ -141,3 +142,11 @@ export function listSharedPurchases(context: PricingContext, replicas: Replicas,
     ...buyFromPriceList(prices, { ...ofPlace, staffHour: context.decisionHours }),
   ];
 }
+
+/** Takes off some purchases for a place of recovery what the clusters of a stack already pay for one. */
+export const omitPaid = (purchases: readonly Purchase[], paid: readonly Purchase[]): Purchase[] =>
+  purchases.flatMap((purchase) => {
+    const name = nameForRecovery(purchase.name);
+    const quantity = purchase.quantity - sumBy(paid, (one) => (one.name === name ? one.quantity : 0));
+    return quantity > 0 ? { ...purchase, quantity } : [];
+  });

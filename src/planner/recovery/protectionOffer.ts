@@ -21,7 +21,7 @@ import type { Deadlines, Plan, Portfolio } from "../portfolio/portfolio.js";
 import { MAX_EXHAUSTIVE_APPLICATIONS } from "../portfolio/searchPlans.js";
 import type { TieredSite } from "./buildTiers.js";
 import { listStepTimes, orderByCost, orderByDueTime } from "./orderRestores.js";
-import { listSharedPurchases, type PricingContext, type Replicas } from "./protectionCosts.js";
+import { listSharedPurchases, omitPaid, type PricingContext, type Replicas } from "./protectionCosts.js";
 import type { RecoveryTerms } from "./recoveryTerms.js";
 import { ScheduledRecovery } from "./scheduledRecovery.js";
 import { findLeastSpeed } from "./siteLink.js";
@@ -58,7 +58,10 @@ const MAX_KEPT_PRICES = 2000;
 /** Estimating a tier takes this share of the work of simulating it. */
 const WORK_OF_ESTIMATE = 0.02;
 
-function createSharedPricer({ applications }: TieredSite, pricing: PricingContext): ProtectionOffer["findShared"] {
+function createSharedPricer(
+  { applications, paidToday = [] }: TieredSite,
+  pricing: PricingContext,
+): ProtectionOffer["findShared"] {
   const { tiers, link } = pricing;
   const leastSpeeds = [false, true].map((carriesOnlyBackups) => findLeastSpeed(link, tiers, carriesOnlyBackups));
   const ofAnyReplica = tiers.every((tier) => sumTierBytes(tier) > 0) ? findSpeedForWrites(link) : 0;
@@ -96,7 +99,7 @@ function createSharedPricer({ applications }: TieredSite, pricing: PricingContex
       // Only a table of applications has the price of what exists today.
       const purchases =
         level > LEVELS.unprepared
-          ? listSharedPurchases(pricing, needs, priceFactor)
+          ? omitPaid(listSharedPurchases(pricing, needs, priceFactor), paidToday)
           : applications
             ? listSharedPurchases(unprepared, needs, applications.needsLinkToday ? priceFactor : 0)
             : [];

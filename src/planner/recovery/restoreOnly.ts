@@ -63,9 +63,15 @@ export function assessRestoreOnly(
   const getTier = simulator.simulate(schedule);
   const speed = link.stated ?? Number.POSITIVE_INFINITY;
   const rates = findNeededRates(simulator, strategies);
-  const outcomes = judgeTiers(simulator, schedule, { ...link, mayBackUpMoreOften: false }, speed).map(
-    ({ outcome }, tier) => ({ ...outcome, restoreRateNeeded: rates[tier] ?? null }),
-  );
+  const outcomes = judgeTiers(
+    simulator,
+    schedule,
+    { ...link, mayBackUpMoreOften: false, keepsBackups: true },
+    speed,
+  ).map(({ outcome }, tier) => ({
+    ...outcome,
+    restoreRateNeeded: rates[tier] ?? null,
+  }));
   const last = maxBy(range(tiers.length), (tier) => outcomes[tier]!.recoveryTime);
   const { recoveryTime } = outcomes[last]!;
   const withoutData = simulator.simulate({ strategies, order: [] })(last).back.required;

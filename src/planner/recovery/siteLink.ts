@@ -39,6 +39,8 @@ export interface LinkTerms extends LinkLoad {
   readonly logSchedules: readonly NonNullable<BackupSchedule["logs"]>[];
   /** False if the backups keep their schedules. */
   readonly mayBackUpMoreOften: boolean;
+  /** True to take the backups of all tiers as they are today. */
+  readonly keepsBackups?: boolean;
 }
 
 /** A tier's backups, and the newest copy of them that outlives the site, if any does. */
@@ -64,9 +66,9 @@ export function chooseBackups(
   });
   const meetsRpo = ({ source }: TierBackups): boolean => findRestoredAge(source!, tier.share) <= rpo;
   const present = send(tier.backup);
-  if (!terms.mayBackUpMoreOften || tier.keepsBackups) return present;
+  if (terms.keepsBackups || tier.keepsBackups || !(terms.mayBackUpMoreOften || tier.lacksBackup)) return present;
   const moved = present.source ? present : send({ ...tier.backup, side: undefined, domain: undefined });
-  if (meetsRpo(moved)) return moved;
+  if (!terms.mayBackUpMoreOften || meetsRpo(moved)) return moved;
   const { backup, source } = moved;
   const shorten = (every: number): TierBackups => send(shortenInterval(backup, every, source!.of));
   const every = chooseBackupInterval(backup.takes, (one) => meetsRpo(shorten(one)));

@@ -22,6 +22,7 @@ import {
   toScenarioFields,
 } from "../../scenario/scenarioFields.js";
 import { SHARED_LINK_KEYS } from "../../scenario/stack/stackSpec.js";
+import { hasBackup } from "../../study/siteLoss/planRecovery.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
 import { listPlacesHolding } from "../../study/stack/stackSiteLoss.js";
 import type { PlanRequest } from "../request/planRequest.js";
@@ -237,6 +238,9 @@ export function parseLocalRequest(
     ...("problems" in completed ? parsed : completed),
     asked,
     hasRecovery: true,
+    addedBackups: today.stack.members.flatMap(({ name }, s) =>
+      stateful.get(name) && !hasBackup(today.clusters[s]!) ? name : [],
+    ),
     ...(unprotected && "today" in unprotected && { unprotected: unprotected.today }),
   };
 }

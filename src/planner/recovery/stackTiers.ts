@@ -33,11 +33,12 @@ import { addOutagePrices, toOutagePrice } from "../../scenario/prices/outagePric
 import type { ClusterService, StackServiceSpec } from "../../scenario/resolvedScenarioTypes.js";
 import { isEnvironmentService } from "../../study/forecast/stackForecast.js";
 import { assessSiteLoss, getRecoveryShare } from "../../study/siteLoss/assessSiteLoss.js";
+import { hasBackup } from "../../study/siteLoss/planRecovery.js";
 import { sumDataSize } from "../../study/siteLoss/recoveryLink.js";
 import type { RecoveredSystem, RecoveryTier, TierStrategy } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { sumTierBytes } from "../../study/siteLoss/tiers/recoveryTier.js";
 import type { ServiceStackWithDesigns } from "../../study/stack/clusterDesignsAndDomains.js";
-import { getPoolCost } from "../../study/stack/stackCost.js";
+import { getPoolCost, listStackCosts } from "../../study/stack/stackCost.js";
 import { listPlacesHolding } from "../../study/stack/stackSiteLoss.js";
 import { warnOfDoubts } from "../sizing/purchase/unusedPurchaseInputs.js";
 import type { ServiceEntry } from "../stack/evaluateChanges.js";
@@ -55,7 +56,16 @@ import type { StatedServiceTargets } from "./splitStackRequest.js";
 interface ServiceRecovery
   extends Pick<
     DraftTier,
-    "start" | "backup" | "strategy" | "failover" | "survives" | "replicaKinds" | "lags" | "replicaRuns" | "isManaged"
+    | "start"
+    | "backup"
+    | "lacksBackup"
+    | "strategy"
+    | "failover"
+    | "survives"
+    | "replicaKinds"
+    | "lags"
+    | "replicaRuns"
+    | "isManaged"
   > {
   /** Absent if it has nothing of its own to recover. */
   readonly system?: RecoveredSystem;
@@ -109,7 +119,7 @@ function describeService(
   query: ServiceStackWithDesigns,
   { name, members }: ServiceEntry,
   terms: RecoveryTerms,
-  today: ServiceStackWithDesigns,
+  { today = query, addedBackups = [] }: RecoveryRequest,
 ): ServiceRecovery {
   const [member] = members;
   const { own, store, runsTwice } = query.stack.members[member]!;
@@ -156,9 +166,11 @@ function describeService(
   const present =
     today.clusters[today.stack.members.findIndex((one) => one.name === name)]?.scenario ?? cluster.scenario;
   const { isStated, strategy: ownStrategy } = siteLoss.recovery;
+  const lacksBackup = Object.keys(stated).length === 0 && (addedBackups.includes(name) || !hasBackup(cluster));
   return {
     start: spec.takeover.law,
-    backup: { ...spec.backup, ...stated },
+    lacksBackup,
+    backup: { ...spec.backup, ...stated, ...(lacksBackup && { side: "on-site", domain: undefined }) },
     survives: survivesLossOf(terms.lostPlace, spec),
     ...describeReplicas(platform?.name, terms, present.siteLoss.statedLag),
     replicaKinds: siteLoss.statedReplica
@@ -204,23 +216,19 @@ function draftServices(
     entries.map(({ name, members }) => {
       const { downtimeCost, runsTwice } = stack.members[members[0]]!;
       const objectives = targets.get(name);
-      const { system, start, backup, strategy, failover, survives, replicaKinds, lags, replicaRuns, isManaged } =
-        services.get(name)!;
+      const { system, servers: _, restoreRate: __, ...traits } = services.get(name)!;
       const findTarget = (key: "rto" | "rpo"): number | undefined =>
         listSiteLossTargets(objectives?.[key], { lostPlaces: [terms.lostPlace] })[0]?.seconds;
       const usual = createDefaultTier(terms, name);
       const ownRto = findTarget("rto");
       const shareOfWhole = seen.includes(name) ? 1 / seen.length : 0;
       const draft = {
-        ...{ ...usual, start, backup, strategy, failover, systems: system ? [system] : [] },
+        ...usual,
+        ...traits,
+        systems: system ? [system] : [],
         runsTwice,
-        survives,
-        replicaKinds,
-        lags,
-        replicaRuns,
-        isManaged,
         rto: ownRto ?? (seen.includes(name) ? terms.rto : undefined),
-        rpo: findTarget("rpo") ?? (system?.bytes || failover ? terms.rpo : undefined),
+        rpo: findTarget("rpo") ?? (system?.bytes || traits.failover ? terms.rpo : undefined),
         ransomwareRto: findRansomwareTarget(objectives?.rto),
         ransomwareRpo: findRansomwareTarget(objectives?.rpo),
         share: typeof objectives?.compliance === "number" ? objectives.compliance : usual.share,
@@ -254,8 +262,9 @@ export function buildStackTiers(
   targets: StatedServiceTargets,
   file: string,
   terms: RecoveryTerms,
-  { tiers: table, today = query, paired = [] }: RecoveryRequest,
+  request: RecoveryRequest,
 ): TieredSite {
+  const { tiers: table, today = query, paired = [] } = request;
   const { stack, scenario } = query;
   const entries = listServiceEntries(query).filter(({ members }) => !isEnvironmentService(stack.members[members[0]]!));
   if (!table && entries.length > MAX_TIERS)
@@ -267,13 +276,13 @@ export function buildStackTiers(
   const services = new Map(
     entries.map((entry): [string, ServiceRecovery] => {
       const { name } = entry;
-      const service = describeService(query, entry, terms, today);
+      const service = describeService(query, entry, terms, request);
       if (!paired.includes(name) || !service.failover) return [name, service];
       // Until the recovery has paid for the site and the links, a pair is recovered as it is today.
       const traits = { failover: service.failover, isAutomatic: true, isSynchronous: true };
       spanning.set(name, { strategy: "restore", traits, standbys: { count: entry.members.length, purchases: [] } });
       const present = listServiceEntries(today).find((one) => one.name === name)!;
-      return [name, { ...describeService(today, present, terms, today), servers: 0 }];
+      return [name, { ...describeService(today, present, terms, request), servers: 0 }];
     }),
   );
   // A table's own targets replace those of the whole stack.
@@ -307,6 +316,7 @@ export function buildStackTiers(
   return {
     ...{ ...filled, title: scenario.title, systemKind: "service", tiers: sortTiers(drafts), assumptions: [] },
     hosts: { count, purchases, storeData: false, areOff: lostPools.length === 0 },
+    paidToday: listStackCosts(today).flatMap(({ items }) => items),
     spanning: spanning.size > 0 ? spanning : undefined,
     restoreRate: findStrictest(...rates),
     warnings: flattenAndDropFalsy(
@@ -314,7 +324,7 @@ export function buildStackTiers(
       warnOfDoubts(
         flattenAndDropFalsy(
           unsized[0] &&
-            say`No size is stated for ${nameSystems(unsized)}, so each counts as ${formatDataSize(terms.scenario.spec.backup.data.size)}.${advice` Set dataSize in a service, or ${flag("--data-size")} for each of them.`}`,
+            say`No size is stated for ${nameSystems(unsized)}, so each counts as ${formatDataSize(terms.scenario.spec.backup.data.size)}.${advice` Set dataSize in a cluster, or ${flag("--data-size")} for each of them.`}`,
         ),
       ),
       stack.unmodeled && {
@@ -362,6 +372,7 @@ function groupServices(services: readonly DraftTier[], table: TierTable, terms: 
       // Every store inherits the RPO of its stack.
       rpo: findStrictest(draft.rpo, ...own.map(({ rpo }) => (rpo === terms.rpo ? undefined : rpo))),
       backup: oldest.backup,
+      lacksBackup: oldest.lacksBackup,
       survives: oldest.survives,
       replicaKinds: kinds[0] && kinds,
       lags:

@@ -11,6 +11,8 @@ import type { StackChange } from "./stackChange.js";
 
 /** What the plan for a stack asks of its recovery from a lost site. */
 export interface RecoveryHalf {
+  /** Whether the recovery reads a field of the request. */
+  reads(field: string): boolean;
   /** Plans the recovery of the stack with a set of changes, within what they leave of the budget. */
   recover(set: ChangeSetOutcome): SiteRecovery;
   recoverWithoutBudget(set: ChangeSetOutcome): SiteRecovery;

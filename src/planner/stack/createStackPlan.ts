@@ -159,10 +159,8 @@ export function planStackChanges(
     scenario.environment.scope === "cluster" ? [] : listPracticesForProduction(request, document, exported);
   const explained = listUnusedStackPlanInputs(request, planned.query);
   const designs = request.hasRecovery ? [] : [() => document, () => request.document];
-  const unused = [
-    ...explained,
-    ...listDroppedPlanInputs(request.request, designs.values(), scenario, warnOfUnusedInputs(explained)),
-  ];
+  const dropped = listDroppedPlanInputs(request.request, designs.values(), scenario, warnOfUnusedInputs(explained));
+  const unused = [...explained, ...dropped.filter(({ field, wouldMiss }) => wouldMiss?.length || !half?.reads(field))];
   const denials = warnOfDeniedObjectives(
     planned.query,
     shown.targets.map(({ objective }) => objective),

@@ -37,6 +37,8 @@ export interface ParsedStackPlanRequest {
   readonly survived?: LostPlace | undefined;
   /** Today's stack without the backups that its recovery adds, if a service has no other copy. */
   readonly unprotected?: ServiceStackWithDesigns;
+  /** The services of `today` that get their backup from the recovery. */
+  readonly addedBackups?: readonly string[];
   /** Locates a finding in the source text. */
   readonly problemAt: (finding: ValidationFinding) => Problem;
 }

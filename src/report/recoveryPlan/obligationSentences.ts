@@ -66,7 +66,7 @@ function describeObligation(obligation: RecoveryObligation, plan: SiteRecovery, 
     case "replicate":
       return `Use ${REPLICAS[obligation.replica].name}${isOnlyOfKind ? "" : ` for ${tiers}`}.`;
     case "moveBackupsOffSite":
-      return `Move the backups of ${tiers} off site.`;
+      return `Keep a backup of ${tiers} off site.`;
     case "shipLogs":
       return `Ship the logs of ${tiers} off site every ${formatDuration(obligation.interval)}.`;
     case "backUpMoreOften": {

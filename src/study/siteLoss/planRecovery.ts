@@ -54,6 +54,10 @@ export const asksAboutSiteLoss = (scenario: Scenario): boolean =>
   scenario.siteLoss.recovery.isStated ||
   scenario.spec.sites?.some(({ lossDetection }) => lossDetection) === true;
 
+/** Whether a design keeps a backup that a recovery could restore. A stated strategy pays for one. */
+export const hasBackup = ({ scenario, design }: SiteLossSubject): boolean =>
+  scenario.spec.backup.isKept === true || design.buys.backup || scenario.siteLoss.recovery.isStated;
+
 /** Works out the steps and the data loss of a design's recovery strategy, for the loss of a place with all its nodes. */
 export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): PlannedRecovery {
   const { scenario } = subject;
@@ -62,9 +66,10 @@ export function planRecovery(subject: SiteLossSubject, lostPlace: LostPlace): Pl
   const { backup, takeover } = scenario.spec;
   const hasData = scenario.state === "stateful";
   const { design } = subject;
-  const hasBackup = backup.isKept === true || design.buys.backup || recovery.isStated;
   const source =
-    hasData && hasBackup && strategy === "restore" ? findBackupAfterLoss(scenario, design, lostPlace) : undefined;
+    hasData && hasBackup(subject) && strategy === "restore"
+      ? findBackupAfterLoss(scenario, design, lostPlace)
+      : undefined;
   const sendsCopy = keepsReplica(strategy) || source !== undefined;
   const slowLink = sendsCopy ? findSlowLink(scenario, design, source) : undefined;
   const age = source ? findRestoredAge(source, getIncidentShare(scenario.objectives.compliance)) : 0;

@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { planSiteRecovery } from "../../../src/index.js";
+import { planSiteRecovery, stack } from "../../../src/index.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../../src/study/siteLoss/summarizeRecovery.js";
 import { runHasim } from "../../cli/runCli.js";
@@ -59,14 +59,15 @@ function askAsFlags(question) {
 const summarize = ({ disasterRecovery: { verdict, tiers, costPerYear } }) =>
   verdict === "met" ? { ...tiers[0], cost: costPerYear } : undefined;
 
-const askAsStack = (question) =>
-  summarize(
-    planSiteRecovery(
-      { stack: { services: { db: { architecture: "single", dataSize: `${question.gigabytes}GB` } } } },
-      toOverrides(question),
-      { varyDefaults: false },
-    ),
-  );
+/** Today's stack pays for the link of its off-site backup, so its recovery does not buy that again. */
+function askAsStack(question) {
+  const scenario = { stack: { services: { db: { architecture: "single", dataSize: `${question.gigabytes}GB` } } } };
+  const overrides = toOverrides(question);
+  const planned = summarize(planSiteRecovery(scenario, overrides, { varyDefaults: false }));
+  const ofToday = Object.fromEntries(Object.entries(overrides).filter(([key]) => /^(backup|needs\.data)\./.test(key)));
+  const link = stack(scenario, ofToday).services.db.cost.lines.find(({ item }) => item === "siteLine for recovery");
+  return planned && { ...planned, cost: planned.cost + (link?.costPerYear ?? 0) };
+}
 
 const askAsInventory = async (question) =>
   summarize(

@@ -199,7 +199,7 @@ it("draws curves that end at the times of the table", async () => {
 });
 
 describe("a stack", () => {
-  const store = (dataSize) => ({ architecture: "active-passive", dataSize });
+  const store = (dataSize) => ({ architecture: "active-passive", dataSize, backup: { every: "24h" } });
   const ask = (stack, overrides) =>
     planSiteRecovery({ stack, needs: { constraints: { keep: "all" } } }, { [RATE]: "500MB/s", ...overrides });
 

@@ -87,6 +87,8 @@ export interface RecoveryTier {
   readonly plannedRpo?: number;
   /** True if its backups stay as they are, whatever they lose. */
   readonly keepsBackups?: boolean;
+  /** True if it has no backup yet. Like one on site, `backup` then restores nothing until the plan pays for it. */
+  readonly lacksBackup?: boolean | undefined;
 }
 
 export type TierStrategy = Exclude<RecoveryStrategy, "none">;
