@@ -9,6 +9,7 @@
 # Sources: managed services have the availability in their provider's SLA (which promises credits, not uptime), and the length of
 # their outages is assumed. Everything else comes from the presets.
 title: Web shop on Kubernetes in three zones
+scope: cluster # leave out the outages of the network, the racks and the site
 stack:
   sites: [{name: zone a, kind: zone}, {name: zone b, kind: zone}, {name: zone c, kind: zone}]
   services:
