@@ -137,9 +137,7 @@ export const hasHostsElsewhere = (question: RecoveryQuestion): boolean =>
   question.site.tiers.every(({ failover }) => failover);
 
 const keepsData = (tier: RecoveryTier): boolean =>
-  sumTierBytes(tier) === 0 ||
-  tier.failover !== undefined ||
-  findSurvivingCopy(tier.backup, tier.survives ?? survivesLossOf("site")) !== undefined;
+  sumTierBytes(tier) === 0 || findSurvivingCopy(tier.backup, tier.survives ?? survivesLossOf("site")) !== undefined;
 
 /**
  * Finds where a tier is restored if the plan prepares nothing. Returns undefined for the fastest way to new servers, as in

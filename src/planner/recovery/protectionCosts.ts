@@ -143,7 +143,7 @@ export function listSharedPurchases(context: PricingContext, replicas: Replicas,
   ];
 }
 
-/** Takes off some purchases for a place of recovery what the clusters of a stack already pay for one. */
+/** Reduces the purchases for a place of recovery by those that are already on the bill of a stack. */
 export const omitPaid = (purchases: readonly Purchase[], paid: readonly Purchase[]): Purchase[] =>
   purchases.flatMap((purchase) => {
     const name = nameForRecovery(purchase.name);

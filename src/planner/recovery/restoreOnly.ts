@@ -63,12 +63,8 @@ export function assessRestoreOnly(
   const getTier = simulator.simulate(schedule);
   const speed = link.stated ?? Number.POSITIVE_INFINITY;
   const rates = findNeededRates(simulator, strategies);
-  const outcomes = judgeTiers(
-    simulator,
-    schedule,
-    { ...link, mayBackUpMoreOften: false, keepsBackups: true },
-    speed,
-  ).map(({ outcome }, tier) => ({
+  const asToday = { ...link, mayBackUpMoreOften: false, keepsBackups: true };
+  const outcomes = judgeTiers(simulator, schedule, asToday, speed).map(({ outcome }, tier) => ({
     ...outcome,
     restoreRateNeeded: rates[tier] ?? null,
   }));
