@@ -5,6 +5,7 @@ import { resolveServiceHours } from "../objectives/availability.js";
 import { tabulateSiteLosses } from "../objectives/siteLoss/judgeSiteLoss.js";
 import type { RunResult } from "../results/runResult.js";
 import type { Scenario } from "../scenario/resolvedScenarioTypes.js";
+import { findSplitBrainRisk } from "../scenario/safeguards/splitBrain.js";
 import { assembleRunResult } from "./assembleRunResult.js";
 import { assessSystem } from "./assessment/assessSystem.js";
 import { doubtDeniedTargets } from "./assessment/doubtTargets.js";
@@ -86,6 +87,7 @@ function forecastScopes(
     inputs: scenario.spec,
     rto,
     cluster,
+    canSplit: () => findSplitBrainRisk(scenario) !== undefined,
     judgeClusterAlone: () => getAlone().objectives,
   };
   const forecast = forecastProductionDowntime(scenario, { whole }, metrics.unavailability, presetShare);

@@ -111,7 +111,7 @@ repairContract: ${id.startsWith("repair.") ? id.split(".")[1] : "four-hour"}
     const own = {
       drbd: "architecture: active-passive\nnodes: 2\nreplication: {mode: drbd-c}\nvolume: drbd",
       managed: "architecture: pilot-light\nplatform: aurora",
-      [`storage.${kind}.nodeData`]: `architecture: n+1\nnodes: 5\nstorage: {kind: ${kind}, in: nodes}\nneeds: {data: {size: 50TB}}`,
+      [`storage.${kind}.nodeData`]: `architecture: n+1\nnodes: 5\nstorage: {kind: ${kind}, in: nodes, down: {out: 1h}}\nneeds: {data: {size: 50TB}}`,
       "recovery.steps.promote.success": "architecture: warm-standby\nplatform: aurora",
     };
     const text = isForLoss

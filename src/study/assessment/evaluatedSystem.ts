@@ -34,6 +34,8 @@ export interface EvaluatedService {
   readonly rto?: RtoResult | null;
   /** The design, if it is one cluster. A wider scope can extend its targets to the loss of its place. */
   readonly cluster?: SiteLossSubject;
+  /** Whether it, or a cluster of its stack, can have split brain. */
+  canSplit?(): boolean;
   /** Judges the RTO and the RPO on the cluster's own failures. It may simulate, so it is called only if needed. */
   judgeClusterAlone?(): readonly ObjectiveRow[];
 }

@@ -16,6 +16,7 @@ import {
   getRecoveryTargetForDisruption,
   identifyCause,
   listRtoRpoTargets,
+  type RtoRpoObjective,
   TARGET_KEYS,
   type TargetKey,
 } from "../../objectives/rtoRpoTargets.js";
@@ -112,7 +113,6 @@ export function judgeInScope(
   // The loss of a place is judged on its own, whatever else a scope counts.
   if (row.lostPlace) return { verdict: row.verdict };
   const { objective, of } = parseRowName(row);
-  const { objectives } = service;
   const isNarrower = isWithinScope(scope, environment.scope);
   if (scope === environment.scope || environment.name === "none" || UNAFFECTED_TARGETS.includes(objective)) return row;
   if (!isRecoveryTarget(row)) {
@@ -121,9 +121,34 @@ export function judgeInScope(
     const isAlike = moveToScope(environment, service, scope) === service.unavailability;
     return isAlike ? row : { verdict: "inconclusive" };
   }
+  const judged = judgeRecoveryInScope(environment, service, row, scope);
+  // A stated cluster scope leaves out split brain, and every other scope counts it.
+  const isChangedBySplitBrain = isNarrower
+    ? judged.verdict === "missed" && scope === "cluster"
+    : judged.verdict === "met" && service.objectives.omitsSplitBrain;
+  const target = service.objectives[objective === "rto" ? "rto" : "rpo"];
+  return isChangedBySplitBrain && coversNetwork(target, of) && service.canSplit?.()
+    ? { verdict: "inconclusive" }
+    : judged;
+}
+
+/** Whether one part of an RTO or RPO applies to the faults of the network. */
+const coversNetwork = (objective: RtoRpoObjective | undefined, of: TargetKey | undefined): boolean =>
+  findCoveringTarget(objective, identifyCause("network"))?.of === of &&
+  getRecoveryTargetForDisruption(objective, "network") !== undefined;
+
+/** Judges an RTO or RPO with the outages of the environment that another scope adds or leaves out. */
+function judgeRecoveryInScope(
+  environment: HostingEnvironment,
+  service: EvaluatedService,
+  row: ObjectiveRow,
+  scope: DowntimeScope,
+): VerdictInScope {
+  const { objective, of } = parseRowName(row);
+  const { objectives } = service;
   const isCovered = (end: DowntimeScope): boolean => end !== "cluster" && coversEnvironment(objectives, end);
   if (!isCovered(scope) && !isCovered(environment.scope)) return row;
-  if (isNarrower) {
+  if (isWithinScope(scope, environment.scope)) {
     if (row.verdict === "met") return row;
     const alone = service.judgeClusterAlone?.().find(({ name }) => name === row.name);
     if (!alone || !isCovered(scope)) return alone ?? { verdict: "inconclusive" };
@@ -169,10 +194,7 @@ function doubtRpoInPartitions(
   { objectives: { rpo }, simulatedCauses = [] }: EvaluatedService,
   of: TargetKey | undefined,
 ): VerdictInScope | undefined {
-  const isCovered =
-    findCoveringTarget(rpo, identifyCause("network"))?.of === of &&
-    getRecoveryTargetForDisruption(rpo, "network") !== undefined;
-  return isCovered && simulatedCauses.some(({ cause }) => cause === "partition")
+  return coversNetwork(rpo, of) && simulatedCauses.some(({ cause }) => cause === "partition")
     ? { verdict: "inconclusive" }
     : undefined;
 }

@@ -16,6 +16,7 @@ import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 import type { OutageMixture } from "./faultTree/outageMixture.js";
 import type { StackCondition } from "./faultTree/singleFailureOutages.js";
 import { listStackFailures } from "./faultTree/stackFailures.js";
+import { canStackSplit } from "./stackDoubts.js";
 import type { JudgedOutages, MeasuredTarget } from "./stackEstimate.js";
 import { getCompliance, judgeStackRpo } from "./stackRpo.js";
 import { STACK_EFFORTS } from "./stackRto.js";
@@ -78,6 +79,7 @@ export function judgeFaultTree(condition: FaultTreeCondition, stated: Objectives
     },
     inputs: stack.members,
     rto,
+    canSplit: () => canStackSplit(query),
     judgeClusterAlone: () => [
       ...listRows(judgeRto(condition, objectives, false)),
       ...judgeStackRpo(query, of.down.service, { ...objectives, covers: "cluster" }, true).rows,

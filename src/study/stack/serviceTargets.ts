@@ -16,6 +16,7 @@ import { computeEndToEndMetrics, type StackDecompositionResult } from "./endToEn
 import { estimateFailedStackRequests } from "./estimateStack.js";
 import type { StackCondition } from "./faultTree/singleFailureOutages.js";
 import type { ServiceEntry } from "./serviceResult.js";
+import { canStackSplit } from "./stackDoubts.js";
 import { tabulateStackFailures } from "./stackFailureTable.js";
 import { judgeStackRpo, type StackRpoVerdict } from "./stackRpo.js";
 import { judgeStackRto, withRtoForStackAlone } from "./stackRto.js";
@@ -138,6 +139,7 @@ export function judgeSimulatedStack(
     simulatedCauses: listSimulatedStackCauses(stack, (member) => analysis.diagram.getImportance(of, member)),
     inputs: stack.members,
     rto,
+    canSplit: () => canStackSplit(query),
     judgeClusterAlone: lazily(() => {
       const alone = withRtoForStackAlone(query);
       return listRows(judgeRto(alone).rto, judgeStackRpo(alone, service, alone.scenario.objectives, true));

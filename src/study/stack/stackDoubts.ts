@@ -3,6 +3,7 @@ import { say, toTypedText } from "../../input/format/messages/message.js";
 import type { ObjectiveRow } from "../../objectives/objectiveResultSchemas.js";
 import { judgeRoundTrip } from "../../objectives/writeLatency.js";
 import type { Scenario } from "../../scenario/resolvedScenarioTypes.js";
+import { findSplitBrainRisk } from "../../scenario/safeguards/splitBrain.js";
 import { listDesignDoubts } from "../assessment/designDoubts.js";
 import type { ServiceStackWithDesigns } from "./clusterDesignsAndDomains.js";
 
@@ -11,6 +12,10 @@ export const listStackObjectives = ({ scenario, stack }: ServiceStackWithDesigns
   scenario.objectives,
   ...stack.members.flatMap(({ objectives }) => (objectives ? { ...scenario.objectives, ...objectives } : [])),
 ];
+
+/** Whether a cluster of a stack can have split brain. */
+export const canStackSplit = ({ clusters }: ServiceStackWithDesigns): boolean =>
+  clusters.some((cluster) => cluster && findSplitBrainRisk(cluster.scenario));
 
 /** Lists the warnings about the clusters of a stack that deny one of these objectives, each after its service. */
 export function warnOfDeniedObjectives(
