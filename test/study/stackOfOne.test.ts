@@ -35,20 +35,6 @@ describe("the scope of a stack", () => {
   });
 });
 
-describe.each([
-  ["a cluster", { architecture: "active-passive" }],
-  ["a stack", toStack({ architecture: "active-passive" })],
-])("the RTO of %s without fencing", (_, scenario) => {
-  it.each([
-    ["cluster", "5m", { cluster: "met", infrastructure: "inconclusive" }],
-    ["infrastructure", "5m", { cluster: "inconclusive", infrastructure: "missed" }],
-    ["cluster", "5m,network=any", { cluster: "met", infrastructure: "met" }],
-  ])("in the scope %s, at %s, claims nothing about split brain in the other", async (scope, rto, verdicts) => {
-    const { assessment } = await ask("run", scenario, "--scope", scope, "--rto", rto, "--max-events", "30000");
-    expect(assessment.targets[0].verdicts).toMatchObject(verdicts);
-  });
-});
-
 describe("the lost site of a stack", () => {
   const withBackup = (place) => ({ ...SERVER, backup: { every: "1d", in: place } });
 

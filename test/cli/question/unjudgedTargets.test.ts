@@ -30,7 +30,12 @@ describe("the targets that capacity leaves to a plan", () => {
 
   it.each([
     ["a load", "q.yaml", `needs: {${FOR_SITE}, ${LOAD}}`, SITE_FIELDS],
-    ["a history of load", "q.yaml load.csv --capacity-per-node 500/s", `needs: {${FOR_SITE}}`, SITE_FIELDS],
+    [
+      "a history of load",
+      "q.yaml load.csv --capacity-per-node 500/s --state stateless",
+      `needs: {${FOR_SITE}}`,
+      SITE_FIELDS,
+    ],
     ["an inventory", "q.yaml", `needs: {${FOR_SITE}}\ntables: {inventory: vms.csv, quotes: quotes.csv}`, SITE_FIELDS],
     ["an inventory beside its tiers", "vms.csv quotes.csv tiers.csv", "", ["tables.tiers"]],
     ["a pool", "q.yaml", POOL, ["tables.tiers"]],

@@ -10,14 +10,16 @@ import { maxBy } from "../../../kernel/collections.js";
 import { getObjectiveLabel } from "../../../objectives/registry.js";
 import { formatPlatformName } from "../../../platforms/productNames.js";
 import { USUAL_DESIGNS } from "../../../platforms/usualDesigns.js";
-import type { Assessment } from "../../../results/assessmentSchema.js";
+import type { AssessedTarget, Assessment } from "../../../results/assessmentSchema.js";
 import { reportDefaults } from "../../../results/assumptionSchemas.js";
 import type { CapacityPlanResult, NodeCountMilestone } from "../../../results/capacityResultSchema.js";
 import type { ScenarioFields } from "../../../scenario/scenarioFields.js";
+import { isRecoveryTarget } from "../../../study/assessment/judgeInScope.js";
 import { listDefaultPricesOfDesign } from "../../../study/cost/defaultPrices.js";
 import type { ProgressCallback } from "../../../study/method/solverRunOptions.js";
 import { listUnplacedBackupWarnings } from "../../../study/siteLoss/unplacedBackup.js";
 import { warnOfUnusedInputs } from "../../../study/unusedInputs/findUnusedInputs.js";
+import { warnOfSplitBrain } from "../../../study/warnings/safeguardWarnings.js";
 import { minNodesToSurviveZoneLoss } from "../../designs/kOutOfN.js";
 import { assumeAvailability } from "../../request/assumedInputs.js";
 import { type ParsedPlanRequest, type PlanRequest, parsePlanRequest } from "../../request/planRequest.js";
@@ -216,6 +218,7 @@ export function planCapacity(
     warnings: [
       ...context.assumed.map(({ warning }) => warning),
       ...(now.result.cost.siteLoss ? listUnplacedBackupWarnings(now) : []),
+      ...(assessment.targets.some(isOpenRecoveryTarget) ? warnOfSplitBrain(now.scenario, []) : []),
       ...warnOfUnusedInputs(listUnusedLoadInputs(context, purchase, now)),
     ],
     ...storeMessages({
@@ -312,3 +315,7 @@ function listCapacityNotes(
       : []),
   ];
 }
+
+/** A size is evaluated without the faults of the network, which leaves an RTO or RPO open if they can cause split brain. */
+const isOpenRecoveryTarget = (target: AssessedTarget): boolean =>
+  isRecoveryTarget(target) && target.verdict === "inconclusive";
