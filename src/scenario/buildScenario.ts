@@ -172,7 +172,8 @@ export function buildScenario(
     siteLoss: resolveSiteLoss(raw, list === "cloud", catalog),
     slo: resolveSlo(raw.slo, raw.objectives?.availability),
     downtimeCost: raw.downtimeCost,
-    ...resolveDataCosts(raw, defaults),
+    // In a stack, only the clusters have data.
+    ...(!raw.stack && resolveDataCosts(raw, defaults)),
     slaCredit: raw.slaCredit,
     state: raw.state ?? (defaults.word("state", "operations.state") === "stateless" ? "stateless" : "stateful"),
     contract: contractInEffect === undefined ? undefined : resolveRepairContract(catalog, contractInEffect, forRepairs),

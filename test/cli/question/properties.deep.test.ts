@@ -27,15 +27,20 @@ const parseResult = (json: string) =>
     return value.flatMap(({ code, field }) => (code === "setting-without-effect" ? [] : `${code} ${field}`)).sort();
   });
 
+/** Whether a flag is known to be read otherwise than its key. */
+function differsFromKey(flag: string, question: string[]): boolean {
+  // A file leaves these to other jobs, while the flags keep the plan for an inventory from passing.
+  if (question.includes("vms.csv")) return ["--latency-p99", "--third-site"].includes(flag);
+  // The drill of a platform says that it ignores the flag, but checks the design of a file against the platform.
+  return flag === "--storage" && question[0] === "drill" && question.includes("--platform");
+}
+
 describe("a saved question", { timeout: 600_000 }, () => {
   it.each(QUESTIONS.map((question) => [question.join(" "), question]))(
     "gives the same JSON: %s",
     { tags: "release" },
     async (_, question) => {
-      // A file leaves the latency target of a load to `capacity`, while the flag keeps the plan for an inventory from passing.
-      const usable = (await listNewFlags(question)).filter(
-        ([flag]) => flag !== "--latency-p99" || !question.includes("vms.csv"),
-      );
+      const usable = (await listNewFlags(question)).filter(([flag]) => !differsFromKey(flag, question));
       for (let flags of sample(fc.shuffledSubarray(usable, { minLength: 5, maxLength: 5 }), 1)) {
         const folder = createTempFolder();
         const ask = () => runHasim([...question, ...flags.flat(), "--json", "--save", "q.yaml"], TABLES, folder);
