@@ -13,6 +13,7 @@ import { filterOverrides } from "../../scenario/commandLineOverrides.js";
 import { toOutagePrice } from "../../scenario/prices/outagePrice.js";
 import { formatExampleExchangeRate } from "../../scenario/prices/pricesSchema.js";
 import { readBlock } from "../../scenario/scenarioFields.js";
+import { findPriceForData } from "../../study/siteLoss/tiers/recoveryTier.js";
 import { findUnusedInputs, warnOfUnusedInputs } from "../../study/unusedInputs/findUnusedInputs.js";
 import {
   createDefaultTier,
@@ -164,7 +165,7 @@ export function askApplicationPlan(
       servers: row.servers ?? 1,
       bytes,
       modeledBytes: bytes === undefined ? bytes : roundSize(bytes),
-      price: tiers[i]!.downtimeCost,
+      price: findPriceForData(tiers, tiers[i]!),
     };
   });
   const site: RecoveryQuestion["site"] = {

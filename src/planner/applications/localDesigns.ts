@@ -36,7 +36,7 @@ export interface ApplicationNeeds {
   /** The bytes of one server; undefined if they are not stated. Its figures may be those of a little more. */
   readonly bytes: number | undefined;
   readonly modeledBytes: number | undefined;
-  /** The cost of a second of downtime. */
+  /** The cost of a second of downtime, at which its lost writes count. */
   readonly price: number;
 }
 

@@ -10,7 +10,7 @@ import type { Purchase } from "../../scenario/resolvedScenarioTypes.js";
 import { annualize } from "../../study/cost/annualCost.js";
 import {
   countSystems,
-  listAwaitedTiers,
+  findPriceForData,
   type RecoveryTier,
   sumTierBytes,
   type TierStrategy,
@@ -102,13 +102,6 @@ function listCopies(
   );
 }
 
-/** Returns what a second of downtime costs in the tiers that wait for one. */
-function sumPricesOfDependents(tiers: readonly RecoveryTier[], { name }: RecoveryTier): number {
-  const needed = tiers.findIndex((tier) => tier.name === name);
-  const awaited = listAwaitedTiers(tiers);
-  return sumBy(tiers, ({ downtimeCost }, tier) => (awaited[tier]!.has(needed) ? downtimeCost : 0));
-}
-
 /** Lists the options of a tier, in the order of its kinds of recovery. */
 export function listTierOptions(terms: OptionTerms, given: RecoveryTier, kinds: readonly RecoveryKind[]): TierOption[] {
   const { pricing, timing, sitesLostPerYear, exchangeRate } = terms;
@@ -117,7 +110,7 @@ export function listTierOptions(terms: OptionTerms, given: RecoveryTier, kinds: 
   const { stated = Number.POSITIVE_INFINITY } = link;
   const speed = isSaturated(link, stated) ? Number.POSITIVE_INFINITY : stated;
   const dataPrices = findDataPrices(scenario, {
-    downtimeCost: exchangeRate * (given.downtimeCost || sumPricesOfDependents(pricing.tiers, given)),
+    downtimeCost: exchangeRate * findPriceForData(pricing.tiers, given),
     dataLossCost: scenario.dataLossCost,
   });
   const priceSiteLoss = (seconds: number | null): number =>

@@ -115,6 +115,14 @@ export const listAwaitedTiers = memoize((tiers: readonly RecoveryTier[]): readon
   return ancestors;
 }, new WeakMap());
 
+/** Returns the price of downtime at which a tier's lost writes count: its own or, without one, that of all that wait for it. */
+export function findPriceForData(tiers: readonly RecoveryTier[], { name, downtimeCost }: RecoveryTier): number {
+  if (downtimeCost > 0) return downtimeCost;
+  const needed = tiers.findIndex((tier) => tier.name === name);
+  const awaited = listAwaitedTiers(tiers);
+  return sumBy(tiers, (other, i) => (awaited[i]!.has(needed) ? other.downtimeCost : 0));
+}
+
 /** Orders tiers by their due times, each of which also holds for those that the tier waits for. */
 export function sortByDueTime(
   tiers: readonly RecoveryTier[],
