@@ -23,6 +23,7 @@ files:
   pool.yaml: "stack: {pools: {p: {memory: 64GB, mtbf: 1y, price: $9000/y}}, services: {vm: {pool: p, memory: 8GB}}}"
   single.yaml: "stack: {services: {db: {architecture: single, mtbf: 1y}}}\nneeds: {constraints: {keep: all}}"
   server.yaml: "stack: {services: {db: {architecture: single, mtbf: 1y}}}"
+  stateless.yaml: "stack: {services: {web: {architecture: single, state: stateless, mtbf: 1y}}}"
   plain.yaml: "title: a\nneeds: {}"
   quorum.yaml: "title: a\narchitecture: quorum\nneeds: {}"
   five.yaml: "title: a\nnodes: 5\nneeds: {}"
@@ -57,6 +58,10 @@ reasons:
     coverage: run server.yaml --method exact <--failover-success 50%|>
     seed: OUTSIDE <--seed 2|>
     warmup: OUTSIDE <--set warmup=1y|>
+    dataLossCost: plan stateless.yaml --availability 99% <--data-loss-cost $9000/min|>
+    dataValue: plan stateless.yaml --availability 99% <--data-value $9M|>
+    needs.dataLossCost: run stateless.yaml --method exact <--data-loss-cost $9000/min|>
+    needs.dataValue: run stateless.yaml --method exact <--data-value $9M|>
   planner/advice/explanation/unusedPlanInputs.ts:
     architecture: PLAN --architectures single,active-passive <quorum.yaml|plain.yaml>
     nodes: PLAN PAIR <five.yaml|plain.yaml>
@@ -101,8 +106,6 @@ reasons:
     needs.safeguards.required: OUTSIDE <--set needs.safeguards.required=true|>
     needs.safeguards.waive: OUTSIDE <--waive fencing|>
     standby: OUTSIDE <--standby cold|>
-    dataLossCost: plan single.yaml --availability 99% <--data-loss-cost $9000/min|>
-    dataValue: plan single.yaml --availability 99% <--data-value $9M|>
     needs.immutableCopy: "plan single.yaml --availability 99% <--set 'needs.immutableCopy={price: $900/y}'|>"
     horizon: plan single.yaml --availability 99% <--horizon 9y|>
     slo: OUTSIDE <--set slo=99.99%|>
