@@ -198,7 +198,7 @@ ${input.text.replace("99.9%", `${availability}%`)}`;
 
   it("names the objectives that it ignores, unless the size meets them", { tags: ["deep", "release"] }, async () => {
     const ask = async (rto) =>
-      (await runHasim(["capacity", ...LOAD, "--rto", rto, "--rpo", "0s"])).stdout.replace(/\s+/g, " ");
+      (await runHasim(["capacity", ...LOAD, "--rto", rto, "--rpo", "0s", "--safeguards"])).stdout.replace(/\s+/g, " ");
     expect(await ask("1s")).toContain("based on availability alone. Use hasim plan to include the RTO.");
     expect(await ask("5min")).not.toContain("availability alone");
   });
