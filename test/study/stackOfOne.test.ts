@@ -46,6 +46,8 @@ describe("the lost site of a stack", () => {
     ["without a cloud", STATELESS, { needs: { constraints: { cloud: false } } }],
     ["with a stated rate", STATELESS, { needs: { siteLossEvery: "10y" } }],
     ["with a price of lost writes", withBackup("off-site"), { dataLossCost: "$90000/h" }],
+    ["with its own price of lost writes", { ...withBackup("off-site"), dataLossCost: "$90000/h" }, {}],
+    ["with its own value of data", { ...withBackup("on-site"), dataValue: "$9M" }, {}],
     ["with a changed default", STATELESS, { defaults: { "recovery.newCloud": "20d" } }],
   ])("costs what that of the cluster does, %s", { tags: "deep" }, async (_, service, more) => {
     const shared = { ...PRICE, ...more };

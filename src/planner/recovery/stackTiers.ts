@@ -59,6 +59,7 @@ interface ServiceRecovery
     | "start"
     | "backup"
     | "lacksBackup"
+    | "dataCosts"
     | "strategy"
     | "failover"
     | "survives"
@@ -154,7 +155,7 @@ function describeService(
       failover: isLost ? undefined : { strategy: "stretched", dataLoss: 0, ...outages },
     };
   }
-  const { spec, state, siteLoss, platform } = cluster.scenario;
+  const { spec, state, siteLoss, platform, dataLossCost, dataValue } = cluster.scenario;
   const outcome = isLost ? undefined : assessSiteLoss(cluster, terms.lostPlace);
   const carriesOn = outcome && !outcome.survivorsStop && outcome.strategy !== "restore" && outcome.dataLoss !== null;
   const { data } = spec.backup;
@@ -170,6 +171,7 @@ function describeService(
   return {
     start: spec.takeover.law,
     lacksBackup,
+    dataCosts: omitUndefined({ dataLossCost, dataValue }),
     backup: { ...spec.backup, ...stated, ...(lacksBackup && { side: "on-site", domain: undefined }) },
     survives: survivesLossOf(terms.lostPlace, spec),
     ...describeReplicas(platform?.name, terms, present.siteLoss.statedLag),

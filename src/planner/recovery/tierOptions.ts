@@ -109,9 +109,10 @@ export function listTierOptions(terms: OptionTerms, given: RecoveryTier, kinds: 
   // No choice helps on a link that is too slow for the changes, so it is made for one that is not.
   const { stated = Number.POSITIVE_INFINITY } = link;
   const speed = isSaturated(link, stated) ? Number.POSITIVE_INFINITY : stated;
-  const dataPrices = findDataPrices(scenario, {
+  const priced = { ...scenario, ...given.dataCosts };
+  const dataPrices = findDataPrices(priced, {
     downtimeCost: exchangeRate * findPriceForData(pricing.tiers, given),
-    dataLossCost: scenario.dataLossCost,
+    dataLossCost: priced.dataLossCost,
   });
   const priceSiteLoss = (seconds: number | null): number =>
     dataPrices

@@ -9,7 +9,7 @@ import type { Distribution } from "../../../kernel/distributions/distribution.js
 import { memoize } from "../../../kernel/memoize.js";
 import type { SiteLossOutcome } from "../../../objectives/siteLoss/siteLossOutcome.js";
 import type { OutagePrice } from "../../../scenario/prices/outagePrice.js";
-import type { PriceList } from "../../../scenario/resolvedScenarioTypes.js";
+import type { PriceList, Scenario } from "../../../scenario/resolvedScenarioTypes.js";
 
 /** A VM or a service that has to come back, or several of one size. Its amounts are those of one. */
 export interface RecoveredSystem {
@@ -54,6 +54,8 @@ export interface RecoveryTier {
   readonly downtimeCost: number;
   /** How that cost changes as an outage goes on. */
   readonly costRises?: OutagePrice["costRises"];
+  /** The prices that a service of a stack states for its data. Default: those of the site. */
+  readonly dataCosts?: Pick<Scenario, "dataLossCost" | "dataValue"> | undefined;
   /** The indices of the tiers that must be back before it starts. */
   readonly after: readonly number[];
   /** At least one, in the order in which they are restored. */
