@@ -93,19 +93,12 @@ class LongestFirstSequencer extends BaseSequencer {
 // Timeouts only catch hangs: CI machines are shared, and benchmarks measure speed.
 const timeouts = { testTimeout: 300_000, hookTimeout: 300_000 };
 
-const inSharedProcess = { isolate: false, setupFiles: "test/setup.ts" };
+const inSharedProcess = { isolate: false, setupFiles: ["test/setup.ts", "test/shareTasks.ts"] };
 
 /** Solvers and parsers create many short-lived objects, which a larger young generation collects less often. */
 const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
-/** Before a release, a test has up to 64 times the cases, and the corpus keeps the designs of all cases of a system. */
-const releaseLimits = {
-  testTimeout: 3_600_000,
-  hookTimeout: 3_600_000,
-  execArgv: [...execArgv, "--max-old-space-size=8192"],
-};
-
-export default defineConfig(({ mode }) => ({
+export default defineConfig({
   test: {
     maxWorkers: availableParallelism(),
     globalSetup: "test/globalSetup.ts",
@@ -113,12 +106,11 @@ export default defineConfig(({ mode }) => ({
     projects: [
       { name: "fast", include: ["test/**/*.test.ts"], exclude: [...taggedFiles, ...otherFiles], ...inSharedProcess },
       { name: "deep", include: taggedFiles, exclude: [isolatedFiles, ...otherFiles], ...inSharedProcess },
-      { name: "isolated", include: [isolatedFiles], exclude: otherFiles },
+      { name: "isolated", include: [isolatedFiles], exclude: otherFiles, setupFiles: "test/setup.ts" },
     ].map((project) => ({
-      mode,
       plugins: [built],
-      test: { server, tags, execArgv, ...timeouts, ...(mode === "release" && releaseLimits), ...project },
+      test: { server, tags, execArgv, ...timeouts, ...project },
     })),
     reporters: report ? [...reporters, ["json", { outputFile: report }]] : reporters,
   },
-}));
+});

@@ -1,7 +1,4 @@
-import { aroundAll, inject } from "vitest";
-import { withTaskPool } from "../src/kernel/tasks/taskPool.js";
-import { isReleaseRun } from "./releaseRun.js";
-import { createCachingPool } from "./taskCache.js";
+import fc from "fast-check";
+import { SEED } from "./sampling.js";
 
-// Many plans and sizings consist of the same tasks. The release run computes each of them afresh.
-if (!isReleaseRun) aroundAll((runFile) => withTaskPool(createCachingPool(inject("taskCacheFolder")), runFile));
+fc.configureGlobal({ seed: SEED });

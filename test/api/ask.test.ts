@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { type AskJob, ask, ScenarioError, simulate } from "../../src/index.js";
 import { TABLES } from "../cli/question/questions.js";
 import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 includeVariedDefaults();
 

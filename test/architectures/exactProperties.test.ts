@@ -10,7 +10,6 @@ import { generateMarkovChain, TooManyStatesError } from "../../src/solvers/marko
 import { getRewardVector } from "../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
 import { runMonteCarloReplications } from "../../src/study/method/runMonteCarlo.js";
-import { selectCount } from "../releaseRun.js";
 import {
   baseDraft,
   buildDraftModel,
@@ -174,7 +173,7 @@ describe.each(ARCHITECTURES)("$name satisfies the properties of the exact solver
 describe.each(ARCHITECTURES)(
   "$name satisfies the same properties on more clusters",
   { tags: "deep" },
-  defineProperties(selectCount(0.3, 1)),
+  defineProperties(0.3),
 );
 
 /**

@@ -16,7 +16,7 @@ import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/stea
 import { ReplicationResultColumn } from "../../src/solvers/simulation/observers/measurementSpec.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
 import { runMonteCarloReplications } from "../../src/study/method/runMonteCarlo.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { createReplicationRunner } from "../solvers/simulation/createRunner.js";
 import {
   buildSpec,
@@ -349,7 +349,6 @@ function checkProperty(property: Property, cell: Cell): boolean[] {
   const model = (draft: SpecDraft, scale = 1) => architecture.design(buildSpec(draft, scale)).model as ClusterModel;
   const results: boolean[] = [];
   for (const draft of fc.sample(partitionableDraft(architecture, policy), {
-    seed: 2026,
     numRuns: 6 * property.clusters,
   })) {
     const verdict = property.holds(model, property.given?.(draft, cell) ?? draft, cell);

@@ -13,7 +13,6 @@ import {
   type SimulationMeasurementSpec,
 } from "../../src/solvers/simulation/observers/measurementSpec.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
-import { selectCount } from "../releaseRun.js";
 import { columnRange } from "../solvers/simulation/columnRange.js";
 import { createReplicationRunner } from "../solvers/simulation/createRunner.js";
 import {
@@ -185,7 +184,7 @@ describe.each(ARCHITECTURES)("$name satisfies the properties of simulation", def
 describe.each(ARCHITECTURES)(
   "$name satisfies the same properties on more clusters",
   { tags: "deep" },
-  defineProperties(selectCount(0.3, 1)),
+  defineProperties(0.3),
 );
 
 /** Checks a world against a recount by scanning, and returns the recounted status. */

@@ -353,7 +353,7 @@ const ordinary = (mode: ModeDraft): ModeDraft => ({
 /** Generates the node counts that an architecture accepts, up to `max`. */
 function nodeCounts(architecture: Architecture, max: number): Arbitrary<number> {
   const accepted = Array.from({ length: max }, (_, i) => i + 1).filter((nodes) => {
-    const [draft] = fc.sample(anyCluster(architecture, exponentialTimes, nodes, 1), { seed: 1, numRuns: 1 });
+    const [draft] = fc.sample(anyCluster(architecture, exponentialTimes, nodes, 1), { numRuns: 1 });
     return (
       architecture.complaints(buildSpec({ ...draft, need: undefined, spares: undefined, load: undefined })).length === 0
     );

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { COMMAND_NAMES, loadCommand } from "../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { findFileKind } from "../../src/cli/outputs/fileFormats.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { createTempFolder, runHasim } from "./runCli.js";
 
 const INPUTS = {

@@ -7,8 +7,8 @@ import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { getFlagPlaceholder } from "../../src/cli/help/flagPlaceholders.js";
 import { RELATED_COMMANDS, RELATED_FLAGS } from "../../src/cli/help/relatedTerms.js";
 import { parseArguments } from "../../src/cli/parseArguments.js";
-import { sampleCases } from "../releaseRun.js";
 import { commitAll, writeRepository } from "../review/repository/repositoryHelpers.js";
+import { sampleCases } from "../sampling.js";
 import { runShards } from "./parallel/shardHelpers.js";
 import { runHasim } from "./runCli.js";
 

@@ -16,7 +16,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { describe, expect, it } from "vitest";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { createTempFolder, runHasim, spawnHasim } from "./runCli.js";
 
 const entry = fileURLToPath(new URL("../../dist/bin/hasim.js", import.meta.url));

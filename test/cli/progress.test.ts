@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { clearProgressLine, createElapsedLine, createProgressLine } from "../../src/cli/terminal/progressLine.js";
 import { ask } from "../../src/index.js";
 import { withStepListener } from "../../src/kernel/tasks/workSteps.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { computeAfresh } from "../taskCache.js";
 import { includeVariedDefaults, runHasim } from "./runCli.js";
 

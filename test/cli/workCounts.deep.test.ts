@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 const FLEET = "--prices cloud --state stateless --demand 8000/s --capacity-per-node 500/s";
 const COUNTS = ["searches", "scenarios", "passes", "trials", "events"];

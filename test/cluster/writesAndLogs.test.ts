@@ -71,7 +71,7 @@ describe("a pattern of writes", () => {
         expect(lags[hours * 30 - 1]).toBeCloseTo(hours * HOUR * (1 - capacity / rate), 3);
         expect(longestLag).toBeCloseTo(hours * HOUR * (rate / capacity - 1), 3);
       }),
-      { seed: 1, numRuns: 15 },
+      { numRuns: 15 },
     );
   });
 
@@ -84,7 +84,7 @@ describe("a pattern of writes", () => {
         const pattern = hours.map((rate) => ({ seconds: HOUR, rate }));
         expect(findMostWrites(pattern, length * HOUR)).toBe(HOUR * Math.max(...hours.map((_, i) => sumFrom(i))));
       }),
-      { seed: 1, numRuns: 30 },
+      { numRuns: 30 },
     );
   });
 

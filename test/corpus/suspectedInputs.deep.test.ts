@@ -6,7 +6,7 @@ import ts from "typescript";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { isRequirement } from "../../src/study/unusedInputs/findUnusedInputs.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { REPOSITORY, runCommand } from "./answerSystem.js";
 import { formatViolation } from "./laws/law.js";
 import { compareWithChangedInput, listNoEffectWarnings, type Reply } from "./laws/unusedInput.js";

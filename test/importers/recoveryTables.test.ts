@@ -114,7 +114,7 @@ it("matches wildcards as a regular expression does", () => {
     const expected = new RegExp(`^${pattern.replaceAll("?", ".").replaceAll("*", ".*")}$`).test(name);
     expect(matchesWildcards(pattern, name)).toBe(expected);
   });
-  fc.assert(property, { seed: 1, numRuns: 2000 });
+  fc.assert(property, { numRuns: 2000 });
 });
 
 it.each([

@@ -183,7 +183,7 @@ describe("the spellings of a value", () => {
         for (const one of parsed) expect(Object.keys(one)).toEqual(["value"]);
         expect(new Set(parsed.map((one) => JSON.stringify(one))).size).toBe(parsed.length);
       }),
-      { numRuns: 1000, seed: 1 },
+      { numRuns: 1000 },
     );
   });
 
@@ -193,7 +193,6 @@ describe("the spellings of a value", () => {
         const value = Number(parts.join("."));
         expect(parseLeadingNumber(formatForInput(value)).variants.map(({ number }) => number)).toEqual([value]);
       }),
-      { seed: 1 },
     );
   });
 });

@@ -32,6 +32,6 @@ it("any title, value or comment survives a round trip", () => {
       });
       expect(text).toMatch(/^# Asked:/);
     }),
-    { seed: 24, numRuns: 300 },
+    { numRuns: 300 },
   );
 });

@@ -18,7 +18,6 @@ it("a tree has the same scalars as JSON.parse, from JSON or YAML", () => {
       for (const text of [JSON.stringify(value, null, "\t"), stringify(value)])
         expect(treeLeaves(trees(text)[0])).toEqual(valueLeaves(value));
     }),
-    { seed: 1 },
   );
 });
 

@@ -179,6 +179,6 @@ test("rounds a suggested time up to one that its text states exactly", () => {
       fc.integer({ min: 0, max: 7000 }).map((n) => n / 1000),
       check,
     ),
-    { seed: 1, numRuns: 500 },
+    { numRuns: 500 },
   );
 });

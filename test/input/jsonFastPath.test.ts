@@ -47,6 +47,6 @@ it("the JSON fast path gives the same result as the YAML parser", { tags: "relea
         parsed.locate(finding),
       ]);
     }),
-    { seed: 30, numRuns: 2000 },
+    { numRuns: 2000 },
   );
 });

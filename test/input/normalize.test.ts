@@ -234,6 +234,6 @@ test("a randomly respelled document parses like the original", { tags: ["deep", 
       const next = (below: number) => draws.next().value % below;
       expect(plain(read(respell(document, next)))).toEqual(plain(read(document)));
     }),
-    { numRuns: 150, seed: 24 },
+    { numRuns: 150 },
   );
 });

@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toAnsweredResult } from "../../src/report/shortAnswer/summarizeOutcome.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
-import { selectCount } from "../releaseRun.js";
 import { type Answers, QUESTIONS } from "./frontEnds.js";
 
 includeVariedDefaults();
@@ -46,7 +45,7 @@ describe("the command, the library and the page give the same result", () => {
       const agree = fc.asyncProperty(inputs, async (input) => {
         await expectAgreement(await ask(input));
       });
-      await fc.assert(agree, { seed: 6, numRuns: selectCount(3, 15), unbiased: true, endOnFailure: true });
+      await fc.assert(agree, { numRuns: 3, unbiased: true, endOnFailure: true });
     });
 
   it("for a stated SLO", { tags: ["deep", "release"] }, async () => {

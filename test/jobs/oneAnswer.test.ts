@@ -5,7 +5,6 @@ import { describe, expect, it } from "vitest";
 import { compare, plan, simulate } from "../../src/index.js";
 import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { runHasim } from "../cli/runCli.js";
-import { selectCount } from "../releaseRun.js";
 
 const EPISODES = { method: "episodes" } as const;
 const SERVER = { mtbf: "3y", mttr: { constant: "8h" }, environment: "none" };
@@ -41,7 +40,7 @@ describe("the time for a failed server", () => {
         expect([result.serverFailure.recoveryTime, result.rto.verdict]).toEqual([recoveryTime, verdict]);
       }
     });
-    fc.assert(holds, { seed: 1, numRuns: selectCount(4, 20), endOnFailure: true });
+    fc.assert(holds, { numRuns: 4, endOnFailure: true });
   });
 
   it.each([

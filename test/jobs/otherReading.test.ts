@@ -3,7 +3,7 @@ import { sumResources } from "../../src/importers/inventory/inventoryTotals.js";
 import { parseCapacityFile } from "../../src/index.js";
 import { sumBy } from "../../src/kernel/collections.js";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { askPage, dropFiles, showWork } from "../web/askPage.js";
 
 const VM = "VM,vCPUs,Memory (GB),Disk (GB)";

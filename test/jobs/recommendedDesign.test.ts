@@ -60,7 +60,7 @@ describe("the recommended design", () => {
       else expect(designs[row]).toEqual({ price: Math.min(...prices), verdict: "met" });
       expect(listMarkedRows(comparison)).toEqual([row, row, row]);
     });
-    fc.assert(holds, { seed: 1, numRuns: 15 });
+    fc.assert(holds, { numRuns: 15 });
   });
 
   it("is told apart from one with the same title, architecture and size", { tags: "deep" }, () => {

@@ -9,7 +9,6 @@ import { ImportanceSamplingRun } from "../../src/study/method/rareEventRun.js";
 import { SequentialMonteCarloRun } from "../../src/study/method/runMonteCarlo.js";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { runHasim } from "../cli/runCli.js";
-import { selectCount } from "../releaseRun.js";
 import { fillView } from "../web/askPage.js";
 
 afterEach(() => vi.restoreAllMocks());
@@ -69,7 +68,7 @@ async function expectScreenOfJson(flags: string, files?: Record<string, string>)
   return result;
 }
 
-const [first, ...others] = fc.sample(question, { seed: 3, numRuns: selectCount(8, 60) });
+const [first, ...others] = fc.sample(question, { numRuns: 8 });
 
 it("prints the screen that its JSON gives", { timeout: 60_000 }, async () => {
   await expectScreenOfJson(first);

@@ -10,7 +10,6 @@ import { displayAnswer, listNamedFields } from "../../src/web/engine/jobs/jobAns
 import { runHasim } from "../cli/runCli.js";
 import { readPlanCommand } from "../corpus/answerPlan.js";
 import { samplePlanCommands } from "../corpus/systems.js";
-import { selectCount } from "../releaseRun.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 import { fillView } from "../web/askPage.js";
 
@@ -46,7 +45,7 @@ describe("the screen from a plan's summary is that from its whole result", () =>
     );
   });
 
-  it.each(samplePlanCommands(selectCount(8, 80)))("for %s", { tags: ["deep", "release"] }, async (command) => {
+  it.each(samplePlanCommands(8))("for %s", { tags: ["deep", "release"] }, async (command) => {
     expectSameScreen(await readPlanCommand(command));
   });
 

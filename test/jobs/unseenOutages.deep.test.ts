@@ -9,7 +9,7 @@ import type { Assessment } from "../../src/results/assessmentSchema.js";
 import { ClusterEvaluation } from "../../src/study/clusterEvaluation/clusterEvaluation.js";
 import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
 import type { ScenarioWithDesign } from "../../src/study/design/scenarioWithDesign.js";
-import { sampleCases, selectCount } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import {
   computeExactDowntime,
@@ -28,7 +28,7 @@ const missedTarget = (downtime: number) => ({ availability: `${(100 * (1 - downt
 
 const getVerdict = ({ assessment }: { assessment: Assessment }) => assessment.targets[0]!.verdict;
 
-test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(selectCount(6, 30), 1)]))(
+test.each(sampleCases(8, [...KNOWN_QUEUES.slice(0, 2), ...sampleQueues(6, 1)]))(
   "the planner's fallback finds the exact downtime of queue %#",
   (queue: RepairQueue) => {
     const cluster = buildDesignFromScenario(parseValidScenario(writeQueueScenario(queue))) as ScenarioWithDesign;
@@ -57,7 +57,7 @@ test("a short plain simulation passes a missed target less often than its level 
   expect(passed.length / queues.length, JSON.stringify(passed)).toBeLessThan(0.005);
 });
 
-test.each([KNOWN_QUEUES[1]!, ...sampleQueues(selectCount(2, 12), 3)])(
+test.each([KNOWN_QUEUES[1]!, ...sampleQueues(2, 3)])(
   "no job passes a target that queue %# misses",
   { tags: "release" },
   (queue: RepairQueue) => {

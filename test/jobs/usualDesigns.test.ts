@@ -5,7 +5,7 @@ import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { convertOlderLink } from "../../src/web/engine/question/olderLinks.js";
 import { showQuestion } from "../../src/web/engine/question/showQuestion.js";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { shippedCatalog } from "../scenario/fixtures.js";
 
 const USUAL = ["single", "n+1", "active-passive", "active-active", "warm-standby"];

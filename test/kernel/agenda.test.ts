@@ -109,7 +109,7 @@ describe("Agenda", () => {
           expect(agenda.size).toBe(reference.size);
         }
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 

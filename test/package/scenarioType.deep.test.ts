@@ -8,7 +8,7 @@ import { parse } from "yaml";
 import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { check } from "../../src/index.js";
 import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 const root = join(import.meta.dirname, "../..");
 /** A user's program, which exists only in memory. Inside this package, "hasim" resolves to the shipped library. */

@@ -9,7 +9,7 @@ import { deriveRngKeyFromSeed } from "../../src/kernel/random/namedStreams.js";
 import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
 import { runRareEventPilot } from "../../src/solvers/rareEvent/pilotRun.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
-import { sampleCases, selectCount } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { ANY_DISTRIBUTIONS, randomCluster } from "../solvers/randomClusters.js";
 import { expectSameWhenIsolated } from "./isolatedPool.js";
 
@@ -32,7 +32,7 @@ describe("results are byte-identical when tasks run remotely, for", () => {
     ["accelerated", ["accelerated replications"], { ...SHORT, replications: 170 }],
   ] as const)("random clusters, %s", { tags: "release" }, async (method, tasks, options) => {
     const taskNames: string[] = [];
-    for (const text of clusters.slice(0, selectCount(3, 10)))
+    for (const text of clusters.slice(0, 3))
       taskNames.push(...(await expectSameWhenIsolated(() => simulate(text, {}, { ...options, method }))));
     expect(taskNames).toEqual(expect.arrayContaining([...tasks]));
   });

@@ -18,10 +18,7 @@ const roundTrip = <T extends object>(input: T) => deserializeTaskInput(serialize
 it("plain data survives a round trip, including values that JSON would lose", () => {
   const odd = [undefined, -0, Number.NaN, Number.NEGATIVE_INFINITY, ["again", 0], JSON.parse('{"__proto__": 1}')];
   expect(roundTrip(odd)).toStrictEqual(odd);
-  fc.assert(
-    fc.property(fc.anything(), (value) => void expect(roundTrip([value])).toEqual([value])),
-    { seed: 1 },
-  );
+  fc.assert(fc.property(fc.anything(), (value) => void expect(roundTrip([value])).toEqual([value])));
 });
 
 it("distributions survive a round trip bit for bit", () => {

@@ -6,7 +6,7 @@ import { plan } from "../../src/index.js";
 import { findRecommendedResult } from "../../src/report/plan/decision.js";
 import { formatRecommendedScenario } from "../../src/report/plan/recommendedScenario.js";
 import { checkExpectedMetricValues } from "../../src/study/verify/checkExpectations.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import { expectRunToMatchPlan, findRecommendation, type Recommended } from "./recommendationHelpers.js";
 import { expectOneWriter, expectSafeguards, listExportedCandidates } from "./safeguardHelpers.js";

@@ -120,6 +120,6 @@ describe("with requests", () => {
       const { stdout } = await runHasim(["drill", "s.yaml", "--json"], { "s.yaml": scenario });
       expect(JSON.parse(stdout).collapseProbability.mean ?? 0).toBe(0);
     });
-    await fc.assert(property, { seed: 3, numRuns: 4 });
+    await fc.assert(property, { numRuns: 4 });
   });
 });

@@ -31,7 +31,7 @@ describe("a load, a pool and an inventory of the same demand", () => {
     goal: fc.constantFrom(["95%"], ["99.9%"], ["95%", "$1/h"], ["95%", "$20/min"], ["99.9%", "$1/h"]),
     more: fc.constantFrom([], ["--spares", "0"], ["--spares", "2"], ["--growth", "40%", "--horizon", "1y"]),
   });
-  const sample = fc.sample(questions, { seed: 1, numRuns: 16 });
+  const sample = fc.sample(questions, { numRuns: 16 });
   it.each(sample)(
     "get the same size and one verdict for %j",
     async ({ hosts, ceiling, goal: [availability, cost], more }) => {

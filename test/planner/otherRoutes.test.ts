@@ -6,7 +6,7 @@ import { formatPlanAnswer } from "../../src/report/answer/planAnswer.js";
 import { formatStackPlanAnswer } from "../../src/report/answer/stackPlanAnswer.js";
 import { formatPlanDetails } from "../../src/report/plan/planDetailsText.js";
 import { formatStackPlanDetails } from "../../src/report/stackPlan/stackPlanText.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 const STYLE = { color: false, width: 80 };
 const QUICK = { maxEvents: 60_000, mttfEvents: 1000, exact: { insight: false } };

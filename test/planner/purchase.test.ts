@@ -12,7 +12,7 @@ import { HostFleet } from "../../src/planner/sizing/purchase/hostFleet.js";
 import { computeUsableStorage } from "../../src/planner/sizing/purchase/storageCapacity.js";
 import { inventoryCapacityResultSchema } from "../../src/results/inventoryCapacityResultSchema.js";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { shippedCatalog as catalog } from "../scenario/fixtures.js";
 
 const GIB = 2 ** 30;
@@ -396,7 +396,7 @@ describe("packing", () => {
             sumBy(placements, ([g, at, count]) => (at === b ? count * items[g]!.size[d]! : 0)),
           ).toBeLessThanOrEqual(room);
     });
-    fc.assert(check, { seed: 1, numRuns: 500 });
+    fc.assert(check, { numRuns: 500 });
   });
 
   it("never needs fewer hosts for more workloads or more growth", { tags: "deep" }, () => {
@@ -411,7 +411,7 @@ describe("packing", () => {
       const counts = [count(workloads.slice(1), 1), ...[1, 1.1, 1.2, 2].map((factor) => count(workloads, factor))];
       expect(counts).toEqual(counts.toSorted((a, b) => a - b));
     });
-    fc.assert(check, { seed: 1, numRuns: 60 });
+    fc.assert(check, { numRuns: 60 });
   });
 });
 

@@ -60,7 +60,7 @@ it("the time without a master is uniform between missed − 1 and missed interva
       // The standard error of the mean of 400 uniform values is 0.289/20 of the width.
       expect(Math.abs(mean - (missed - 0.5) * advert - skew)).toBeLessThan(5 * 0.01443 * advert);
     }),
-    { seed: 3, numRuns: 40 },
+    { numRuns: 40 },
   );
 });
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OtherMemberOutage } from "../../src/platforms/shared/incident/otherMemberOutages.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 import { getProtocol } from "./getProtocol.js";
 import { findMismatches, sampleIncidentTimes } from "./goodnessOfFit.js";
@@ -128,7 +128,7 @@ describe("every platform with members", () => {
           const returns = absences.every(({ lasts }) => lasts !== undefined);
           if (returns) expect(ttr.at(-1)).toBeLessThan(Number.POSITIVE_INFINITY);
         }),
-        { numRuns: 60, seed: 9 },
+        { numRuns: 60 },
       );
     },
   );

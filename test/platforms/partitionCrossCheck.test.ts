@@ -13,7 +13,7 @@ import { createFailoverModelWithClients } from "../../src/platforms/shared/clien
 import { simulateFailoverIncident } from "../../src/solvers/simulation/drill/simulateFailoverIncident.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
-import { sampleCases, selectCount } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import {
   createExperimentSimulation,
@@ -174,7 +174,7 @@ describe("the cluster simulation agrees with the platform drill", () => {
             if (isUnfenced) expect(outlasting.every((trial) => trial.twoWriters)).toBe(true);
           }
         }),
-        { seed: 37, numRuns: selectCount(1, 3), endOnFailure: true },
+        { numRuns: 1, endOnFailure: true },
       );
     },
   );

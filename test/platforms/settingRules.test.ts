@@ -178,7 +178,7 @@ describe.each(platforms)("the rules of %s", (platform) => {
         const again = applySettingRules(getPlatform(platform).rules, settings);
         expect([...again.changes, ...again.refusals]).toEqual([]);
       }),
-      { numRuns: 300, seed: 7 },
+      { numRuns: 300 },
     );
   });
 });
@@ -222,7 +222,7 @@ it("rounds keepalived's interval as keepalived's own code does", () => {
         expect(Math.round(advert * 1e6)).toBe(referenceRounding(version, us));
       },
     ),
-    { numRuns: 2000, seed: 8 },
+    { numRuns: 2000 },
   );
 });
 

@@ -91,7 +91,7 @@ describe("a ZooKeeper election", () => {
         expect(ttd[0]).toBeGreaterThan(timeout - drawn.tickTime / 2 + 0.2);
         expect(ttd[49]).toBeLessThan(timeout + 2);
       }),
-      { numRuns: 30, seed: 4 },
+      { numRuns: 30 },
     );
   });
 });

@@ -38,7 +38,6 @@ describe("the choice of caveats", () => {
         if (kept.length > 1) expect(countLines(shown)).toBeLessThanOrEqual(3);
         if (others.length > kept.length) expect(countLines([...shown, others[kept.length]])).toBeGreaterThan(3);
       }),
-      { seed: 1 },
     );
   });
 
@@ -54,7 +53,6 @@ describe("the choice of caveats", () => {
         const ignored = given.filter(({ field }) => field);
         expect(shown.filter(({ warningCode }) => warningCode === "ignored")).toHaveLength(ignored.length);
       }),
-      { seed: 1 },
     );
   });
 });

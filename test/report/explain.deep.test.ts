@@ -7,8 +7,8 @@ import { sumBy } from "../../src/kernel/collections.js";
 import { explainResult } from "../../src/report/explain/explanations.js";
 import { renderDocument } from "../../src/report/format/renderDocument.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
 import { ROOT } from "../repository/pageParts.js";
+import { sampleCases } from "../sampling.js";
 import { ask } from "../study/survival/survivalHelpers.js";
 
 includeVariedDefaults();

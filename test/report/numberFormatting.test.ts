@@ -95,7 +95,6 @@ describe("an estimate without its confidence interval", () => {
         const shown = Number.parseFloat(formatAvailability(1 - (1 - availability) * excess));
         expect(shown).toBeLessThan(100 * availability - 1e-9);
       }),
-      { seed: 3 },
     );
   });
 });
@@ -192,7 +191,6 @@ describe("properties of number formatting", () => {
         expect(text).not.toMatch(/(^|[^\d.])100(\.0*)?([^\d.]|$)/);
         expect(text).not.toMatch(/(^|[^\d.])0(\.0*)?%/);
       }),
-      { seed: 1 },
     );
   });
 
@@ -202,7 +200,6 @@ describe("properties of number formatting", () => {
         const text = formatUnitlessEstimate({ mean, low, high, level: 0.95 });
         expect(Math.abs(Number.parseFloat(text) - (mean ?? 0))).toBeLessThanOrEqual(((high - low) / 4) * (1 + 1e-9));
       }),
-      { seed: 2 },
     );
   });
 });

@@ -104,7 +104,6 @@ describe("no value is printed more precisely than it is known", () => {
         expect(shown).toBeLessThanOrEqual(high!);
         expect(Math.abs(shown! - mean)).toBeLessThanOrEqual(mean * Math.max(relative, 0.01));
       }),
-      { seed: 1 },
     );
   });
 

@@ -99,7 +99,7 @@ describe("in a terminal", () => {
           new Set([header, ...body].flat().join(" ").split(" ")),
         );
       }),
-      { seed: 1, numRuns: 50 },
+      { numRuns: 50 },
     );
   });
 });

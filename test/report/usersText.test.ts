@@ -11,7 +11,7 @@ import { buildRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { estimateTextWidth, wrapToPixels } from "../../src/report/charts/style/textWidth.js";
 import { measureLine, wrapInline } from "../../src/report/format/wrapInline.js";
 import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { exactResult } from "./sampleResults.js";
 
 includeVariedDefaults();

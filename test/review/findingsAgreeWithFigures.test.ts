@@ -11,7 +11,7 @@ import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
 import { buildImportSummaryAndScenario } from "../../src/review/study/systemToScenario.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 const etcd = (members: number, more = "") =>
   `name: m1\ninitial-cluster: ${Array.from({ length: members }, (_, i) => `m${i + 1}=http://10.0.0.${i + 1}:2380`).join()}\n${more}`;

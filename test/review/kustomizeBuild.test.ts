@@ -192,8 +192,7 @@ describe("compared with the real kustomize", { tags: "kustomize" }, () => {
   it("builds random pairs of overlays alike", () => {
     // Several cases share a build, each in its own namespace, because starting kustomize is what takes time.
     const cases = fc.sample(fc.tuple(layerArbitrary, layerArbitrary), {
-      seed: 1,
-      numRuns: Number(process.env.HASIM_FUZZ ?? 10),
+      numRuns: 10,
     });
     for (let first = 0; first < cases.length; first += 5) {
       const batch = cases.slice(first, first + 5);
@@ -382,7 +381,7 @@ it("matches a target's pattern as a regular expression would, without backtracki
     fc.property(fc.array(parts, { minLength: 1, maxLength: 6 }), fc.stringMatching(/^[ab-]{0,5}$/), (pieces, name) => {
       expect(compileTargetPattern(pieces.join(""))!(name)).toBe(new RegExp(`^(?:${pieces.join("")})$`).test(name));
     }),
-    { seed: 1, numRuns: 300 },
+    { numRuns: 300 },
   );
   expect(compileTargetPattern(`${".*".repeat(100)}b`)!("a".repeat(250))).toBe(false);
   expect(compileTargetPattern("(a+)+")).toBeUndefined();

@@ -69,7 +69,7 @@ describe("a dependency list", () => {
       expect(edges).toEqual(expect.arrayContaining(stated));
       expect(unmatched.sort()).toEqual(["billing", "gate"].filter((name) => calls.flat().includes(name)));
     });
-    fc.assert(property, { seed: 1, numRuns: 15 });
+    fc.assert(property, { numRuns: 15 });
   });
 
   it("confirms no need, not even of a database", async () => {

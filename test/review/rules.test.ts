@@ -15,7 +15,7 @@ import { matchRenames } from "../../src/review/study/matchRenames.js";
 import { groupAlikeFindings } from "../../src/review/study/rankFindings.js";
 import { createSystemReviewer } from "../../src/review/study/reviewSystem.js";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { readExampleFile } from "./importHelpers.js";
 import { runIn, workload, writeRepository } from "./repository/repositoryHelpers.js";
 import { EVALUATED_RULES, type Files, RULE_CASES, shop } from "./ruleCases.js";

@@ -5,7 +5,6 @@ import { expect, it } from "vitest";
 import { formatJudgedDuration } from "../../src/input/units/duration.js";
 import { runHasim } from "../cli/runCli.js";
 import { choosePlan } from "../corpus/answerPlan.js";
-import { selectCount } from "../releaseRun.js";
 
 async function ask(command, scenario) {
   const files = scenario ? { "s.yaml": JSON.stringify(scenario) } : {};
@@ -35,7 +34,7 @@ const systems = fc.sample(
     fc.constantFrom("10s", "3m", "3d"),
     fc.constantFrom("1s", "1h", "2d"),
   ),
-  { seed: 3, numRuns: selectCount(8, 30) },
+  { numRuns: 8 },
 );
 
 it.each(systems)("%j with an MTBF of %s, an RTO of %s and an RPO of %s", async (design, mtbf, rto, rpo) => {

@@ -6,7 +6,6 @@ import { expect, it } from "vitest";
 import { simulate, stack } from "../../src/index.js";
 import { SCOPES } from "../../src/scenario/environment/scope.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
-import { selectCount } from "../releaseRun.js";
 
 const maybe = (...values) => fc.constantFrom(undefined, ...values);
 
@@ -81,7 +80,7 @@ const toFields = ({ availability, rto, downtimeCost, scope }) => ({
 /** Tests seeded samples of some systems: a third in CI, and all before a release. Only the first can be a quick test. */
 export function testSystems(routes, systems, check, count) {
   const [first, ...others] = fc
-    .sample(systems, { seed: 1, numRuns: selectCount(Math.ceil(count / 3), count) })
+    .sample(systems, { seed: 1, numRuns: Math.ceil(count / 3) })
     .map((system, i) => [i + 1, JSON.stringify(system), system]);
   it.each([first])(`${routes} agree on system %i: %s`, (_i, _, system) => check(system));
   it.each(others)(`${routes} agree on system %i: %s`, { tags: ["deep", "release"] }, (_i, _, system) => check(system));

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { simulate, stack } from "../../src/index.js";
 import type { Assessment } from "../../src/results/assessmentSchema.js";
 import { type DowntimeScope, SCOPES } from "../../src/scenario/environment/scope.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { getTolerance } from "./routes.js";
 
 const recovery = { strategy: "pilot-light", place: "cloud" };

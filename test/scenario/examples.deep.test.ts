@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 /** These folders have tests of their own, and so have the plans in decisions/. Every other `expect:` is verified here. */
 const VERIFIED_ELSEWHERE = /^scenarios\/(drills|essay|measured|reference|stack)\/[^/]+$/;

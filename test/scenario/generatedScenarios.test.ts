@@ -8,13 +8,11 @@ import { formatServiceStackDetails } from "../../src/report/serviceStackOutput.j
 import { toPublicJson } from "../../src/results/json.js";
 import { runResultSchema } from "../../src/results/runResult.js";
 import { stackResultSchema } from "../../src/results/serviceStackResult.js";
-import { selectCount } from "../releaseRun.js";
 import { anyClusterScenario, anyStackScenario } from "./scenarioArbitraries.js";
 
 const SHORT_RUN = { maxEvents: 1000, mttfEvents: 1000, exact: { maxStates: 300, insight: false } };
 const STYLE = { color: false, width: 80 };
-/** GENERATED_SCENARIOS=500 searches longer than CI does. */
-const DEEP_RUNS = Number(process.env.GENERATED_SCENARIOS ?? selectCount(4, 12));
+const DEEP_RUNS = 4;
 
 function findNaNs(value: unknown, path = ""): string[] {
   if (typeof value === "string") return /\b(NaN|undefined)\b|\[object /.test(value) ? [`${path}: ${value}`] : [];
@@ -61,9 +59,9 @@ describe.each([
       fc.pre(check(scenario).length === 0);
       expect(findNaNs(evaluate(scenario))).toEqual([]);
     });
-    it("in a few cases", { tags: "release" }, () => fc.assert(property, { seed: 3, numRuns: 2, maxSkipsPerRun: 5 }));
+    it("in a few cases", { tags: "release" }, () => fc.assert(property, { numRuns: 2, maxSkipsPerRun: 5 }));
     it("in more cases", { tags: "release", timeout: DEEP_RUNS * 10_000 }, () =>
-      fc.assert(property, { seed: 2, numRuns: DEEP_RUNS, maxSkipsPerRun: 5 }),
+      fc.assert(property, { numRuns: DEEP_RUNS, maxSkipsPerRun: 5 }),
     );
   },
 );

@@ -24,7 +24,7 @@ describe("a standby in a cloud", () => {
         ];
         for (const way of ways) expect(resolveItems(way).cloudInstance.amount / priceM5(2 * cores)).toBeCloseTo(1, 3);
       }),
-      { seed: 1, numRuns: 10 },
+      { numRuns: 10 },
     );
   });
 

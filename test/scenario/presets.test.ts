@@ -13,7 +13,7 @@ import { parseYaml } from "../../src/input/yaml/parseYaml.js";
 import { listPresetHalfRanges } from "../../src/planner/advice/sensitivity/assumptions/presetRange.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { presetToPrice, resolvePriceList } from "../../src/scenario/prices/priceLists.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { shippedCatalog } from "./fixtures.js";
 
 const ids = [...shippedCatalog.presets.keys()];

@@ -90,7 +90,7 @@ test("more data never restores sooner, and adds its transfer to the mean", () =>
       expect(larger[i]!.mean - restore.mean).toBeCloseTo(10 * more, 3);
     }
   });
-  fc.assert(holds, { seed: 1, numRuns: 25 });
+  fc.assert(holds, { numRuns: 25 });
 });
 
 test("a lost storage group restores its share of the data", () => {

@@ -5,7 +5,7 @@ import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { findSplitBrainRisk } from "../../src/scenario/safeguards/splitBrain.js";
 import { runHasim } from "../cli/runCli.js";
 import { listExportedCandidates } from "../planner/safeguardHelpers.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { shippedCatalog } from "./fixtures.js";
 
 function build(document, overrides = {}) {

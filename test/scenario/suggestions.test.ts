@@ -143,7 +143,7 @@ test(
         expect(isAccepted, `${problem.path}: ${problem.message}; try "${problem.suggestion}"`).toBe(true);
       }
     });
-    fc.assert(holds, { seed: 24, numRuns: 200, endOnFailure: true });
+    fc.assert(holds, { numRuns: 200, endOnFailure: true });
     expect(tried).toBeGreaterThan(30);
   },
   60_000,

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { shippedCatalog } from "./fixtures.js";
 
 /** The settings with which each vendor's documentation turns on synchronous replication. */
@@ -64,7 +64,7 @@ it("builds one system from the section and from the platform's setting", () => {
     fc.property(systems, ({ bySetting, bySection }) => {
       expect(describe(bySection)).toBe(describe(bySetting));
     }),
-    { numRuns: 60, seed: 1 },
+    { numRuns: 60 },
   );
 });
 
@@ -77,7 +77,7 @@ it("gives both spellings the same figures, verdicts and bill", { tags: ["deep", 
     fc.asyncProperty(systems, async ({ bySetting, bySection }) => {
       expect(await answer(bySection)).toEqual(await answer(bySetting));
     }),
-    { numRuns: 6, seed: 1 },
+    { numRuns: 6 },
   );
 });
 

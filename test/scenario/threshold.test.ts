@@ -43,7 +43,6 @@ it("the expression preserves the limit at full precision", () => {
       const { expression } = createRtoThreshold(limit);
       expect(parseDrillThreshold(expression)).toMatchObject({ value: { limit, expression } });
     }),
-    { seed: 3 },
   );
 });
 

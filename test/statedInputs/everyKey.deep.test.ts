@@ -2,7 +2,7 @@
 // For each input of a scenario, an extreme value changes the result or gets a warning, and no such warning is false.
 import { expect, test } from "vitest";
 import { PLATFORM_REGISTRY } from "../../src/platforms/registry.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 import { PLATFORM_INPUTS, SCHEMA_INPUTS } from "./schemaInputs.js";
 import { createPlatformContext, listContexts, toPlanContext, tryInput } from "./tryInput.js";
 

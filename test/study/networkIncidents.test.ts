@@ -3,7 +3,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { listContradictions } from "../corpus/laws/faultTable.js";
-import { selectCount } from "../releaseRun.js";
 import { ask } from "./survival/survivalHelpers.js";
 
 const HOUR = 3600;
@@ -137,7 +136,7 @@ const short = partition(["3d", "14d"], ["2s", "20s"]);
 const targets = fc.record({ rto: fc.constantFrom(120, 900, 6 * HOUR), rpo: fc.constantFrom(0, 60, HOUR) });
 const toFlags = ({ rto, rpo }) => `--rto ${rto}s --rpo ${rpo}s`;
 
-const check = (property) => fc.assert(property, { numRuns: selectCount(6, 60), seed: 1, endOnFailure: true });
+const check = (property) => fc.assert(property, { numRuns: 6, endOnFailure: true });
 
 it("gives a kind of partition the same verdict beside another as by itself", { tags: ["deep", "release"] }, () =>
   check(

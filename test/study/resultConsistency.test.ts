@@ -7,7 +7,6 @@ import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../src/study/design/buildDesignFromScenario.js";
-import { selectCount } from "../releaseRun.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
@@ -87,6 +86,6 @@ it("warnings, verdicts, text and metrics agree with one another", { tags: "relea
       if (codes.includes("no-spare"))
         expect(result.insight!.cutSets.some(({ faults }) => faults.length === 1)).toBe(true);
     }),
-    { seed: 24, numRuns: selectCount(10, 25) },
+    { numRuns: 10 },
   );
 });

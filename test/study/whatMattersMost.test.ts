@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { PlanResult } from "../../src/results/planResultSchema.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 includeVariedDefaults();
 

@@ -7,8 +7,8 @@ import { ARCHITECTURES } from "../../src/architectures/registry.js";
 import { EXAMPLES } from "../../src/web/examples.js";
 import { encodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, includeVariedDefaults, runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
+import { sampleCases } from "../sampling.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,

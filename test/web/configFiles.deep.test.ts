@@ -7,9 +7,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { createTempFolder, runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import { runIn, workload, writeRepository } from "../review/repository/repositoryHelpers.js";
+import { sampleCases } from "../sampling.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,

@@ -4,7 +4,7 @@ import { InputError } from "../../src/input/diagnostics/inputError.js";
 import { changeDesign } from "../../src/web/engine/changeDesign.js";
 import { listDesignControls, simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { parseScenarioOrThrow, parseScenarioUnvalidated } from "../../src/web/engine/parseScenarioText.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 const PAIR = "architecture: active-passive\n";
 const STACK = "stack: {services: {db: {architecture: active-passive}}}\n";

@@ -13,7 +13,7 @@ import { formatPreliminaryDuration } from "../../src/web/formatPreliminaryDurati
 import { describeMetricsChange } from "../../src/web/formatTimeAndMetricChanges.js";
 import { PlaybackTimeScale } from "../../src/web/playbackTimeScale.js";
 import { runHasim } from "../cli/runCli.js";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 const SCENARIOS = join(import.meta.dirname, "../../scenarios");
 const readScenario = (name: string) => readFileSync(join(SCENARIOS, name), "utf8");

@@ -5,8 +5,8 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { includeVariedDefaults } from "../cli/runCli.js";
 import { createWorkbook } from "../importers/inventory/workbook.js";
-import { sampleCases } from "../releaseRun.js";
 import { launchBrowser } from "../report/charts/browserHelpers.js";
+import { sampleCases } from "../sampling.js";
 import { DEFAULT_PAGE_URL, findButton, openPage, waitForPlayback } from "./pageDriver.js";
 import { expectSameAsCommand, openFiles, readAnswer, saveQuestion, showView } from "./pageQuestion.js";
 

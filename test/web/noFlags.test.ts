@@ -7,9 +7,9 @@ import { type DisplayedAnswer, displayAnswer } from "../../src/web/engine/jobs/j
 import { describeProblem, type Form } from "../../src/web/forms/field.js";
 import * as forms from "../../src/web/forms/jobFields.js";
 import { wordForPage } from "../../src/web/forms/wordForPage.js";
-import { sampleCases } from "../releaseRun.js";
 import { readPrintedText, renderWithoutCharts } from "../report/html/reportHelpers.js";
 import { PLAN_SOURCES, readStoredPlan, type StoredPlanName } from "../report/storedPlans.js";
+import { sampleCases } from "../sampling.js";
 import { askPage, dropFiles, showWork } from "./askPage.js";
 
 const ONLY_FOR_TERMINALS = /(?<![\w-])--[a-z]|\bhasim (run|solve|compare|sweep|plan|capacity|drill|check)\b|\[object/;

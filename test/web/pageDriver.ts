@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
-import { sampleCases } from "../releaseRun.js";
+import { sampleCases } from "../sampling.js";
 
 export const DEFAULT_PAGE_URL = pathToFileURL(resolve(import.meta.dirname, "../../dist/page/hasim.html")).href;
 

@@ -6,7 +6,7 @@ import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js"
 import { FLAG_SYNONYMS } from "../../../src/cli/flags/flagSynonyms.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
 import { capacity, plan } from "../../../src/index.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { readRequest } from "../readRequest.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { capacity } from "../../../src/index.js";
 import { parsePower } from "../../../src/input/units/power.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { runHasim } from "../runCli.js";
 
 const FILES = {

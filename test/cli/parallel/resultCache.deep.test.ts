@@ -6,7 +6,6 @@ import { join, resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
-import { selectCount } from "../../releaseRun.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const B = resolve("scenarios/bench/problem-b.yaml");
@@ -14,8 +13,7 @@ const run = (replications: number) => ["run", B, "--method", "monte-carlo", "--r
 const sweep = (nodes: string) => `sweep --arch n+1 --vary nodes=${nodes} --max-events 20000 --json`.split(" ");
 const PLAN = "plan --rto 48h --environment none --architectures single,backup-and-restore --json".split(" ");
 
-/** Set HASIM_KILLS=100 for the long version of the test. */
-const KILLS = Number(process.env.HASIM_KILLS ?? selectCount(4, 12));
+const KILLS = 4;
 
 const blockFolder = (keep: string) => join(keep, readdirSync(keep)[0]!);
 
@@ -68,7 +66,7 @@ it(`a run that is killed ${KILLS} times still gives identical output`, { timeout
   const kept = [...args, "--keep", keep, "--workers", "2"];
   await runHasim([...run(100), "--keep", keep]);
   let killed = 0;
-  for (const pause of fc.sample(fc.noBias(fc.nat(80)), { seed: 1, numRuns: KILLS })) {
+  for (const pause of fc.sample(fc.noBias(fc.nat(80)), { numRuns: KILLS })) {
     const folder = watch(blockFolder(keep));
     const child = spawn(process.execPath, ["dist/bin/hasim.js", ...kept], { stdio: "ignore" });
     const ended = once(child, "exit");

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { runHasim } from "../runCli.js";
 import { expectMergeMatchesRun, readFiles, runShards } from "./shardHelpers.js";
 

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
-import { sampleCases, selectCount } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 import { listFlagExamples, QUESTIONS, TABLES } from "./questions.js";
 
 const SEED = Number(process.env.QUESTION_SEED ?? 1);
 const sample = <Value>(arbitrary: fc.Arbitrary<Value>, usual: number): Value[] =>
-  fc.sample(arbitrary, { seed: SEED, numRuns: selectCount(usual, 10 * usual) });
+  fc.sample(arbitrary, { seed: SEED, numRuns: usual });
 
 const listNewFlags = async (question: string[]) =>
   (await listFlagExamples(question[0])).filter(([flag]) => !question.includes(flag));

@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import { parse, stringify } from "yaml";
 import { capacity, check, plan, ScenarioError, simulate } from "../../../src/index.js";
 import { parseYaml } from "../../../src/input/yaml/parseYaml.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 import { TABLES } from "./questions.js";
 
@@ -193,7 +193,6 @@ describe("one file", () => {
         for (const path of kept)
           expect(after.locate({ path, message: "" })).toEqual(before.locate({ path, message: "" }));
       }),
-      { seed: 1 },
     );
   });
 });

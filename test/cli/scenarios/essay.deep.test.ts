@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { runHasim } from "../runCli.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/essay/", import.meta.url));

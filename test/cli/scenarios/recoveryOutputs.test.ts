@@ -5,8 +5,8 @@ import { parse } from "csv-parse/sync";
 import { expect, it } from "vitest";
 import { groupBy, range } from "../../../src/kernel/collections.js";
 import { skipBrowserTests } from "../../prerequisites.js";
-import { sampleCases } from "../../releaseRun.js";
 import { launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
+import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const inScenarios = (path: string) => resolve(import.meta.dirname, "../../../scenarios", path);

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import { selectSeeds } from "../../releaseRun.js";
+import { SEED } from "../../sampling.js";
 import { runHasim } from "../runCli.js";
 
 const folder = fileURLToPath(new URL("../../../scenarios/reference/", import.meta.url));
@@ -16,7 +16,7 @@ describe("the reference scenarios", () => {
       "verify",
       ...files,
       "--seeds",
-      selectSeeds("1", "alpha", "beta").join(),
+      String(SEED),
       "--max-events",
       "600000",
       "--json",

@@ -16,9 +16,9 @@ import { formatCandidate } from "../../../src/planner/designs/candidateNames.js"
 import { capitalize } from "../../../src/report/format/labels.js";
 import type { CandidateResult } from "../../../src/results/planResultSchema.js";
 import type { RunResult } from "../../../src/results/runResult.js";
-import { sampleCases } from "../../releaseRun.js";
 import { findAccessibilityViolations, launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
 import { INSIDER_WORDS } from "../../report/html/reportHelpers.js";
+import { sampleCases } from "../../sampling.js";
 import { includeVariedDefaults, runHasim } from "../runCli.js";
 
 includeVariedDefaults();

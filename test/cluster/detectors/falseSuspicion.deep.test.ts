@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { falseSuspicionDistribution } from "../../../src/cluster/detectors/timeToFalseSuspicion.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { simulateBurstyHeartbeats, simulateEachHeartbeat, simulateEachLoss } from "./beatByBeat.js";
 import { burstySuspicionDistribution } from "./burstyLinks.js";
 import { BURSTY, INDEPENDENT } from "./lossSettings.js";

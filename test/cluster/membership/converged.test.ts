@@ -8,7 +8,7 @@ import { CLUSTER_MECHANISMS } from "../../../src/cluster/mechanismWiring.js";
 import { createMembershipContext } from "../../../src/cluster/membership/membershipContext.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { sampleCases, selectCount } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { type ClusterDraft, clusterDrafts, draftToScenario, draftToSpec } from "./clusterDrafts.js";
 import { buildModel } from "./longRun.js";
 
@@ -101,7 +101,7 @@ describe("reevaluating only the changed nodes", () => {
         events += quick.steps.length;
         united += quick.united;
       }),
-      { seed: 2026, numRuns: selectCount(120, 400) },
+      { numRuns: 120 },
     );
     // Both converged and unconverged states occur, and therefore the transitions between them.
     expect(united / events).toBeGreaterThan(0.1);

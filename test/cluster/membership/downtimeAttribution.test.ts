@@ -39,6 +39,6 @@ it("a service is up if any node serves it, and each second of downtime is attrib
         }
       }
     }),
-    { seed: 2026, numRuns: 300 },
+    { numRuns: 300 },
   );
 });

@@ -9,7 +9,7 @@ import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovCh
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { buildModel, simulateLongRun } from "./longRun.js";
 
 const YEAR = 8766 * 3600;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { fault, playFaults, shareSurviving } from "../../study/drill/playFaults.js";
 
 async function ask(command: string, scenario: string) {
@@ -30,7 +30,7 @@ it("a service survives its first node exactly if a majority of the coordinators 
       const result = playFaults(describeCluster(design, 3, `[${chosen}]`), [fault("shutdown", [1])], { trials: 1 });
       expect(shareSurviving(result)).toBe(2 * left > chosen.length ? 1 : 0);
     }),
-    { seed: 1, numRuns: 40 },
+    { numRuns: 40 },
   );
 });
 

@@ -6,7 +6,7 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { fault, inSites, playFaults, shareSurviving } from "../../study/drill/playFaults.js";
 
@@ -33,7 +33,7 @@ describe("votes and copies", () => {
         });
         expect(shareSurviving(result)).toBe(left.length >= 2 ? 1 : 0);
       }),
-      { seed: 1, numRuns: 40 },
+      { numRuns: 40 },
     );
   });
 
@@ -314,6 +314,6 @@ it("any placement keeps the invariants, and the service comes back", { tags: "re
       }
       expect(lastUp).toBeGreaterThan(1300);
     }),
-    { seed: 1, numRuns: 150 },
+    { numRuns: 150 },
   );
 });

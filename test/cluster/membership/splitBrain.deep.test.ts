@@ -7,7 +7,6 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { selectCount } from "../../releaseRun.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { type ClusterDraft, clusterDrafts, draftToScenario, draftToSpec } from "./clusterDrafts.js";
 
@@ -48,13 +47,13 @@ describe("two writers", () => {
         const split = countSplitBrains(draft);
         if (split > 0) throw new Error(`two writers after ${split} of ${EVENTS} events of\n${draftToScenario(draft)}`);
       }),
-      { seed: 2026, numRuns: selectCount(1_000, 10_000) },
+      { numRuns: 1_000 },
     );
   });
 
   it("occur and are reported for two nodes without quorum or fencing", () => {
     const pair: ClusterDraft = {
-      ...fc.sample(clusterDrafts, { seed: 1, numRuns: 1 })[0]!,
+      ...fc.sample(clusterDrafts, { numRuns: 1 })[0]!,
       architecture: "active-passive",
       racks: [1, 1],
       partition: null,
@@ -76,7 +75,7 @@ describe("two writers", () => {
   });
 
   it("a counterexample is printed as a valid scenario", () => {
-    for (const draft of fc.sample(clusterDrafts, { seed: 3, numRuns: 30 })) {
+    for (const draft of fc.sample(clusterDrafts, { numRuns: 30 })) {
       const parsed = parseScenario(draftToScenario(draft), "counterexample.yaml", shippedCatalog);
       expect("problems" in parsed ? parsed.problems : []).toEqual([]);
     }

@@ -149,7 +149,7 @@ describe("groups of nodes", () => {
             }
           }
         }),
-        { seed: 2026, numRuns: 400 },
+        { numRuns: 400 },
       );
     },
   );

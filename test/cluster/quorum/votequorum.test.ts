@@ -334,7 +334,7 @@ describe("properties", () => {
         ];
         return quorateSides(driver, started) <= 1;
       }),
-      { seed: 20260101, numRuns: 400 },
+      { numRuns: 400 },
     );
   });
 
@@ -357,7 +357,7 @@ describe("properties", () => {
             ]) <= 1
           );
         }),
-        { seed: 20260102, numRuns: 300 },
+        { numRuns: 300 },
       );
     },
   );

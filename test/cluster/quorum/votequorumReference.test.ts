@@ -91,10 +91,10 @@ function expectAgreement({ options, steps }: Sequence): void {
 
 describe("votequorum against a literal port of votequorum.c", () => {
   it("agrees message by message, under every pair of options", { tags: "deep" }, () => {
-    fc.assert(fc.property(arbitrarySequences(false), expectAgreement), { seed: 20260201, numRuns: 1500 });
+    fc.assert(fc.property(arbitrarySequences(false), expectAgreement), { numRuns: 1500 });
   });
 
   it("agrees when nodes have weighted votes", { tags: "deep" }, () => {
-    fc.assert(fc.property(arbitrarySequences(true), expectAgreement), { seed: 20260202, numRuns: 1500 });
+    fc.assert(fc.property(arbitrarySequences(true), expectAgreement), { numRuns: 1500 });
   });
 });

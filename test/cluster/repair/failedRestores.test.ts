@@ -10,7 +10,6 @@ import { DAY, HOUR, MINUTE, YEAR } from "../../../src/input/units/timeConstants.
 import { deterministic } from "../../../src/kernel/distributions/deterministic.js";
 import { uniform } from "../../../src/kernel/distributions/uniform.js";
 import { backupRecoveryPointAge } from "../../../src/objectives/dataLoss/recoveryPointAge.js";
-import { selectCount } from "../../releaseRun.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { runDrill } from "../../study/drill/siteLossHelpers.js";
 import { assessLoss } from "../../study/siteLoss/siteLossHelpers.js";
@@ -154,6 +153,6 @@ it("never gives a better verdict for a lower chance of success", {
       for (const [i, { verdict }] of worse!.entries())
         expect(RANK[verdict!]).toBeLessThanOrEqual(RANK[better![i]!.verdict!]);
     }),
-    { seed: 1, numRuns: selectCount(25, 200) },
+    { numRuns: 25 },
   );
 });

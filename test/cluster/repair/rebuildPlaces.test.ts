@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DAY, HOUR, MINUTE, YEAR } from "../../../src/input/units/timeConstants.js";
 import { runHasim } from "../../cli/runCli.js";
-import { selectCount } from "../../releaseRun.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { NEVER_FAILS, runDrill } from "../../study/drill/siteLossHelpers.js";
 
@@ -116,7 +115,7 @@ describe("a server whose failure domain is down", () => {
         // An outage that ends before it is detected is the only one that can be shorter.
         expect(measureOutage({ ...layout, ...lack })).toBeGreaterThan(0.999 * OUTAGE);
       }),
-      { seed: 1, numRuns: selectCount(30, 200) },
+      { numRuns: 30 },
     );
   });
 });

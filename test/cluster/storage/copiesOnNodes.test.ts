@@ -62,7 +62,7 @@ describe("Ceph's copies in zones", () => {
         const cluster = { ...layOut(...counts), storage: { ...SPREAD, units, survives: units - 1 } };
         expect(survives(cluster, [fault("shutdown", lost)])).toBe(hasCopies && 2 * lost.length < nodes);
       }),
-      { seed: 1, numRuns: 150 },
+      { numRuns: 150 },
     );
   });
 
@@ -230,7 +230,7 @@ describe("the copies of a lost node", () => {
         simulation.reset(0);
         for (let step = 0; step < 2000; step++) simulation.step();
       }),
-      { seed: 1, numRuns: 20 },
+      { numRuns: 20 },
     );
   });
 });

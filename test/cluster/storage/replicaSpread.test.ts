@@ -30,6 +30,6 @@ describe("replicas that are spread over zones", () => {
       const spread = spreadReplicas(zones, { copies, minimum }, rule);
       expect(hasEnoughReplicas(spread, (node) => isUp[node]!)).toBe(expected);
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    fc.assert(property, { numRuns: 300 });
   });
 });

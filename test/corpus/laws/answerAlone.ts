@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { REPOSITORY } from "../answerSystem.js";
 import { isClusterPlan, splitCommand } from "../questions.js";
 import { checkEach, type Law } from "./law.js";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { HOUR } from "../../../src/input/units/timeConstants.js";
 import { groupBy, sum } from "../../../src/kernel/collections.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { type Answer, REPOSITORY, runCommand } from "../answerSystem.js";
 import { formatCommand } from "../questions.js";
 import { checkEach, INDIFFERENCE, type Law } from "./law.js";

@@ -1,7 +1,7 @@
 // `compare` and `run` give one design the same figures, the same total and the same verdicts.
 import { findArchitecture } from "../../../src/architectures/registry.js";
 import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { type Answer, runCommand } from "../answerSystem.js";
 import { checkEach, type Law, type Violation } from "./law.js";
 

@@ -1,8 +1,8 @@
 import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
 import { groupBy, minBy, sumBy, unique } from "../../../src/kernel/collections.js";
 import { SHARED_SITE_PURCHASES } from "../../../src/study/cost/siteCosts.js";
-import { sampleCases } from "../../releaseRun.js";
 import { getTolerance } from "../../routes/routes.js";
+import { sampleCases } from "../../sampling.js";
 import { type Answer, runCommand } from "../answerSystem.js";
 import { isClusterPlan } from "../questions.js";
 import { checkEach, type Law, type Violation } from "./law.js";

@@ -4,7 +4,7 @@ import { InputError } from "../../../src/input/diagnostics/inputError.js";
 import type { PlanCandidate } from "../../../src/planner/designs/planCandidate.js";
 import { listUnacceptedRisks } from "../../../src/planner/judgment/designRisks.js";
 import type { PlanRequirements } from "../../../src/planner/request/planRequirements.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import type { Answer, AnsweredSystem } from "../answerSystem.js";
 import { formatCommand, isClusterPlan } from "../questions.js";
 import { checkEach, INDIFFERENCE, type Law, type Violation } from "./law.js";

@@ -1,6 +1,6 @@
 // What a total counts depends on no unrelated input.
 import { groupBy } from "../../../src/kernel/collections.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { type Answer, type AnsweredSystem, answerQuestion } from "../answerSystem.js";
 import { isClusterPlan } from "../questions.js";
 import { checkEach, INDIFFERENCE, type Law, type Violation } from "./law.js";

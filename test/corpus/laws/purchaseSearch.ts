@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { type Answer, REPOSITORY, runCommand } from "../answerSystem.js";
 import { formatCommand, splitCommand } from "../questions.js";
 import { checkEach, INDIFFERENCE, type Law, type Violation } from "./law.js";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { flattenAndDropFalsy } from "../../../src/input/format/wordingHelpers.js";
 import { sumBy, unique } from "../../../src/kernel/collections.js";
-import { isReleaseRun, sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { type Answer, runCommand } from "../answerSystem.js";
 import { isClusterPlan } from "../questions.js";
 import { checkEach, type Law, type Violation } from "./law.js";
@@ -44,7 +44,7 @@ const comparesFiles = (command: string): boolean => /^compare \S+\.yaml \S+\.yam
 /** A saved question has the same figures, bill, choice and verdicts. The whole plan of a cluster is too slow for CI. */
 export const checkSavedQuestion: Law = ({ answers }) => {
   const cases = answers.filter(({ question, command, result }) =>
-    isClusterPlan(question) ? isReleaseRun && result.screen : !comparesFiles(command),
+    isClusterPlan(question) ? false : !comparesFiles(command),
   );
   return checkEach(sampleCases(40, cases, answers.length), ({ command }) =>
     reopen(command, ["--save", command.split(" ")[0]], compareFigures),

@@ -1,7 +1,7 @@
 import { InputError } from "../../../src/input/diagnostics/inputError.js";
 import { groupBy, isObject } from "../../../src/kernel/collections.js";
 import { delaysWrites } from "../../../src/planner/judgment/designRisks.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import type { Answer, AnsweredSystem } from "../answerSystem.js";
 import { formatCommand, isClusterPlan } from "../questions.js";
 import { checkEach, type Law, type Violation } from "./law.js";

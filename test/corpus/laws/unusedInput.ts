@@ -1,6 +1,6 @@
 import { isObject, unique } from "../../../src/kernel/collections.js";
 import { isAboutVerdictsOnly } from "../../../src/study/unusedInputs/findUnusedInputs.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { type Answer, answerQuestion } from "../answerSystem.js";
 import { checkEach, type Law, type Violation } from "./law.js";
 

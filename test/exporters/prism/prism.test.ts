@@ -74,7 +74,7 @@ describe("the PRISM export, read by an independent parser", () => {
           expectSameMetrics(solvePrismExport(text), ours, 1e-9);
         },
       ),
-      { seed: 4, numRuns: 70 },
+      { numRuns: 70 },
     );
     if (architecture.name !== "backup-and-restore") expect(exported).toBeGreaterThan(8);
   });

@@ -72,7 +72,7 @@ describe("an inventory", () => {
         expect(inventory.skippedRows.totals).toBe(footer.length);
       },
     );
-    await fc.assert(property, { seed: 1, numRuns: 150 });
+    await fc.assert(property, { numRuns: 150 });
   });
 
   it.each([
@@ -304,7 +304,7 @@ describe("a load", () => {
         expect((await read(toCsv(rows))).peak).toBeCloseTo(Math.max(...totals), 6);
       },
     );
-    await fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { numRuns: 200 });
   });
 
   it("matches whole words, and reads Grafana's prefixes", async () => {

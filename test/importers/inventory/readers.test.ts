@@ -49,7 +49,7 @@ describe("a table of VMs", () => {
         });
       },
     );
-    await fc.assert(property, { seed: 1, numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 
   it("reads the example's hosts, VMs and counts, and what is off", async () => {

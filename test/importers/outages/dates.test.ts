@@ -12,7 +12,7 @@ it("agrees with the JavaScript Date calendar", () => {
       for (const text of [date.toISOString(), date.toUTCString()])
         expect(toUnixSeconds(parseDateTimeAnyOrder(text)!)).toBe(seconds);
     }),
-    { seed: 1, numRuns: 500 },
+    { numRuns: 500 },
   );
 });
 

@@ -72,7 +72,7 @@ describe.each(Object.entries(FORMS))("a history with %s", (_, text) => {
           if (!(error instanceof ScenarioError)) throw error;
         }
       }),
-      { seed: 1, numRuns: Number(process.env.HASIM_FUZZ ?? 40) },
+      { numRuns: 40 },
     );
   });
 });

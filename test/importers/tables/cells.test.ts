@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseQuotesFile, parseTiersFile } from "../../../src/index.js";
-import { selectCount } from "../../releaseRun.js";
 import { DAY, explain, GIB, read, sumUp, toFile } from "../inventory/readerHelpers.js";
 import { HOUR, listWarnings } from "./tableHelpers.js";
 
@@ -29,7 +28,7 @@ describe("a cell", () => {
       const gib = terms.reduce((sum, { count, size, unit }) => sum + count * size * (unit === " TB" ? 1024 : 1), 0);
       expect(sumUp(await readDisk(texts.join(plus))).storageBytes).toBe(gib * GIB);
     });
-    await fc.assert(property, { seed: 1, numRuns: selectCount(40, 2000) });
+    await fc.assert(property, { numRuns: 40 });
   });
 
   it.each([

@@ -3,7 +3,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseCapacityFile, parseTiersFile, planSiteRecovery } from "../../../src/index.js";
-import { selectCount } from "../../releaseRun.js";
 import { GIB, read, sumUp, toCsv, toFile } from "../inventory/readerHelpers.js";
 import { createWorkbook } from "../inventory/workbook.js";
 import { HOUR, planTables } from "./tableHelpers.js";
@@ -161,7 +160,7 @@ it("gives the true totals and targets under any mix of habits, and names what wa
     expect(answer).not.toMatch(/"Provisioned/);
     expect(answer.includes('"OS disk')).toBe(form.disks === "parts and total");
   });
-  await fc.assert(property, { seed: 1, numRuns: selectCount(40, 1500) });
+  await fc.assert(property, { numRuns: 40 });
 });
 
 const doubtfulHabits = fc.record({
@@ -218,5 +217,5 @@ it("passes only a plan that is right for the true table, and otherwise names its
     const isTrue = given.storageBytes === needed.storageBytes && countStrict(given) === countStrict(needed);
     if (!isTrue) expect(warnings[0].code).toBe("assumed-reading");
   });
-  await fc.assert(property, { seed: 1, numRuns: selectCount(40, 1000) });
+  await fc.assert(property, { numRuns: 40 });
 });

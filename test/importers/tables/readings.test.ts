@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { parseQuotesFile, parseRestoresFile, parseTiersFile } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { askPage } from "../../web/askPage.js";
 import { explain, GIB, read, sumUp, toFile } from "../inventory/readerHelpers.js";
 import { createWorkbook } from "../inventory/workbook.js";

@@ -213,7 +213,7 @@ describe("properties of all distributions", () => {
           (numeric.variance - distribution.variance) / (distribution.variance + distribution.mean * distribution.mean),
         ).toBeCloseTo(0, 7);
       }),
-      { numRuns: 60, seed: 21 },
+      { numRuns: 60 },
     );
   });
 
@@ -225,7 +225,7 @@ describe("properties of all distributions", () => {
         const secondMoment = distribution.variance + distribution.mean * distribution.mean;
         expect(Math.abs(numeric.variance - distribution.variance) / secondMoment).toBeLessThan(4e-3);
       }),
-      { numRuns: 15, seed: 22 },
+      { numRuns: 15 },
     );
   });
 

@@ -66,7 +66,6 @@ describe("phase-type distributions", () => {
         expect(phases.start.reduce((sum, p) => sum + p, 0)).toBeCloseTo(1, 14);
         for (const p of phases.start) expect(p).toBeGreaterThanOrEqual(0);
       }),
-      { seed: 30 },
     );
   });
 

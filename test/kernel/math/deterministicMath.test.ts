@@ -190,7 +190,7 @@ describe("deterministic math", () => {
         expect(ulps(expm1(s), Math.expm1(s))).toBeLessThanOrEqual(2);
         expect(ulps(expm1(m), Math.expm1(m))).toBeLessThanOrEqual(2);
       }),
-      { seed: 1, numRuns: 2000 },
+      { numRuns: 2000 },
     );
   });
 
@@ -206,7 +206,6 @@ describe("deterministic math", () => {
       fc.property(x, (a) => {
         expect(Math.abs(lnGamma(a + 1) - lnGamma(a) - log(a))).toBeLessThan(1e-15 * (10 + 3 * Math.abs(lnGamma(a))));
       }),
-      { seed: 1 },
     );
     let factorial = 1n;
     for (let n = 1; n <= 150; n++) {

@@ -20,6 +20,6 @@ it("gives the Laplace remainder of a sum, and of a restore that may be repeated,
       const expected = closedForm(a / 0.9, 0, s);
       expect(laplaceSecondOrderRemainder(retried, s) / expected).toBeCloseTo(1, 9);
     }),
-    { seed: 1, numRuns: 30 },
+    { numRuns: 30 },
   );
 });

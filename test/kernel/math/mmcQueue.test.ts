@@ -32,7 +32,6 @@ describe("Erlang C", () => {
         const by = erlangCByTerms(servers, use * servers);
         expect(erlangC(servers, use * servers) / by).toBeCloseTo(1, 9);
       }),
-      { seed: 1 },
     );
   });
 });
@@ -59,7 +58,7 @@ describe("the M/M/c sojourn time", () => {
         expect(tail(0)).toBe(1);
         expect(sum / mean).toBeCloseTo(1, 3);
       }),
-      { seed: 2, numRuns: 30 },
+      { numRuns: 30 },
     );
   });
 

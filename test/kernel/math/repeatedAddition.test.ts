@@ -13,7 +13,7 @@ describe("addRepeatedlyBelow", () => {
       while (sum + step < limit) sum += step;
       expect(addRepeatedlyBelow(start, step, limit)).toBe(sum);
     };
-    fc.assert(fc.property(between(0, 2000), steps, fc.nat(20_000), check), { seed: 1, numRuns: 500 });
+    fc.assert(fc.property(between(0, 2000), steps, fc.nat(20_000), check), { numRuns: 500 });
   });
 
   it("stops where a step is too small to change the sum", () => {

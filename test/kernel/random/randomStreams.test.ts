@@ -219,7 +219,7 @@ describe("named streams", () => {
           expect(after.toReversed()).toEqual(before);
         },
       ),
-      { seed: 1, numRuns: 100 },
+      { numRuns: 100 },
     );
   });
 

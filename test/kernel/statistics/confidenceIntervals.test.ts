@@ -41,7 +41,6 @@ describe("the confidence interval of a mean", () => {
         expect(high).toBeGreaterThanOrEqual(mean ?? Number.NaN);
         if (values.some((value) => value !== values[0])) expect(low).toBeLessThan(high);
       }),
-      { seed: 40 },
     );
   });
 

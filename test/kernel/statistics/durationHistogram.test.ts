@@ -45,7 +45,6 @@ describe("quantile ranks", () => {
         expect(low).toBeLessThanOrEqual(rank);
         expect(high).toBeGreaterThanOrEqual(rank);
       }),
-      { seed: 60 },
     );
   });
 
@@ -112,7 +111,6 @@ describe("duration histograms", () => {
         expect(Math.abs(found - exact)).toBeLessThanOrEqual(exact / 256 + 1e-300);
         expect([collect(values).min, collect(values).max]).toEqual([sorted[0], sorted[sorted.length - 1]]);
       }),
-      { seed: 61 },
     );
   });
 
@@ -126,7 +124,6 @@ describe("duration histograms", () => {
         expect(merged.count).toBe(values.length);
         expect(collect([...values].reverse()).bins()).toEqual(whole);
       }),
-      { seed: 62 },
     );
   });
 
@@ -137,7 +134,6 @@ describe("duration histograms", () => {
         const [lower, upper] = [Math.min(a, b), Math.max(a, b)].map((q) => durations.quantile(q) ?? Number.NaN);
         expect(lower).toBeLessThanOrEqual(upper);
       }),
-      { seed: 63 },
     );
   });
 

@@ -43,7 +43,7 @@ describe("the labels of design features", () => {
       fc.property(generateFeatures(seconds), (features) => {
         expect(roundTrip(features)).toEqual(features);
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 
@@ -53,7 +53,7 @@ describe("the labels of design features", () => {
       fc.property(generateFeatures(seconds), (features) => {
         expect(roundTrip(features).map(describeFeature)).toEqual(features.map(describeFeature));
       }),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 });

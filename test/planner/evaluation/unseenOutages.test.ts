@@ -3,10 +3,10 @@ import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js
 import { generateCandidates } from "../../../src/planner/designs/generateCandidates.js";
 import { createCandidateEvaluator } from "../../../src/planner/evaluation/candidateEvaluator.js";
 import { type ParsedPlanRequest, parsePlanRequest } from "../../../src/planner/request/planRequest.js";
-import { selectSeeds } from "../../releaseRun.js";
+import { SEED } from "../../sampling.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
-test.each(selectSeeds(2, 3))(
+test.each([SEED + 1])(
   "the simulated downtime of a pair in two sites allows for the loss of both, with seed %i",
   (seed) => {
     const text = `{seed: ${seed}, prices: cloud, state: stateless, sites: [{name: a, nodes: 1}, {name: b, nodes: 1}], needs: {constraints: {architectures: [active-passive], maxNodes: 2}}}`;

@@ -123,7 +123,7 @@ describe("properties", () => {
         for (const one of withCurrent.candidates.filter(({ verdict }) => verdict === "met"))
           expect(Math.max(1e-5, one.unavailability.high) * 1.01).toBeGreaterThanOrEqual(best?.unavailability.low ?? 0);
       }),
-      { seed: 1, numRuns: 8 },
+      { numRuns: 8 },
     );
   });
 });

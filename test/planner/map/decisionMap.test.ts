@@ -4,7 +4,7 @@ import { toPlanRequest, unwrapOrThrowScenarioError } from "../../../src/api/argu
 import { mapDecisions, toWinningDesign } from "../../../src/planner/advice/map/decisionMap.js";
 import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import type { ScenarioOverrides } from "../../../src/scenario/commandLineOverrides.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 
 const search = (overrides: ScenarioOverrides) =>
   unwrapOrThrowScenarioError(chooseRecommendation(toPlanRequest("needs: {}", overrides)));

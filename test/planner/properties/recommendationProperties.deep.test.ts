@@ -72,7 +72,7 @@ describe.each(Object.entries(REQUESTS))("%s", (_name, text) => {
       fc.property(requirementsVariation, (change) =>
         property(getSelectionProblem(text), applyVariation(getSelectionProblem(text), change)),
       ),
-      { seed: 7, numRuns: 100 },
+      { numRuns: 100 },
     );
 
   test("a higher downtime cost never raises the recommended downtime", { tags: "release" }, () =>

@@ -38,7 +38,7 @@ describe("for any requirements", () => {
         const input = getSelectionProblem(formatSmallRequest({ ...model, perHour: 0, nines: 3 }));
         property(input, applyVariation(input, change));
       }),
-      { seed: 7, numRuns: 300 },
+      { numRuns: 300 },
     );
 
   test("a higher downtime cost never raises the recommended downtime", () => holds(expectMonotoneInDowntimeCost));
@@ -53,7 +53,7 @@ describe("for any requirements", () => {
         const own = chosen(freshPlan(text));
         expect(own?.id ?? null).toBe(recommendFrom(candidateSet, requirements).id);
       }),
-      { seed: 7, numRuns: 3 },
+      { numRuns: 3 },
     ),
   );
 });

@@ -153,7 +153,7 @@ it("gains nothing from more VMs, more data or fewer people, and after ransomware
           expect(byName(select(after))[name].recoveryTime).toBeGreaterThan(recoveryTime - 1e-3);
     expect((await askSite(site, { ...fixed, "recovery.strategy": "restore" })).ransomware).toEqual(before.ransomware);
   });
-  await fc.assert(property, { seed: 1, numRuns: 8 });
+  await fc.assert(property, { numRuns: 8 });
 });
 
 it("restores a service that outlives its site like any other", () => {

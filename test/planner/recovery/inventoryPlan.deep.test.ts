@@ -6,7 +6,7 @@ import { sumBy } from "../../../src/kernel/collections.js";
 import { recoveryPlanResultSchema } from "../../../src/results/recoveryPlanResultSchema.js";
 import { stackPlanResultSchema } from "../../../src/results/stackPlanResultSchema.js";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import {
   buy,
   DISKLESS,
@@ -119,7 +119,7 @@ it("agrees with capacity and with the recovery alone, and its total is their sum
     expect(total.perYear).toBeCloseTo(sumBy(total.bill, ({ perYear }) => perYear));
     expect(total.now / 5 + total.perYear).toBeCloseTo(purchase.hosts * (3600 + 900) + disasterRecovery.costPerYear);
   };
-  fc.assert(fc.property(question, check), { seed: 114, numRuns: 15 });
+  fc.assert(fc.property(question, check), { numRuns: 15 });
 });
 
 it("never charges less for more data on an assumed host", { tags: "release" }, () => {

@@ -7,7 +7,7 @@ import { chooseRecommendation } from "../../../src/planner/clusterPlan.js";
 import { summarizeDisasterRecovery } from "../../../src/study/siteLoss/summarizeRecovery.js";
 import { runHasim } from "../../cli/runCli.js";
 import { choosePlan } from "../../corpus/answerPlan.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { assessLoss } from "../../study/siteLoss/siteLossHelpers.js";
 import { planSite } from "./recoveryHelpers.js";
@@ -88,7 +88,7 @@ it("one server gets the same recovery as flags, as a stack and as an inventory",
           expect(Math.abs(other[key] / expected[key] - 1), key).toBeLessThan(0.1);
       }
     }),
-    { seed: 1, numRuns: 12, endOnFailure: true },
+    { numRuns: 12, endOnFailure: true },
   );
 });
 
@@ -101,7 +101,6 @@ it.each([askAsFlags, askAsInventory])("a laxer target never costs more: %o", { t
       );
     }),
     {
-      seed: 1,
       numRuns: 40,
       endOnFailure: true,
       examples: [[{ gigabytes: 10000, link: "100Mbit/s", days: 30, replica: "vm", rto: 3, rpo: 3 }, "rpo"]],

@@ -62,6 +62,6 @@ it("names exactly the targets that running twice meets, and tiers that are enoug
       expect(listMet(await ask(twice)).sort()).toEqual(promised.sort());
     named += Number(tiers.length > 0);
   });
-  await fc.assert(property, { seed: 1, numRuns: 5 });
+  await fc.assert(property, { numRuns: 5 });
   expect(named).toBeGreaterThan(1);
 });

@@ -59,7 +59,7 @@ it("finds the order that trying every permutation finds", { tags: "release" }, (
     expect(found.lateness).toBeCloseTo(lateness, 3);
     expect(found.cost).toBeCloseTo(cost, 3);
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  fc.assert(property, { numRuns: 40 });
 });
 
 it("orders many tiers with one deadline by their cost for their size, and otherwise by their deadlines", () => {
@@ -145,7 +145,7 @@ it("finds the lowest total that trying every strategy in every order finds", () 
     feasible++;
     expect(found.cost + found.loss).toBeCloseTo(Math.min(...costs), 4);
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  fc.assert(property, { numRuns: 40 });
   expect(feasible).toBeGreaterThan(15);
 });
 
@@ -175,7 +175,7 @@ it("never gains from more data or a slower link, for a fixed choice", () => {
       }
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  fc.assert(property, { numRuns: 30 });
 });
 
 /** Plays one recovery event by event, with the published defaults and a generator of its own. Returns when each tier is back. */

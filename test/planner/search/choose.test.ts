@@ -41,11 +41,11 @@ describe("the search", () => {
       expect(chosen === null).toBe(totals.length === 0);
       if (chosen) expect(conservativeTotalCost(chosen, requirements)).toBeLessThanOrEqual(1.01 * Math.min(...totals));
     };
-    fc.assert(fc.property(targets, matchesBruteForce), { seed: 1, numRuns: 60 });
+    fc.assert(fc.property(targets, matchesBruteForce), { numRuns: 60 });
   });
 
   test("does not depend on what was asked before", () => {
-    const questions = fc.sample(targets, { seed: 2, numRuns: 20 });
+    const questions = fc.sample(targets, { numRuns: 20 });
     const answerAll = (list) => {
       const problem = createPlanProblem(toRequest(SMALL));
       return list.map((stated) => {

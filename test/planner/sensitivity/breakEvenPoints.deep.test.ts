@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { BreakEvenPoint } from "../../../src/results/planResultSchema.js";
-import { selectCount } from "../../releaseRun.js";
 import { chooseCandidate, freshPlan } from "../planHelpers.js";
 import { formatSmallRequest, type SmallRequest, smallRequest } from "../properties/smallRequests.js";
 
@@ -30,5 +29,5 @@ test("the recommendation differs 5% to either side of each break-even point", ()
       expect(around).toEqual([recommendation!.candidate.id, flip.to]);
     }
   };
-  fc.assert(fc.property(smallRequest, property), { seed: 7, numRuns: selectCount(4, 8) });
+  fc.assert(fc.property(smallRequest, property), { numRuns: 4 });
 });

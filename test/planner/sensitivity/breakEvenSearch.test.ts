@@ -27,7 +27,7 @@ it("yields what bisecting each range and sorting gives", () => {
       expected,
     );
   });
-  fc.assert(agrees, { seed: 1 });
+  fc.assert(agrees);
 });
 
 it("finds the first without finishing the others", () => {

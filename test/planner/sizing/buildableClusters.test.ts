@@ -8,7 +8,7 @@ import { findHostOverhead } from "../../../src/planner/sizing/purchase/nodeReser
 import { buildFleet } from "../../../src/planner/sizing/purchase/splitFleet.js";
 import { inventoryCapacityResultSchema } from "../../../src/results/inventoryCapacityResultSchema.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { buy, GIB, HOST, listHosts, planAll, sizeCluster, TEN, targets, toInventory, vms } from "./hostDesigns.js";
 
 const size = (workloads, options, overrides = {}) => sizeCluster({ workloads }, { host: HOST, ...options }, overrides);
@@ -92,7 +92,7 @@ describe("an estate that is too large for one cluster", () => {
         const least = Math.ceil(sumBy(sizes, ([cores, count]) => cores * count) / clusters / 30) + 1;
         expect(fleet.countHosts(1, { spares: 1 }) / clusters - least).toBeOneOf([0, 1, 2]);
       }),
-      { seed: 1, numRuns: 100 },
+      { numRuns: 100 },
     );
   });
 });
@@ -280,7 +280,7 @@ describe("anti-affinity", () => {
         const findBin = (i) => placements?.find(([group]) => group === i)[1];
         expect(fits(items, toBins(findBin))).toBe(true);
       }),
-      { seed: 1, numRuns: 150 },
+      { numRuns: 150 },
     );
   });
 });

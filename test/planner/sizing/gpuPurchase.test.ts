@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { capacity } from "../../../src/index.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 
 /** The p99 of the response time in an M/M/c queue: Erlang C from its sums, and the wait added to the service by integration. */
 function computeErlangP99(workers: number, takes: number, demand: number): number {

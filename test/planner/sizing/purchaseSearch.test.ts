@@ -6,7 +6,6 @@ import { parsePurchaseOptions } from "../../../src/jobs/requests/purchaseOptions
 import { sizeInventory } from "../../../src/jobs/sizeInventory.js";
 import { range } from "../../../src/kernel/collections.js";
 import { formatPurchaseAnswer } from "../../../src/report/answer/purchaseAnswer.js";
-import { selectCount } from "../../releaseRun.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 import { sizeLoad } from "../sizeLoad.js";
 import { GIB, sizeCluster, TB, toInventory, vms } from "./hostDesigns.js";
@@ -152,7 +151,7 @@ describe("on generated quotes", { tags: ["deep", "release"] }, () => {
     const sized = catchInputProblems(() => sizeInventory({ inventory, clusters: inventory.clusters, scenario, terms }));
     return "problems" in sized ? undefined : { result: sized.result, areTargetsMet: sized.verdict === "met" };
   }
-  const numRuns = selectCount(6, 60);
+  const numRuns = 6;
 
   it("no combination of quote, storage and spares meets the targets for less than the search", () => {
     let compared = 0;
@@ -174,7 +173,7 @@ describe("on generated quotes", { tags: ["deep", "release"] }, () => {
       expect(cost).toBeLessThanOrEqual(1.0001 * Math.min(...costs));
       if (free?.areTargetsMet) expect(cost).toBeGreaterThanOrEqual(Math.min(...costs) / 1.0001);
     });
-    fc.assert(property, { seed: 1, numRuns, endOnFailure: true });
+    fc.assert(property, { numRuns, endOnFailure: true });
     expect(compared).toBeGreaterThan(5 * numRuns);
   });
 
@@ -204,6 +203,6 @@ describe("on generated quotes", { tags: ["deep", "release"] }, () => {
       expect(priced!.result.purchase.hosts).toBeGreaterThanOrEqual(unpriced!.result.purchase.hosts);
       expect(priced!.areTargetsMet || !unpriced!.areTargetsMet).toBe(true);
     });
-    fc.assert(property, { seed: 1, numRuns: 3 * numRuns, endOnFailure: true });
+    fc.assert(property, { numRuns: 3 * numRuns, endOnFailure: true });
   });
 });

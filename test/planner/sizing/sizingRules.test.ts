@@ -47,7 +47,7 @@ describe("the hosts for VMs", () => {
         expect(createFleet({ count, owned, maxUtilization }).countHosts(1, { spares })).toBe(fewest);
       },
     );
-    fc.assert(property, { seed: 1 });
+    fc.assert(property);
   });
 
   it("may reach their limit on pods, to which the ceiling does not apply", () => {
@@ -108,7 +108,7 @@ it("the search for spares finds the fewest for every size, or none if the limit 
     const found = findMinSpares(first, first + count - 1, 5, (need, spares) => spares >= fewest[need - first]);
     expect(found).toEqual(fewest.at(-1) > 5 ? null : fewest);
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });
 
 describe("storage on the hosts", () => {

@@ -253,7 +253,7 @@ it("buys the fewest hosts on which the VMs and their data fit after the loss, an
       purchase.totalCost,
     );
   };
-  fc.assert(fc.property(question, check), { seed: 114, numRuns: 25 });
+  fc.assert(fc.property(question, check), { numRuns: 25 });
 });
 
 describe("the designs that a search tries", () => {

@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { planStack, stack } from "../../../src/index.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { checkExpectedMetricValues } from "../../../src/study/verify/checkExpectations.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { shippedCatalog } from "../../scenario/fixtures.js";
 
 const folder = new URL("../../../scenarios/decisions/", import.meta.url);

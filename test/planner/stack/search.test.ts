@@ -84,7 +84,7 @@ describe.each(Object.entries(STRUCTURES))("the search for large problems, on a s
           if (found) expect(value(found)).toBeLessThanOrEqual(tolerance * Math.min(...feasible.map(value)));
         },
       ),
-      { seed: 41, numRuns: 25 },
+      { numRuns: 25 },
     );
 
   it("finds the least downtime within a budget, as brute force does", () => check("downtime", ({ loss }) => loss));

@@ -65,7 +65,7 @@ describe("a plan for a stack", () => {
           expect(recommendation!.totalCost / Math.min(...sets.map(totalCost))).toBeCloseTo(1, 8);
         },
       ),
-      { seed: 41, numRuns: 12 },
+      { numRuns: 12 },
     );
   });
 

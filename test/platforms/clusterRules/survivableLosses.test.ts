@@ -9,7 +9,7 @@ import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatform
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { withRoughPlatformTiming } from "../../../src/study/platform/platformFaultTiming.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 

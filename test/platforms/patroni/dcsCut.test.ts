@@ -57,7 +57,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
         const incidents = simulateCut({ ...settings, ttl }, share * settings.retryTimeout, 50);
         expect(incidents.every(({ down }) => down === 0)).toBe(true);
       }),
-      { numRuns: 100, seed: 11 },
+      { numRuns: 100 },
     );
   });
 

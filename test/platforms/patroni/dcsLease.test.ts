@@ -37,7 +37,7 @@ describe("Patroni's leader key", () => {
         expect(ttd[199]).toBeLessThanOrEqual(settings.ttl + 0.5);
         expect(ttr[0] - ttd[0]).toBeGreaterThan(0);
       }),
-      { numRuns: 30, seed: 5 },
+      { numRuns: 30 },
     );
   });
 
@@ -82,7 +82,7 @@ describe("Patroni's leader key", () => {
           }
         }
       }),
-      { numRuns: 30, seed: 6 },
+      { numRuns: 30 },
     );
   });
 

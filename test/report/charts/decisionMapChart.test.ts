@@ -50,7 +50,7 @@ describe("the chart of a decision map", () => {
         2 * Math.abs(a.x - b.x) < measureWidestLabel([a.text]) + measureWidestLabel([b.text]);
       expect(names.flat().filter((a) => names.flat().some((b) => overlap(a, b)))).toEqual([]);
     });
-    fc.assert(property, { seed: 128, numRuns: 20 });
+    fc.assert(property, { numRuns: 20 });
   });
 
   it("names the design of a large area in full", () =>

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { INSIDER_WORDS } from "../html/reportHelpers.js";
 import { findAccessibilityViolations, launchFullBrowser, openInBrowser } from "./browserHelpers.js";
 

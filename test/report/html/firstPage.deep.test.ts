@@ -4,7 +4,7 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { report } from "../../../src/api/htmlReport.js";
 import type { PlanResult } from "../../../src/results/planResultSchema.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { launchBrowser } from "../charts/browserHelpers.js";
 import { buildExampleMap } from "../charts/exampleMap.js";
 import { readStoredPlan } from "../storedPlans.js";

@@ -203,7 +203,7 @@ describe("the groups of costs", () => {
       );
       expect([amounts.pop(), amounts.reduce((sum, amount) => sum + amount)]).toEqual([total, total]);
     });
-    fc.assert(property, { seed: 98 });
+    fc.assert(property);
   });
 });
 

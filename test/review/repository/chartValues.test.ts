@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const writeChart = (replicas: string, values: Record<string, string>) => ({

@@ -1,7 +1,7 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { isGateFailed } from "../../../src/cli/checkGate.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { commitAll, compareFiles, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 import { applyEdit, PATH_EDITS } from "./requestPathEdits.js";
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { formatRoughDuration } from "../../../src/input/units/duration.js";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { checkAsJson, commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const SCENARIOS = fileURLToPath(new URL("../../../scenarios", import.meta.url));

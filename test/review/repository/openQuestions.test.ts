@@ -207,7 +207,7 @@ describe("generated repositories", () => {
       services: fc.array(service, { minLength: NAMES.length, maxLength: NAMES.length }),
       choices: fc.array(fc.tuple(fc.nat(), fc.boolean()), { minLength: 10, maxLength: 10 }),
     }),
-    { seed: 1, numRuns: 12 },
+    { numRuns: 12 },
   );
 
   const listVariables = (calls: readonly string[]) =>

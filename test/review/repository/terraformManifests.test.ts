@@ -257,7 +257,7 @@ describe("an application gives the same result as manifests and as Terraform", (
       for (const files of new Set([sources[0]!, sources[form]!])) expect(readFolder(files)).toEqual(expected);
       expect(readFiles(plans[form]!)).toEqual(readFiles(yamlWithPlan));
     });
-    fc.assert(property, { seed: 1, numRuns: Number(process.env.HASIM_FUZZ ?? 20), endOnFailure: true });
+    fc.assert(property, { numRuns: 20, endOnFailure: true });
   });
 
   const check = async (files: Record<string, string>) => {

@@ -142,7 +142,7 @@ function evaluateWithHasim(expressions: readonly string[]): Value[] {
 }
 
 it("gives a generated expression the value that OpenTofu does, or declares it unknown", { tags: "tofu" }, () => {
-  const random = fc.sample(fc.noBias(fc.nat()), { seed: 5, numRuns: 60_000 }).values();
+  const random = fc.sample(fc.noBias(fc.nat()), { numRuns: 60_000 }).values();
   const expressions = [
     ...new Set(Array.from({ length: 4000 }, (_, i) => generate("NSBPLMA"[i % 7]!, 1 + (i % 3), random))),
   ];

@@ -133,7 +133,7 @@ describe("properties", () => {
   it("computes nested operators as a reference does, with only the necessary parentheses", () => {
     fc.assert(
       fc.property(number, ({ text, value }) => void expect(compute(text), text).toBe(value + 0)),
-      { seed: 1, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 
@@ -148,7 +148,7 @@ describe("properties", () => {
         const calls = [...TERRAFORM_FUNCTIONS.keys()].map((name) => `try(${name}(${args}), 0)`);
         expect(compute(`[${calls}]`)).toHaveLength(calls.length);
       }),
-      { seed: 1, numRuns: 80 },
+      { numRuns: 80 },
     );
   });
 });

@@ -219,7 +219,7 @@ describe("bad input", () => {
         const { problems } = evaluateFiles({ ...SHOP, [file]: changes.reduce(edit, text.split(/\b/)).join("") });
         expect(problems.filter((problem) => problem.file !== file || !problem.line)).toEqual([]);
       }),
-      { seed: 1, numRuns: Number(process.env.HASIM_FUZZ ?? 40) },
+      { numRuns: 40 },
     );
   });
 

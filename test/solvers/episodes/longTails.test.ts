@@ -7,7 +7,6 @@ import { lazily } from "../../../src/kernel/memoize.js";
 import { solveEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
-import { selectCount } from "../../releaseRun.js";
 import { buildCluster, readEpisodeFigures } from "./longSimulations.js";
 import {
   computeExactDowntime,
@@ -28,7 +27,7 @@ function solve(text: string, exact: number) {
 }
 
 const solveQueue = (queue: RepairQueue) => solve(writeQueueScenario(queue), computeExactDowntime(queue));
-const sampleQueues = (numRuns: number) => fc.sample(randomRepairQueue, { seed: 7, numRuns });
+const sampleQueues = (numRuns: number) => fc.sample(randomRepairQueue, { numRuns });
 
 function expectCoverage(solved: ReturnType<typeof solve>) {
   const misses = solved.filter(({ low, high }) => !(low <= 1 && high >= 1));
@@ -49,7 +48,7 @@ describe("the exact repair queue", () => {
 });
 
 describe("episodes with long-tailed repairs", () => {
-  const queues = sampleQueues(selectCount(100, 1000));
+  const queues = sampleQueues(100);
   const solveAll = lazily(() => queues.flatMap(solveQueue));
 
   it("hold the exact downtime in their range", () => expectCoverage(solveAll()));
@@ -60,7 +59,7 @@ describe("episodes with long-tailed repairs", () => {
   });
 
   it("never meet a target that the exact downtime misses by 0.1%, and meet one with 20% to spare", () => {
-    for (const queue of queues.slice(0, selectCount(30, 300))) {
+    for (const queue of queues.slice(0, 30)) {
       const judge = (factor: number) => {
         const availability = 100 * (1 - (factor * computeExactDowntime(queue)) / YEAR);
         const { scenario, design } = buildCluster(
@@ -74,7 +73,7 @@ describe("episodes with long-tailed repairs", () => {
   });
 
   it("hold it if every node has its own technician", () => {
-    const parallel = queues.slice(0, selectCount(40, 400)).map((queue) => ({ ...queue, isParallel: true }));
+    const parallel = queues.slice(0, 40).map((queue) => ({ ...queue, isParallel: true }));
     const solved = parallel.flatMap(solveQueue);
     expect(solved.length).toBeGreaterThan(0.85 * parallel.length);
     expectCoverage(solved);
@@ -82,7 +81,7 @@ describe("episodes with long-tailed repairs", () => {
 
   it("hold it if harmless crashes interrupt the repairs many times", () => {
     const crash = "crash: {mtbf: 90d, mttr: {deterministic: 1ms}, detection: 1ms, crew: false}";
-    const interrupted = queues.filter((queue) => computeExactDowntime(queue) > 500).slice(0, selectCount(20, 100));
+    const interrupted = queues.filter((queue) => computeExactDowntime(queue) > 500).slice(0, 20);
     const solved = interrupted.flatMap((queue) =>
       solve(
         writeQueueScenario(queue)

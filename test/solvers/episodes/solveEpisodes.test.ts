@@ -106,7 +106,6 @@ describe("the episode solver", () => {
           [...keys.keys()].sort((a, b) => keys[a] - keys[b]),
         );
       }),
-      { seed: 1 },
     );
   });
 });

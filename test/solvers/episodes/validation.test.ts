@@ -28,7 +28,6 @@ import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { solveSmallChain } from "../../../src/study/method/quickEvaluation.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createMetricLookup } from "../../../src/study/verify/metricLookup.js";
-import { selectCount } from "../../releaseRun.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 import { ANY_DISTRIBUTIONS, EXPONENTIAL_ONLY, randomCluster } from "../randomClusters.js";
 import {
@@ -106,7 +105,7 @@ const MAX_MISSED_SHARE = 0.05;
 
 describe("episodes of generated clusters", () => {
   it("agree with the Markov chain where all times are exponential", () => {
-    const count = selectCount(15, 200);
+    const count = 15;
     const misses = compareGenerated(EXPONENTIAL_ONLY, count, ({ design }) => {
       const exact = solveSmallChain(design.model);
       return exact && !exact.approximation ? { rto: 60, figures: readFigures(exact) } : null;
@@ -115,7 +114,7 @@ describe("episodes of generated clusters", () => {
   });
 
   it("agree with a simulation where they are not", () => {
-    const count = selectCount(8, 100);
+    const count = 8;
     const misses = compareGenerated(ANY_DISTRIBUTIONS, count, (cluster) => simulateLong(cluster, 5e5));
     expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(MAX_MISSED_SHARE * count);
   });

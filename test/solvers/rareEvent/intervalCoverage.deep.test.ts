@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { DEFAULT_RARE_EVENT_TUNING } from "../../../src/solvers/rareEvent/rareEventSimulator.js";
 import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { RARE_EVENT_ORACLES } from "./rareOracles.js";
 
 /**

@@ -22,7 +22,7 @@ import {
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { buildMeasurementSpecWithWorkload } from "../../../src/study/measureDesign.js";
 import { anyDraft, buildDraftModel, HOUR, runOptions } from "../../architectures/specArbitraries.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { createReplicationRunner } from "./createRunner.js";
 
 const MASTER = deriveRngKeyFromSeed("engine");

@@ -159,7 +159,7 @@ describe("the rows of replications", () => {
       fc.property(orders, (order) => {
         for (const [r, row] of rows(model, "seed", spec, order)) expect(row).toEqual(expected.get(r));
       }),
-      { seed: 1, numRuns: 20 },
+      { numRuns: 20 },
     );
   });
 
@@ -188,7 +188,7 @@ describe("the rows of replications", () => {
         const time = (reward: string) => row[ReplicationResultColumn.REWARDS + rewards.indexOf(reward)]!;
         expect((time("up") + time("degraded") + time("down")) / spec.horizon).toBeCloseTo(1, 12);
       }),
-      { seed: 2, numRuns: 30 },
+      { numRuns: 30 },
     );
   });
 });

@@ -66,7 +66,7 @@ describe("compare puts every architecture to the same work", () => {
           );
         },
       ),
-      { seed: 6, numRuns: 10 },
+      { numRuns: 10 },
     );
   });
 

@@ -270,7 +270,7 @@ describe("properties of experiments", () => {
         expect([last.to, last.failed]).toEqual([600, 0]);
         expect(runExperiment(text)).toEqual(result);
       }),
-      { seed: 8, numRuns: 15 },
+      { numRuns: 15 },
     );
   });
 });
@@ -324,7 +324,7 @@ describe("partitions", () => {
         const text = `${head}${safe}experiment: {faults: [${faults}], lasts: 5min}\n`;
         expect(runExperiment(text).splitBrainSeconds, text).toBe(0);
       }),
-      { seed: 12, numRuns: 60 },
+      { numRuns: 60 },
     );
   });
 });

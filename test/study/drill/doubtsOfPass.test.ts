@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 
 async function listVerdicts(cluster, faults, thresholds) {
   const scenario = `${cluster}

@@ -3,7 +3,6 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { buildDesign } from "../../platforms/networkCutHelpers.js";
-import { selectCount } from "../../releaseRun.js";
 
 const LASTS = 240;
 const ROUNDING = 1e-9;
@@ -55,7 +54,7 @@ describe("a drill's downtime, availability and failed requests", () => {
         expect(failed > 1 - ROUNDING).toBe(isDown);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: selectCount(80, 1000) });
+    fc.assert(property, { numRuns: 80 });
   });
 
   it("agree under a light load, when too few nodes are left", () => {

@@ -157,7 +157,6 @@ describe("a histogram", () => {
         expect(bins.at(-1)?.count).toBeGreaterThan(0);
         for (const [i, { from }] of bins.entries()) if (i > 0) expect(from).toBe(bins[i - 1].to);
       }),
-      { seed: 11 },
     );
   });
 });

@@ -5,7 +5,7 @@ import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
 import { sum } from "../../../src/kernel/collections.js";
 import { getPlatform, PLATFORM_REGISTRY, type PlatformName } from "../../../src/platforms/registry.js";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases, selectCount } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { checkSurvival, listSites, NEVER_FAILS, runDrill } from "./siteLossHelpers.js";
@@ -44,7 +44,7 @@ describe("the loss of a site on a platform", () => {
         const { drill, run } = checkSurvival(cluster, lost);
         expect(drill).toBe(run);
       });
-      fc.assert(property, { seed, numRuns: selectCount(1, 8), endOnFailure: true });
+      fc.assert(property, { seed, numRuns: 1, endOnFailure: true });
     },
   );
 
@@ -69,7 +69,7 @@ describe("the loss of a site on a platform", () => {
         [lost, lost, (lost + 1) % 3],
         lost,
       ]);
-      fc.assert(property, { seed: 1, numRuns: selectCount(5, 40), examples, endOnFailure: true });
+      fc.assert(property, { numRuns: 5, examples, endOnFailure: true });
     },
   );
 

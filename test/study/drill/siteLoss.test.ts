@@ -3,7 +3,6 @@ import { describe, expect, it } from "vitest";
 import { HOUR } from "../../../src/input/units/timeConstants.js";
 import { sum } from "../../../src/kernel/collections.js";
 import { runHasim } from "../../cli/runCli.js";
-import { selectCount } from "../../releaseRun.js";
 import { checkSurvival, listSites, NEVER_FAILS, runDrill } from "./siteLossHelpers.js";
 
 const lose = (site: string, more: object = {}) => ({ at: "1min", kind: "zoneDown", target: `zone:${site}`, ...more });
@@ -47,7 +46,7 @@ describe("the loss of a site", () => {
       const cluster = { architecture, nodes, quorum, sites: listSites(sizes, lost, kind) };
       expect(checkSurvival(cluster, lost)).toEqual({ drill: survives, run: survives });
     });
-    fc.assert(property, { seed: 1, numRuns: selectCount(30, 500) });
+    fc.assert(property, { numRuns: 30 });
   });
 
   it("waits for the witness's site, whichever is lost first", () => {

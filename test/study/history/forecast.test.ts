@@ -131,7 +131,7 @@ describe("the prediction interval of any history", () => {
         expect([0, low, median, high, days * DAY]).toEqual([0, low, median, high, days * DAY].sort((a, b) => a - b));
         check(low / (days * DAY), high / (days * DAY), lengths.reduce((sum, one) => sum + one, 0) / (recordDays * DAY));
       }),
-      { seed: 1, numRuns: 100 },
+      { numRuns: 100 },
     );
 
   // The widest leave-one-out interval of the backtest reaches from 1/17.04 to 20.41 times (hours a year + 0.1).

@@ -38,7 +38,7 @@ it("replications arrive in order, however their end moves while blocks are pendi
     const { numbers } = await read(ends, each);
     expect(numbers).toEqual([...numbers.keys()]);
   });
-  await fc.assert(property, { seed: 30, numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 });
 
 it("only the first replications, which measure the work per replication, run locally", async () => {

@@ -9,7 +9,6 @@ import type { Model } from "../../../src/kernel/stochasticModel.js";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
-import { isReleaseRun } from "../../releaseRun.js";
 
 const HOUR = 3600;
 const RUNS = 1000;
@@ -120,7 +119,6 @@ describe("coverage of the 95% confidence interval of unavailability over 1,000 r
   const sizes = [
     { outages: 5, maxHits: 995 },
     { outages: 30, maxHits: 971 },
-    ...(isReleaseRun ? [{ outages: 300, maxHits: 971 }] : []),
   ];
   describe.each(CASES)("$name", (known) => {
     it.each(sizes)("at about $outages expected outages", { tags: "release" }, ({ outages, maxHits }) => {

@@ -18,7 +18,7 @@ const causes = fc.array(
   { minLength: 1, maxLength: 5 },
 );
 const shares = fc.constantFrom(0.5, 0.9, 0.99);
-const check = (...args) => fc.assert(fc.property(...args), { seed: 1, numRuns: 200 });
+const check = (...args) => fc.assert(fc.property(...args), { numRuns: 200 });
 
 /** A cause whose recovery times are exponential. */
 const toRow = ({ cause, perYear, mean }) => ({

@@ -262,7 +262,7 @@ describe("network faults on a platform in the long run", () => {
           if (broken) throw new Error(`${broken} at event ${event}`);
         }
       }),
-      { seed: 37, numRuns: 25, endOnFailure: true },
+      { numRuns: 25, endOnFailure: true },
     );
   });
 });

@@ -116,7 +116,7 @@ describe("the loss of a node under load", () => {
         const result = loseNode({ nodes, retries, demand, timeout: `${timeout}s`, outage: 300, lasts: 400, trials: 3 });
         expect(result.collapseProbability.mean).toBe(0);
       }),
-      { seed: 2, numRuns: 3 },
+      { numRuns: 3 },
     );
   });
 });

@@ -38,7 +38,7 @@ it("is no proxy at all if it never skips or retries", () => {
         simulate(healthy(nodes), 2 * nodes, 2.2, { timeout, ...settings }, { end: 200, runs: 2 });
       expect(run({ maxFails: 0, retries: 0 })).toEqual(run({}));
     }),
-    { seed: 1, numRuns: 10 },
+    { numRuns: 10 },
   );
 });
 

@@ -69,7 +69,7 @@ describe("a copy of the backups", () => {
       );
       expect(dataLoss).toBeCloseTo(hours * HOUR + Math.max(HOUR, ...waits), 3);
     };
-    fc.assert(fc.property(question, check), { seed: 112, numRuns: 20 });
+    fc.assert(fc.property(question, check), { numRuns: 20 });
   });
 
   it("is what a destroyed domain falls back to, while a server has the backup on site", () => {
@@ -104,7 +104,7 @@ describe("a copy of the backups", () => {
           assessLoss(withBackup({ reduction })).cost;
         expect(extra / (280 * 2 * (1 + 0.01 * days) * (1 - percent / 100))).toBeCloseTo(1, 2);
       }),
-      { seed: 1, numRuns: 15 },
+      { numRuns: 15 },
     );
   });
 });
@@ -132,7 +132,7 @@ it("more data or a slower link never shortens a recovery", () => {
         expect(recover(gigabytes, (megabits * 100) / percent)).toBeGreaterThanOrEqual(usual);
       },
     ),
-    { seed: 1, numRuns: 40 },
+    { numRuns: 40 },
   );
 });
 

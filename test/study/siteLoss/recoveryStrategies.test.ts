@@ -71,7 +71,7 @@ describe("the link", () => {
         expect(dataLoss).toBeCloseTo(DAY + Math.max(hours * HOUR, transfer), 3);
         expect(transfer).toBeLessThan(1.000001 * Math.max(1, hours) * HOUR);
       }),
-      { numRuns: 10, seed: 1 },
+      { numRuns: 10 },
     );
   });
 
@@ -111,7 +111,7 @@ test("more data never recovers sooner or costs less, and no link is slower than 
       const written = megabytes ? 8e6 * megabytes : (8 * 0.05 * more.data.size) / DAY;
       expect(more.link.bitsPerSecond).toBeGreaterThanOrEqual(written);
     }),
-    { numRuns: 150, seed: 1 },
+    { numRuns: 150 },
   );
 });
 
@@ -120,7 +120,7 @@ test("a drill that destroys the site confirms the time and the data loss", { tag
     fc.property(designs.filter(isPossible), gigabytes, (design, size) => {
       expect(listDrillViolations(withData(design, { size: `${size}GB` }))).toEqual([]);
     }),
-    { numRuns: 15, seed: 1 },
+    { numRuns: 15 },
   );
 });
 

@@ -5,8 +5,8 @@ import { describe, expect, test } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { CHART_AND_REPORT_BUILDERS } from "../../../src/report/chartAndReportBuilders.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
 import { readExampleFile } from "../../review/importHelpers.js";
+import { sampleCases } from "../../sampling.js";
 
 const QUICK = ["--max-events", "4000", "--precision", "30%"];
 const SERVER = `architecture: single

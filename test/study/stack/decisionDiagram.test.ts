@@ -115,7 +115,7 @@ it("incremental evaluation agrees with evaluating each state from scratch", () =
         );
       }
     }),
-    { seed: 1, numRuns: 100 },
+    { numRuns: 100 },
   );
 });
 
@@ -140,7 +140,7 @@ describe("a decision diagram of a stack", () => {
           }
         }
       }),
-      { numRuns: 40, seed: 1 },
+      { numRuns: 40 },
     );
   });
 

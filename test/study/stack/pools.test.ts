@@ -7,7 +7,7 @@ import { countMinimumHosts } from "../../../src/scenario/stack/resolvePools.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createStackEstimator } from "../../../src/study/stack/estimateStack.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { parseStackQuery } from "./parseStack.js";
 
 const stack = (pool: string, services: string, rest = "") =>

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 import { ask, survive } from "./survivalHelpers.js";
 
 const FIXED_PAIR =

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
 import { listContradictions } from "../../corpus/laws/denyingWarnings.js";
-import { sampleCases } from "../../releaseRun.js";
+import { sampleCases } from "../../sampling.js";
 
 async function ask(command: string, scenario: string) {
   const { code, stdout, stderr } = await runHasim(`${command} --json`.split(" "), {

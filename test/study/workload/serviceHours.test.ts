@@ -38,7 +38,7 @@ describe("availability in service hours", () => {
           (cumulativeServiceHourSeconds(hours, last * HOUR) - cumulativeServiceHourSeconds(hours, first * HOUR)) / HOUR,
         ).toBe(counted);
       }),
-      { seed: 7, numRuns: 300 },
+      { numRuns: 300 },
     );
   });
 

@@ -53,7 +53,7 @@ describe("a Patroni agent that reaches no etcd member", () => {
         const { givesUpAt } = buildEtcdRetrySchedule(retryTimeout, count, pause);
         expect(givesUpAt).toBeCloseTo(raisesAt(retryTimeout, count, pause), 9);
       }),
-      { numRuns: 2000, seed: 3 },
+      { numRuns: 2000 },
     );
   });
 
@@ -66,7 +66,7 @@ describe("a Patroni agent that reaches no etcd member", () => {
           expect(at).toBeGreaterThanOrEqual(sends[i - 1]?.at ?? 0);
         }
       }),
-      { numRuns: 500, seed: 4 },
+      { numRuns: 500 },
     );
   });
 

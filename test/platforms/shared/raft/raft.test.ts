@@ -181,7 +181,7 @@ describe("properties of the Raft model", () => {
         expect(ttd[0]).toBeGreaterThanOrEqual(etcdSettings.election - etcdSettings.heartbeat);
         expect(ttr[49]).toBeLessThan(Number.POSITIVE_INFINITY);
       }),
-      { numRuns: 30, seed: 1 },
+      { numRuns: 30 },
     );
   });
 
@@ -195,7 +195,7 @@ describe("properties of the Raft model", () => {
         ).ttr;
         for (const [i, time] of once.entries()) expect(twice[i]).toBeCloseTo(2 * time, 9);
       }),
-      { numRuns: 20, seed: 2 },
+      { numRuns: 20 },
     );
   });
 

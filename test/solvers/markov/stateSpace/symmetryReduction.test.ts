@@ -72,6 +72,6 @@ it("successive states get the same id exactly when they differ only by a permuta
         numbers.set(text, number);
       }
     }),
-    { seed: 24, numRuns: 300 },
+    { numRuns: 300 },
   );
 });

@@ -94,7 +94,7 @@ describe("Gauss–Seidel and GTH elimination", () => {
         settled++;
         expect(largestError(swept, known)).toBeLessThan(1e-9);
       }),
-      { seed: 7, numRuns: 300 },
+      { numRuns: 300 },
     );
     expect(settled).toBeGreaterThan(200);
   });

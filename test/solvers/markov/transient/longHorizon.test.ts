@@ -50,7 +50,7 @@ it("the long-horizon formulas match 900-bit arithmetic to 1e-9", () => {
         expect(relativeError(probability, preciseAccumulatedReward(stopped, time, meets))).toBeLessThan(1e-9);
       if (gains && probability !== null) solved++;
     }),
-    { seed: 24, numRuns: 100 },
+    { numRuns: 100 },
   );
   expect(solved).toBeGreaterThan(30);
 });

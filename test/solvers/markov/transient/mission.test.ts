@@ -102,7 +102,7 @@ describe("every transient method agrees with 900-bit arithmetic to 1e-9", () => 
         if (!references.has(key)) references.set(key, preciseAccumulatedReward(chain, time, reward));
         expect(relativeError(found.accumulated[0], references.get(key)!)).toBeLessThan(1e-9);
       }),
-      { seed: 10, numRuns: 300 },
+      { numRuns: 300 },
     );
     expect(solved).toBeGreaterThan(minSolved);
   });
