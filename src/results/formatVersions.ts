@@ -1,7 +1,7 @@
 import { z } from "zod";
 
 /** The version in package.json. Saved plans and baselines state it, because each release's model gives other figures. */
-export const CURRENT_RELEASE = "0.9.0";
+export const CURRENT_RELEASE = "0.10.0";
 
 export const releaseSchema = z
   .string()

@@ -27,14 +27,71 @@ writeRecord(
   listExports(readFileSync(join(checkout, "src/index.ts"), "utf8")).sort(),
 );
 
-/** The first path of each distinct object, by its keys. Many results share their parts, such as an estimate. */
-const firstPaths = new Map();
-for (const [path, typesByKey] of await describeJsonKeys(print)) {
-  const keys = [...typesByKey].map(([key, types]) => `${key}:${types.join("|")}`).join(" ");
-  if (!firstPaths.has(keys)) firstPaths.set(keys, path);
-}
+/** The keys outside `answer` that a page names, each after the name of its result in `hasim schema`. */
+const NAMED_KEYS = [
+  // docs/reference/output.md
+  "capacity.purchase.totalCost",
+  "capacity.purchase.quotes[].totalCost",
+  "inventory-capacity.purchase.totalCost",
+  "inventory-capacity.purchase.quotes[].totalCost",
+  // docs/reference/rules.md
+  "check.review.findings[].code",
+  // docs/reference/keys.md
+  "result.mission.downtime",
+  // CHANGELOG.md, in the section of the release
+  "result.solver",
+  "result.cost.lines[].item",
+  "result.cost.lines[].quantity",
+  "result.cost.lines[].unitPrice",
+  "result.cost.lines[].costPerYear",
+  "result.disasterRecovery.strategy",
+  "result.objectives",
+  "result.rto.verdict",
+  "result.rpo.verdict",
+  "result.warnings[].field",
+  "result.whatMattersMost.what",
+  "stack.solver",
+  "compare.recommended",
+  "compare.purchases[].name",
+  "plan.asked",
+  "plan.comparison.rows[].choice",
+  "plan.currentSetup.isRecommended",
+  "plan.losses",
+  "plan.obstacle.excludes[].inconclusive",
+  "plan.options[].solver",
+  "plan.options[].verdict",
+  "plan.recommendation.choice",
+  "plan.recommendation.purchases[].item",
+  "plan.recommendation.purchases[].unitPrice",
+  "plan.recommendation.purchases[].costPerYear",
+  "plan.recommendation.scenario",
+  "plan.recommendation.siteLossTurn",
+  ...["stack-plan", "recovery-plan"].flatMap((format) => [
+    `${format}.disasterRecovery.portfolio.budgetForTargets`,
+    `${format}.disasterRecovery.portfolio.today.expectedLossPerYear`,
+    `${format}.overall.beyondBudget`,
+  ]),
+  "recovery-plan.hosts.clusters",
+  "check.review.services[].values",
+  "import.services[].values",
+];
+
+const objects = await describeJsonKeys(print);
+const offered = new Set([...objects].flatMap(([path, keys]) => [...keys.keys()].map((key) => `${path}.${key}`)));
+const unknown = NAMED_KEYS.filter((path) => !offered.has(path));
+if (unknown.length > 0) throw new Error(`No result has ${unknown.join(", ")}.`);
+
+/** All results have the same `answer`, so its parts are recorded for that of `run` alone. A named key needs those above it. */
+const isPromised = (path) =>
+  /^([\w-]+\.answer$|result\.answer\.)/.test(path) ||
+  NAMED_KEYS.some((named) => `${named.replaceAll("[]", "")}.`.startsWith(`${path.replaceAll("[]", "")}.`));
+
 writeRecord(
   "json-keys.txt",
-  "Each object in the output of --json, and its keys with their types. An object that recurs is listed at its first path.",
-  [...firstPaths].map(([keys, path]) => `${path}  ${keys}`),
+  "The keys in the output of --json that the docs promise, with their types, after the path of their object.",
+  [...objects].flatMap(([path, typesByKey]) => {
+    const promised = [...typesByKey].filter(([key]) => isPromised(`${path}.${key}`));
+    const keys = promised.map(([key, types]) => `${key}:${types.join("|")}`);
+    return keys.length > 0 ? `${path}  ${keys.join(" ")}` : [];
+  }),
 );

@@ -18,6 +18,8 @@ const WRITING_COMMANDS = [
   "plan upgrades.yaml --save stack-plan.json",
   "plan --architectures backup-and-restore --repair-contracts four-hour --settings false --survive site --rto 48h --rpo 2d --data-size 1TB --license $350/core/y,cores=8 --draw map --chart map.svg --save map-plan.json",
   "plan vms.csv --tiers attack-tiers.csv --survive site,ransomware --restores restores.csv --json > recovery-plan.json",
+  "plan applications.csv --json > applications-plan.json",
+  "plan priced-stack.yaml --save priced-stack-plan.json",
   "drill drill.yaml --evidence evidence.json --history history.jsonl",
   "drill overload.yaml --measured requests.csv --fault-at 10s --time-unit s --latency-unit ms --trials 2 --evidence measured-evidence.json --history history.jsonl",
   "import patroni.yml --out imported.yaml",
@@ -41,6 +43,8 @@ const SAVING_COMMANDS = {
     "capacity --demand 100/s --capacity-per-node 50/s --request-time 400ms --latency-p99 5s --availability 99% --save",
   "saved-choices.yaml":
     "plan --architectures single,backup-and-restore --repair-contracts four-hour --settings false --downtime-cost $100/h --count-site-loss false --save",
+  "saved-applications.yaml": "plan impacts.csv --site-loss-every 80y --new-servers-in 2d --save",
+  "exported-hosts.yaml": "capacity vms.csv --cluster prod --quotes quotes.csv --out",
   "exported-plan.yaml":
     "plan --architectures active-passive --repair-contracts four-hour --settings false --platform patroni --rto 10m --survive none --out",
 };
@@ -60,6 +64,7 @@ const RESULT_COMMANDS = [
   `compare --arch single,active-passive ${QUICK}`,
   "compare --arch n+1,active-passive,active-active --services 5 --method episodes",
   "compare --arch single,active-passive,warm-standby --survive site --rto 4h --downtime-cost $2000/h --method episodes",
+  "compare --arch active-passive --prices cloud --zones 1,2 --downtime-cost $2000/h",
   "compare cloud.yaml upgrades.yaml --max-events 20000",
   `sweep ${PAIR} --vary nodes=2 ${QUICK}`,
   "sweep cloud.yaml --vary cards.availability=99%,99.9% --max-events 20000",
@@ -70,7 +75,9 @@ const RESULT_COMMANDS = [
   "capacity pool.yaml",
   "capacity vms.csv --quotes quotes.csv --growth 30% --horizon 2y",
   "capacity saved-capacity.yaml",
+  "capacity vms.csv --cluster prod --quotes quotes.csv --platform proxmox,hyper-v",
   "plan --gpus 64",
+  "plan vms.csv --cluster prod --quotes quotes.csv --downtime-cost $2000/h",
   "plan upgrades.yaml --survive site --rto 24h --data-size 1TB",
   "plan bad-days.yaml --data-size 1TB",
   "plan vms.csv --cluster prod --quotes quotes.csv --array-price $45k --rto 1h --growth 30%",

@@ -56,14 +56,14 @@ describe.each(releases)("files that %s stored", (release) => {
   /** Saved plans and baselines state their release since 0.4.0. */
   const savedBy = `saved by ${parse("plan.json").release ? `hasim ${release}` : "an earlier release of hasim"}`;
 
-  it.each(listStored("plan.json", "map-plan.json", "stack-plan.json"))(
+  it.each(listStored("plan.json", "map-plan.json", "stack-plan.json", "priced-stack-plan.json"))(
     "the saved %s opens with all its content",
     (name) => {
       expect(JSON.parse(formatJson(parseSavedPlan(files[name]!)!))).toMatchObject(withCurrentKeys(parse(name)));
     },
   );
 
-  it.each(listStored("recovery-plan.json"))("%s opens with all its content", (name) => {
+  it.each(listStored("recovery-plan.json", "applications-plan.json"))("%s opens with all its content", (name) => {
     expect(recoveryPlanResultSchema.parse(migrateResult("recoveryPlan", parse(name)))).toMatchObject(parse(name));
   });
 

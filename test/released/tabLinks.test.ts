@@ -6,6 +6,7 @@ import { parse } from "yaml";
 import { keepDistinct } from "../../src/kernel/collections.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { convertOlderLink } from "../../src/web/engine/question/olderLinks.js";
+import { showQuestion } from "../../src/web/engine/question/showQuestion.js";
 import { decodeShareLink } from "../../src/web/shareLink.js";
 import { answerWork, showWork } from "../web/askPage.js";
 import { RELEASES, readFiles } from "./releaseFolders.mjs";
@@ -34,7 +35,16 @@ it.each(distinctLinks.filter(({ sent }) => sent.tab === "simulate"))(
   },
 );
 
-it.each(distinctLinks.filter(({ sent }) => sent.tab !== "simulate"))(
+const formLinks = distinctLinks.filter(({ sent }) => sent.tab !== "simulate" && !sent.question);
+const questionLinks = distinctLinks.filter(({ sent }) => sent.tab !== "simulate" && sent.question);
+
+it.each(questionLinks)("the question in $name gets an answer", async ({ link }) => {
+  const { tab, question } = await open(link);
+  const { view } = showQuestion(question.text, tab);
+  expect((await answerWork({ question: question.text, files: [] }, view)).conclusion).not.toEqual([]);
+});
+
+it.each(formLinks)(
   "$name gets an answer that uses every field",
   async ({ link, sent }) => {
     const work = convertOlderLink(await open(link));

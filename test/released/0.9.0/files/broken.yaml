@@ -1,0 +1,3 @@
+title: What if the daemon rejects its config?
+architecture: single
+neverWorks: etcd rejects its election timeout

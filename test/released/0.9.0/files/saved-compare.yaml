@@ -1,0 +1,5 @@
+compare:
+  architectures: [single, active-passive]
+  services: 2
+simulation:
+  method: episodes
