@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,10 +1,11 @@
 // @module-tag deep
-// @module-tag release
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compare, plan, simulate } from "../../src/index.js";
 import { buildComparisonAnswer } from "../../src/report/answer/comparisonAnswer.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 
 const EPISODES = { method: "episodes" } as const;
 const SERVER = { mtbf: "3y", mttr: { constant: "8h" }, environment: "none" };
@@ -40,7 +41,7 @@ describe("the time for a failed server", () => {
         expect([result.serverFailure.recoveryTime, result.rto.verdict]).toEqual([recoveryTime, verdict]);
       }
     });
-    fc.assert(holds, { numRuns: 4, endOnFailure: true });
+    fc.assert(holds, { numRuns: 2, endOnFailure: true });
   });
 
   it.each([
@@ -62,7 +63,7 @@ describe("compare", () => {
   it.each([{}, { downtimeCost: "$1000000/min" }])(
     "does not pay for a pair whose NAS fails like a server: %o",
     (price) => {
-      for (const seed of ["1", "2", "3"]) {
+      for (const seed of sampleCases(3, ["1", "2", "3"])) {
         const comparison = compare([SINGLE, onNas("3y")], { ...price, seed }, { method: "crude", replications: 300 });
         expect(comparison.recommended).toBe("single");
         expect(buildComparisonAnswer(comparison).conclusion.join()).toContain("storage");

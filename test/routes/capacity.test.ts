@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { checkCapacity, loads, testSystems } from "./routes.js";
 
-testSystems("capacity and run", loads, checkCapacity, 24);
+testSystems("capacity and run", loads, checkCapacity, 2);

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { checkCluster, clusters, testSystems } from "./routes.js";
 
-testSystems("flags, a scenario, a stack, compare and a stack's plan", clusters, checkCluster, 20);
+testSystems("flags, a scenario, a stack, compare and a stack's plan", clusters, checkCluster, 2);

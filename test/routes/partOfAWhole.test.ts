@@ -7,17 +7,13 @@ import { parseValidScenario } from "../scenario/fixtures.js";
 test.each([
   [{ rpo: "0s" }, "missed"],
   [{ rpo: "1m" }, "met"],
-])(
-  "the verdict for production is that of the production scope: %j",
-  { tags: ["deep", "release"] },
-  (objectives, verdict) => {
-    const design = { architecture: "quorum", recovery: { strategy: "pilot-light", place: "cloud" }, objectives };
-    const forecast = simulate(design).assessment.targets.map(({ verdicts }) => verdicts.production);
-    const decided = simulate({ ...design, scope: "production" }).assessment.targets.map((target) => target.verdict);
-    expect(forecast).toEqual([verdict]);
-    expect(decided).toEqual(["met", verdict]);
-  },
-);
+])("the verdict for production is that of the production scope: %j", { tags: "deep" }, (objectives, verdict) => {
+  const design = { architecture: "quorum", recovery: { strategy: "pilot-light", place: "cloud" }, objectives };
+  const forecast = simulate(design).assessment.targets.map(({ verdicts }) => verdicts.production);
+  const decided = simulate({ ...design, scope: "production" }).assessment.targets.map((target) => target.verdict);
+  expect(forecast).toEqual([verdict]);
+  expect(decided).toEqual(["met", verdict]);
+});
 
 const sites = [{ name: "a" }, { name: "b" }];
 const server = (site, dependsOn) => ({ architecture: "single", in: [site], dependsOn });

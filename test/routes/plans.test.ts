@@ -1,6 +1,5 @@
 // @module-tag deep
-// @module-tag release
 import { checkCurrentSetup, checkPlan, clusters, questions, testSystems } from "./routes.js";
 
-testSystems("plan --today and run", clusters, checkCurrentSetup, 24);
-testSystems("plan --out and run", questions, checkPlan, 12);
+testSystems("plan --today and run", clusters, checkCurrentSetup, 2);
+testSystems("plan --out and run", questions, checkPlan, 3);

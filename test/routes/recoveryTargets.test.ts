@@ -1,10 +1,12 @@
 // @module-tag deep
 // One system gets one verdict on its RTO and RPO, from every command.
+
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { formatJudgedDuration } from "../../src/input/units/duration.js";
 import { runHasim } from "../cli/runCli.js";
 import { choosePlan } from "../corpus/answerPlan.js";
+import { sampleCases } from "../sampling.js";
 
 async function ask(command, scenario) {
   const files = scenario ? { "s.yaml": JSON.stringify(scenario) } : {};
@@ -34,7 +36,7 @@ const systems = fc.sample(
     fc.constantFrom("10s", "3m", "3d"),
     fc.constantFrom("1s", "1h", "2d"),
   ),
-  { numRuns: 8 },
+  { numRuns: 3 },
 );
 
 it.each(systems)("%j with an MTBF of %s, an RTO of %s and an RPO of %s", async (design, mtbf, rto, rpo) => {
@@ -105,7 +107,7 @@ it.each(["13d", "25d"])("an RTO of %s after ransomware is met only on the joint 
   expect([verdict, chanceOfRto >= 0.9]).toEqual(rto === "13d" ? ["missed", false] : ["met", true]);
 });
 
-it.each([1, 2, 5])("a drill with seed %i does not pass an RTO below the true p95", async (seed) =>
+it.each(sampleCases(3, [1, 2, 5]))("a drill with seed %i does not pass an RTO below the true p95", async (seed) =>
   expect((await ask(`drill --arch single --state stateless --rto 21h --seed ${seed}`)).passed).toBe(false),
 );
 

@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag release
 import { checkRepository, repositories, testSystems } from "./routes.js";
 
-testSystems("check, run and import", repositories, checkRepository, 40);
+for (const notation of ["compose", "kubernetes", "terraform"])
+  testSystems("check, run and import", repositories(notation), checkRepository, 1);

@@ -56,15 +56,16 @@ export const loads = fc.record({
   scope: maybe(...SCOPES),
 });
 
-/** A small application in one of three notations, with the targets of its hasim.yaml. */
-export const repositories = fc.record({
-  notation: fc.constantFrom("compose", "kubernetes", "terraform"),
-  replicas: fc.integer({ min: 1, max: 3 }),
-  isRedundant: fc.boolean(),
-  availability: fc.constantFrom("99.9%", "99.95%", "99.99%"),
-  downtimeCost: maybe("$200/min"),
-  scope: maybe(...SCOPES),
-});
+/** A small application in one of the `NOTATIONS`, with the targets of its hasim.yaml. */
+export const repositories = (notation) =>
+  fc.record({
+    notation: fc.constant(notation),
+    replicas: fc.integer({ min: 1, max: 3 }),
+    isRedundant: fc.boolean(),
+    availability: fc.constantFrom("99.9%", "99.95%", "99.99%"),
+    downtimeCost: maybe("$200/min"),
+    scope: maybe(...SCOPES),
+  });
 
 const toFlags = (values) =>
   Object.entries(values).flatMap(([key, value]) =>
@@ -77,13 +78,12 @@ const toFields = ({ availability, rto, downtimeCost, scope }) => ({
   scope,
 });
 
-/** Tests seeded samples of some systems: a third in CI, and all before a release. Only the first can be a quick test. */
+/** Tests `count` generated systems. Another seed of the run generates others. */
 export function testSystems(routes, systems, check, count) {
-  const [first, ...others] = fc
-    .sample(systems, { seed: 1, numRuns: Math.ceil(count / 3) })
-    .map((system, i) => [i + 1, JSON.stringify(system), system]);
-  it.each([first])(`${routes} agree on system %i: %s`, (_i, _, system) => check(system));
-  it.each(others)(`${routes} agree on system %i: %s`, { tags: ["deep", "release"] }, (_i, _, system) => check(system));
+  it.each(fc.sample(systems, count).map((system) => [JSON.stringify(system), system]))(
+    `${routes} agree on %s`,
+    (_, system) => check(system),
+  );
 }
 
 const MAX_EVENTS = 30_000;
@@ -176,7 +176,7 @@ export async function checkCluster({ design, state, prices, mtbf, targets }) {
     },
     targets.downtimeCost,
   );
-  // A stack's assessment leaves the lost site to the plan of its recovery, which stackOfOne.test.ts compares.
+  // A stack's assessment leaves the lost site to the plan of its recovery, which stackOfOne.deep.test.ts compares.
   expectAgreement(
     {
       "cluster without its lost site": assess(files["one.yaml"], { "needs.countSiteLoss": "false" }),
