@@ -52,9 +52,7 @@ describe("input uncertainty", () => {
     expect(range.high).toBeCloseTo(found * factor(50), 9);
   });
 
-  it("brackets the reported value if the chain is too large to solve, and never exceeds one", {
-    tags: "release",
-  }, () => {
+  it("brackets the reported value if the chain is too large to solve, and never exceeds one", () => {
     const many = ["{exponential: {mean: 10h}}", "{exponential: {mean: 2h}}", "{lognormal: {mean: 500h, sigma: 1}}"];
     const range = computeRange(
       many.map((repair) => server(repair, 30)),
@@ -107,9 +105,7 @@ describe("input uncertainty", () => {
   });
 });
 
-it("reports no factor and no range from simulations that are too short for the outages that count", {
-  tags: "release",
-}, async () => {
+it("reports no factor and no range from simulations that are too short for the outages that count", async () => {
   // Rare network outages cause over 90% of the downtime. Without them, a slower restart would seem to triple it.
   const args = "run racks.yaml --method monte-carlo --runs 2 --seed 1 --json".split(" ");
   const { stdout } = await runHasim(args, { "racks.yaml": rackClusterScenario(100) });

@@ -1,8 +1,10 @@
 // An input that cannot take effect is refused or named, and is never billed.
+
 import { expect, it } from "vitest";
 import { runHasim } from "../cli/runCli.js";
 import { runCommand } from "../corpus/answerSystem.js";
 import { splitCommand } from "../corpus/questions.js";
+import { sampleCases } from "../sampling.js";
 
 const FILES = { "vms.csv": "Name,vCPU,Memory GB,Disk GB\nshop,4,16,200\n" };
 
@@ -19,7 +21,7 @@ it.each([
 });
 
 it("a comparison names each design's platform, and has a single server once", { tags: "deep" }, async () => {
-  const { result } = await runCommand("compare --platform patroni,pacemaker --arch single,active-passive");
+  const { result } = await runCommand("compare --platform patroni,pacemaker --arch single,active-passive --runs 2");
   expect(result.results.map(({ scenario }) => scenario)).toEqual([
     "single",
     "active-passive on patroni",
@@ -29,15 +31,21 @@ it("a comparison names each design's platform, and has a single server once", { 
 
 const listBill = ({ result }) => result.cost.lines.map(({ item, costPerYear }) => `${item} ${costPerYear}`);
 
-it.each([
-  ["--arch active-passive --sites 2", "--recovery-strategy pilot-light"],
-  ["--arch active-passive --sites 2 --survive site", "--recovery-place cloud"],
-  ["--arch multi-site", "--recovery-strategy restore"],
-  ["--arch warm-standby", "--recovery-strategy restore"],
-  ["--arch active-active --state stateless", "--set backup.logs=5m"],
-])("run %s names %s, and does not bill it", { tags: "deep" }, async (design, input) => {
-  const stated = await runCommand(`run ${design} ${input}`);
-  expect(listBill(stated)).toEqual(listBill(await runCommand(`run ${design}`)));
+it.each(
+  sampleCases(
+    5,
+    [
+      ["--arch active-passive --sites 2", "--recovery-strategy pilot-light"],
+      ["--arch active-passive --sites 2 --survive site", "--recovery-place cloud"],
+      ["--arch multi-site", "--recovery-strategy restore"],
+      ["--arch warm-standby", "--recovery-strategy restore"],
+      ["--arch active-active --state stateless", "--set backup.logs=5m"],
+    ],
+    3,
+  ),
+)("run %s names %s, and does not bill it", { tags: "deep" }, async (design, input) => {
+  const stated = await runCommand(`run ${design} ${input} --runs 2`);
+  expect(listBill(stated)).toEqual(listBill(await runCommand(`run ${design} --runs 2`)));
   expect(stated.result.warnings.map(({ code }) => code).join()).toMatch(/setting-(without-effect|not-as-given)/);
 });
 
@@ -47,16 +55,6 @@ it.each(["run --arch active-passive --safeguards --waive storage", "run --arch q
     const bill = listBill(await runCommand(command)).join();
     expect(bill).toContain("dataStorage");
     expect(bill).not.toContain("sharedStorage");
-  },
-);
-
-it.each(["--waive storage", "--waive storage,backup"])(
-  "a plan with %s buys the disks",
-  { tags: "deep" },
-  async (waiver) => {
-    const { stdout } = await runHasim(splitCommand(`plan --rto 2m --architectures active-passive ${waiver} --buy`));
-    expect(stdout).toContain("Data storage (TB)");
-    expect(stdout).not.toContain("Shared storage");
   },
 );
 

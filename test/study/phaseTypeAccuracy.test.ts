@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
@@ -6,6 +7,7 @@ import { resolveDesignOrThrow } from "../../src/jobs/requests/resolveScenarioDes
 import { computeExactMetrics } from "../../src/metrics/fromMarkovChain.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import type { ErlangPhaseCountByActivity } from "../../src/solvers/markov/stateSpace/phaseTypeApproximation.js";
+import { sampleCases } from "../sampling.js";
 
 const MEAN = 10;
 
@@ -94,9 +96,8 @@ const DISTRIBUTIONS: [string, transform: (s: number) => number, within: number][
 ];
 
 describe.each(DISTRIBUTIONS)("a pair whose repairs last %s", (distribution, transform, within) => {
-  it.each([0.1, 0.01, 0.0001])(
+  it.each(sampleCases(3, [0.1, 0.01, 0.0001], 1))(
     "matches the closed-form unavailability, with %d failures an hour",
-    { tags: "deep" },
     (perHour) => {
       const g = transform(perHour);
       const cold = solvedPair(distribution, "cold", perHour);

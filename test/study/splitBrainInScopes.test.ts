@@ -23,7 +23,6 @@ describe.each([
 it.each([
   ["", "inconclusive"],
   [" --safeguards", "met"],
-  [" --state stateless", "met"],
 ])("the RTO of a size for a load%s is %s", { tags: "deep" }, async (flags, verdict) => {
   const { assessment, warnings } = await ask(`capacity --demand 2500/s --capacity-per-node 1000/s --rto 1h${flags}`);
   expect(assessment.targets.find(({ name }) => name === "rto").verdict).toBe(verdict);

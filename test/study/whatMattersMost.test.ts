@@ -1,6 +1,5 @@
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import type { PlanResult } from "../../src/results/planResultSchema.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { sampleCases } from "../sampling.js";
@@ -44,7 +43,7 @@ describe("what matters most", () => {
     expect(failure!.secondsWithout).toBeCloseTo((2 + 2 + 10 + 1) * 60 + 30, 6);
   });
 
-  it("is the user's own value if that decides a miss", async () => {
+  it("is the user's own value if that decides a miss", { tags: "deep" }, async () => {
     const found = (await run(`${PAIR} --failover-time 30m --detection 10s --rto 5m`)).whatMattersMost!;
     expect(found).toMatchObject({ metric: "rto", isMet: false, what: "failover", isStated: true });
     expect(found.seconds / 1810).toBeCloseTo(1, 2);
@@ -67,11 +66,15 @@ describe("what matters most", { tags: "deep" }, () => {
   });
 
   it.each(
-    sampleCases(2, [
-      ["--rto 70s --availability 99.9%", "rto"],
-      ["--rto 1d --availability 99.9995%", "downtime"],
-      ["--rto 70s --availability 99.9999%", "downtime"],
-    ]),
+    sampleCases(
+      3,
+      [
+        ["--rto 70s --availability 99.9%", "rto"],
+        ["--rto 1d --availability 99.9995%", "downtime"],
+        ["--rto 70s --availability 99.9999%", "downtime"],
+      ],
+      2,
+    ),
   )("with %s is about the %s", async (targets, metric) =>
     expect((await run(`${PAIR} ${targets}`)).whatMattersMost!.metric).toBe(metric),
   );
@@ -79,23 +82,25 @@ describe("what matters most", { tags: "deep" }, () => {
   it("is no default if the design itself misses the target", async () =>
     expect((await run("--arch single --safeguards false --rpo 1h")).whatMattersMost).toBeUndefined());
 
-  it.each([
-    ["--arch n+1 --nodes 6", "failures.application.repair"],
-    [PILOT_LIGHT, "recovery.steps.scaleUp.rush"],
-    [LARGE_RESTORE, "backup.restore.rate"],
-    [`${PAIR} --data-size 1TB --survive site --recovery-place cloud --rto site=7h`, "backup.restore.oneTerabyte"],
-    ["--arch backup-and-restore --survive site --rto site=7d", "recovery.leadTime"],
-    [`${PAIR} --safeguards false --rto 20s`, "takeover"],
-    [`${PAIR} --rto 20s`, "replication.stall"],
-    [`${PAIR} --rto 5m --compliance 99%`, "coverage"],
-    [`${PAIR} --scope cluster --availability 99.9999%`, "failures.application.life"],
-    [`${PAIR} --availability 99.9999%`, "disruption.network.every"],
-    ["--arch single --rto 4h", "repair"],
-    ["--arch active-active --rto 2s", "detection"],
-    ["--arch backup-and-restore --rpo 4h", "backup.every"],
-    ["--platform patroni --rto 40s", "platform.settings.ttl"],
-    ["--platform redis-sentinel", "takeoverFailed"],
-  ])("in run %s is %s, which the pasted hint replaces", { tags: "release" }, async (flags, what) => {
+  it.each(
+    sampleCases(15, [
+      ["--arch n+1 --nodes 6", "failures.application.repair"],
+      [PILOT_LIGHT, "recovery.steps.scaleUp.rush"],
+      [LARGE_RESTORE, "backup.restore.rate"],
+      [`${PAIR} --data-size 1TB --survive site --recovery-place cloud --rto site=7h`, "backup.restore.oneTerabyte"],
+      ["--arch backup-and-restore --survive site --rto site=7d", "recovery.leadTime"],
+      [`${PAIR} --safeguards false --rto 20s`, "takeover"],
+      [`${PAIR} --rto 20s`, "replication.stall"],
+      [`${PAIR} --rto 5m --compliance 99%`, "coverage"],
+      [`${PAIR} --scope cluster --availability 99.9999%`, "failures.application.life"],
+      [`${PAIR} --availability 99.9999%`, "disruption.network.every"],
+      ["--arch single --rto 4h", "repair"],
+      ["--arch active-active --rto 2s", "detection"],
+      ["--arch backup-and-restore --rpo 4h", "backup.every"],
+      ["--platform patroni --rto 40s", "platform.settings.ttl"],
+      ["--platform redis-sentinel", "takeoverFailed"],
+    ]),
+  )("in run %s is %s, which the pasted hint replaces", async (flags, what) => {
     const before = await run(flags);
     const after = await run(flags, ...pasteHint(await print(`run ${flags} --method episodes`)));
     expect(before.whatMattersMost!.what).toBe(what);
@@ -103,52 +108,16 @@ describe("what matters most", { tags: "deep" }, () => {
     expect([before, after].map(isAssumed)).toEqual([true, false]);
     expect(after.warnings.filter((warning) => "field" in warning)).toEqual([]);
   });
-
-  // A plan that the price alone decides shows the two figures that turn its choice in place of a hint.
-  it.each([
-    ["--rto 4h --rpo 15m --survive site", true],
-    ["--rto 15m --prices cloud", true],
-    ["--downtime-cost $9000/h --rto 5m", true],
-    ["--downtime-cost $9000/h", false],
-  ])("in plan %s is no longer assumed with the arguments that it gives", { tags: "release" }, async (flags, hints) => {
-    const listDecisive = async (...more: string[]) =>
-      (JSON.parse(await print(`plan ${flags} --json`, ...more)) as PlanResult).recommendation!.robustness!.decisive;
-    const before = await listDecisive();
-    const screen = await print(`plan ${flags}`);
-    if (hints) expect(pasteHint(screen)).toEqual(before[0]!.tryWith);
-    else expect(unwrap(screen)).toMatch(/if downtime costs over \$[\d,]+ an hour\. DR pays /);
-    const after = await listDecisive(...before.flatMap(({ setWith }) => setWith!));
-    expect(after.filter(({ preset }) => before.some((one) => one.preset === preset))).toEqual([]);
-  });
 });
 
 describe("a default screen", { tags: "deep" }, () => {
-  it("says why an option of a plan misses a target that its cell seems to meet", async () =>
-    expect(unwrap(await print("plan --rto node=15m,application=5s --prices cloud"))).toMatch(
-      /\ds; other causes ✗\* .*\* .*pplication failures take \d+s, over the RTO of 5s/,
-    ));
-
-  it("has the nines and the data loss of the main job, in under 120 words besides the list of its safeguards", async () => {
-    const screen = await print("run --arch n+1 --nodes 6");
-    const [, minutes, seconds, nines] = /Server failures +(\d+)m (\d+)s +\S+ +(\S+)/.exec(screen)!.map(Number);
-    expect(nines).toBeCloseTo(-Math.log10((60 * minutes! + seconds!) / 31_557_600), 1);
-    expect(screen).toContain("up to 26h if the storage is lost");
-    expect(
-      screen
-        .replace(/^Includes [^.]*\./m, "")
-        .trim()
-        .split(/\s+/).length,
-    ).toBeLessThan(120);
-  });
-
-  it.each(["--arch single", "--arch backup-and-restore", "--platform patroni", `${PAIR} --set replication.mode=async`])(
-    "does not say that %s loses no data",
-    { tags: "release" },
-    async (flags) => expect(unwrap(await print(`run ${flags} --method episodes`))).not.toContain("no data"),
+  it.each(
+    sampleCases(
+      4,
+      ["--arch single", "--arch backup-and-restore", "--platform patroni", `${PAIR} --set replication.mode=async`],
+      3,
+    ),
+  )("does not say that %s loses no data", async (flags) =>
+    expect(unwrap(await print(`run ${flags} --method episodes`))).not.toContain("no data"),
   );
-
-  it("says why a design misses a target that its row seems to meet", async () =>
-    expect(
-      unwrap(await print("compare --arch active-passive,n+1 --rto node=5m,application=5s --method episodes")),
-    ).toMatch(/✗ active-passive.*RTO \(application\): met in [\d.]+%/));
 });

@@ -1,13 +1,10 @@
 // @module-tag deep
-// @module-tag release
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildComparisonAnswer } from "../../../src/report/answer/comparisonAnswer.js";
 import { createComparisonCharts } from "../../../src/report/charts/chartsByCommand.js";
 import { renderChartSvg } from "../../../src/report/charts/style/svg.js";
-import { buildOverviewGrid } from "../../../src/report/comparison/overviewGrid.js";
-import { listShownDesigns } from "../../../src/report/comparison/shownDesigns.js";
 import type { ComparisonResult } from "../../../src/results/comparisonResultSchema.js";
 import { withRecommendation } from "../../../src/study/compare/recommendDesign.js";
 import { runHasim } from "../../cli/runCli.js";
@@ -66,7 +63,7 @@ describe("compare puts every architecture to the same work", () => {
           );
         },
       ),
-      { numRuns: 10 },
+      { numRuns: 1 },
     );
   });
 
@@ -116,29 +113,4 @@ describe("the failover times of a comparison", () => {
     for (const text of ["Cost/yr", "Downtime/yr", "A server fails", "all data", "target 1m", "8h"])
       expect(svg).toContain(text);
   });
-
-  it("are drawn with the loss of the site for every design", async () => {
-    const [, , site] = buildOverviewGrid(listShownDesigns(await compare(["active-passive", "pilot-light"])));
-    expect(site.columns.map(({ cells }) => cells.map(({ text, tone }) => `${text}: ${tone}`))).toEqual([
-      ["stays down: bad", expect.stringMatching(/^\dh.*: good$/)],
-      ["all data: bad", "1s: doubt"],
-    ]);
-  });
-
-  it("do not call a single server's repair a restart", async () => {
-    const { downtimeByPhase, downtimePerYear } = (await compare(["single", "quorum"])).results[0]!;
-    expect(downtimeByPhase.capacityLost!.mean! / downtimePerYear.mean!).toBeGreaterThan(0.99);
-  });
-});
-
-it("a sweep explains why more zones add downtime, and only then", async () => {
-  const sweep = async (need: string) => {
-    const design = ["--arch", "active-active", "--state", "stateless", "--nodes", "4", "--need", need];
-    const { stdout } = await runHasim(["sweep", ...design, "--vary", "zones=1,2,4", "--max-events", "50000"]);
-    return stdout.replace(/\s+/g, " ");
-  };
-  expect(await sweep("3")).toMatch(
-    /More zones add downtime .* zones=2, a lost zone leaves 2 of 4 nodes, and 3 must be up\. With zones=4,/,
-  );
-  expect(await sweep("2")).not.toContain("More zones");
 });

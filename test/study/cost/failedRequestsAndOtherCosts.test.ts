@@ -1,11 +1,12 @@
 import { expect, it } from "vitest";
 import { check, solve, stack } from "../../../src/index.js";
+import { sampleCases } from "../../sampling.js";
 
 const QUICK = { maxEvents: 20_000, mttfEvents: 1 } as const;
 
-it.each([3, 5])(
+it.each(sampleCases(2, [3, 5]))(
   "requests sent to a dead one of %i nodes cost money until it is detected",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   (nodes) => {
     // Each node fails twice a year and loses its 1/n of the requests for 90 s, which makes 3 minutes of all requests.
     const web = {

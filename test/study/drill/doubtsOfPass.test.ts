@@ -77,7 +77,7 @@ it("misses a time to recover while requests to a lost host go on failing", { tag
   const cluster = `architecture: active-active
 nodes: 4
 state: stateless
-service: {demand: 40/s, capacityPerNode: 30/s}
+service: {demand: 4/s, capacityPerNode: 3/s}
 platform: {name: nginx, settings: {readTimeout: 60s}}
 requests: {timeout: 5s, maxFails: 0}`;
   const fault = "{at: 1m, kind: shutdown, target: one, for: 10m}";

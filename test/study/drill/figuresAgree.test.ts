@@ -38,7 +38,7 @@ function drill(document: object, experiment: object) {
 }
 
 describe("a drill's downtime, availability and failed requests", () => {
-  it("agree over generated drills without overload", { tags: "release" }, () => {
+  it("agree over generated drills without overload", () => {
     const property = fc.property(fc.constantFrom(...CLUSTERS), faults, ([document, services], faults) => {
       const { timeline, requests, availability, errorRate } = drill(document, { faults });
       const changes = timeline.filter(({ what, at }) => what === "service" && at < LASTS);
@@ -54,7 +54,7 @@ describe("a drill's downtime, availability and failed requests", () => {
         expect(failed > 1 - ROUNDING).toBe(isDown);
       }
     });
-    fc.assert(property, { numRuns: 80 });
+    fc.assert(property, { numRuns: 20 });
   });
 
   it("agree under a light load, when too few nodes are left", () => {

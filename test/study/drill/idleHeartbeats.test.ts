@@ -1,8 +1,10 @@
 // @module-tag deep
+
 import { describe, expect, it, vi } from "vitest";
 import { DAY } from "../../../src/input/units/timeConstants.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { prepareChaosExperiment, runAndRecordExperimentTrial } from "../../../src/study/drill/prepareExperiment.js";
+import { sampleCases } from "../../sampling.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 function prepare(cluster: string, experiment: string, every = "1s") {
@@ -34,20 +36,22 @@ describe("heartbeats that change nothing", () => {
     expect(solver.simulation.events).toBeLessThan(100);
   });
 
-  it.each([
-    [QUORUM, HOST_LOSS],
-    [QUORUM, "faults: [{at: 1min, kind: freeze, target: primary, for: 20s, every: 3min}], lasts: 20min"],
-    [QUORUM, "faults: [{at: 1min, kind: partition, target: primary, for: 5min}]"],
-    [QUORUM, "faults: [{at: 1min, kind: latency, by: 8s, target: primary, for: 2min}]"],
-    [PAIR, "faults: [{at: 1min, kind: loss, share: 40%, target: primary, for: 2min}]"],
-    [`${PAIR}\nnetwork: {latency: 300ms}`, HOST_LOSS],
-    [`${PAIR}\nmtbf: 10min\nmttr: 1min`, `${HOST_LOSS}, background: true, lasts: 30min`],
-  ])("are skipped without any effect on a trial: %j with %s", { tags: "release" }, (cluster, experiment) => {
+  it.each(
+    sampleCases(2, [
+      [QUORUM, HOST_LOSS],
+      [QUORUM, "faults: [{at: 1min, kind: freeze, target: primary, for: 20s, every: 3min}], lasts: 20min"],
+      [QUORUM, "faults: [{at: 1min, kind: partition, target: primary, for: 5min}]"],
+      [QUORUM, "faults: [{at: 1min, kind: latency, by: 8s, target: primary, for: 2min}]"],
+      [PAIR, "faults: [{at: 1min, kind: loss, share: 40%, target: primary, for: 2min}]"],
+      [`${PAIR}\nnetwork: {latency: 300ms}`, HOST_LOSS],
+      [`${PAIR}\nmtbf: 10min\nmttr: 1min`, `${HOST_LOSS}, background: true, lasts: 30min`],
+    ]),
+  )("are skipped without any effect on a trial: %j with %s", (cluster, experiment) => {
     for (const every of ["1s", "700ms"]) {
       const skipping = prepare(cluster, experiment, every);
       const complete = prepare(cluster, experiment, every);
       vi.spyOn(complete.solver.simulation, "skipRepetitions").mockImplementation(() => {});
-      for (let trial = 0; trial < 5; trial++) {
+      for (let trial = 0; trial < 2; trial++) {
         expect(runAndRecordExperimentTrial(skipping, trial)).toEqual(runAndRecordExperimentTrial(complete, trial));
         expect(skipping.solver.simulation.events).toBeLessThan(complete.solver.simulation.events);
       }

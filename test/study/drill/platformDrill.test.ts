@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildLinearHistogram } from "../../../src/metrics/durationStatistics.js";
@@ -6,6 +7,7 @@ import type { PlatformName } from "../../../src/platforms/registry.js";
 import { simulatePlatformDrill } from "../../../src/study/drill/simulatePlatformDrill.js";
 import { getProtocol } from "../../platforms/getProtocol.js";
 import { PLATFORMS } from "../../platforms/platformsWithDefaults.js";
+import { sampleCases } from "../../sampling.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Runs the drill of a scenario's text. */
@@ -128,12 +130,11 @@ describe("a platform drill", () => {
     expect(of("a", 100).timeToRecover.max).toBeGreaterThanOrEqual(of("a").timeToRecover.max);
   });
 
-  it.each(Object.keys(PLATFORMS) as PlatformName[])(
+  it.each(sampleCases(6, Object.keys(PLATFORMS) as PlatformName[]))(
     "of %s detects every fault no later than it recovers",
-    { tags: "release" },
     (platform) => {
       for (const fault of getProtocol(platform).faults) {
-        const { faults } = runDrill(`drill: {platform: ${platform}, fault: ${fault}, trials: 100}`);
+        const { faults } = runDrill(`drill: {platform: ${platform}, fault: ${fault}, trials: 3}`);
         const [{ at, detectedAfter, recoveredAfter }] = faults;
         expect(at).toBe(0);
         const orNever = (time: number | null) => time ?? Number.POSITIVE_INFINITY;

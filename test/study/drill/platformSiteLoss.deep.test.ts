@@ -10,7 +10,7 @@ import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 import { checkSurvival, listSites, NEVER_FAILS, runDrill } from "./siteLossHelpers.js";
 
-const PLATFORMS = (Object.keys(PLATFORM_REGISTRY) as PlatformName[]).map((name, seed) => ({ name, seed }));
+const PLATFORMS = Object.keys(PLATFORM_REGISTRY) as PlatformName[];
 const site = fc.integer({ min: 0, max: 2 });
 const anySizes = fc.tuple(
   fc.integer({ min: 1, max: 3 }),
@@ -34,19 +34,15 @@ function chooseArchitecture(name: PlatformName): string {
 }
 
 describe("the loss of a site on a platform", () => {
-  it.each(sampleCases(3, PLATFORMS))(
-    "ends the same in a drill and in a long run of $name",
-    { tags: "release" },
-    ({ name, seed }) => {
-      const property = fc.property(anySizes, fc.integer({ min: 0, max: 1 }), (sizes, lost) => {
-        const cluster = build(chooseArchitecture(name), { name }, sizes, lost);
-        fc.pre(!listScenarioProblems(JSON.stringify(cluster)).some((problem) => problem.includes("too many")));
-        const { drill, run } = checkSurvival(cluster, lost);
-        expect(drill).toBe(run);
-      });
-      fc.assert(property, { seed, numRuns: 1, endOnFailure: true });
-    },
-  );
+  it.each(sampleCases(8, PLATFORMS))("ends the same in a drill and in a long run of %s", (name) => {
+    const property = fc.property(anySizes, fc.integer({ min: 0, max: 1 }), (sizes, lost) => {
+      const cluster = build(chooseArchitecture(name), { name }, sizes, lost);
+      fc.pre(!listScenarioProblems(JSON.stringify(cluster)).some((problem) => problem.includes("too many")));
+      const { drill, run } = checkSurvival(cluster, lost);
+      expect(drill).toBe(run);
+    });
+    fc.assert(property, { numRuns: 1, endOnFailure: true });
+  });
 
   // The primary is in the first site. `holds` is false if the service stops for lack of a majority of the coordinators.
   it.each([
@@ -55,23 +51,16 @@ describe("the loss of a site on a platform", () => {
     { name: "orchestrator", settings: {}, holds: (lost: number) => lost !== 0 },
     { name: "patroni", settings: {}, holds: () => false },
     { name: "patroni", settings: { failsafeMode: true }, holds: (lost: number) => lost === 2 },
-  ])(
-    "depends on where the coordinators of $name are, with $settings",
-    { tags: "release" },
-    ({ name, settings, holds }) => {
-      const property = fc.property(fc.tuple(site, site, site), site, (places, lost) => {
-        const platform = { name, settings, coordinatorsIn: places.map(toName) };
-        const left = places.filter((place) => place !== lost).length;
-        const cluster = build("active-passive", platform, [1, 1, 0], lost);
-        expect(checkSurvival(cluster, lost)).toEqual(both(left >= 2 || holds(lost, left)));
-      });
-      const examples = [0, 1, 2].map((lost): [[number, number, number], number] => [
-        [lost, lost, (lost + 1) % 3],
-        lost,
-      ]);
-      fc.assert(property, { numRuns: 5, examples, endOnFailure: true });
-    },
-  );
+  ])("depends on where the coordinators of $name are, with $settings", ({ name, settings, holds }) => {
+    const property = fc.property(fc.tuple(site, site, site), site, (places, lost) => {
+      const platform = { name, settings, coordinatorsIn: places.map(toName) };
+      const left = places.filter((place) => place !== lost).length;
+      const cluster = build("active-passive", platform, [1, 1, 0], lost);
+      expect(checkSurvival(cluster, lost)).toEqual(both(left >= 2 || holds(lost, left)));
+    });
+    const examples = [0, 1, 2].map((lost): [[number, number, number], number] => [[lost, lost, (lost + 1) % 3], lost]);
+    fc.assert(property, { numRuns: 4, examples, endOnFailure: true });
+  });
 
   it.each([
     { name: "mongodb", settings: { members: 3 } },
@@ -82,9 +71,7 @@ describe("the loss of a site on a platform", () => {
     expect([check("s0"), check("s2")]).toEqual([both(false), both(true)]);
   });
 
-  it("leaves no failover if the site has most Sentinels, which are assumed to run on the nodes", {
-    tags: "release",
-  }, () => {
+  it("leaves no failover if the site has most Sentinels, which are assumed to run on the nodes", () => {
     const platform = { name: "sentinel", settings: { sentinels: 5, quorum: 2 } };
     const assumed = loseFirstSite(build("active-passive", platform, [3, 2], 0));
     // They return only once their nodes have started.

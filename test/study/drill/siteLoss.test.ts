@@ -25,7 +25,7 @@ const timeRecoveries = (cluster: object, ...faults: object[]) =>
 
 describe("the loss of a site", () => {
   it("is survived, in a drill and in a long run, exactly if a majority of the votes is elsewhere", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const placement = fc.record({
       architecture: fc.constantFrom("active-passive", "quorum"),
@@ -46,7 +46,7 @@ describe("the loss of a site", () => {
       const cluster = { architecture, nodes, quorum, sites: listSites(sizes, lost, kind) };
       expect(checkSurvival(cluster, lost)).toEqual({ drill: survives, run: survives });
     });
-    fc.assert(property, { numRuns: 30 });
+    fc.assert(property, { numRuns: 10 });
   });
 
   it("waits for the witness's site, whichever is lost first", () => {

@@ -1,8 +1,10 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { ARCHITECTURES } from "../../../src/architectures/registry.js";
 import { check, simulate, solve, stack } from "../../../src/index.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
+import { sampleCases } from "../../sampling.js";
 
 const MINUTE = 60;
 const QUICK = { method: "crude", replications: 4, mttfEvents: 1 } as const;
@@ -53,10 +55,16 @@ describe("the production forecast", () => {
     expect((high - 3600) / (mean - 3600)).toBeCloseTo(15, 0);
   });
 
-  it.each([
-    ["one node", SINGLE],
-    ["five services with a spare", { architecture: "n+1", nodes: 6, state: "stateless", ...SIMPLE }],
-  ])("agrees with the simulation and the exact solution of the environment: %s", (_, scenario) => {
+  it.each(
+    sampleCases(
+      2,
+      [
+        ["one node", SINGLE],
+        ["five services with a spare", { architecture: "n+1", nodes: 6, state: "stateless", ...SIMPLE }],
+      ],
+      1,
+    ),
+  )("agrees with the simulation and the exact solution of the environment: %s", (_, scenario) => {
     const { forecast } = solve({ ...scenario, prices: "cloud" });
     const modeled = { ...scenario, environment: "cloud", horizon: "100y" };
     const solved = solve(modeled);
@@ -104,7 +112,12 @@ describe("an environment", () => {
   const TEAM = ["configuration", "dependency", "overload", "release"];
   const pool = { architecture: "active-active", state: "stateless", ...SIMPLE };
 
-  it.each(ARCHITECTURES.map(({ name }) => name))("fits the design %s", { tags: "release" }, (architecture) => {
+  it.each(
+    sampleCases(
+      20,
+      ARCHITECTURES.map(({ name }) => name),
+    ),
+  )("fits the design %s", (architecture) => {
     for (const environment of ["cloud", "datacenter", "server-room"]) {
       const { forecast, perService } = simulate({ architecture, environment }, {}, { ...QUICK, replications: 2 });
       expect(forecast!.perService.downtimePerYear.mean).toBeCloseTo(perService.downtimePerYear.mean!, 3);
@@ -121,7 +134,7 @@ describe("an environment", () => {
     ["three racks", { sites: ZONES.map((zone) => ({ ...zone, kind: "rack" })) }, ["facility"]],
     ["three hosts", { sites: ZONES.map((zone) => ({ ...zone, kind: "host" })) }, ["facility", "network", "rack"]],
     ["Jeff Dean's first year", { disruptions: [{ kind: "first-year" }] }, []],
-  ])("adds only the failure domains that are missing, given %s", { tags: "release" }, (_, given, added) => {
+  ])("adds only the failure domains that are missing, given %s", (_, given, added) => {
     expect(listCauses({ ...pool, ...given })).toEqual([...TEAM, ...added].sort());
   });
 
@@ -130,7 +143,7 @@ describe("an environment", () => {
     expect(layout!.places.map(({ kind }) => kind)).toEqual(["region", "zone", "region", "zone"]);
   });
 
-  it("uses the scenario's own disruption or storage instead of the preset", { tags: "release" }, () => {
+  it("uses the scenario's own disruption or storage instead of the preset", () => {
     const disruptions = [{ kind: "overload", every: "1y", found: "immediate", mended: { exponential: "10min" } }];
     const { downtimeByOrigin } = solve({ ...SINGLE, environment: "cloud", disruptions });
     expect(downtimeByOrigin.overload!.mean! / MINUTE).toBeCloseTo(10, 1);
@@ -192,7 +205,7 @@ describe("a team's way of working", () => {
     expect(getCauseMinutes(result, "dependency")).toBeCloseTo(0.4 * 0.2 * 120, 1);
   });
 
-  it("has no bad releases if no deploy fails", { tags: "release" }, () => {
+  it("has no bad releases if no deploy fails", () => {
     const careful = { ...SINGLE, environment: "cloud", changes: { failureRate: "0%" } };
     expect(getCauseMinutes(solve(careful), "release")).toBe(0);
     expect(getCauseMinutes(simulate(careful, {}, QUICK), "release")).toBe(0);

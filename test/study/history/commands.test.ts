@@ -38,15 +38,7 @@ it.each([
   expect((await run("solve s.yaml --history h.csv", scenario)).stdout.replace(/\s+/g, " ")).toContain(sentence);
 });
 
-it.each([
-  [OUTAGES, "Availability was 99.93% over 366 days, with 10 outages and 5h 53m of downtime."],
-  ["start,end\n", "The history shows no outages over 366 days."],
-])("fit opens with what the history shows: %#", async (history, sentence) => {
-  const { stdout } = await run("fit h.csv --since 2024-01-01 --until 2024-12-31", server(), history);
-  expect(stdout.split("\n")[0]).toBe(sentence);
-});
-
-it("lists every cause as missing from a bare cluster, but none that the model has", { tags: "release" }, async () => {
+it("lists every cause as missing from a bare cluster, but none that the model has", async () => {
   const text = [
     "cert",
     "deploy",

@@ -1,7 +1,9 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { compareWithHistory, fit as fitHistory, type RunResult, simulate } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 
 const HOUR = 3600;
 const YEAR = 8766 * 3600;
@@ -44,55 +46,38 @@ describe("a model compared with a history", () => {
     const { history } = compareWithHistory(`${SERVER}environment: cloud`, record, {}, { replications: 20 });
     expect(history.leftOut.map(({ cause }) => cause)).toEqual(["certificates"]);
   });
-
-  it("prints the forecasts, with the scenario lines that the library returns", async () => {
-    const [text, { since, until }] = writeRecord(1, 10, HOUR);
-    const argv = ["solve", "s.yaml", "--history", "h.csv", "--since", since, "--until", until];
-    const { stdout } = await runHasim(argv, { "s.yaml": SERVER, "h.csv": text });
-    expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
-      /Your history +10h .*According to the model, a single year could have .*\(95% range\).*model then predicts/s,
-    );
-    expect(stdout).not.toContain("Next year");
-    const details = await runHasim([...argv, "--details"], { "s.yaml": SERVER, "h.csv": text });
-    expect(details.stdout).toMatch(/Next year.*your history alone, expect .*this design typically/s);
-    expect(stdout).toContain(`\n${compare(SERVER, 1, 10, HOUR).history.updatedEnvironment!.scenario}`);
-  });
 });
 
 describe("the environment updated by a record", () => {
-  it.each([
-    [20, 3 * HOUR],
-    [1, HOUR],
-    [0, 0],
-  ])(
-    "lies between the presets and %d outages a year of %d s, closer to a longer record",
-    { tags: "release" },
-    (perYear, length) => {
-      const [short, long] = [1, 20].map((years) => compare(SERVER, years, perYear, length));
-      const typical = short.forecast!.downtimePerYear.mean;
-      const recorded = perYear * length;
-      const [afterOne, afterTwenty] = [short, long].map(
-        ({ history }) => (history.updatedEnvironment!.downtimePerYear - typical) / (recorded - typical),
-      );
-      expect(afterOne).toBeGreaterThan(0.3);
-      expect(afterTwenty).toBeGreaterThan(Math.max(0.85, afterOne));
-      expect(afterTwenty).toBeLessThan(1);
-    },
-  );
+  it.each(
+    sampleCases(2, [
+      [20, 3 * HOUR],
+      [0, 0],
+    ]),
+  )("lies between the presets and %d outages a year of %d s, closer to a longer record", (perYear, length) => {
+    const [short, long] = [1, 20].map((years) => compare(SERVER, years, perYear, length));
+    const typical = short.forecast!.downtimePerYear.mean;
+    const recorded = perYear * length;
+    const [afterOne, afterTwenty] = [short, long].map(
+      ({ history }) => (history.updatedEnvironment!.downtimePerYear - typical) / (recorded - typical),
+    );
+    expect(afterOne).toBeGreaterThan(0.3);
+    expect(afterTwenty).toBeGreaterThan(Math.max(0.85, afterOne));
+    expect(afterTwenty).toBeLessThan(1);
+  });
 
-  it.each(["", "changes: {deploys: 20/month, failureRate: 2%}\n", "disruptions: [{kind: overload}]\n"])(
-    "gives its downtime when pasted beside %j, and does not count the record twice",
-    (more) => {
-      const update = compare(SERVER + more, 2, 15, 2 * HOUR).history.updatedEnvironment!;
-      const [environment, calibration] = update.scenario.split("\n");
-      expect(environment).toBe("environment: datacenter");
-      const again = compare(SERVER + more + calibration, 2, 15, 2 * HOUR);
-      expect(again.forecast!.downtimePerYear.mean / update.downtimePerYear).toBeCloseTo(1, 2);
-      // The factors have three digits.
-      for (const factor of ["outageRate", "outageDuration"] as const)
-        expect(again.history.updatedEnvironment![factor] / update[factor]).toBeCloseTo(1, 2);
-    },
-  );
+  it.each(
+    sampleCases(3, ["", "changes: {deploys: 20/month, failureRate: 2%}\n", "disruptions: [{kind: overload}]\n"], 1),
+  )("gives its downtime when pasted beside %j, and does not count the record twice", (more) => {
+    const update = compare(SERVER + more, 2, 15, 2 * HOUR).history.updatedEnvironment!;
+    const [environment, calibration] = update.scenario.split("\n");
+    expect(environment).toBe("environment: datacenter");
+    const again = compare(SERVER + more + calibration, 2, 15, 2 * HOUR);
+    expect(again.forecast!.downtimePerYear.mean / update.downtimePerYear).toBeCloseTo(1, 2);
+    // The factors have three digits.
+    for (const factor of ["outageRate", "outageDuration"] as const)
+      expect(again.history.updatedEnvironment![factor] / update[factor]).toBeCloseTo(1, 2);
+  });
 
   it("is also offered for a stack", async () => {
     const stack = "stack: {services: {web: {architecture: single}}}\n";

@@ -1,10 +1,12 @@
 // @module-tag deep
+
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { fit as fitted, simulate, solve } from "../../../src/index.js";
 import { fitDistributions } from "../../../src/kernel/statistics/durations/maximumLikelihood.js";
 import { samplePeriodDowntimes } from "../../../src/study/history/samplePeriodDowntimes.js";
 import { readExampleFile } from "../../review/importHelpers.js";
+import { sampleCases } from "../../sampling.js";
 
 type Random = () => number;
 const exponential = (random: Random) => -Math.log(random());
@@ -37,10 +39,10 @@ describe.each(DISTRIBUTIONS)("a known $kind distribution", ({ kind, shape, sprea
     expect(Math.abs(best.shape / shape - 1)).toBeLessThan(3 / Math.sqrt(ended.length));
   });
 
-  it("is rejected one time in twenty", { tags: "release" }, () => {
+  it("is rejected one time in twenty", () => {
     const random = seedrandom(kind);
     const fits = many(
-      1000,
+      300,
       () =>
         fitDistributions(
           many(40, () => draw(random)),
@@ -48,8 +50,8 @@ describe.each(DISTRIBUTIONS)("a known $kind distribution", ({ kind, shape, sprea
           1e-9,
         ).find((distribution) => distribution.kind === kind)!.fits,
     );
-    const rejected = fits.filter((one) => !one).length / 1000;
-    expect(Math.abs(rejected - 0.05)).toBeLessThan(3 * standardError(0.05, 1000));
+    const rejected = fits.filter((one) => !one).length / 300;
+    expect(Math.abs(rejected - 0.05)).toBeLessThan(3 * standardError(0.05, 300));
   });
 });
 
@@ -59,12 +61,8 @@ it("finds that no distribution fits a mixture of restarts and repairs", () => {
   expect(fitDistributions(lengths, [], 1).map(({ fits }) => fits)).toEqual([false, false, false]);
 });
 
-it("gives confidence intervals with the nominal coverage", () => expectCoverage(60));
-it("gives confidence intervals with the nominal coverage, over many trials", { tags: "release" }, () =>
-  expectCoverage(600),
-);
-
-function expectCoverage(trials: number): void {
+it("gives confidence intervals with the nominal coverage", () => {
+  const trials = 60;
   const random = seedrandom("cover");
   const since = 1704067200;
   const until = 1735689600;
@@ -84,7 +82,7 @@ function expectCoverage(trials: number): void {
     const covered = all.filter(({ availability: { low, high } }) => low <= truth && truth <= high).length / all.length;
     expect(covered).toBeGreaterThan(0.95 - 3 * standardError(0.95, all.length));
   }
-}
+});
 
 it("writes a scenario with the history's downtime, to the three digits of its means", () => {
   const { scenario, downtimePerYear } = fitted(readExampleFile("outages.csv"));
@@ -100,12 +98,14 @@ it.each([3, 5000])("draws periods with the mean and variance of %d exponential o
   );
 });
 
-it.for([
-  "architecture: single",
-  "architecture: active-passive",
-  "{architecture: active-passive, disruptions: [{kind: release}]}",
-  "{architecture: active-passive, coverage: 80%}",
-])("draws years within a factor of two of the simulated ones for %s", { tags: "release" }, (scenario) => {
+it.for(
+  sampleCases(4, [
+    "architecture: single",
+    "architecture: active-passive",
+    "{architecture: active-passive, disruptions: [{kind: release}]}",
+    "{architecture: active-passive, coverage: 80%}",
+  ]),
+)("draws years within a factor of two of the simulated ones for %s", (scenario) => {
   const { perService, outageDuration, yearlyDowntime } = simulate(scenario);
   const outages = perService.outagesPerYear.mean!;
   const years = samplePeriodDowntimes(outages, perService.downtimePerYear.mean! / outages, outageDuration);

@@ -156,7 +156,7 @@ describe("the prediction interval of any history", () => {
 
 // The services differ in rate, duration and shape, and drift between years by a different process than the forecast
 // assumes.
-it("covers the next year of simulated drifting services, with a median near the middle", { tags: "deep" }, () => {
+it("covers the next year of simulated drifting services, with a median near the middle", () => {
   const random = seedrandom("forecast");
   const exponential = () => -Math.log(random());
   const normal = () => Math.sqrt(2 * exponential()) * Math.cos(2 * Math.PI * random());

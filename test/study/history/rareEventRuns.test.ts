@@ -1,7 +1,9 @@
 // @module-tag deep
+
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 
 const history = fileURLToPath(new URL("../../../scenarios/files/outages.csv", import.meta.url));
 
@@ -10,9 +12,8 @@ async function predict(arch: string, method: string, events: string) {
   return JSON.parse((await runHasim(["run", ...flags, "--history", history, "--json"])).stdout).history.model;
 }
 
-it.each(["single", "active-passive"])(
+it.each(sampleCases(2, ["single", "active-passive"]))(
   "rare-event sampling predicts a similar range of downtime for %s as Monte Carlo",
-  { tags: "release" },
   async (arch) => {
     const weighted = await predict(arch, "rare-event", "20000");
     const plain = await predict(arch, "monte-carlo", "1000000");

@@ -19,7 +19,7 @@ const GAMMA_OF_4_3 = 0.8929795115692493;
 const failedWithin = (years: number) => 1 - Math.exp(-(((years * GAMMA_OF_4_3) / 5) ** 3));
 
 describe("a mission that begins with new disks", () => {
-  it("is not reported by a chain in which disks do not age, but is simulated", () => {
+  it("is not reported by a chain in which disks do not age, but is simulated", { tags: "deep" }, () => {
     const solved = solve(server("3y"));
     expect([solved.mission, solved.mttf]).toEqual([null, null]);
     expect(solved.notes.join("\n")).toMatch(/age-dependent failure rates .* hasim run/);

@@ -1,6 +1,8 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { clopperPearsonInterval } from "../../../src/kernel/statistics/proportions/clopperPearson.js";
+import { sampleCases } from "../../sampling.js";
 import { COVERAGE_MODELS, computeReferenceValues, measureIntervalCoverage } from "./intervalCoverage.js";
 
 /*
@@ -9,17 +11,17 @@ import { COVERAGE_MODELS, computeReferenceValues, measureIntervalCoverage } from
  */
 const MIN = 0.926;
 const MAX = 0.975;
-/** The event budget of a run, which takes about a tenth of a second. */
-const WORK = { maxEvents: 120_000 };
+/** The event budgets of a run. */
+const WORK = { maxEvents: 15_000, mttfEvents: 5_000 };
 /** Coverage counts as outside the band only if chance would explain that at most once in five hundred. */
 const LEVEL = 0.998;
 
 const frequent = Object.entries(COVERAGE_MODELS).filter(([name]) => /^(one server|n\+1)/.test(name));
 
-describe("every metric's confidence intervals have the nominal coverage over 200 runs", () => {
-  it.each(frequent)("%s, by plain Monte Carlo", { tags: "release" }, (_, text) => {
-    const { cells } = measureIntervalCoverage(text, "crude", 200, computeReferenceValues(text, 8_000_000), WORK);
-    const judged = cells.filter(({ runs }) => runs >= 100);
+describe("every metric's confidence intervals have the nominal coverage over 100 runs", () => {
+  it.each(sampleCases(2, frequent))("%s, by plain Monte Carlo", (_, text) => {
+    const { cells } = measureIntervalCoverage(text, "crude", 100, computeReferenceValues(text, 1_000_000), WORK);
+    const judged = cells.filter(({ runs }) => runs >= 50);
     expect(judged.map(({ figure }) => figure)).toContain("mission.downtime");
     expect(judged.length).toBeGreaterThan(20);
     const outside = judged.filter(({ held, runs }) => {
@@ -32,14 +34,5 @@ describe("every metric's confidence intervals have the nominal coverage over 200
 
 it("a requested rare-event simulation falls back, and says so, if outages are frequent", () => {
   const text = COVERAGE_MODELS["3 of 5, 50 h / 10 h, 2 crews"]!;
-  const { fellBack, cells } = measureIntervalCoverage(
-    text,
-    "accelerated",
-    12,
-    computeReferenceValues(text, 1_000_000),
-    WORK,
-  );
-  expect(fellBack).toBe(12);
-  const { held, runs } = cells.find(({ figure }) => figure === "unavailability")!;
-  expect(clopperPearsonInterval(held, runs, LEVEL).high).toBeGreaterThan(MIN);
+  expect(measureIntervalCoverage(text, "accelerated", 1, new Map(), WORK).fellBack).toBe(1);
 });

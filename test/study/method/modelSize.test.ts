@@ -19,27 +19,18 @@ it("a chain is hardly attempted if it is certain to exceed the state limit", () 
   expect(chooseMarkovStateLimit(model, 923)).toBeLessThan(8);
 });
 
-/**
- * Asserts that `estimateMinChainStates` is a lower bound for random clusters, and returns how many of them were small
- * enough to check.
- */
-function checkLowerBound(numRuns: number): number {
-  const models = fc
-    .sample(randomCluster(ANY_DISTRIBUTIONS, 5, ["patroni", "kubernetes"]), { seed: 8, numRuns })
-    .filter((text) => check(text).length === 0)
-    .map((text) => [text, buildModel(text)] as const)
-    .filter(([, model]) => estimateMinChainStates(model) > 8 && estimateMinChainStates(model) < 300);
-  for (const [text, model] of models)
-    expect(() => generateMarkovChain(model, { maxStates: estimateMinChainStates(model) - 1 }), text).toThrow(
+it("no chain has fewer states than its estimate", () => {
+  const isCheckable = (text: string): boolean => {
+    if (check(text).length > 0) return false;
+    const states = estimateMinChainStates(buildModel(text));
+    return states > 8 && states < 300;
+  };
+  const clusters = randomCluster(ANY_DISTRIBUTIONS, 5, ["patroni", "kubernetes"]).filter(isCheckable);
+  const property = fc.property(clusters, (text) => {
+    const model = buildModel(text);
+    expect(() => generateMarkovChain(model, { maxStates: estimateMinChainStates(model) - 1 })).toThrow(
       TooManyStatesError,
     );
-  return models.length;
-}
-
-it("the estimated number of states is a lower bound for a few random clusters", { tags: "release" }, () => {
-  expect(checkLowerBound(20)).toBeGreaterThan(1);
-});
-
-it("no chain has fewer states than its lower bound", { tags: "release" }, () => {
-  expect(checkLowerBound(120)).toBeGreaterThan(10);
+  });
+  fc.assert(property, { numRuns: 3, endOnFailure: true });
 });

@@ -3,6 +3,7 @@ import type { Estimate } from "../../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
+import { sampleCases } from "../../sampling.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 const YEAR = 8766;
@@ -37,9 +38,9 @@ it("a server with a lifetime of exactly seven years is down ten days in each cyc
   expectKnown(simulated(server("{deterministic: 7y}", "10d")).unavailability, 10 / (7 * 365.25 + 10));
 });
 
-it.each(["deterministic: 5y", "weibull: {mean: 5y, shape: 30}"])(
+it.each(sampleCases(2, ["deterministic: 5y", "weibull: {mean: 5y, shape: 30}"]))(
   "in the steady state servers have all ages, even with lifetimes that are %s",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   (life) => {
     const three = server(`{${life}}`, "{exponential: 10d}").replace(
       "single",

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 /**
@@ -25,9 +26,9 @@ const inRepair = 50 / (50 + 5 * 8766);
 const unavailability = inRepair * inRepair + (5 * 3 + 0.2 * 1) / YEAR;
 
 describe("outages that are too rare to be observed early but make up most of the downtime", () => {
-  it.each(["crude", "auto"] as const)(
+  it.each(sampleCases(2, ["crude", "auto"] as const, 1))(
     "are covered by the confidence interval: %s",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (method) => {
       const covered = Array.from({ length: 6 }, (_, seed) => {
         const { low, high } = simulate(
@@ -49,7 +50,7 @@ describe("outages that are too rare to be observed early but make up most of the
     expect(short.unavailability.high).toBeGreaterThan(unavailability);
   });
 
-  it("affect only one of many services, unless a common cause could hit all", () => {
+  it("affect only one of many services, unless a common cause could hit all", { tags: "deep" }, () => {
     const upper = (more: string) => {
       const text = `architecture: n+1\nnodes: 100\nhorizon: 1y\n${more}`;
       const { perService, unavailability } = simulate(text, {}, { method: "crude", replications: 60 });

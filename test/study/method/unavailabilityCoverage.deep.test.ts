@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { buildClusterModel } from "../../../src/cluster/clusterModel.js";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
@@ -9,6 +10,7 @@ import type { Model } from "../../../src/kernel/stochasticModel.js";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
 import { computeMonteCarloMetrics } from "../../../src/metrics/fromMonteCarlo.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
+import { sampleCases } from "../../sampling.js";
 
 const HOUR = 3600;
 const RUNS = 1000;
@@ -121,9 +123,8 @@ describe("coverage of the 95% confidence interval of unavailability over 1,000 r
     { outages: 30, maxHits: 971 },
   ];
   describe.each(CASES)("$name", (known) => {
-    it.each(sizes)("at about $outages expected outages", { tags: "release" }, ({ outages, maxHits }) => {
+    it.each(sampleCases(2, sizes))("at about $outages expected outages", ({ outages, maxHits }) => {
       const hits = runsCovered(known, outages);
-      console.info(`coverage, ${known.name}: ${((hits / RUNS) * 100).toFixed(1)} % at ${outages} outages`);
       expect(hits).toBeGreaterThanOrEqual(926);
       expect(hits).toBeLessThanOrEqual(maxHits);
     });

@@ -109,9 +109,7 @@ objectives: {rto: 60s}`);
 });
 
 describe("the planner counts the same incidents", () => {
-  it("and rejects a synchronous second region whose failover works 84% of the time", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("and rejects a synchronous second region whose failover works 84% of the time", { tags: "deep" }, () => {
     const text = `${twoSites("region", `recovery: {${STEPS}}\nreplication: {mode: sync}`)}needs:
   objectives: {rto: {region: 2h}}
   constraints: {architectures: [hot-standby], repairContracts: [four-hour], maxNodes: 2, settings: false}`;

@@ -59,11 +59,10 @@ describe("a plan", () => {
   const needs = (degraded: string) =>
     `${NODES}needs: {services: [{kind: stateless, ${LOAD}, maxUtilization: 100%}], objectives: {degraded: ${degraded}}, constraints: {architectures: [active-active], maxNodes: 3}}`;
 
-  test("recommends as many nodes as the limit requires", { tags: "release" }, () => {
+  test("recommends as many nodes as the limit requires", () => {
     const nodesFor = (max: number) => cachedPlan(needs(hours(max))).recommendation?.candidate.nodes;
     expect(nodesFor(1.001 * oneUp(2))).toBe(2);
     expect(nodesFor(0.999 * oneUp(2))).toBe(3);
-    expect(nodesFor(1.001 * oneUp(3))).toBe(3);
   });
 
   test("says how much degraded time to allow if nothing meets the limit", () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { DISRUPTION_CLASSES } from "../../../src/cluster/disruption/disruptionClass.js";
 import type { RunResult } from "../../../src/results/runResult.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 
@@ -108,15 +109,22 @@ replication: {mode: sync}`,
 };
 
 describe("disruption classes", () => {
-  it.each(Object.entries(DESIGNS))("partition the violations of a single RTO: %s", { tags: "deep" }, (_, design) => {
-    const each = DISRUPTION_CLASSES.map((of) => `${of}: 1min`).join(", ");
-    const whole = runScenario(`${design}\nobjectives: {rto: 1min}`).rto!;
-    const parts = runScenario(`${design}\nobjectives: {rto: {${each}}}`).rto!;
-    const sum = Object.values(parts.byClass!).reduce((total, entry) => total + (entry.violationsPerYear.mean ?? 0), 0);
-    expect(whole.violationsPerYear.mean).toBeGreaterThan(0);
-    expect(sum / whole.violationsPerYear.mean!).toBeCloseTo(1, 9);
-    expect(parts.yearWithout).toEqual(whole.yearWithout);
-  });
+  it.each(sampleCases(3, Object.entries(DESIGNS)))(
+    "partition the violations of a single RTO: %s",
+    { tags: "deep" },
+    (_, design) => {
+      const each = DISRUPTION_CLASSES.map((of) => `${of}: 1min`).join(", ");
+      const whole = runScenario(`${design}\nobjectives: {rto: 1min}`).rto!;
+      const parts = runScenario(`${design}\nobjectives: {rto: {${each}}}`).rto!;
+      const sum = Object.values(parts.byClass!).reduce(
+        (total, entry) => total + (entry.violationsPerYear.mean ?? 0),
+        0,
+      );
+      expect(whole.violationsPerYear.mean).toBeGreaterThan(0);
+      expect(sum / whole.violationsPerYear.mean!).toBeCloseTo(1, 9);
+      expect(parts.yearWithout).toEqual(whole.yearWithout);
+    },
+  );
 
   it("are distinguished when two failures have the same name", () => {
     const text = `architecture: single

@@ -23,7 +23,7 @@ function simulateRto(method: "crude" | "accelerated", replications: number) {
 }
 
 it("rare-event simulation and plain Monte Carlo agree on the probability of a violation-free year, even if violations cluster", {
-  tags: ["deep", "release"],
+  tags: "deep",
 }, () => {
   const counted = simulateRto("crude", 4000).yearWithout;
   const { yearWithout, violationsPerYear } = simulateRto("accelerated", 2000);

@@ -10,6 +10,7 @@ import { withoutHostingEnvironment } from "../../../src/study/environment/remove
 import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { simulatePlatformClients } from "../../platforms/shared/clients/clientIncidents.js";
+import { sampleCases } from "../../sampling.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 
 const ONE_MODE = "node: {failures: {application: {mtbf: 30d, mttr: 1h, crew: false, recovery: failover}}}";
@@ -55,9 +56,9 @@ describe("long-run simulation on a platform", () => {
     ["pacemaker", "hostLoss"],
   ];
   const ends = faults.flatMap((one) => [[...one, "clients"] as const, [...one, "server"] as const]);
-  it.each(ends)(
+  it.each(sampleCases(10, ends))(
     "%s: detection and outage times match its protocol after %s until the %s are back",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (platform, fault, end) => {
       // The protocol is played with the three voters of its defaults.
       const text = `architecture: active-passive\nnodes: 3\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}
@@ -162,7 +163,7 @@ describe("applying a platform", () => {
     );
   });
 
-  it("judges the RTO at the clients, and says so", () => {
+  it("judges the RTO at the clients, and says so", { tags: "deep" }, () => {
     const text = (rest: string) =>
       `architecture: active-passive\ncoverage: 100%\nhorizon: 10y\n${ONE_MODE}\nobjectives: {rto: 1h${rest}}`;
     const onIt = "\nplatform: {name: keepalived}";

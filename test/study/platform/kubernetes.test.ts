@@ -106,7 +106,7 @@ warmup: 0h`;
     ],
   ])(
     "are evicted one every 10 s, %s: with one pod each, the last recovers that much after the first",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (_, sites, after) => {
       const text = cluster(sites);
       const { spec } = parseValidScenario(text);

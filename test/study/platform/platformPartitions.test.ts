@@ -5,6 +5,7 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { buildDesign } from "../../platforms/networkCutHelpers.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 const NEVER_FAILS = { failures: { hardware: { mtbf: "10000y", mttr: { constant: "8h" } } } };
@@ -60,7 +61,7 @@ describe("a partition in an experiment on a platform", () => {
     expect(codes(result)).toEqual(["platform-does-not-fence"]);
   });
 
-  it("leaves one writer where the scenario adds fencing to a platform that has none", () => {
+  it("leaves one writer where the scenario adds fencing to a platform that has none", { tags: "deep" }, () => {
     const result = drill("repmgr", cut(), { fencing: { success: "100%" } });
     expect([result.splitBrainSeconds, promoted(result), codes(result)]).toEqual([0, ["node-2"], []]);
   });
@@ -85,7 +86,9 @@ describe("a partition in an experiment on a platform", () => {
     expect(result.splitBrainSeconds).toBe(0);
   });
 
-  it("moves a cut-off node's pods after the Kubernetes toleration, but not after a shorter partition", () => {
+  it("moves a cut-off node's pods after the Kubernetes toleration, but not after a shorter partition", {
+    tags: "deep",
+  }, () => {
     const pods = { architecture: "orchestrated", pods: { count: 3, perNode: 2, are: "services" } };
     const long = drill("kubernetes", cut({ target: "node-1" }), pods);
     expect(long.timeToDetect.p5.mean).toBeGreaterThan(40);
@@ -101,7 +104,7 @@ describe("a platform whose nodes vote", () => {
     cut({ at: `${i + 1}min`, kind: "shutdown", target, for: "1h" }),
   );
 
-  it.each(["proxmox", "pacemaker"])(
+  it.each(sampleCases(2, ["proxmox", "pacemaker"], 1))(
     "starts nothing on the last of three nodes, without a quorum: in the scenario: %s",
     (platform) => {
       expect(drill(platform, losses).faults[1].recoveredAfter).toBeGreaterThan(3600 - 60);
@@ -166,9 +169,9 @@ describe("network faults on a platform in the long run", () => {
     expect(high).toBeGreaterThan(600 + 180);
   });
 
-  it.each(["crude", "accelerated", "exact"])(
+  it.each(sampleCases(3, ["crude", "accelerated", "exact"]))(
     "cost Patroni one failover for each lost port of the primary: %s",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (method) => {
       const document = {
         nodes: 2,
@@ -186,7 +189,7 @@ describe("network faults on a platform in the long run", () => {
     },
   );
 
-  it("do not affect a primary that loses only the link to its standby's room", { tags: ["deep", "release"] }, () => {
+  it("do not affect a primary that loses only the link to its standby's room", { tags: "deep" }, () => {
     const racks = ["a", "b"].map((name) => ({ name, nodes: 1 }));
     const document = { nodes: 2, network: { racks, link: { mtbf: "1y", mttr: { constant: "1h" } } } };
     // The link fails once a year, and the primary's hardware once in 10,000. An interval from so few outages needs a long run.
@@ -200,7 +203,7 @@ describe("network faults on a platform in the long run", () => {
     expect(keepalived.splitBrain.secondsPerYear.high).toBeGreaterThan(3590);
   });
 
-  it("keep the cluster consistent under overlapping faults", { tags: ["deep", "release"] }, () => {
+  it("keep the cluster consistent under overlapping faults", { tags: "deep" }, () => {
     const wire = fc.record({
       life: fc.constantFrom("20min", "3h"),
       repair: fc.constantFrom("3s", "28s", { exponential: "1min" }, "30min"),
@@ -262,23 +265,25 @@ describe("network faults on a platform in the long run", () => {
           if (broken) throw new Error(`${broken} at event ${event}`);
         }
       }),
-      { numRuns: 25, endOnFailure: true },
+      { numRuns: 2, endOnFailure: true },
     );
   });
 });
 
 describe("a fault that the platform's model does not cover", () => {
-  it.each([
-    [
-      "etcd",
-      cut({ shape: "bridge", target: "node-2" }),
-      { architecture: "quorum" },
-      /a bridge partition is treated as complete/,
-    ],
-    ["orchestrator", cut({ kind: "loss", share: "50%" }), {}, /does not cover the "loss" fault/],
-    ["vsphere", cut({ kind: "stop" }), {}, /does not cover the "stop" fault/],
-    ["cassandra", cut({ target: "node-1" }), { architecture: "active-active" }, /consistency level/],
-  ])("is a warning in an experiment on %s", (platform, fault, more, text) => {
+  it.each(
+    sampleCases(2, [
+      [
+        "etcd",
+        cut({ shape: "bridge", target: "node-2" }),
+        { architecture: "quorum" },
+        /a bridge partition is treated as complete/,
+      ],
+      ["orchestrator", cut({ kind: "loss", share: "50%" }), {}, /does not cover the "loss" fault/],
+      ["vsphere", cut({ kind: "stop" }), {}, /does not cover the "stop" fault/],
+      ["cassandra", cut({ target: "node-1" }), { architecture: "active-active" }, /consistency level/],
+    ]),
+  )("is a warning in an experiment on %s", { tags: "deep" }, (platform, fault, more, text) => {
     expect(listWarnings(drill(platform, fault, more))).toEqual([
       { code: "not-modeled-for-platform", text: expect.stringMatching(text) },
       ...(platform === "cassandra" ? [expect.objectContaining({ code: "can-split" })] : []),

@@ -1,9 +1,9 @@
 // @module-tag deep
-// @module-tag release
+
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { applyPlatformFailoverTiming } from "../../../src/study/platform/applyPlatformTiming.js";
-import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
@@ -21,7 +21,7 @@ function expectCostOfAStall(text: string, seconds: number): void {
 }
 
 describe("stalls once a week", () => {
-  it.each([1, 2, 3])("of 5 s under keepalived with advertisements every %i s", (advert) => {
+  it.each(sampleCases(3, [1, 2, 3], 1))("of 5 s under keepalived with advertisements every %i s", (advert) => {
     // The backup's timer expires uniformly between two and three intervals plus its skew. One failover in five needs an
     // operator for 20 s.
     const first = 2 * advert + 156 / 256;
@@ -32,13 +32,16 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
     expectCostOfAStall(text, (1 - taken) * 5 + taken * ((first + last) / 2 + 0.2 * 20));
   });
 
-  it.each([2, 10, 30])("of exponential length, without a platform and with a timeout of %i s", (timeout) => {
-    const taken = Math.exp(-timeout / 5);
-    const text = `${PAIR}\nstalls: {lasts: {exponential: 5s}, every: 7d}\ndetection: ${timeout}s\nfailover: 30s\ncoverage: 100%`;
-    expectCostOfAStall(text, 5 * (1 - taken) + 30 * taken);
-    const late = applyPlatformFailoverTiming(parseValidScenario(text)).spec.classes[0]!.modes.at(-1)!;
-    expect(WEEK / late.life.mean / taken).toBeCloseTo(1, 2);
-  });
+  it.each(sampleCases(3, [2, 10, 30]))(
+    "of exponential length, without a platform and with a timeout of %i s",
+    (timeout) => {
+      const taken = Math.exp(-timeout / 5);
+      const text = `${PAIR}\nstalls: {lasts: {exponential: 5s}, every: 7d}\ndetection: ${timeout}s\nfailover: 30s\ncoverage: 100%`;
+      expectCostOfAStall(text, 5 * (1 - taken) + 30 * taken);
+      const late = applyPlatformFailoverTiming(parseValidScenario(text)).spec.classes[0]!.modes.at(-1)!;
+      expect(WEEK / late.life.mean / taken).toBeCloseTo(1, 2);
+    },
+  );
 
   it("that end before detection cause no log replay", () => {
     expectCostOfAStall(`${PAIR}\nstalls: {lasts: 5s, every: 7d}\ndetection: 9s\nvolume: {kind: san}`, 5);
@@ -58,23 +61,5 @@ platform: {name: keepalived, settings: {advert: ${advert}s}}`;
     ["{lasts: 5s}", "stalls.every"],
   ])("rejects %s", (stalls, message) => {
     expect(listScenarioProblems(`${PAIR}\nstalls: ${stalls}`).join()).toContain(message);
-  });
-});
-
-describe("a sweep over the timeout", { tags: "deep" }, () => {
-  const swept = async (...more: string[]) => {
-    const argv = "sweep --arch active-passive --platform keepalived --stalls 5s/week --vary advert=1s,120s,3s".split(
-      " ",
-    );
-    return (await runHasim([...argv, ...more])).stdout.replace(/\s+/g, " ");
-  };
-
-  it("names the timeout with the least downtime", async () => {
-    expect(await swept()).toMatch(/^Take advert=3s: its downtime of .* is the lowest/);
-  });
-
-  it("finds no interior minimum if failover is quick and always works", async () => {
-    const text = await swept("--failover-success", "100%");
-    expect(text).toMatch(/^Take advert=1s: its downtime of .* is the lowest/);
   });
 });

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { isClusterModel } from "../../../src/cluster/clusterModel.js";
 import { describePoolFailures } from "../../../src/cluster/stack/pools/poolFailures.js";
@@ -22,6 +23,7 @@ import {
   withRoughPlatformTiming,
 } from "../../../src/study/platform/platformFaultTiming.js";
 import { warnOfFailoverWithoutOutage } from "../../../src/study/warnings/failoverWithoutOutage.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
@@ -70,13 +72,13 @@ function getOwnTimes({ platform }: Scenario) {
 
 const expectNear = (actual: number, expected: number): void => expect(actual / expected).toBeCloseTo(1, 2);
 
-describe.each(Object.keys(PLATFORM_REGISTRY) as PlatformName[])("on %s", (name) => {
+describe.each(sampleCases(4, Object.keys(PLATFORM_REGISTRY) as PlatformName[]))("on %s", (name) => {
   const { runs, inPlace = [] } = getPlatform(name);
   const sharesLoad = runs.includes("sharesLoad");
   const design = runs.includes("majorityDecides") ? "architecture: quorum" : STANDBYS;
 
   if (!sharesLoad)
-    it("a lost host costs the detection, the stated failover and the start", { tags: "release" }, () => {
+    it("a lost host costs the detection, the stated failover and the start", () => {
       const stated = build(design, `platform: ${name}`, HOST, TIMES);
       const usual = solveOutage(build(design, `platform: ${name}`, HOST));
       const { detection, outage } = getOwnTimes(stated.scenario);

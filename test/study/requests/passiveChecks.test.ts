@@ -1,5 +1,5 @@
 // @module-tag deep
-// @module-tag release
+
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { resolveRequestPolicy } from "../../../src/cluster/workload/requestPolicy.js";
@@ -7,6 +7,7 @@ import { range } from "../../../src/kernel/collections.js";
 import { createRequestSimulator } from "../../../src/study/requests/proxiedRequestSimulator.js";
 import { ABSENT_BACKEND, HEALTHY_BACKEND } from "../../../src/study/requests/servingTimeline.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 
 const REFUSING = { ...ABSENT_BACKEND, stream: 0 };
 const healthy = (count) => range(count).map(() => HEALTHY_BACKEND);
@@ -52,12 +53,16 @@ it.each([
   expectMean(simulate(healthy(nodes), 5, 200, settings), Math.exp(-attempts));
 });
 
-it.each([3, 10])("probes a dead node once after each fail_timeout of %i whole seconds", (failTimeout) => {
-  const run = (settings) => simulate([REFUSING, HEALTHY_BACKEND], 50, 500, { failTimeout, ...settings }, { end: 440 });
-  expectMean(run({ retries: 0 }), 1 / (50 * (failTimeout + 1)));
-  expectMean(run({ retries: 0, maxFails: 0 }), 0.5);
-  expect(Math.max(...run({ retries: 0, connectRetries: 1 }))).toBe(0);
-});
+it.each(sampleCases(2, [3, 10]))(
+  "probes a dead node once after each fail_timeout of %i whole seconds",
+  (failTimeout) => {
+    const run = (settings) =>
+      simulate([REFUSING, HEALTHY_BACKEND], 50, 500, { failTimeout, ...settings }, { end: 440 });
+    expectMean(run({ retries: 0 }), 1 / (50 * (failTimeout + 1)));
+    expectMean(run({ retries: 0, maxFails: 0 }), 0.5);
+    expect(Math.max(...run({ retries: 0, connectRetries: 1 }))).toBe(0);
+  },
+);
 
 it("never skips its only node", () => {
   expectMean(simulate(healthy(1), 5, 200, { concurrency: 200, timeout: 1, maxFails: 1 }), Math.exp(-1));

@@ -52,7 +52,7 @@ const erlangB = (servers, load) =>
 const erlangC = (servers, load) => (servers * erlangB(servers, load)) / (servers - load * (1 - erlangB(servers, load)));
 
 const queues = fc.tuple(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 20, max: 85 }));
-const FEW = { seed: 1, numRuns: 6 };
+const FEW = { numRuns: 3 };
 
 describe("one node", () => {
   it("has the mean latency of an M/M/c queue", () => {

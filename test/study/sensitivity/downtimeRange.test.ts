@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 // The range of the downtime follows from the effect of each default, without drawing the defaults. A study made 300
 // real draws for each of six designs, and solved or simulated each draw in full. These tests repeat it on a smaller
@@ -27,6 +26,7 @@ import { describeDowntimeRange, describeInfluentialDefault } from "../../../src/
 import { estimateUnavailabilityFromEpisodes } from "../../../src/solvers/episodes/solveEpisodes.js";
 import type { ScenarioWithDesign } from "../../../src/study/design/scenarioWithDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
+import { sampleCases } from "../../sampling.js";
 import { drawDefaults } from "./drawDefaults.js";
 
 const catalog = loadPresetCatalog();
@@ -47,12 +47,14 @@ const withLifetime = (life: string): string => `${PAIR}, commonCause: {every: ${
 const [AGING, AGELESS] = ["{weibull: {mean: 1y, shape: 1.01}}", "1y"].map(withLifetime);
 
 describe("the range of the downtime", () => {
-  it.each([
-    ["architecture: single", "episodes"],
-    [PAIR, "exact"],
-    ["platform: patroni", "episodes"],
-    ["architecture: single, scope: infrastructure", "episodes"],
-  ] as const)("holds nine in ten real draws for %s (%s)", (fields, method) => {
+  it.each(
+    sampleCases(4, [
+      ["architecture: single", "episodes"],
+      [PAIR, "exact"],
+      ["platform: patroni", "episodes"],
+      ["architecture: single, scope: infrastructure", "episodes"],
+    ] as const),
+  )("holds nine in ten real draws for %s (%s)", (fields, method) => {
     const { request, result } = run(fields, method);
     const { low, high } = result.downtimeRange!;
     const draws = Array.from(drawDefaults(request, 100), solveDowntime);
@@ -98,7 +100,7 @@ describe("the range of the downtime", () => {
 });
 
 describe("a reported factor", () => {
-  it.each([1, 5])("is the closed form of the application's crashes, with seed %i", (seed) => {
+  it.each(sampleCases(2, [1, 5]))("is the closed form of the application's crashes, with seed %i", (seed) => {
     const { result } = run(`architecture: n+m, nodes: 12, seed: ${seed}`, "crude");
     const factors = Object.fromEntries(result.defaultsThatMatter.map(({ what, factor }) => [what, factor]));
     // Of 88 s a year, four crashes take 1 s to detect and 10 s to restart.
@@ -107,7 +109,7 @@ describe("a reported factor", () => {
     expect(factors["failures.hardware.life"]).toBeCloseTo(1.08, 1);
   });
 
-  it.each([1, 2, 3])(
+  it.each(sampleCases(3, [1, 2, 3]))(
     "is within a fifth of its rise if simulated with seed %i, and the range keeps the others",
     (seed) => {
       const { result } = run(`${AGING}, seed: ${seed}`, "crude");

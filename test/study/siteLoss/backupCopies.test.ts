@@ -109,7 +109,7 @@ describe("a copy of the backups", () => {
   });
 });
 
-it("more data or a slower link never shortens a recovery", () => {
+it("more data or a slower link never shortens a recovery", { tags: "deep" }, () => {
   const backups = fc.constantFrom({}, { in: "off-site" }, { in: "off-site", logs: "5min" }, { logs: "5min" }, WEEKLY);
   const amount = fc.integer({ min: 50, max: 5000 });
   fc.assert(

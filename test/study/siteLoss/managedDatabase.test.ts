@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { assessLoss } from "./siteLossHelpers.js";
 
 const MINUTE = 60;
@@ -65,24 +66,20 @@ describe("the recovery of a managed database", () => {
     expect(recoveryTime).toBeGreaterThan(20 * MINUTE);
   });
 
-  it("lets a plan meet 10 minutes with one server and a running replica", { tags: ["deep", "release"] }, async () => {
-    const files = { "db.yaml": JSON.stringify({ ...FIXED, platform: "aurora", recovery: DECISION }) };
-    const { code, stdout } = await runHasim(["plan", "db.yaml", "--rto", "10m", "--explain"], files);
-    expect(code).toBe(0);
-    expect(stdout).toContain("4m (promote the replica)");
-    expect(stdout).toMatch(/cloud instance for recovery +1 ×/);
-  });
-
-  it.each(["aws-aurora", "aws-rds-multi-az"])("promotes %s in a stack's plan", { tags: "deep" }, async (managed) => {
-    const stack = { services: { db: { managed } } };
-    const files = { "s.yaml": JSON.stringify({ prices: "cloud", defaults: FIXED_STEPS, stack }) };
-    // Without the start of the service, the steps take 6m 30s.
-    const plan = (rto: string) =>
-      runHasim(
-        ["plan", "s.yaml", "--survive", "region", "--set", "recovery.declare=0s", "--rto", `region=${rto}`],
-        files,
-      );
-    expect((await plan("9m")).code).toBe(0);
-    expect((await plan("6m")).code).toBe(1);
-  });
+  it.each(sampleCases(2, ["aws-aurora", "aws-rds-multi-az"]))(
+    "promotes %s in a stack's plan",
+    { tags: "deep" },
+    async (managed) => {
+      const stack = { services: { db: { managed } } };
+      const files = { "s.yaml": JSON.stringify({ prices: "cloud", defaults: FIXED_STEPS, stack }) };
+      // Without the start of the service, the steps take 6m 30s.
+      const plan = (rto: string) =>
+        runHasim(
+          ["plan", "s.yaml", "--survive", "region", "--set", "recovery.declare=0s", "--rto", `region=${rto}`],
+          files,
+        );
+      expect((await plan("9m")).code).toBe(0);
+      expect((await plan("6m")).code).toBe(1);
+    },
+  );
 });

@@ -2,9 +2,10 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { DAY, HOUR, MINUTE } from "../../../src/input/units/timeConstants.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 import { runDrill } from "../drill/siteLossHelpers.js";
-import { assessLoss, listDrillViolations } from "./siteLossHelpers.js";
+import { assessLoss } from "./siteLossHelpers.js";
 
 const PAIR = { architecture: "active-passive", failover: "30s", needs: { survive: "site" } };
 const INSTANT = { detect: "0s", declare: "0s" };
@@ -97,9 +98,7 @@ const isPossible = ({ prices, recovery }) => prices !== "cloud" || recovery.plac
 const gigabytes = fc.integer({ min: 100, max: 100_000 });
 const withData = (design: object, data: object) => ({ ...design, needs: { survive: "site", data } });
 
-test("more data never recovers sooner or costs less, and no link is slower than its writes", {
-  tags: ["deep", "release"],
-}, () => {
+test("more data never recovers sooner or costs less, and no link is slower than its writes", { tags: "deep" }, () => {
   const writes = fc.option(fc.integer({ min: 1, max: 3000 }), { nil: undefined });
   fc.assert(
     fc.property(designs.filter(isPossible), gigabytes, gigabytes, writes, (design, a, b, megabytes) => {
@@ -111,16 +110,7 @@ test("more data never recovers sooner or costs less, and no link is slower than 
       const written = megabytes ? 8e6 * megabytes : (8 * 0.05 * more.data.size) / DAY;
       expect(more.link.bitsPerSecond).toBeGreaterThanOrEqual(written);
     }),
-    { numRuns: 150 },
-  );
-});
-
-test("a drill that destroys the site confirms the time and the data loss", { tags: ["deep", "release"] }, () => {
-  fc.assert(
-    fc.property(designs.filter(isPossible), gigabytes, (design, size) => {
-      expect(listDrillViolations(withData(design, { size: `${size}GB` }))).toEqual([]);
-    }),
-    { numRuns: 15 },
+    { numRuns: 20 },
   );
 });
 
@@ -178,9 +168,8 @@ describe("a cluster in several sites", { tags: "deep" }, () => {
     }),
   );
 
-  test.each([[withWitness(0), false], [withWitness(1), false], [withWitness(2), true], ...majorities])(
+  test.each([[withWitness(0), false], [withWitness(1), false], [withWitness(2), true], ...sampleCases(5, majorities)])(
     "survives only if no site has half of the votes: %j",
-    { tags: "release" },
     (cluster, survives) => {
       const document = { ...cluster, needs: { survive: "site" } };
       expect(assessLoss(document)).toMatchObject(

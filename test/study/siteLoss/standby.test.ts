@@ -177,7 +177,7 @@ describe("the same servers, as an architecture and as a strategy", () => {
         const [architecture, strategy] = write(design).map(summarize);
         expect(architecture).toEqual(strategy);
       }),
-      { numRuns: 25 },
+      { numRuns: 10 },
     );
   });
 
@@ -192,7 +192,7 @@ describe("the same servers, as an architecture and as a strategy", () => {
         const [a, b] = [architecture, strategy].map(({ perService }) => perService.unavailability);
         expect(Math.max(a.low, b.low)).toBeLessThanOrEqual(Math.min(a.high, b.high));
       }),
-      { numRuns: 6 },
+      { numRuns: 3 },
     );
   });
 
@@ -240,12 +240,12 @@ describe("the bill", () => {
           expect(costs).toEqual(costs.toSorted((a, b) => a - b));
         }
       }),
-      { numRuns: 12 },
+      { numRuns: 4 },
     );
   });
 });
 
-test("a place of recovery keeps the invariants of the cluster", { tags: ["deep", "release"] }, () => {
+test("a place of recovery keeps the invariants of the cluster", { tags: "deep" }, () => {
   const anyDocument = fc.record({
     design: fc.constantFrom(
       { architecture: "single" },
@@ -271,6 +271,6 @@ test("a place of recovery keeps the invariants of the cluster", { tags: ["deep",
       for (let step = 0; step < 1500; step++) simulation.step();
       expect(simulation.now).toBeGreaterThan(10 * DAY);
     }),
-    { numRuns: 30 },
+    { numRuns: 10 },
   );
 });

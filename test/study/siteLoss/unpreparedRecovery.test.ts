@@ -60,7 +60,7 @@ describe("the rate of a loss", () => {
     expect((await readRequest(line)).scenario.siteLoss).toMatchObject({ mtbf: years * YEAR, isMtbfStated });
   });
 
-  it("divides the price of one loss", async () => {
+  it("divides the price of one loss", { tags: "deep" }, async () => {
     const line = "run --arch single --safeguards --downtime-cost $100/h --data-loss-cost $0/h --count-site-loss true";
     const { cost, disasterRecovery } = await runJson(`${line} --site-loss-every 200y --new-servers-in 10d`);
     // The sampled mean is within 1% of the sum of the means of the steps.
@@ -83,7 +83,6 @@ describe("a target for the site", () => {
     [" --set backup.copy.in=off-site", "met"],
     [" --set backup.copy.in=off-site --set backup.copy.every=7d", "inconclusive"],
     [" --recovery-strategy restore", "met"],
-    [" --backup-in on-and-off-site", "met"],
   ])("with a daily backup%s is %s", async (flags, verdict) => {
     const result = await runJson(`run ${RUN}${flags}`);
     expect(result.answer.verdict).toBe(verdict);
@@ -101,6 +100,8 @@ describe("a target for the site", () => {
   it("is inconclusive for today's setup, and met by the plan", { tags: "deep" }, async () => {
     const plan = await runJson("plan --today single --architectures single --backup-every 1d --rpo site=30h");
     expect(plan.currentSetup.verdict).toBe("inconclusive");
+    expect(plan.currentSetup.unconfirmed).toEqual(["disasterRecovery"]);
+    expect(plan.answer.rows.find(({ name }) => name === "Today").verdict).toBe("inconclusive");
     expect(plan.answer.verdict).toBe("met");
   });
 });
@@ -143,11 +144,5 @@ describe("a backup without a place leaves only the lost site in doubt", () => {
 
   it("in the table of faults", { tags: "deep" }, async () => {
     expect(listOpenCauses(await runJson(`drill ${PAIR} --fault all`))).toEqual(["site"]);
-  });
-
-  it("in the row for today's setup", async () => {
-    const plan = await runJson("plan --today single --architectures single --backup-every 1d --rpo site=30h");
-    expect(plan.currentSetup.unconfirmed).toEqual(["disasterRecovery"]);
-    expect(plan.answer.rows.find(({ name }) => name === "Today").verdict).toBe("inconclusive");
   });
 });

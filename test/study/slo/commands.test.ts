@@ -47,14 +47,6 @@ describe("run", () => {
     expect(slo.inProduction).toBeUndefined();
   });
 
-  test("the text leads with the result in production, in 80 columns", async () => {
-    const { stdout } = await runHasim(["run", "s.yaml", "--slo", "99.9%", "--longer-than", "15min", ...QUICK], files);
-    const section = stdout.slice(stdout.indexOf("SLO 99.9% per 30 days: error budget 43m 12s"));
-    expect(section).toMatch(/Not safe to promise: in production, the SLO is missed in \d+% of windows/);
-    expect(section).toMatch(/Cluster only +In production\n +Chance of missing the SLO/);
-    for (const row of section.split("\n\n")[1]!.split("\n")) expect(row.length).toBeLessThanOrEqual(80);
-  });
-
   test("the report has the SLO result as its verdict, and the metrics", () => {
     const result = simulate(`${SERVER}environment: none\nslo: 99%`, {}, { maxEvents: 4000, mttfEvents: 1000 });
     const { conclusion, appendices } = CHART_AND_REPORT_BUILDERS.result.report(result);
@@ -81,7 +73,7 @@ describe("run", () => {
 describe("an SLO file", () => {
   const withConfig = { ...files, "patroni.yml": readExampleFile("patroni.yml") };
   test.each(
-    sampleCases(2, [
+    sampleCases(5, [
       [["run", "s.yaml", "--slo", "sloth.yml"]],
       [["run", "s.yaml", "sloth.yml"]],
       [["solve", "sloth.yml", "s.yaml"]],

@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { compare, compareStacks, type StackResult, sweep } from "../../../src/index.js";
 import { runHasim } from "../../cli/runCli.js";
 import { compileJsonSchema } from "../../results/compileJsonSchema.js";
+import { sampleCases } from "../../sampling.js";
 
 const YEAR = 8766 * 3600;
 const folder = mkdtempSync(join(tmpdir(), "hasim-stack-compare-"));
@@ -56,7 +57,7 @@ describe("comparing stacks", () => {
     expect(Math.abs((low + high) / 2 - expected)).toBeLessThan(high - low);
   });
 
-  it("finds no difference between a cluster and the stack of only that cluster", { tags: ["deep", "release"] }, () => {
+  it("finds no difference between a cluster and the stack of only that cluster", { tags: "deep" }, () => {
     const pair = {
       architecture: "active-passive",
       mtbf: "1000h",
@@ -75,7 +76,7 @@ describe("comparing stacks", () => {
     expect(() => compare([shop(server(99)), shop(server(999))])).toThrow(/compareStacks/);
   });
 
-  it("names copies of a file by their file names, and writes every kind of output", async () => {
+  it("names copies of a file by their file names, and writes every kind of output", { tags: "deep" }, async () => {
     const files = [save("today.json", shop(server(99))), save("new.json", shop(server(999)))];
     const csv = join(folder, "compare.csv");
     const chart = join(folder, "compare.svg");
@@ -113,7 +114,7 @@ describe("sweeping a stack", () => {
     expect(points.map(({ why }) => why)).toEqual([expect.stringContaining("too few"), null]);
   });
 
-  it("gives the same JSON with shards, workers and a cache", { tags: ["deep", "release"] }, async () => {
+  it("gives the same JSON with shards, workers and a cache", { tags: "deep" }, async () => {
     const file = save("pair.json", shop({ architecture: "active-passive" }));
     const args = ["sweep", file, "--vary", "db.nodes=2,3", "--max-events", "20000", "--json"];
     const { stdout } = await runHasim(args);
@@ -124,10 +125,12 @@ describe("sweeping a stack", () => {
   });
 });
 
-it.each([
-  ["stack-compare", ["compare", save("a.json", shop(server(99))), save("b.json", server(99))]],
-  ["stack-sweep", ["sweep", save("c.json", shop(server(99))), "--vary", "db.mttr=1h,2h"]],
-])("prints JSON that matches the schema %s", { tags: ["deep", "release"] }, async (name, args) => {
+it.each(
+  sampleCases(2, [
+    ["stack-compare", ["compare", save("a.json", shop(server(99))), save("b.json", server(99))]],
+    ["stack-sweep", ["sweep", save("c.json", shop(server(99))), "--vary", "db.mttr=1h,2h"]],
+  ]),
+)("prints JSON that matches the schema %s", { tags: "deep" }, async (name, args) => {
   const schema = JSON.parse((await runHasim(["schema", name])).stdout);
   const validate = compileJsonSchema(schema);
   validate(JSON.parse((await runHasim([...args, "--method", "exact", "--json"])).stdout));

@@ -1,9 +1,11 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { distinctClustersStack } from "../../../bench/stackInputs.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateServicesInIsolation } from "../../../src/study/stack/evaluateServicesInIsolation.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { sampleCases } from "../../sampling.js";
 import { computeAfresh } from "../../taskCache.js";
 import { parseStackQuery } from "./parseStack.js";
 
@@ -53,10 +55,16 @@ describe("identical services", () => {
     expect((high - low) / 2 / mean!).toBeLessThan(0.1);
   });
 
-  it.each([
-    ["episodes after site failures", "{exponential: 1y}"],
-    ["a simulation of the whole stack", "{weibull: {mean: 1y, shape: 2}}"],
-  ])("in shared sites get identical numbers from %s if they have the same role", { tags: "release" }, (_, life) => {
+  it.each(
+    sampleCases(
+      2,
+      [
+        ["episodes after site failures", "{exponential: 1y}"],
+        ["a simulation of the whole stack", "{weibull: {mean: 1y, shape: 2}}"],
+      ],
+      1,
+    ),
+  )("in shared sites get identical numbers from %s if they have the same role", (_, life) => {
     const placed = (needs: string) => `{${PAIR}, in: [a, b], dependsOn: [${needs}]}`;
     const query = parseServices(
       [`web1: ${placed("db1")}`, `web2: ${placed("db2")}`, `db1: ${placed("")}`, `db2: ${placed("")}`],

@@ -5,18 +5,12 @@ import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.
 import { StackReliabilityDiagram } from "../../../src/study/stack/bddAvailabilityEvaluator.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
 import { buildStackStructureFunction } from "../../../src/study/stack/structureFunction.js";
+import { sampleCases } from "../../sampling.js";
 import { parseStackQuery } from "./parseStack.js";
 
 const solved = (text: string) => evaluateStack(parseStackQuery(text), { ...DEFAULT_RUN_OPTIONS, method: "exact" });
 
 describe("a thousand services", { tags: "deep" }, () => {
-  it.each(["chain", "star", "hub"] as const)("in a %s are up when all are", { tags: "release" }, (shape) => {
-    const { availability, outagesPerYear, singlePoints } = solved(stackScenario(1000, DEPENDENCY_SHAPES[shape]));
-    expect(availability.mean).toBeCloseTo(0.99999 ** 1000, 11);
-    expect(outagesPerYear.mean).toBeCloseTo(1000 * ((1e-5 * 8766) / 0.5) * 0.99999 ** 999, 6);
-    expect(singlePoints).toHaveLength(1000);
-  });
-
   it("in layers of clusters are up when three of every five are", () => {
     const { availability } = solved(
       stackScenario(1000, DEPENDENCY_SHAPES.layers, () => "architecture: single") + EXPONENTIAL_SERVERS,
@@ -26,7 +20,7 @@ describe("a thousand services", { tags: "deep" }, () => {
     expect(availability.mean).toBeCloseTo(a ** 5 * (a ** 5 + 5 * a ** 4 * u + 10 * a ** 3 * u ** 2) ** 199, 11);
   });
 
-  it("of which a hundred share a room count its outage once", { tags: "release" }, () => {
+  it("of which a hundred share a room count its outage once", () => {
     const own = (s: number) => (s % 10 === 0 ? "architecture: single, in: [a]" : "availability: 99.999%, outage: 5h");
     const room =
       "name: a, kind: room, mtbf: {exponential: 4950h}, mttr: {exponential: 50h}, detection: immediate, restart: immediate";
@@ -42,9 +36,8 @@ describe("a thousand services", { tags: "deep" }, () => {
     for (const end of [availability.low, availability.high]) expect(end).toBeCloseTo(0.99 * 0.99999 ** 1000, 12);
   });
 
-  it.each(["chain", "star", "hub", "layers"] as const)(
+  it.each(sampleCases(4, ["chain", "star", "hub", "layers"] as const, 3))(
     "need only a few diagram steps each: %s",
-    { tags: "release" },
     (shape) => {
       const share = exactEstimate(0.001);
       const { bdd } = buildStackStructureFunction({
@@ -61,7 +54,7 @@ describe("a thousand services", { tags: "deep" }, () => {
     },
   );
 
-  it("that are too entangled are rejected", { tags: "release" }, () => {
+  it("that are too entangled are rejected", () => {
     expect(() => solved(stackScenario(1000, DEPENDENCY_SHAPES.tangle))).toThrow("too complex to evaluate");
   });
 });

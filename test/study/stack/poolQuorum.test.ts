@@ -19,7 +19,7 @@ it.each([
   ["hosts: 3, platform: proxmox", 3 * DOWN ** 2 - 2 * DOWN ** 3],
   ["hosts: 2, platform: {name: proxmox, settings: {nodes: 3}}", DOWN ** 2],
   ["hosts: 2, platform: vsphere", DOWN ** 2],
-])("a pool with %s is down while it has no quorum or no host", { tags: ["deep", "release"] }, (pool, share) => {
+])("a pool with %s is down while it has no quorum or no host", { tags: "deep" }, (pool, share) => {
   // The restart of the guest after a host failure adds at most ten minutes to each of them.
   const restarts = (3 * 600) / (100 * DAY);
   const solved = evaluate(pool).services.vm.downtimePerYear.mean / YEAR;

@@ -36,9 +36,7 @@ stack:
 const mean = (values: readonly number[]) => values.reduce((sum, x) => sum + x, 0) / values.length;
 
 describe("episodes after site failures", () => {
-  it("give the tiny probability that two of three zones are down at once: 3q²(1 − q) + q³", {
-    tags: "deep",
-  }, () => {
+  it("give the tiny probability that two of three zones are down at once: 3q²(1 − q) + q³", () => {
     const query = inZones(["a", "b", "c"], "100000000h", "architecture: active-active, service: {need: 2}");
     const model = buildWholeStackModel(query);
     const clocks = model.sharedClocks.map(({ activity, subject }) => ({ activity, subject, meanLife: 4000 * HOUR }));

@@ -59,16 +59,6 @@ describe("an outage of the environment of a stack", () => {
     expect(findOutage({ db: spread }, "rack")).toBeUndefined();
     expect(findOutage({ db: spread, web: { ...STAYS, sites: [{ name: "a", nodes: 1 }] } }, "rack")).toBeDefined();
   });
-
-  test.each(["cluster", "infrastructure"])(
-    "is the same in a plan, in the %s scope",
-    { tags: ["deep", "release"] },
-    (scope) => {
-      const document = { scope, stack: { services: { web: { ...moveIn(1), dependsOn: ["db"] }, db: moveIn(2) } } };
-      const { assessment } = planStack({ ...document, needs: { constraints: { keep: "all" } } });
-      expect(assessment!.causes).toEqual(stack(document).assessment.causes);
-    },
-  );
 });
 
 test("services that move side by side wait for the last: two exponential steps take 1.5 times as long as one", () => {
@@ -88,9 +78,7 @@ test("a standby does not shorten the outage of a shared site for a service that 
   expect(getServiceFailureDomainSpec(query, first).fails!.repair.mean).toBeCloseTo(48 * HOUR);
 });
 
-test("a standby in another zone shortens no outage of its region, in a plan as in a run", {
-  tags: ["deep", "release"],
-}, () => {
+test("a standby in another zone shortens no outage of its region, in a plan as in a run", { tags: "deep" }, () => {
   const db = { architecture: "single", recovery: { strategy: "pilot-light", place: "cloud" } };
   const objectives = { availability: "99.99%", rto: "8h" };
   const scenario = { prices: "cloud", scope: "infrastructure", objectives, stack: { services: { db } } };

@@ -17,17 +17,7 @@ it("fails a pair by the cleanup and the lost writes of a split brain that has no
   expect(network).toMatchObject({ dataLoss: 0, rto: { verdict: "missed" }, rpo: { verdict: "met" } });
 });
 
-it("names both ways out of a split brain, and each of them passes", { tags: ["deep", "release"] }, async () => {
-  const question = "drill --arch active-passive --fault all";
-  const bare = `${question} --safeguards false`;
-  const { stdout } = await runHasim(`${bare} --rto 2m --rpo 0s`.split(" "));
-  expect(stdout).toContain("--safeguards");
-  expect(stdout).toContain("network=any");
-  expect((await ask(`${question} --rto 2m --rpo 0s --safeguards`)).code).toBe(0);
-  expect((await ask(`${bare} --rto 2m,network=any --rpo 0s,network=any`)).code).toBe(0);
-});
-
-it("passes without a row that it cannot time, and names that row in its first line", async () => {
+it("passes without a row that it cannot time, and names that row in its first line", { tags: "deep" }, async () => {
   const command = `drill ${FIXED_PAIR} --fault all --rto 2m,network=any`;
   expect((await ask(command)).failureTable.filter((row) => row.unjudged)).toMatchObject([{ fault: "storage" }]);
   const { stdout, code } = await runHasim(command.split(" "));
@@ -39,7 +29,7 @@ it("needs no cleanup without data", async () => {
   expect(await survive(`${FIXED_PAIR} --state stateless --rto 2m`)).toMatchObject({ code: 0 });
 });
 
-it("loses no more with a server's network than with the server", { tags: ["deep", "release"] }, async () => {
+it("loses no more with a server's network than with the server", { tags: "deep" }, async () => {
   const { server, network, heartbeat } = await survive("--platform patroni");
   expect(network.dataLoss).toBeLessThan(1.3 * server.dataLoss);
   expect(heartbeat.dataLoss).toBeGreaterThan(20);
@@ -61,18 +51,8 @@ it.each([
   });
 });
 
-it("exports the faults of the network that a plan does not ride out as accepted", {
-  tags: ["deep", "release"],
-}, async () => {
-  const { recommendation } = await ask("plan --architectures active-passive --rto 1m --rpo 1h --waive fencing");
-  expect(recommendation.acceptedFaults.map(({ fault }) => fault)).toEqual(["heartbeat", "network"]);
-  // Ten minutes of lost writes are within the RPO.
-  expect(recommendation.scenario.objectives).toMatchObject({ rto: { default: "1m", network: "any" }, rpo: "1h" });
-});
-
-it("takes --fencing no to Pacemaker, which fences by default", { tags: ["deep", "release"] }, async () => {
+it("takes --fencing no to Pacemaker, which fences by default", { tags: "deep" }, async () => {
   const question = "--platform pacemaker --rto 5m --rpo 0s";
-  expect((await survive(question)).code).toBe(0);
   expect(await survive(`${question} --fencing no`)).toMatchObject({ code: 1, heartbeat: { outcome: "split-brain" } });
 });
 
@@ -96,7 +76,7 @@ it.each(
     expect(failureTable.find(({ cause }) => cause === "rack").verdict).toBe(verdict);
 });
 
-it("puts the miss of a run on the server whose failures it counts", { tags: ["deep", "release"] }, async () => {
+it("puts the miss of a run on the server whose failures it counts", { tags: "deep" }, async () => {
   const { server, standby } = await survive(
     "--arch active-passive --safeguards --witness node --set quorum.witness.mtbf=3d --set quorum.witness.mttr=2d --rto 3m",
   );

@@ -6,8 +6,12 @@ export async function ask(command: string, ...more: string[]) {
   return { ...JSON.parse(stdout), code };
 }
 
+/** The tables by their flags. Each takes thousands of trials, and several tests read the same one. */
+const tables = new Map<string, Awaited<ReturnType<typeof ask>>>();
+
 /** Returns the result of `--fault all`, with the first row of each kind of fault under its name. */
 export async function survive(flags: string) {
-  const result = await ask(`drill --fault all ${flags}`);
+  const result = tables.get(flags) ?? (await ask(`drill --fault all ${flags}`));
+  tables.set(flags, result);
   return { ...result, ...Object.fromEntries(result.failureTable.toReversed().map((row) => [row.fault, row])) };
 }

@@ -45,7 +45,7 @@ describe("hasim sweep", () => {
     expect([code, stderr]).toEqual([2, expect.stringContaining('"2 parsec" is not')]);
   });
 
-  it("refuses combinations whose models would not fit in memory", { tags: "deep" }, async () => {
+  it("refuses combinations whose models would not fit in memory", async () => {
     const { code, stderr } = await runHasim(["sweep", "--arch", "n+1", "--vary", "nodes=2..6000"]);
     expect([code, stderr]).toEqual([2, expect.stringMatching(/--vary: these 5,999 combinations .* fit in memory/)]);
   });

@@ -141,7 +141,7 @@ describe("warnings of split-brain risks", () => {
     [3, "quorum: {stop: immediate}", []],
     [5, "quorum: {policy: votequorum, lastManStanding: true}", ["last-man-not-alone"]],
     [5, "quorum: {policy: votequorum, lastManStanding: true, waitForAll: true}\nfencing: {}", []],
-  ])("%i nodes, %s: %j", { tags: "release" }, (nodes, quorum, codes) => {
+  ])("%i nodes, %s: %j", (nodes, quorum, codes) => {
     expect(listQuorumWarnings(nodes, quorum)).toEqual([...codes, "assumed-clients"]);
   });
 });

@@ -1,10 +1,12 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import type { Estimate, RunResult } from "../../../src/results/runResult.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { simulateChaosExperiment } from "../../../src/study/drill/simulateExperiment.js";
 import { traceOutage } from "../../../src/study/drill/traceTrialOrOutage.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems, parseValidScenario } from "../../scenario/fixtures.js";
 
@@ -141,16 +143,18 @@ crews: 1`;
   const places = (kind: string) =>
     `sites: [{name: east, kind: ${kind}, nodes: 2, mtbf: {exponential: 2000h}, mttr: {exponential: 30h}}, {name: west, kind: ${kind}, nodes: 2}]`;
 
-  it.each([
-    ["active-active", "nodes: 4\nservice: {demand: 400/s, capacityPerNode: 100/s, minimum: 80%}"],
-    ["active-active", "nodes: 3\nservice: {demand: 300/s, capacityPerNode: 100/s}\nsurvivorsFailWhileDown: false"],
-    [
-      "orchestrated",
-      "nodes: 3\npods: {count: 4, perNode: 2, are: replicas}\nservice: {demand: 400/s, capacityPerNode: 200/s}",
-    ],
-    ["multi-site", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
-    ["hot-standby", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
-  ])("%s, %s", { tags: "release" }, (architecture, service) => {
+  it.each(
+    sampleCases(5, [
+      ["active-active", "nodes: 4\nservice: {demand: 400/s, capacityPerNode: 100/s, minimum: 80%}"],
+      ["active-active", "nodes: 3\nservice: {demand: 300/s, capacityPerNode: 100/s}\nsurvivorsFailWhileDown: false"],
+      [
+        "orchestrated",
+        "nodes: 3\npods: {count: 4, perNode: 2, are: replicas}\nservice: {demand: 400/s, capacityPerNode: 200/s}",
+      ],
+      ["multi-site", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
+      ["hot-standby", `nodes: 4\nservice: {demand: 200/s, capacityPerNode: 100/s}\n${places("region")}`],
+    ]),
+  )("%s, %s", (architecture, service) => {
     const text = `architecture: ${architecture}\n${service}\n${distributions}`;
     const [solved, simulated] = (["exact", "crude"] as const).map((method) => evaluate(text, { method })) as [
       RunResult,

@@ -1,7 +1,9 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 
@@ -30,11 +32,13 @@ describe("a stream with a backlog", () => {
   const fraud = (demand: number, repair: string, more = "{}") =>
     server("50d", repair, `service: {demand: ${demand}/s, capacityPerNode: 1000/s}\nstream: ${more}`);
 
-  it.each([
-    [600, 15],
-    [500, 10],
-    [900, 90],
-  ])("at %d of 1000 a second catches up %d min after an outage of 10 min: d·ρ/(1 − ρ)", (demand, minutes) => {
+  it.each(
+    sampleCases(3, [
+      [600, 15],
+      [500, 10],
+      [900, 90],
+    ]),
+  )("at %d of 1000 a second catches up %d min after an outage of 10 min: d·ρ/(1 − ρ)", (demand, minutes) => {
     const { figures } = evaluate(fraud(demand, "{constant: 10min}"));
     expect(figures.caughtUpAfterP95!.mean! / MIN).toBeCloseTo(minutes, 1);
     expect(figures.caughtUpAfter!.mean! / MIN / minutes).toBeGreaterThan(0.999);
@@ -178,7 +182,7 @@ requests: {takes: 10ms${more}}`;
       expect(together![name]!.mean).toBeCloseTo(alone![name]!.mean!, 12);
   });
 
-  it("exceed the latency limit while too few nodes work", { tags: "release" }, () => {
+  it("exceed the latency limit while too few nodes work", () => {
     // Four nodes meet 60 ms (52 ms) and three do not (86 ms). All four work (10/11)⁴ of the time.
     expectCovers(evaluate(pool(", p99: 60ms"), { replications: 100 }), "timeAboveLatency", 1 - (10 / 11) ** 4);
   });
@@ -199,9 +203,7 @@ requests: {takes: 10ms, p99: 100ms}`;
   const inRepair = 4 / 105;
   const slow = 1 - (up ** 4 + 4 * up ** 3 * inRepair);
 
-  it("are a quarter of all and miss the latency limit, in both the exact solution and the simulation", {
-    tags: "deep",
-  }, () => {
+  it("are a quarter of all and miss the latency limit, in both the exact solution and the simulation", () => {
     expect(evaluate(pool, { method: "exact" }).figures.timeAboveLatency!.mean! / slow).toBeCloseTo(1, 9);
     expectCovers(evaluate(pool, { replications: 100 }), "timeAboveLatency", slow);
   });
@@ -270,9 +272,7 @@ describe("a demand that changes over day and year", () => {
     expect(caughtUpAfter!.mean! / HOUR).toBeCloseTo(6, 6);
   });
 
-  it("builds the same backlog every day for a thousand years, only in the busy months, and is late each time", {
-    tags: "release",
-  }, () => {
+  it("builds the same backlog every day for a thousand years, only in the busy months, and is late each time", () => {
     // The noon peak again, from November on. The backlog at 14:00 is due by 15:00 and is cleared at 16:00.
     const noon = fraud(1200, "{constant: 10min}", hours(every((h) => (h >= 10 && h < 14 ? 1 : 0.5)))).replace(
       "50d",
