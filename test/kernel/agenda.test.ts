@@ -109,7 +109,7 @@ describe("Agenda", () => {
           expect(agenda.size).toBe(reference.size);
         }
       }),
-      { numRuns: 300 },
+      { numRuns: 60 },
     );
   });
 

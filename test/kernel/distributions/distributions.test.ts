@@ -154,7 +154,7 @@ const stepped = fc.oneof(
 );
 const anyDistribution = fc.oneof(smooth, stepped);
 const hazard = fc.double({ min: -12, max: 2.7, noNaN: true }).map((power) => 10 ** power);
-const RUNS = { numRuns: 300, seed: 20 };
+const RUNS = { numRuns: 300 };
 
 describe("properties of all distributions", () => {
   it("cumulativeHazard inverts inverseHazard", () => {

@@ -156,7 +156,7 @@ function relativeError(actual: number, expected: number): number {
   return actual === expected ? 0 : Math.abs(actual / expected - 1);
 }
 
-const options = { seed: 1, numRuns: 300 };
+const options = { numRuns: 300 };
 const probability = fc.double({ min: 1e-6, max: 1 - 1e-6, noNaN: true });
 const shape = fc.double({ min: 0.3, max: 500, noNaN: true });
 

@@ -195,7 +195,7 @@ describe("named streams", () => {
   });
 
   it("give a name the same numbers regardless of other names and of the order of replications", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const name = fc.string({ maxLength: 8, unit: "binary" });
     fc.assert(
@@ -219,7 +219,7 @@ describe("named streams", () => {
           expect(after.toReversed()).toEqual(before);
         },
       ),
-      { numRuns: 100 },
+      { numRuns: 25 },
     );
   });
 

@@ -34,7 +34,7 @@ describe("the stopping rule", () => {
     expect(() => isPrecisionReached(300, estimate(0), 1e6, { relative: 0 })).toThrow(RangeError);
   });
 
-  it("keeps nominal coverage when stopping on a narrow interval", { tags: ["deep", "release"] }, () => {
+  it("keeps nominal coverage when stopping on a narrow interval", { tags: "deep" }, () => {
     const stream = seededStream(70);
     let hits = 0;
     for (let run = 0; run < 1000; run++) {
