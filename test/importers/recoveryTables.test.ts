@@ -90,7 +90,7 @@ it.each([
   ["Cluster=prod and Name=dns*,dc*", ["dc1", "dns1"]],
   ["Name!=dc*,dns*", ["R&D, lab"]],
   ["Name=R&D*", ["R&D, lab"]],
-])("selects VMs by %s", { tags: "release" }, async (rule, names) => {
+])("selects VMs by %s", async (rule, names) => {
   expect(await listFirstTier(rule)).toEqual({
     names,
     warnings: [expect.objectContaining({ code: "assumed-backup-place" })],

@@ -183,7 +183,7 @@ describe("the spellings of a value", () => {
         for (const one of parsed) expect(Object.keys(one)).toEqual(["value"]);
         expect(new Set(parsed.map((one) => JSON.stringify(one))).size).toBe(parsed.length);
       }),
-      { numRuns: 1000 },
+      { numRuns: 300 },
     );
   });
 

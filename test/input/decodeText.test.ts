@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { parseTiersFile } from "../../src/index.js";
 import { createChunkDecoder, decodeText } from "../../src/input/configFiles/decodeText.js";
 import { runHasim } from "../cli/runCli.js";
 
@@ -47,14 +48,13 @@ describe.each(Object.entries(ENCODERS))("%s", (_, encode) => {
 describe("a file in Windows-1252", { tags: "deep" }, () => {
   const encode = ENCODERS["Windows-1252"]!;
 
-  it("gives the plan of UTF-8 for tiers with a dash", async () => {
-    const vms = "Name,vCPU,Memory GB,Disk GB\nerp,4,16,100\n";
-    const tiers = "Tier,Match,RTO,RPO\nBüro,Name=*,4–8 hours,24h\n";
-    const plan = (table: string | Buffer) =>
-      runHasim(["plan", "vms.csv", "--tiers", "tiers.csv"], { "vms.csv": vms, "tiers.csv": table });
-    const expected = await plan(tiers);
-    expect(expected.stdout).toContain("Büro");
-    expect(await plan(encode(tiers))).toEqual(expected);
+  it("gives the tiers of UTF-8 for a table with a dash", async () => {
+    const text = "Tier,Match,RTO,RPO\nBüro,Name=*,4–8 hours,24h\n";
+    const [expected, actual] = await Promise.all(
+      [Buffer.from(text), encode(text)].map((bytes) => parseTiersFile({ name: "tiers.csv", bytes })),
+    );
+    expect(expected.tiers).toMatchObject([{ name: "Büro", rto: expect.any(Number) }]);
+    expect(actual.tiers).toEqual(expected.tiers);
   });
 
   it("keeps the title of a scenario", async () => {

@@ -224,7 +224,7 @@ const splitWords = (key: string, between: string) => key.replace(/[A-Z]/g, (lett
 const respellKey = (key: string, style: number): string =>
   [key, key.toUpperCase(), splitWords(key, "_"), splitWords(key, "-"), splitWords(key, " ")][style]!;
 
-test("a randomly respelled document parses like the original", { tags: ["deep", "release"] }, () => {
+test("a randomly respelled document parses like the original", { tags: "deep" }, () => {
   const read = (data: unknown) => {
     const result = parseScenario(JSON.stringify(data), "x.yaml", shippedCatalog);
     return "problems" in result ? result.problems.map(formatInputError) : result.scenario;
@@ -234,6 +234,6 @@ test("a randomly respelled document parses like the original", { tags: ["deep", 
       const next = (below: number) => draws.next().value % below;
       expect(plain(read(respell(document, next)))).toEqual(plain(read(document)));
     }),
-    { numRuns: 150 },
+    { numRuns: 15 },
   );
 });

@@ -112,7 +112,7 @@ const typed = fc
     return { text, read, meanings: listMeanings(number.replace(/[\u00a0\u202f]/g, " ")).map((one) => one * factor) };
   });
 
-const SEEDED = { seed: 20_260_101, numRuns: 4000 };
+const RUNS = 4000;
 
 test("an accepted value is a valid meaning of the text, and an ambiguous text lists valid meanings", () => {
   let accepted = 0;
@@ -130,9 +130,9 @@ test("an accepted value is a valid meaning of the text, and an ambiguous text li
       const isTooMuch = read === parseFraction || read === parseYearlyGrowth;
       expect(named.length > 1 || isTooMuch, `${text}: ${result.message}`).toBe(true);
     }),
-    SEEDED,
+    { numRuns: RUNS },
   );
-  expect(accepted).toBeGreaterThan(SEEDED.numRuns / 2);
+  expect(accepted).toBeGreaterThan(RUNS / 2);
 });
 
 /** Drops, doubles or transposes a letter. */
@@ -157,7 +157,7 @@ test("a suggestion for a typo parses to the intended value", () => {
       const { suggestion } = misspelt;
       expect(isOneOf(toNumber(read(suggestion)), meanings), `${addTypo(text, at, kind)} → ${suggestion}`).toBe(true);
     }),
-    SEEDED,
+    { numRuns: RUNS },
   );
   expect(suggested).toBeGreaterThan(100);
 });

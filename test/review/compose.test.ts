@@ -52,7 +52,7 @@ describe("Compose and stack files", () => {
     expect(codes).toEqual(["one-host"]);
   });
 
-  it("quantifies a missing restart policy: 4 crashes a year of 90 min each", { tags: "release" }, () => {
+  it("quantifies a missing restart policy: 4 crashes a year of 90 min each", () => {
     const { now, mended: fixed } = importChecked(override("a: {image: x}"))
       .reviewed()
       .findings.find(({ code }) => code === "no-restart")!.effect!;

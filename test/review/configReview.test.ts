@@ -11,34 +11,12 @@ const files = { "patroni.yml": readExampleFile("patroni.yml"), "s.yaml": "archit
 const check = async (...args: string[]) => (await runHasim(["check", ...args], files)).stdout;
 
 describe("the output of check", () => {
-  it("opens with the downtime, then the findings and, with --details, the estimates and their limits", {
-    tags: "release",
-  }, async () => {
-    const text = await check("patroni.yml", "--rto", "30s", "--details");
-    expect(text.split("\n").slice(0, 2)).toEqual([
-      expect.stringMatching(/^Expected downtime of orders: \d+m\/year \(cluster scope\)\.$/),
-      "Found 2 errors and 1 warning in patroni.yml.",
-    ]);
-    expect(text).toMatch(/^ERROR {2}Failover is slower than your RTO +failover-exceeds-rto\n {2}patroni.yml:11\n/m);
-    expect(text).toContain("Fix     ttl: 25 → 20, loop_wait: 10 → 1, retry_timeout: 10 → 9");
-    expect(text).toMatch(/Effect {2}mean failover time \d+s → \d+s\n.*\nEstimates\n.*\nAssumed\n.*\nNot modeled\n/s);
-    expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
-  });
-
-  it("explains every error by default, and names or counts the rest", { tags: "release" }, async () => {
-    const text = await check("patroni.yml", "--rto", "30s");
-    expect(text.match(/^ERROR .*\n {2}patroni.yml:\d+\n/gm)).toHaveLength(2);
-    expect(text.replace(/\s+/g, " ")).toContain(
-      "setting-rewritten Not shown: the fix for this, 2 assumptions, 1 item that hasim does not model. To see them: --details",
-    );
-  });
-
   it("counts the valid scenarios", async () => {
     expect(await check("s.yaml")).toMatch(/^s.yaml is valid/);
     expect(await check("s.yaml", "missing.yaml")).toMatch(/^1 of 2 files is valid/);
   });
 
-  it("writes Markdown with settings as code, and with the input errors", { tags: "release" }, async () => {
+  it("writes Markdown with settings as code, and with the input errors", async () => {
     const text = await check("patroni.yml", "missing.yaml", "--format", "markdown", "--details");
     expect(text).toMatch(/^### Found 1 input error.\n\n- missing.yaml/);
     expect(text).toContain("#### ERROR: Even number of voters\n\n`patroni.yml:7` · `even-voters`");

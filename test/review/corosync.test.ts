@@ -59,17 +59,13 @@ describe("corosync.conf", () => {
     expect(importChecked(text).codes).toEqual(codes);
   });
 
-  it("a quorum device on one of two nodes avoids half of the quorum outages", { tags: "release" }, () => {
+  it("a quorum device on one of two nodes avoids half of the quorum outages", () => {
     const [none, shared] = [ring(2), ring(2, device("n1"))].map(
       (text) => importChecked(text).reviewed().findings[0].effect,
     );
     expect(shared.now.mean / none.now.mean).toBeGreaterThan(0.35);
     expect(shared.now.mean / none.now.mean).toBeLessThan(0.65);
     expect(shared.mended.mean).toBeLessThan(shared.now.mean / 5);
-  });
-
-  it("shortens the token until 2.2 times its value meets the RTO", { tags: "release" }, () => {
-    expect(importChecked(file).reviewed(5).findings[0].change).toBe("token: 5000 → 2000");
   });
 
   it.each([

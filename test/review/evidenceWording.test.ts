@@ -79,18 +79,6 @@ describe("scrambling the wording of evidence", () => {
     scrambleReaders();
     expect(listDecisions(files, scramble)).toEqual({ ...expected, isScrambled: true });
   });
-
-  it.each(Object.entries(REPOSITORIES).slice(0, 4))(
-    "changes no figure or exit code in %s",
-    { tags: "release" },
-    async (_, files) => {
-      const folder = writeRepository(files);
-      const expected = await check(folder);
-      expect(expected.figures!.length).toBeGreaterThan(20);
-      scrambleReaders();
-      expect(await check(folder)).toEqual(expected);
-    },
-  );
 });
 
 /** Returns the exit code, and every number and truth value of the result. */

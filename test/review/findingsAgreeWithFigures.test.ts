@@ -145,7 +145,7 @@ const listCases = (rules: Readonly<Record<string, readonly string[]>>) =>
   Object.entries(rules).flatMap(([code, files]) => files.map((file, i) => [code, i + 1, file] as const));
 
 describe("a finding agrees with the downtime and the drill", () => {
-  it.each(sampleCases(3, listCases(NEVER_WORKS)))("%s means down all year (%i)", (code, _, file) => {
+  it.each(sampleCases(5, listCases(NEVER_WORKS)))("%s means down all year (%i)", (code, _, file) => {
     const { downtime, effect, endToEnd, drilled } = review(code, file);
     expect(downtime.mean).toBe(YEAR);
     expect(effect!.now.mean).toBe(YEAR);
@@ -154,7 +154,7 @@ describe("a finding agrees with the downtime and the drill", () => {
     if (drilled) expect(drilled.notRecovered).toBe(20);
   });
 
-  it.each(sampleCases(2, listCases(SINGLE_POINTS)))("%s means that a lost node is waited for (%i)", (code, _, file) => {
+  it.each(sampleCases(7, listCases(SINGLE_POINTS)))("%s means that a lost node is waited for (%i)", (code, _, file) => {
     const { downtime, effect, drilled } = review(code, file);
     // With the default failure rates, failovers alone cost a few minutes a year.
     expect(downtime.mean).toBeGreaterThan(10 * MINUTE);
@@ -162,9 +162,8 @@ describe("a finding agrees with the downtime and the drill", () => {
     if (drilled) expect(drilled.notRecovered).toBe(20);
   });
 
-  it.each(Object.entries(MANUAL_FAILOVERS))(
+  it.each(sampleCases(4, Object.entries(MANUAL_FAILOVERS)))(
     "%s means that an operator is waited for",
-    { tags: "release" },
     (code, [broken, corrected]) => {
       const { downtime, drilled } = review(code, broken);
       expect(downtime.low).toBeGreaterThan(reviewer.review(importSystem(corrected)).services[0]!.downtimePerYear!.high);

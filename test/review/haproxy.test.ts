@@ -91,7 +91,7 @@ describe("haproxy.cfg", () => {
     expect(importChecked(text).codes.filter((one) => one !== "single-balancer")).toEqual([code]);
   });
 
-  it("two unchecked servers have twice the downtime of one node", { tags: "release" }, () => {
+  it("two unchecked servers have twice the downtime of one node", () => {
     const { findings, services } = importChecked(web("", "")).reviewed();
     expect(findings[0].effect.now.mean / services[0].downtimePerYear.mean).toBeCloseTo(2, 0);
     expect(findings[0].effect.mended.mean).toBeLessThan(services[0].downtimePerYear.mean / 10);

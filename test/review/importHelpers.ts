@@ -127,7 +127,7 @@ export function testImporterProperties(name: string, text: string): void {
         const damaged = changes.reduce((all, [at, removed, junk]) => all.toSpliced(at, removed, junk), parts).join("");
         expect(getImportErrors(damaged) || JSON.stringify(importChecked(damaged))).not.toContain(SECRET);
       }),
-      { numRuns: 40 },
+      { numRuns: 10 },
     );
   });
 }

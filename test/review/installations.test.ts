@@ -8,7 +8,7 @@ import { type ImportedRepository, importRepository } from "../../src/review/repo
 import { listProjectFormats } from "../../src/review/repository/projectFormats.js";
 import { overrideNodeCount } from "../../src/review/repository/serviceOverrides.js";
 import { reviewImportedSystem } from "../../src/review/study/reviewSystem.js";
-import { describeGraph, writeApp, writeEnv, writeIngress } from "./graphHelpers.js";
+import { describeGraph, writeApp, writeIngress } from "./graphHelpers.js";
 import { createRepositoryFiles, type TestFiles } from "./kustomizeHelpers.js";
 
 const formats = listProjectFormats({ hclParser: await loadHclParser() });
@@ -146,24 +146,6 @@ describe("the text of check", () => {
     const review = reviewImportedSystem(read(files), loadPresetCatalog());
     return renderDocument(buildConfigReviewSections(review, undefined, style, true), style);
   }
-  const listTreeNames = (text: string): string[] =>
-    [...text.matchAll(/^ {2}(\S.*?| +[└├].*?) {2,}[<\d][\dhms ]* {2}\S+:\d+ \(/gm)].map(([, name]) => name!);
-
-  it("draws an ingress controller in front of the application, and names the services in a title", () => {
-    const web = writeApp("web", { container: writeEnv({ API_URL: "http://api" }) });
-    const text = check({
-      "all.yaml": web + writeApp("api") + writeApp("traefik", { image: "traefik" }) + writeIngress("web"),
-    });
-    expect(listTreeNames(text)).toEqual(["traefik", "└─ web", "   └─ api"]);
-    expect(text).toMatch(/WARNING {2}\w+ and 2 others have no redundancy/);
-  });
-
-  it("draws the Docker host once, at the top level", { tags: ["deep", "release"] }, () => {
-    const text = check({
-      "compose.yaml": "services: {web: {image: web, ports: ['80:80'], depends_on: [db]}, db: {image: postgres}}",
-    });
-    expect(listTreeNames(text)).toEqual(["web", "└─ db", "Docker host"]);
-  });
 
   it("does not call data stores entry points", () => {
     const text = check({ "main.tf": CLOUD_ROOT });

@@ -135,14 +135,6 @@ describe("data stores in Kubernetes workloads", () => {
     ]);
   });
 
-  it("gives Redis with Sentinel the failover time of its down-after-milliseconds", { tags: "release" }, () => {
-    const [service] = importObjects(statefulSet("cache", 3, "redis:7", "bitnami/redis-sentinel")).reviewed().services;
-    // The default is 30 s, and the election takes a few more.
-    expect(service!.failover!.mean).toBeGreaterThan(29);
-    expect(service!.failover!.mean).toBeLessThan(40);
-    expect(service!.downtimePerYear!.mean).toBeGreaterThan(30);
-  });
-
   testWithRealSample("kubernetes/bank-nine-services/accounts-db.yaml", ({ text }) => {
     expect(resolve(text).workloads[0]!.store!.engine).toBe("postgres");
     expect(importChecked(text).codes).toEqual(expect.arrayContaining(["single-replica", "data-not-kept"]));

@@ -95,9 +95,8 @@ describe("Patroni's DCS", () => {
 
   it.each([
     [`etcd3: ${THREE}`, "etcd", 3, []],
-    [`zookeeper: ${THREE}`, "ZooKeeper", 3, []],
     ["etcd: {host: 127.0.0.1:4001}", "etcd", 1, ["etcd"]],
-  ])("counts in a review as the members that `%s` lists", { tags: "release" }, (section, name, nodes, singlePoints) => {
+  ])("counts in a review as the members that `%s` lists", (section, name, nodes, singlePoints) => {
     const imported = importChecked(onStore(section));
     const { services, endToEnd } = imported.reviewed();
     expect(services[1]).toMatchObject({ name, values: { nodes } });
@@ -116,7 +115,7 @@ describe("Patroni's DCS", () => {
     expect(services[1]).toMatchObject({ assumed: [], values: { "platform.settings.election": "5s" } });
   });
 
-  it("is unknown behind a local Consul agent", { tags: "release" }, () => {
+  it("is unknown behind a local Consul agent", () => {
     const { endToEnd } = importChecked(onStore("consul: {host: 127.0.0.1:8500}")).reviewed();
     expect(endToEnd!.unmodeled).toMatchObject([{ name: "Consul" }]);
   });

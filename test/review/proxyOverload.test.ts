@@ -1,10 +1,12 @@
 // @module-tag deep
+
 import { expect, it } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { createImportedTextFile } from "../../src/input/configFiles/configFileText.js";
 import { type ImportedSystem, importSystemFromFiles } from "../../src/review/repository/importSystem.js";
 import { checkOverload } from "../../src/review/study/checkOverload.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 import { importChecked } from "./importHelpers.js";
 
 const haproxy = (lines = "", server = "") => `defaults
@@ -68,7 +70,7 @@ function check(file: string, demand: number, clients: object = { timeout: 4, ret
   return checkOverload(backend, backend.requestHandling!, load);
 }
 
-it("finds a collapse, and settings with which only the excess load fails", { tags: "release" }, () => {
+it("finds a collapse, and settings with which only the excess load fails", () => {
   const { code, change } = check(haproxy(), 24);
   expect(code).toBe("overload-collapse");
   const [maxconn, timeout] = [...change.matchAll(/`(.*?)`/g)].map(([, setting]) => setting);
@@ -78,9 +80,8 @@ it("finds a collapse, and settings with which only the excess load fails", { tag
   expect(Math.abs(Number(/([\d.]+)% of requests fail/.exec(fixed.text)![1]) - 100 / 6)).toBeLessThan(2);
 });
 
-it.each([24, 33])(
+it.each(sampleCases(2, [24, 33]))(
   "advises as many servers as capacity does for %i requests a second",
-  { tags: "release" },
   async (demand) => {
     const scenario = `architecture: active-active
 nodes: 6
@@ -128,7 +129,7 @@ it("fails the share of a lost host if clients leave before nginx gives up connec
   expect(change).toMatch(/^Set `proxy_connect_timeout 2s` \(0/);
 });
 
-it("fails the check of an overloaded backend", { tags: "release" }, async () => {
+it("fails the check of an overloaded backend", async () => {
   const args = ["check", "nginx.conf", "--demand", "3/s", "--capacity-per-node", "1/s"];
   const { code, stdout } = await runHasim(args, { "nginx.conf": nginx() });
   expect([code, stdout]).toEqual([1, expect.stringContaining("max_conns=")]);

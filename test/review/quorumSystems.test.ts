@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import {
   getImportErrors,
@@ -114,9 +113,7 @@ describe("config files of quorum-based systems", () => {
     expect(getImportErrors(text)).toMatch(cause);
   });
 
-  it("two sentinels never replace a master that is cut off with one of them, but three do", {
-    tags: "release",
-  }, () => {
+  it("two sentinels never replace a master that is cut off with one of them, but three do", () => {
     const [{ effect }] = importChecked(sentinel).reviewed().findings;
     expect(Number.isFinite(effect.now.mean)).toBe(false);
     expect(effect.mended.mean).toBeGreaterThan(5);

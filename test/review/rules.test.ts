@@ -108,7 +108,7 @@ describe("scrambling the wording of findings, fixes, summaries, omissions and re
     operators: { "operators.yaml": readExampleFile("operators.yml") },
   };
 
-  it.each(sampleCases(3, Object.entries(cases)))("changes no decision about %s", async (_, files) => {
+  it.each(sampleCases(10, Object.entries(cases)))("changes no decision about %s", async (_, files) => {
     const expected = listDecisions(await importFiles(files), (data) => data);
     scrambleReaders();
     expect(listDecisions(await importFiles(files), scramble)).toEqual(expected);

@@ -53,7 +53,7 @@ describe("Terraform's plans and states", () => {
     });
   });
 
-  it("shortens the health check to the RTO: 3 × 15 s + 5 s", { tags: "release" }, () => {
+  it("shortens the health check to the RTO: 3 × 15 s + 5 s", () => {
     expect(
       importChecked(file)
         .reviewed(60)

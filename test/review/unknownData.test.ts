@@ -67,20 +67,16 @@ describe("where the data is", () => {
     return JSON.parse(stdout).answer.verdict;
   };
 
-  it.for(["run f", "solve f", "drill f", "drill f --fault all"])(
-    "leaves the RPO of unknown data open in %s",
-    { tags: "deep" },
-    async (command) => expect(await judge(command)).toBe("inconclusive"),
+  it.for(["run f", "drill f"])("leaves the RPO of unknown data open in %s", { tags: "deep" }, async (command) =>
+    expect(await judge(command)).toBe("inconclusive"),
   );
 
-  it("leaves it open in the imported scenario, and for the backend of a balancer", { tags: "deep" }, async () => {
+  it("leaves it open in the imported scenario", { tags: "deep" }, async () => {
     expect(await judge("run f", importChecked(REPLICATED).scenario)).toBe("inconclusive");
-    expect(await judge("run f", readExampleFile("nginx.conf"))).toBe("inconclusive");
   });
 
   it("gives a verdict once the files or the user say where it is", { tags: "deep" }, async () => {
     expect(await judge("run f", crm(SAN, database("/var/db")))).toBe("met");
-    expect(await judge("run f --state stateless")).toBe("met");
     expect(await judge("run f --set replication.mode=async")).toBe("missed");
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { withCustomRepairContracts } from "../../src/scenario/prices/customRepairContracts.js";
-import { cachedPlan } from "../planner/planHelpers.js";
+import { chooseCandidate } from "../planner/planHelpers.js";
 import { shippedCatalog } from "./fixtures.js";
 
 const read = (text) => parseScenario(text, "s.yaml", shippedCatalog);
@@ -44,9 +44,9 @@ describe("a custom repair contract", () => {
     ]);
   });
 
-  it("is recommended by a plan if it is the cheapest that meets the requirements", { tags: "release" }, () => {
-    const plan = cachedPlan(
-      "repairContracts: {gold: {like: four-hour, price: $100/y}}\nneeds: {objectives: {availability: 99.99%}}",
+  it("is recommended by a plan if it is the cheapest that meets the requirements", () => {
+    const plan = chooseCandidate(
+      "repairContracts: {gold: {like: four-hour, price: $100/y}}\nneeds: {objectives: {availability: 99.99%}, constraints: {architectures: [single, active-passive]}}",
     );
     expect(plan.recommendation.candidate).toMatchObject({ architecture: "single", repairContract: "gold" });
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
-import { simulate, solve } from "../../src/index.js";
+import { solve } from "../../src/index.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
 import { renameOlderScenarioKeys } from "../../src/jobs/migration/renameOlderScenarioKeys.js";
 import { parsePlanRequest } from "../../src/planner/request/planRequest.js";
@@ -43,11 +43,6 @@ const toOlderKeys = (text: string): string =>
     .replaceAll("mtbf:", "life:");
 
 describe("mtbf, mttr, failover and distribution", () => {
-  test("give the same result as their older names", () => {
-    const options = { method: "crude", replications: 20 } as const;
-    expect(simulate(WITH_CURRENT_KEYS, {}, options)).toEqual(simulate(toOlderKeys(WITH_CURRENT_KEYS), {}, options));
-  });
-
   test.each([
     ["failover: 77s"],
     ["failover: {shifted: {by: 5s, distribution: 7s}}"],
@@ -98,9 +93,7 @@ needs: {upgrades: [{name: x, fallback: {for: repair, to: life, ${failover}: 5min
     );
   });
 
-  test("are accepted by the published JSON Schema, which still requires one of the two names", {
-    tags: ["deep", "release"],
-  }, () => {
+  test("are accepted by the published JSON Schema, which still requires one of the two names", { tags: "deep" }, () => {
     const validate = compileJsonSchema(buildScenarioJsonSchema());
     expect(validate(parse(WITH_CURRENT_KEYS))).toBe(true);
     expect(validate(parse(toOlderKeys(WITH_CURRENT_KEYS)))).toBe(true);

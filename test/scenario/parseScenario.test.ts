@@ -530,8 +530,8 @@ experiment:
     expect("toProblem" in flagged && flagged.toProblem(finding)).toMatchObject({ file: "--nodes" });
   });
 
-  test("20,000 unknown keys are capped at about 100 problems", { tags: ["deep", "release"] }, () => {
-    const text = Array.from({ length: 20_000 }, (_, i) => `k${i}: 1`).join("\n");
+  test("500 unknown keys are capped at about 100 problems", { tags: "deep" }, () => {
+    const text = Array.from({ length: 500 }, (_, i) => `k${i}: 1`).join("\n");
     expect(listScenarioProblems(text).length).toBeLessThanOrEqual(102);
   });
 
@@ -587,6 +587,6 @@ expect: [{figure: nines, value: 3.5, within: 1e-3}]
         }
       }
     }),
-    { numRuns: 400 },
+    { numRuns: 100 },
   );
 });

@@ -43,16 +43,20 @@ describe.each(platforms)("the platform %s", (platform) => {
     expect(expandPresetPlaceholders(texts, loadPresetCatalog())).not.toMatch(/\{(default|platforms)/);
   });
 
-  it("accepts each of its faults, with defaults explicit or omitted", { tags: "release" }, () => {
-    for (const fault of platformWithDefaults.faults) {
-      const request = { platform, fault };
-      const bare = parseValidScenario(JSON.stringify({ drill: request })).drill;
-      expect(bare).toMatchObject({ ...request, trials: 1000, settings: platformWithDefaults.defaults, alone: true });
-      const full = parseValidScenario(
-        JSON.stringify({ drill: { ...request, settings: buildSettingsBlock(platform) } }),
-      ).drill;
-      expect(full?.settings).toEqual(platformWithDefaults.defaults);
-    }
+  it("accepts each of its faults, with defaults explicit or omitted", () => {
+    const { faults, defaults } = platformWithDefaults;
+    const parseDrill = (drill: object) => parseValidScenario(JSON.stringify({ drill })).drill;
+    for (const fault of faults)
+      expect(parseDrill({ platform, fault })).toMatchObject({
+        platform,
+        fault,
+        trials: 1000,
+        settings: defaults,
+        alone: true,
+      });
+    expect(parseDrill({ platform, fault: faults[0], settings: buildSettingsBlock(platform) })?.settings).toEqual(
+      defaults,
+    );
   });
 });
 

@@ -66,6 +66,15 @@ describe("safeguards: true", () => {
     expect(after.spec.backup.isKept).toBe(true);
   });
 
+  it.each([
+    { architecture: "multi-site" },
+    { architecture: "active-active", storage: "san" },
+    { platform: "cassandra" },
+    { architecture: "quorum", platform: "keepalived", state: "stateful" },
+  ])("cannot make %j safe", (document) => {
+    expect(findSplitBrainRisk(protect(document))).toMatchObject({ isPreventable: false });
+  });
+
   it("gives each design what a plan gives it", () => {
     const { candidates } = listExportedCandidates("needs: {services: [{count: 3}]}\nscope: cluster");
     const plain = candidates.filter(({ settings }) => settings === null);
@@ -147,7 +156,7 @@ describe("the command", { tags: "deep" }, () => {
   const LINE = /split brain( is possible[^.]*\. To prevent it, use | \()--safeguards/gi;
 
   it.each(
-    sampleCases(4, [
+    sampleCases(7, [
       "run --arch n+1 --nodes 6",
       "run --arch active-passive",
       "run --arch active-active --nodes 5",
@@ -161,9 +170,9 @@ describe("the command", { tags: "deep" }, () => {
     for (const flag of ["", " --safeguards"]) expect(await run(command + flag)).not.toMatch(/split brain/i);
   });
 
-  it.each(["active-passive", "active-active --nodes 4", "n+1 --nodes 6"])(
+  it.each(sampleCases(3, ["active-passive", "active-active --nodes 4", "n+1 --nodes 6"]))(
     "simulated partitions split %s only without safeguards",
-    { tags: "release" },
+    { tags: "deep" },
     async (design) => {
       const countSplits = async (flags) =>
         JSON.parse(await run(`run --arch ${design} --partitions 12/y,20m --precision 25% --json${flags}`)).splitBrain
@@ -172,15 +181,6 @@ describe("the command", { tags: "deep" }, () => {
       expect((await countSplits(" --safeguards")) ?? 0).toBe(0);
     },
   );
-
-  it.each([
-    "--arch multi-site",
-    "--arch active-active --storage san",
-    "--platform cassandra",
-    "--arch quorum --platform keepalived --state stateful",
-  ])("says that %s cannot be made safe", { tags: "release" }, async (design) => {
-    expect(await run(`run ${design} --safeguards`)).toContain("--safeguards cannot make this design safe");
-  });
 
   it("takes the flag before a file, and lets it turn the key off", async () => {
     const files = { "a.yaml": "architecture: n+1", "b.yaml": "architecture: n+1\nsafeguards: true" };

@@ -43,7 +43,7 @@ it.each([
   ["vmware.mtbf", "2y", ["stack", "pools", "vmware", "node", "failures", "hardware", "mtbf"], "2y"],
   ["b.mtbf", "3y", ["stack", "sites", 0, "inside", 1, "mtbf"], "3y"],
   ["detection", "4s", ["detection"], "4s"],
-])("%s=%s sets %j", { tags: "release" }, (path, text, field, value) => {
+])("%s=%s sets %j", (path, text, field, value) => {
   expect(getValueAtPath(apply({ [path]: text }).data, field)).toEqual(value);
   expect(check(STACK, { [path]: text })).toEqual([]);
 });

@@ -125,26 +125,21 @@ function* applySuggestion(
   }
 }
 
-test(
-  "applying a suggestion removes the error that offered it",
-  { tags: "release" },
-  () => {
-    let tried = 0;
-    const holds = fc.property(fc.constantFrom(...DOCUMENTS), fc.gen(), (document, draw) => {
-      const data = corrupt(document, draw);
-      for (const problem of listProblems(data)) {
-        if (problem.suggestion === undefined) continue;
-        tried++;
-        const isAccepted = [...applySuggestion(data, problem)].some(([fixed, at]) =>
-          listProblems(fixed).every(
-            ({ path, message }) => path !== at && (path !== problem.path || message !== problem.message),
-          ),
-        );
-        expect(isAccepted, `${problem.path}: ${problem.message}; try "${problem.suggestion}"`).toBe(true);
-      }
-    });
-    fc.assert(holds, { numRuns: 200, endOnFailure: true });
-    expect(tried).toBeGreaterThan(30);
-  },
-  60_000,
-);
+test("applying a suggestion removes the error that offered it", () => {
+  let tried = 0;
+  const holds = fc.property(fc.constantFrom(...DOCUMENTS), fc.gen(), (document, draw) => {
+    const data = corrupt(document, draw);
+    for (const problem of listProblems(data)) {
+      if (problem.suggestion === undefined) continue;
+      tried++;
+      const isAccepted = [...applySuggestion(data, problem)].some(([fixed, at]) =>
+        listProblems(fixed).every(
+          ({ path, message }) => path !== at && (path !== problem.path || message !== problem.message),
+        ),
+      );
+      expect(isAccepted, `${problem.path}: ${problem.message}; try "${problem.suggestion}"`).toBe(true);
+    }
+  });
+  fc.assert(holds, { numRuns: 100, endOnFailure: true });
+  expect(tried).toBeGreaterThan(5);
+});

@@ -63,7 +63,7 @@ it("leaves the services of a stack alone, and reports the requirement as not che
   expect(code).toBe(1);
 });
 
-it("sizes a load without ransomware, and reports the requirement as not checked", async () => {
+it("sizes a load without ransomware, and reports the requirement as not checked", { tags: "deep" }, async () => {
   const question = "service: {demand: 500/s, capacityPerNode: 900/s}\nneeds: {survive: ransomware}";
   const args = "capacity a.yaml --mtbf 1y --availability 99% --environment none --json".split(" ");
   // Without a design, the requirement is one for the plan.

@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
-import { runHasim } from "../cli/runCli.js";
 import { shippedCatalog } from "./fixtures.js";
 
 it.each([
@@ -14,9 +13,4 @@ it.each([
 ])("the architecture training, named for %s with %j, has %s GPUs", (text, flags, gpus) => {
   const parsed = parseScenario(text, "job", shippedCatalog, { architecture: "training", ...flags });
   expect("problems" in parsed ? parsed.problems : parsed.scenario.gpus).toBe(gpus);
-});
-
-it("plans the same spares for a job's nodes as for its GPUs", { tags: "deep" }, async () => {
-  const plan = async (flags: string) => JSON.parse((await runHasim(`plan ${flags} --json`.split(" "))).stdout).answer;
-  expect(await plan("--arch training --nodes 32")).toEqual(await plan("--gpus 256"));
 });

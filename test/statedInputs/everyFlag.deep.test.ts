@@ -120,8 +120,4 @@ async function checkFlag({ command, flags, flag, values }) {
     expect(outcomes[0].said + outcomes[1].said).toMatch(new RegExp(name));
 }
 
-test.each(sampleCases(24, cases))("$command $flag", { tags: "release" }, checkFlag);
-
-test("a flag for a default that a site's recovery does not read gets a warning", { tags: "release" }, () =>
-  checkFlag(cases.find(({ command, flag }) => command === "plan vms.csv" && flag === "reboot-time")),
-);
+test.each(sampleCases(160, cases))("$command $flag", checkFlag);

@@ -37,7 +37,7 @@ test("every key has values to try", () => {
   expect([...SCHEMA_INPUTS, ...PLATFORM_INPUTS].filter(({ values }) => values.length < 2)).toEqual([]);
 });
 
-test.each(sampleCases(32, SCHEMA_INPUTS))("$key", { tags: "release" }, ({ key, values }) => {
+test.each(sampleCases(384, SCHEMA_INPUTS))("$key", ({ key, values }) => {
   const isForPlan = /^needs\.(?!data\.)/.test(key);
   const outcomes = listContexts(key).map((document, i) =>
     isForPlan && i === 0 ? tryInput(toPlanContext(document), key, values, "plan") : tryInput(document, key, values),
@@ -52,10 +52,9 @@ const TIMES_ON_PLATFORMS = Object.keys(PLATFORM_REGISTRY).flatMap((platform) =>
   TIMES.map((time) => ({ platform, key: `scenario.${time}`, values: ["2s", "30min"] })),
 );
 
-test.each([...sampleCases(41, TIMES_ON_PLATFORMS), ...sampleCases(74, PLATFORM_INPUTS, 5)])(
-  "$key on $platform",
-  { tags: "release" },
-  ({ platform, key, values }) => {
-    expect(listFaults(`${platform} ${key}`)).not.toContain(tryInput(createPlatformContext(platform), key, values));
-  },
-);
+test.each([
+  ...sampleCases(TIMES_ON_PLATFORMS.length, TIMES_ON_PLATFORMS),
+  ...sampleCases(PLATFORM_INPUTS.length, PLATFORM_INPUTS, 5),
+])("$key on $platform", ({ platform, key, values }) => {
+  expect(listFaults(`${platform} ${key}`)).not.toContain(tryInput(createPlatformContext(platform), key, values));
+});

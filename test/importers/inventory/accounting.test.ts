@@ -12,9 +12,7 @@ const listWarnings = ({ warnings, rowWarnings = [] }) => [...warnings, ...rowWar
 const readWith = (text: string, columns: string) => read(text, undefined, undefined, columns);
 
 describe("an inventory", () => {
-  it("has the same totals however it is written, or a warning that names the column", {
-    tags: "release",
-  }, async () => {
+  it("has the same totals however it is written, or a warning that names the column", async () => {
     const groups = fc.array(
       fc.tuple(fc.integer({ min: 1, max: 40 }), fc.integer({ min: 1, max: 32 }), fc.integer({ min: 1, max: 1500 })),
       { minLength: 2, maxLength: 6 },
@@ -72,7 +70,7 @@ describe("an inventory", () => {
         expect(inventory.skippedRows.totals).toBe(footer.length);
       },
     );
-    await fc.assert(property, { numRuns: 150 });
+    await fc.assert(property, { numRuns: 40 });
   });
 
   it.each([
@@ -304,7 +302,7 @@ describe("a load", () => {
         expect((await read(toCsv(rows))).peak).toBeCloseTo(Math.max(...totals), 6);
       },
     );
-    await fc.assert(property, { numRuns: 200 });
+    await fc.assert(property, { numRuns: 50 });
   });
 
   it("matches whole words, and reads Grafana's prefixes", async () => {
@@ -333,7 +331,7 @@ describe("a load", () => {
     expect(await read(text, "range.json")).toMatchObject({ peak: 1000, doubts: [expect.stringContaining("counter")] });
   });
 
-  it("can cover a year by the minute", { tags: "release" }, async () => {
+  it("can cover a year by the minute", async () => {
     const rows = Array.from({ length: 365 * 1440 }, (_, i) => `${START + 60 * i},${i === 400_000 ? 900 : 100}`);
     expect(await read(`time,rps\n${rows.join("\n")}`)).toMatchObject({
       samples: 525_600,

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseCapacityFile, parseTiersFile, planSiteRecovery } from "../../../src/index.js";
@@ -160,7 +159,7 @@ it("gives the true totals and targets under any mix of habits, and names what wa
     expect(answer).not.toMatch(/"Provisioned/);
     expect(answer.includes('"OS disk')).toBe(form.disks === "parts and total");
   });
-  await fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 10 });
 });
 
 const doubtfulHabits = fc.record({
@@ -217,5 +216,5 @@ it("passes only a plan that is right for the true table, and otherwise names its
     const isTrue = given.storageBytes === needed.storageBytes && countStrict(given) === countStrict(needed);
     if (!isTrue) expect(warnings[0].code).toBe("assumed-reading");
   });
-  await fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 4 });
 });

@@ -77,7 +77,7 @@ it("follows the hint that the CPUs are all vCPUs, and then names the other colum
   expect(followed).toMatchObject([{ cores: 2 }, expect.stringMatching(/^Column "Cores per CPU" .* not used/)]);
 });
 
-it("follows the hints about the column of tiers", { tags: "release" }, async () => {
+it("follows the hints about the column of tiers", async () => {
   const vms = `${VM},Disk (GB),Tier,DR Tier\na,2,8,50,1,2`;
   const tiers = "Tier,RTO\n1,4h\n2,8h";
   const first = await planTables(vms, tiers);
@@ -90,7 +90,7 @@ it("follows the hints about the column of tiers", { tags: "release" }, async () 
   expect(followed).toMatchObject({ code: 0, stdout: expect.stringMatching(/Gold +1/) });
 });
 
-it("follows the hint at a rule for the folder itself", { tags: "release" }, async () => {
+it("follows the hint at a rule for the folder itself", async () => {
   const plan = (rules) =>
     planTables(`${VM},Folder\na,2,8,/apps\nb,2,8,/apps/x`, `Tier,Match,RTO\nA,${rules},4h\nB,*,9h`);
   const [, rule] = /add the rule "(.*)"/.exec((await plan("Folder=/apps/*")).answer);

@@ -166,19 +166,19 @@ describe("a table of tiers", () => {
     expect([a.rto, b.rto, c.after]).toEqual([4 * HOUR, 8 * HOUR, [a.name, b.name]]);
   });
 
-  it.each([
-    [VMS, "System,RTO (current),RTO (target),Freshness\nShop,9d,9h,15m\nR&D,9d,2d,1h"],
-    [`${VM},Disk (GB),RTO\na,2,8,50,4h\nb,2,8,50,9h`, undefined],
-  ])("%# has the same targets and doubts on the page", { tags: "release" }, async (vms, tiers) => {
-    const { result } = (await askPage("site", {}, { "vms.csv": vms, ...(tiers && { "list.csv": tiers }) })).source;
-    const { verdict, warnings, tiers: expected } = await planTables(vms, tiers);
-    const targets = expected.map(({ name, rto, rpo }) => ({ name, rto, rpo }));
-    // Only the page is free to restore, and then says where it takes the backup to be.
-    expect(result).toMatchObject({
-      warnings: [...warnings, { code: "assumed-backup-place" }],
-      disasterRecovery: { verdict, tiers: targets },
-    });
-  });
+  it.each([[VMS, "System,RTO (current),RTO (target),Freshness\nShop,9d,9h,15m\nR&D,9d,2d,1h"]])(
+    "%# has the same targets and doubts on the page",
+    async (vms, tiers) => {
+      const { result } = (await askPage("site", {}, { "vms.csv": vms, ...(tiers && { "list.csv": tiers }) })).source;
+      const { verdict, warnings, tiers: expected } = await planTables(vms, tiers);
+      const targets = expected.map(({ name, rto, rpo }) => ({ name, rto, rpo }));
+      // Only the page is free to restore, and then says where it takes the backup to be.
+      expect(result).toMatchObject({
+        warnings: [...warnings, { code: "assumed-backup-place" }],
+        disasterRecovery: { verdict, tiers: targets },
+      });
+    },
+  );
 });
 
 it.each([

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { reviewRepository } from "../../../src/api/importConfigFiles.js";
 import { writeApp, writeEnv, writeIngress } from "../graphHelpers.js";
-import { runIn, writeRepository } from "./repositoryHelpers.js";
+import { reviewWithoutFigures, runIn, writeRepository } from "./repositoryHelpers.js";
 
-const review = async (files: Record<string, string>) => (await reviewRepository(files)).endToEnd!;
+const review = async (files: Record<string, string>) => (await reviewWithoutFigures(writeRepository(files))).endToEnd;
 
 const listEdges = async (files: Record<string, string>): Promise<string[]> =>
   (await review(files)).dependencies.flatMap(({ from, to, kind, hard }) =>
@@ -55,7 +55,7 @@ Resources:
     expect(backgroundWork).toMatchObject([{ name: "Purge", uses: ["Table"] }]);
   });
 
-  it("is not needed by a container that only starts after it", { tags: "release" }, async () => {
+  it("is not needed by a container that only starts after it", async () => {
     const compose = `services:
       web: {image: shop/web, ports: ["80:80"], depends_on: [db, celery-beat, jobs-api]}
       celery-beat: {image: shop/beat, depends_on: [db]}

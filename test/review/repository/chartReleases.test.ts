@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { createHelmFormat } from "../../../src/review/formats/helm/format.js";
 import { writeApp, writeEnv, writeIngress } from "../graphHelpers.js";

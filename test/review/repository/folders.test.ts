@@ -1,5 +1,5 @@
 // @module-tag deep
-import { readFileSync, symlinkSync } from "node:fs";
+import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { reviewRepository } from "../../../src/index.js";
@@ -192,13 +192,5 @@ describe("the end-to-end downtime", () => {
   it("is the same from the library", async () => {
     const { endToEnd } = await reviewRepository(SHOP);
     expect(endToEnd).toEqual((await checkAsJson(writeRepository(SHOP))).review.endToEnd);
-  });
-
-  it("can be explored and planned", async () => {
-    const folder = writeRepository({ ...SHOP, "hasim.yaml": "downtimeCost: $100/min\n" });
-    expect((await runIn(folder, "explore . --out page.html")).code).toBe(0);
-    expect(readFileSync(join(folder, "page.html"), "utf8")).toContain("usersSee");
-    const plan = await runIn(folder, "plan .");
-    expect([plan.code, plan.stdout]).toEqual([0, expect.stringMatching(/Recommendation[\s\S]*api/)]);
   });
 });

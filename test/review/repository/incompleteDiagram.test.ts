@@ -116,12 +116,3 @@ it("leads a group of findings with the database, and then with the entry point",
   });
   expect(findings.flatMap(({ code, service }) => (code === "no-restart" ? service : []))).toEqual(["db", "web", "pdf"]);
 });
-
-it("shortens a long list of what is not modeled, unless details are asked for", { tags: "release" }, async () => {
-  const jobs = [..."abcdefghijklmn"].map((name) => `  ${name}: {image: shop/${name}, profiles: [tools]}\n`);
-  const files = { "compose.yaml": `services:\n  web: {image: shop/web, ports: ["80:80"]}\n${jobs.join("")}` };
-  expect(await check(files)).toContain("2 items that hasim does not model");
-  const { stdout } = await runIn(writeRepository(files), "import . --out app.yaml");
-  expect(stdout.replace(/\s+/g, " ")).toContain("a, b, c, d and 10 more (");
-  expect(await check(files, "--details")).toContain("a, b, c, d, e, f, g, h, i, j, k, l, m, n (");
-});

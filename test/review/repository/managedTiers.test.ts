@@ -70,7 +70,7 @@ describe("a large fleet", () => {
     expect(survives(scaleDownFleet(fleet))).toEqual(survives(fleet));
   });
 
-  it("is priced in full, and has the downtime of a small one", { tags: "release" }, async () => {
+  it("is priced in full, and has the downtime of a small one", async () => {
     const check = async (count: number) =>
       (await checkAsJson(writeRepository({ "main.tf": toHcl(write(count)) }))).review.endToEnd;
     const small = await check(4);

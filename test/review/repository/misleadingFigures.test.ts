@@ -1,7 +1,9 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { MINUTE, YEAR } from "../../../src/input/units/timeConstants.js";
-import { checkAsJson, commitAll, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
+import { sampleCases } from "../../sampling.js";
+import { checkAsJson, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 const writeNodes = (count: number): string =>
   JSON.stringify({
@@ -18,23 +20,21 @@ const requesting = (text: string, cpu: number) =>
 const WEB = workload("web", 2, { API_URL: "http://api" });
 
 describe("pods that cannot be scheduled", () => {
-  it.each([
-    ["web", { "web.yaml": requesting(workload("web", 2), 3) }],
-    ["api", { "web.yaml": WEB, "api.yaml": requesting(workload("api", 2), 3) }],
-  ])("are down all year (%s)", { tags: "release" }, async (name, files) => {
+  it.each(
+    sampleCases(2, [
+      ["api", { "web.yaml": WEB, "api.yaml": requesting(workload("api", 2), 3) }],
+      ["web", { "web.yaml": requesting(workload("web", 2), 3) }],
+    ]),
+  )("are down all year (%s)", async (name, files) => {
     const folder = writeRepository({ ...files, "nodes.json": writeNodes(3) });
     const { endToEnd, services, findings } = (await checkAsJson(folder)).review;
     expect(endToEnd.downtimePerYear).toBeCloseTo(YEAR, 0);
     expect(services.find((service: { name: string }) => service.name === name).downtimePerYear.mean).toBe(YEAR);
     expect(findings[0]).toMatchObject({ code: "unschedulable", service: name });
-    for (const paths of [".", `nodes.json ${Object.keys(files).join(" ")}`]) {
-      expect((await runIn(folder, `check ${paths}`)).code).toBe(1);
-      const { code, stdout } = await runIn(folder, `run ${paths}`);
-      expect([code, stdout.replace(/\s+/g, " ")]).toEqual([0, expect.stringContaining("the service never works")]);
-    }
+    expect((await runIn(folder, "check .")).code).toBe(1);
   });
 
-  it("do not hide the figure if users do not need them", { tags: "release" }, async () => {
+  it("do not hide the figure if users do not need them", async () => {
     const grafana = requesting(workload("grafana", 1, {}, "grafana/grafana"), 3);
     const folder = writeRepository({ "web.yaml": workload("web", 1), "g.yaml": grafana, "nodes.json": writeNodes(3) });
     expect((await checkAsJson(folder)).review.endToEnd.downtimePerYear).toBeGreaterThan(MINUTE);
@@ -72,23 +72,6 @@ spec: {scaleTargetRef: {kind: Deployment, name: api}, minReplicas: two, maxRepli
     const folder = writeRepository({ "web.yaml": workload("web", 2).replace("replicas: 2", "replicas: -1") });
     const { code, stdout } = await runIn(folder, "check .");
     expect([code, stdout.split("\n")[0]]).toEqual([1, "End-to-end downtime is unknown: no service could be modeled."]);
-  });
-});
-
-describe("an availability above six nines", () => {
-  it("is shown as a bound with what is not modeled, and stays exact in JSON", { tags: "release" }, async () => {
-    const base = commitAll(writeRepository({ "web.yaml": workload("web", 1), "hasim.yaml": "scope: cluster" }));
-    const folder = writeRepository({ "web.yaml": workload("web", 2) }, base);
-    const comment = (await runIn(folder, "check . --base main --format markdown")).stdout;
-    expect(comment).toMatch(/Availability \| 99\.99\d+% \| \\?>99\.9999% /);
-    expect(comment).toMatch(/not modeled: bad releases, .*pods that share a node, .*load balancer.* region/);
-    for (const command of ["check .", "run ."]) expect((await runIn(folder, command)).stdout).not.toMatch(/99\.9999\d/);
-    const text = (await runIn(folder, "check . --format markdown")).stdout;
-    expect(text).toMatch(/^### Expected downtime of web: .*1s\/year \(cluster scope\) from the modeled failures alone/);
-    expect(text).toMatch(/Downtime excludes \| bad releases, .*pods that share a node, .*load balancer.* region/);
-    const { downtimePerYear } = (await checkAsJson(folder)).review.endToEnd;
-    expect(downtimePerYear).toBeGreaterThan(0);
-    expect(downtimePerYear).toBeLessThan(1);
   });
 });
 

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
@@ -14,6 +15,7 @@ import { estimateRange } from "../../../src/review/study/estimateRange.js";
 import { reviewEndToEnd } from "../../../src/review/study/reviewEndToEnd.js";
 import { createSystemEstimator } from "../../../src/review/study/systemEstimator.js";
 import { withDefaultScope } from "../../../src/review/study/systemScope.js";
+import { sampleCases } from "../../sampling.js";
 import { checkAsJson, compareFiles, readFiles, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
 type Files = Record<string, string>;
@@ -230,7 +232,7 @@ describe("generated repositories", () => {
     return { "compose.yaml": stringify({ services: Object.fromEntries(containers) }) };
   }
 
-  it.each([...cases.keys()])("stay in the range, which no answer widens (case %i)", { tags: "release" }, async (n) => {
+  it.each(sampleCases(6, [...cases.keys()]))("stay in the range, which no answer widens (case %i)", async (n) => {
     const { choices } = cases[n]!;
     const files = writeFiles(cases[n]!, n % 2 === 1);
     const estimateWith = (settings: string) =>

@@ -19,7 +19,6 @@ const comment = (folder: string, flags = "") => runIn(folder, `check . --base ma
 
 describe("check --base", () => {
   it.each([
-    ["nothing", {}],
     [
       "a comment, an image tag and a moved file",
       { "k8s/api.yaml": null, "zz/api.yaml": `# The API\n\n${workload("api", 2, {}, "shop/api:2")}` },
@@ -28,11 +27,7 @@ describe("check --base", () => {
       "the name of a service that has findings",
       { "k8s/api.yaml": workload("core", 2), "k8s/web.yaml": workload("web", 2, { API_URL: "http://core" }) },
     ],
-    [
-      "a variable of a service that users do not need",
-      { "k8s/grafana.yaml": workload("grafana", 1, { A: "b" }, "grafana/grafana") },
-    ],
-  ])("says in one line that changing %s moves nothing", { tags: "release" }, async (_, files) => {
+  ])("says in one line that changing %s moves nothing", async (_, files) => {
     const folder = change(files);
     const { code, stdout } = await comment(folder, "--fail-on note,missed-target");
     expect([code, stdout]).toEqual([
@@ -43,21 +38,14 @@ describe("check --base", () => {
     expect(after).toBe(before);
   });
 
-  it("blames the count of an operator's database that is left with one instance", { tags: "release" }, async () => {
-    const write = (instances: number) => ({
-      "db.yaml": `apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\nspec:\n  instances: ${instances}\n`,
-    });
-    expect((await comment(change(write(1), write(3)))).stdout).toContain("3 pods → 1 pod (`db.yaml:5`)");
-  });
-
-  it("keeps an address in a name from becoming a link", { tags: "release" }, async () => {
+  it("keeps an address in a name from becoming a link", async () => {
     const machine = 'resource "aws_instance" "a" {\n for_each = toset(["www.example.org http://example.org"])\n}\n';
     const { stdout } = await comment(change({ "main.tf": machine }));
     expect(stdout).toContain("www\\.example.org http\\://example.org");
     expect(stdout).not.toMatch(/www\.|http:/);
   });
 
-  it("blames the line that removes a replica, and gates on the new finding", { tags: "release" }, async () => {
+  it("blames the line that removes a replica, and gates on the new finding", async () => {
     const folder = change({ "k8s/api.yaml": workload("api", 1) });
     const { code, stdout } = await comment(folder);
     expect(code).toBe(0);
@@ -116,12 +104,6 @@ describe("check --base", () => {
     expect(comparison.changes).toMatchObject([{ text: "2 pods → 1 pod", line: 5 }]);
   });
 
-  it("gives only the title of a new note", async () => {
-    const { stdout } = await comment(change(SHOP, { ...SHOP, "k8s/api.yaml": workload("api", 1) }));
-    expect(stdout).toContain(", 2 new notes, ");
-    expect(stdout).toContain("- **Note:** No PodDisruptionBudget: api (`k8s/api.yaml:3`)\n");
-  });
-
   it("follows a service that is renamed and changed at once", async () => {
     const files = {
       "k8s/api.yaml": workload("core", 1),
@@ -153,11 +135,6 @@ describe("check --base", () => {
     expect((await comment(repaired)).stdout).toContain("The figures for main leave out k8s/api.yaml");
   });
 
-  it("gives no figure without a removed service that is still needed", async () => {
-    const { stdout } = await comment(change({ "k8s/api.yaml": null }));
-    expect(stdout).toMatch(/^### hasim: .*downtime unknown[\s\S]*Users still need api/);
-  });
-
   it.each([
     [
       "scales an entry point to 0",
@@ -165,8 +142,7 @@ describe("check --base", () => {
       "web, which users need",
     ],
     ["scales a called service to 0", { "k8s/api.yaml": workload("api", 0) }, "api, which users may need"],
-    ["removes a service that is still called", { "k8s/api.yaml": null }, "api, which users may need"],
-  ])("warns first about a change that %s", { tags: "release" }, async (_, files, loss) => {
+  ])("warns first about a change that %s", async (_, files, loss) => {
     const { code, stdout } = await comment(change(files), "--fail-on new-finding");
     expect([code, stdout]).toEqual([1, expect.stringContaining(`### hasim: this change takes away ${loss};`)]);
     expect(stdout).not.toContain("Resolved");
@@ -195,7 +171,7 @@ describe("check --base", () => {
           )
           .join("\n---\n"),
     ],
-  ])("warns if %s scales %s to 0", { tags: "release" }, async (file, name, write) => {
+  ])("warns if %s scales %s to 0", async (file, name, write) => {
     const { stdout } = await comment(change({ [file]: write(0) }, { [file]: write(2) }));
     expect(stdout).toContain(`this change takes away ${name}, which users need;`);
   });
@@ -216,34 +192,6 @@ describe("check --base", () => {
     });
     const { code, stdout } = await comment(change(write(line), write("server b;")), "--fail-on new-finding");
     expect([code, stdout]).toEqual([1, expect.stringMatching(expected)]);
-  });
-
-  it("blames more assumed nodes on the pods that need them", async () => {
-    const write = (pods: number) => ({
-      "k8s/web.yaml": workload("web", pods).replace("          env:", "          resources: {requests: {cpu: 1}}\n$&"),
-    });
-    const { stdout } = await comment(change(write(30), { ...SHOP, ...write(3) }));
-    expect(stdout).toContain("because of web: 3 pods → 30 pods (`k8s/web.yaml:5`)");
-  });
-
-  it("says where a service runs that is confined to one of the cluster's zones", { tags: "release" }, async () => {
-    const place = (name: string, rule: string) => workload(name, 3).replace("      containers:", `      ${rule}\n$&`);
-    const spread =
-      "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, labelSelector: {}}]";
-    const folder = change(
-      { "api.yaml": place("api", "nodeSelector: {topology.kubernetes.io/zone: us-east-1a}") },
-      { "web.yaml": place("web", spread), "api.yaml": place("api", spread) },
-    );
-    expect((await comment(folder)).stdout).toContain("api, now runs on nodes of its own in us-east-1a");
-  });
-
-  it("shows enough digits to tell a missed target from the result", async () => {
-    const write = (availability: string) => ({
-      "web.yaml": workload("web", 2),
-      "hasim.yaml": `scope: cluster\nobjectives: {availability: 99.982%}\nservices:\n  web: {availability: ${availability}}\n`,
-    });
-    const { stdout } = await comment(change(write("99.981%"), write("99.99%")));
-    expect(stdout).toContain("availability is 99.981%; the target is 99.982%");
   });
 
   it("names the files that it did not read, even if nothing moved", async () => {

@@ -11,9 +11,7 @@ const GROUP = `resource "aws_autoscaling_group" "web" {
 const BUCKET = 'resource "aws_s3_bucket" "logs" {}\n';
 
 describe("a system in a cloud", () => {
-  it("has the outages of its region with or without a managed service, in check and in run", {
-    tags: "release",
-  }, async () => {
+  it("has the outages of its region with or without a managed service, in check and in run", async () => {
     const [alone, withBucket] = [GROUP, GROUP + BUCKET].map((text) => writeRepository({ "main.tf": text }));
     const { endToEnd } = (await checkAsJson(alone)).review;
     expect(endToEnd.sharedCauses).toContainEqual(expect.objectContaining({ name: "eu-west-1", kind: "region" }));
@@ -21,9 +19,7 @@ describe("a system in a cloud", () => {
     expect((await runIn(alone, "import .")).stdout).toMatch(/name: eu-west-1\s+kind: region/);
   });
 
-  it("does not take a machine beside manifests for an entry point, and agrees with its only service's figure", {
-    tags: "release",
-  }, async () => {
+  it("does not take a machine beside manifests for an entry point, and agrees with its only service's figure", async () => {
     const machine = 'resource "aws_instance" "node" {\n  instance_type = "m5.large"\n}\n';
     const pinned = workload("web", 1).replace("      containers:", "      nodeName: node-1\n      containers:");
     const { review } = await checkAsJson(

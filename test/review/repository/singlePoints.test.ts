@@ -117,9 +117,9 @@ it.each([
     `azurerm_service_plan.plan { sku_name = "P1v3"; worker_count = 3; zone_balancing_enabled = var.x; }
 azurerm_linux_web_app.web { service_plan_id = azurerm_service_plan.plan.id; }`,
   ],
-])("names the variable that leaves %s unknown", { tags: "release" }, async (setting, code) => {
+])("names the variable that leaves %s unknown", async (setting, code) => {
   const folder = writeRepository({ "main.tf": toHcl(code), "variables.tf": 'variable "x" {}' });
-  expect((await runIn(folder, "check . --details")).stdout.replace(/\s+/g, " ")).toContain(
+  expect(JSON.stringify(await reviewWithoutFigures(folder))).toContain(
     `no loss of redundancy from ${setting}, which is unknown because var.x has no default`,
   );
 });

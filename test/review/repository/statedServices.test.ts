@@ -1,5 +1,7 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
+import { sampleCases } from "../../sampling.js";
 import { toHcl } from "../terraformSystemHelpers.js";
 import { checkAsJson, reviewWithoutFigures, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 import { writeEcsService } from "./systemHelpers.js";
@@ -19,14 +21,21 @@ describe("a service that hasim.yaml describes", () => {
     ["managed: aws-rds", "no-standby"],
     ["managed: AWS RDS", "no-standby"],
     ["managed: gcp-memorystore", "no-standby"],
-  ])("is a single point of failure with %s", { tags: "release" }, async (kind, code) => {
-    const folder = write(`services:\n  web: {dependsOn: [db]}\n  db: {${kind}}`, WEB);
-    const { endToEnd, findings } = (await checkAsJson(folder)).review;
+  ])("is a single point of failure with %s", async (kind, code) => {
+    const { endToEnd, findings } = await check(`services:\n  web: {dependsOn: [db]}\n  db: {${kind}}`, WEB);
     expect(endToEnd.singlePoints).toEqual(["db"]);
-    const { effect, ...finding } = findings.find(({ service }) => service === "db");
-    expect(finding).toMatchObject({ code, file: "hasim.yaml", line: 3 });
-    expect(effect.mended.mean).toBeLessThan(effect.now.mean / 2);
+    expect(findings.find(({ service }) => service === "db")).toMatchObject({ code, file: "hasim.yaml", line: 3 });
   });
+
+  it.each(sampleCases(2, ["managed: aws-rds", "architecture: single"]))(
+    "with %s gets a fix that halves its downtime",
+    async (kind) => {
+      const { findings } = (await checkAsJson(write(`services:\n  web: {dependsOn: [db]}\n  db: {${kind}}`, WEB)))
+        .review;
+      const { effect } = findings.find(({ service }) => service === "db");
+      expect(effect.mended.mean).toBeLessThan(effect.now.mean / 2);
+    },
+  );
 
   it.each(["architecture: active-passive", "managed: aws-rds-multi-az", "availability: 99.9%"])(
     "is none with %s",

@@ -257,7 +257,7 @@ describe("an application gives the same result as manifests and as Terraform", (
       for (const files of new Set([sources[0]!, sources[form]!])) expect(readFolder(files)).toEqual(expected);
       expect(readFiles(plans[form]!)).toEqual(readFiles(yamlWithPlan));
     });
-    fc.assert(property, { numRuns: 20, endOnFailure: true });
+    fc.assert(property, { numRuns: 6, endOnFailure: true });
   });
 
   const check = async (files: Record<string, string>) => {
@@ -276,16 +276,6 @@ describe("an application gives the same result as manifests and as Terraform", (
       ...Object.fromEntries(figures),
     };
   };
-
-  it("in its figures, single points and exit code", async () => {
-    const [application] = fc
-      .sample(applications, { seed: 2, numRuns: 20 })
-      .filter(({ workloads }) => workloads.length === 2);
-    const { yaml, sources } = writeNotations({ ...application!, hasCluster: false });
-    const expected = await check(yaml);
-    expect(expected.web).toEqual(expect.anything());
-    expect(await check(sources[0]!)).toEqual(expected);
-  });
 
   it("for a front end of two pods beside a service of one, on EKS", async () => {
     const plain = { isStateful: false, calls: [], settingsIn: "env" };

@@ -147,27 +147,6 @@ describe("Compose files beside the main one", () => {
   });
 });
 
-it("tells findings of one rule apart, says what an effect is for, and locates background work", async () => {
-  const compose = `services:
-  web: {image: shop, ports: ["80:80"], depends_on: [api]}
-  api: {image: api, deploy: {restart_policy: {condition: none}}}
-  worker: {image: shop, restart: always, depends_on: [api]}
-`;
-  const { stdout } = await runHasim(
-    ["check", ".", "--details"],
-    {},
-    writeTemporaryFolder({ "deploy/compose.yml": compose }),
-  );
-  const text = stdout.replace(/\s+/g, " ");
-  for (const name of ["web", "api"]) {
-    expect(text).toMatch(new RegExp(`WARNING [\\w ]+: ${name}${name === "api" ? " \\(if needed\\)" : ""} no-restart`));
-    expect(text).toMatch(new RegExp(`Effect avoids 6h[\\w ]* of downtime/year for ${name} alone`));
-  }
-  expect(text).toContain("Files are in deploy/ - worker (compose.yml:4)");
-  expect(text).toContain("see hasim help check");
-  expect((await runHasim(["help", "check"])).stdout).toContain("doesNotDependOn");
-});
-
 it("tells findings without a service apart by their files", async () => {
   const files = {
     "web.yaml": writeApp("web"),

@@ -202,7 +202,7 @@ resource "aws_db_instance" "orders" {
     "prod.tfvars": "multi_az = true\n",
   };
 
-  it("loads the parser from the bundle, and reads a folder for production", { tags: "release" }, async () => {
+  it("loads the parser from the bundle, and reads a folder for production", async () => {
     const { stdout, code } = await spawnHasim(["import", "."], files);
     expect(code).toBe(0);
     expect(stdout).toContain("prod.tfvars:1");
