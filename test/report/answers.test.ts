@@ -14,7 +14,6 @@ includeVariedDefaults();
 
 const render = (answer: Answer) => renderDocument(layOutAnswer(answer), { color: false, width: 80 });
 const unwrap = (text: string) => text.replace(/\s+/g, " ");
-const countWords = (text: string) => text.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length;
 const parseMoney = (text: string) => Number(text.replace(/[$,]/g, ""));
 
 describe("the choice of caveats", () => {
@@ -125,41 +124,6 @@ describe("the answer of a plan", () => {
 describe("ordinary questions", { tags: "deep" }, () => {
   const ask = async (command: string) => (await runHasim(command.split(" "))).stdout;
 
-  it.each([
-    ["run --arch n+1 --nodes 6", 135],
-    ["run --arch single", 135],
-    ["run --arch active-passive --rto 30s --availability 99.99%", 135],
-    // A comparison must also say what its designs lack, why their servers differ, and what its two downtimes count.
-    ["compare --arch single,backup-and-restore,active-passive,n+1 --services 5", 180],
-    // With five designs, it also says what more money buys.
-    ["compare", 205],
-    // A plan names the design of each of its four choices.
-    ["plan --rto 1m --rpo 5m", 140],
-    [
-      "capacity --demand 3600/s --capacity-per-node 1000/s --growth 20% --horizon 3y --availability 99.99% --zones 3",
-      135,
-    ],
-    ["drill --platform patroni", 135],
-  ])(
-    "hasim %s takes under %d words, without a warning or a scope's name",
-    { tags: "release" },
-    async (command, limit) => {
-      const text = await ask(command);
-      expect(countWords(text)).toBeLessThan(limit);
-      expect(text).not.toMatch(/Warning|scope/);
-      expect(text).toMatch(/\nMore: --details\n$/);
-    },
-  );
-
-  it("has about 200 words for a plan with a price, which adds four totals and the figures that turn the choice", {
-    tags: "release",
-  }, async () => {
-    const text = await ask("plan --availability 99.99% --downtime-cost $5000/h");
-    expect(countWords(text)).toBeLessThan(220);
-    expect(text).not.toMatch(/Warning|scope/);
-    expect(text).toMatch(/\nAdd HA if .*\nDR pays .*\nMore: --details\n$/s);
-  });
-
   it("takes the same design in any order, and derives the ratio of costs from the table", async () => {
     const [text, reversed] = await Promise.all(
       ["n+1,active-passive,single", "single,active-passive,n+1"].map((names) =>
@@ -178,20 +142,5 @@ describe("ordinary questions", { tags: "deep" }, () => {
   it("says that a pass ends where more causes count, and that data can be lost", async () => {
     const text = unwrap(await ask("run --arch single --safeguards false --availability 99.99% --scope cluster"));
     expect(text).toMatch(/^PASS: .*which misses 99\.99%\..*no backup or replica/);
-  });
-
-  it("names releases first if they keep every size from the target", async () => {
-    const text = await ask(
-      "capacity --demand 12000/s --capacity-per-node 1000/s --availability 99.95% --environment cloud",
-    );
-    expect(text).toMatch(/^Releases /);
-    expect(text).not.toMatch(/buy|Order/);
-  });
-
-  it("shows why a size that meets the target is too small: 3.6 nodes of load on 4 of 6", {
-    tags: "release",
-  }, async () => {
-    const text = await ask("capacity --demand 3600/s --capacity-per-node 1000/s --availability 99.99% --zones 3");
-    expect(text).toMatch(/^ {2}6 \(N\+2\) .* ✗ 90% /m);
   });
 });

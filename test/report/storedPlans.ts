@@ -1,5 +1,5 @@
 // Tests of reports and charts render stored plans, because computing a plan takes seconds. To rewrite the files:
-//   npm run test:release -- test/report/storedPlans --update
+//   npx vitest run test/report/storedPlans --update
 
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
