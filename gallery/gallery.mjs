@@ -1,4 +1,4 @@
-// Renders every kind of chart on one page, with light and dark themes: node gallery/gallery.mjs [FILE.html]
+// Renders every kind of chart on one page, with light and dark themes: node gallery/gallery.mjs [FILE.html [OMITTED]]
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseScenarioWithDesign } from "../dist/api/argumentValidation.js";
@@ -84,6 +84,8 @@ function planGrowth() {
 }
 
 const file = resolve(process.argv[2] ?? ".cache/gallery.html");
+/** A second argument is a pattern for the commands to leave out. */
+const omitted = process.argv[3] && new RegExp(process.argv[3]);
 const sections = {
   "solve scenarios/postgres-two-node.yaml": () =>
     charts.createRunResultCharts(solve(readScenario("postgres-two-node"), {}, OPTIONS)),
@@ -157,6 +159,7 @@ const selectChart = (name, all) => new Map([[name, all.get(name)]]);
 
 const htmlSections = [];
 for (const [command, draw] of Object.entries(sections)) {
+  if (omitted?.test(command)) continue;
   htmlSections.push(
     `<section>\n<h2><code>hasim ${command}</code></h2>\n${await renderChartFigures(await draw())}\n</section>`,
   );

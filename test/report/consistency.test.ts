@@ -1,11 +1,13 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
-import { compare, plan, simulate } from "../../src/index.js";
+import { compare, simulate } from "../../src/index.js";
 import { createCostComparisonChart } from "../../src/report/charts/designComparisonCharts.js";
 import { buildComparisonReport } from "../../src/report/html/comparisonReport.js";
 import type { RunResult } from "../../src/results/runResult.js";
 import { computeDisplayedMetrics, QUICK_ESTIMATE_RUN_OPTIONS } from "../../src/web/engine/availabilityMetrics.js";
 import { describeMetricsChange } from "../../src/web/formatTimeAndMetricChanges.js";
+import { chooseCandidate } from "../planner/planHelpers.js";
 import { readAppendices, readFirstPage } from "./html/reportHelpers.js";
 
 const QUICK = { method: "crude", replications: 10, mttfEvents: 1_000 } as const;
@@ -100,8 +102,8 @@ describe("an RPO is a limit for scheduled backups", () => {
     expect(verdicts).toEqual(["missed", "met"]);
   });
 
-  it("the planner backs up every 5 h, which is free", { tags: "release" }, () => {
-    const { recommendation } = plan(`needs:
+  it("the planner backs up every 5 h, which is free", () => {
+    const { recommendation } = chooseCandidate(`needs:
   objectives: {rto: 72h, rpo: 8h}
   backup: {every: 6h, takes: 150min}
   constraints: {architectures: [backup-and-restore], repairContracts: [next-business-day]}`);

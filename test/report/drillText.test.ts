@@ -13,6 +13,7 @@ import type { PlatformDrillResult } from "../../src/results/drillResult.js";
 import { parseDrillThreshold } from "../../src/scenario/drill/passThresholds.js";
 import { simulateChaosExperiment } from "../../src/study/drill/simulateExperiment.js";
 import { simulatePlatformDrill } from "../../src/study/drill/simulatePlatformDrill.js";
+import { sampleCases } from "../sampling.js";
 
 const estimate = (mean: number) => ({ mean, low: mean * 0.98, high: mean * 1.02, level: 0.95 });
 const quantiles = {
@@ -151,7 +152,7 @@ describe("the phase bar", () => {
 });
 
 describe("the default output of a shipped drill", () => {
-  it.each(readdirSync("scenarios/drills"))("fits the terminal without cutting anything: %s", (name) => {
+  it.each(sampleCases(4, readdirSync("scenarios/drills")))("fits the terminal without cutting anything: %s", (name) => {
     const file = `scenarios/drills/${name}`;
     const { scenario } = readScenarioWithFlags(file, file);
     const { experiment, drill } = scenario;

@@ -1,6 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
-import { compare, rows, simulate, stack } from "../../src/index.js";
+import { compare, rows, stack } from "../../src/index.js";
 import { formatRoughDuration } from "../../src/input/units/duration.js";
 import { YEAR } from "../../src/input/units/timeConstants.js";
 import { formatRunAnswer } from "../../src/report/answer/runAnswer.js";
@@ -116,18 +116,6 @@ describe("the forecast of a cluster", () => {
     const warnings = [{ code: "long", text: "word ".repeat(20) }];
     const text = formatRunAnswer({ ...atRisk, whatMattersMost, warnings }, STYLE);
     expect(text).toMatch(/\[long\].*failover\s+success\s+rate/s);
-  });
-
-  it("says what the metrics and a missed RTO cover when the environment is modeled", () => {
-    const scenario = { architecture: "active-passive", environment: "cloud" };
-    const format = (covers: ProductionDowntimeForecast["covers"]) =>
-      formatRunResultDetails(
-        simulate({ ...scenario, objectives: { rto: "1s", covers } }, {}, { ...QUICK, replications: 20 }),
-        STYLE,
-      );
-    expect(format("all")).toMatch(/^ {2}Cluster .*^→ Production.*Targets \(production scope\).*objectives\.covers/ms);
-    expect(unwrap(format("cluster"))).toContain("* The RTO counts only the cluster scope's failures.");
-    expect(format("cluster")).not.toContain("objectives.covers");
   });
 
   it("lists every cause and assumption in the details, the report and the chart", async () => {

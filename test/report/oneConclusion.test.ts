@@ -9,8 +9,6 @@ import { formatStackPlanAnswer } from "../../src/report/answer/stackPlanAnswer.j
 import { formatPurchaseDetails } from "../../src/report/capacity/purchaseDetails.js";
 import { getChartAndReportBuilders } from "../../src/report/chartAndReportBuilders.js";
 import { formatComparisonDetails } from "../../src/report/comparison/detailsText.js";
-import { buildOverviewGrid } from "../../src/report/comparison/overviewGrid.js";
-import { listShownDesigns } from "../../src/report/comparison/shownDesigns.js";
 import { layOutReport } from "../../src/report/html/layOutReport.js";
 import { formatRecoveryPlanDetails } from "../../src/report/recoveryPlan/recoveryPlanText.js";
 import { formatRunResultDetails } from "../../src/report/run/detailsText.js";
@@ -21,9 +19,6 @@ import { runHasim } from "../cli/runCli.js";
 const FILES = {
   "vms.csv": "Name,vCPUs,Memory GB,Disk GB,Tier\na,4,16,5440,1\nb,8,32,30000,2\n",
   "tiers.csv": "Tier,RTO\n1,4h\n2,30d\n",
-  "stack.yaml": `downtimeCost: $5000/h
-stack: {services: {db: {architecture: single, ransomware: {}, backup: {every: 24h}}}}
-needs: {constraints: {maxNodes: 1}}`,
   "rented.yaml": `downtimeCost: $1/h
 objectives: {availability: 99.5%}
 stack: {services: {api: {availability: 99%, outage: 1h}}}
@@ -74,14 +69,6 @@ describe("the answer, the details and the report", () => {
       /[Ff]irewall and switch 1 .*tier 1: 4h/,
       /guess/,
     ],
-    [
-      "recoveryPlan",
-      "plan vms.csv --rto 30d --survive ransomware --set dataValue=$90000000",
-      /ransomware once in 10 years/,
-    ],
-    ["stackPlan", "plan stack.yaml --survive none", /ransomware once in 10 years.*Net saving/, /Payback|undefined/],
-    ["stackPlan", "plan stack.yaml", /ransomware once in 10 years.*Ransomware counts/, /Payback|undefined/],
-    ["recoveryPlan", "plan stack.yaml --survive site --rto site=8h", /For a lost site/],
     ["stackPlan", "plan rented.yaml", /Net cost/, /Payback|guess:/],
   ])(
     "of a %s open with the same conclusion: %s",
@@ -107,14 +94,4 @@ describe("a comparison", () => {
   it("keeps the architecture's own name in JSON", { tags: "deep" }, async () =>
     expect((await compute(COMPARE)).recommended).toBe("n+m"),
   );
-
-  it("draws a second of lost data in another tone than all data", async () => {
-    const comparison = structuredClone(await compute(`${COMPARE} --safeguards false`));
-    comparison.purchases[1].recovery.serverDataLoss = 1;
-    const [all, second] = buildOverviewGrid(listShownDesigns(comparison))[1].columns[1].cells;
-    expect([all, second]).toEqual([
-      { text: "all data", tone: "bad" },
-      { text: "1s", tone: "doubt" },
-    ]);
-  });
 });

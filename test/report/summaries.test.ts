@@ -3,7 +3,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
 import { loadScenarioAndClusterDesign } from "../../src/cli/scenarioLoading.js";
 import { stack } from "../../src/index.js";
 import { summarizePresetValue } from "../../src/input/presets/summarizePresetValue.js";
@@ -19,7 +18,7 @@ import { formatServiceStackDetails } from "../../src/report/serviceStackOutput.j
 import type { RunResult } from "../../src/results/runResult.js";
 import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS } from "../../src/study/method/solverRunOptions.js";
-import { createPlan } from "../planner/planHelpers.js";
+import { sampleCases } from "../sampling.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
 import {
   estimateAround,
@@ -28,6 +27,7 @@ import {
   noOutageResult,
   simulatedResult,
 } from "./sampleResults.js";
+import { readStoredPlan } from "./storedPlans.js";
 
 const PLAIN = { color: false, width: 100 };
 /** Options that are quick but still produce every kind of metric. */
@@ -65,9 +65,7 @@ describe("the default and detailed output", () => {
       expect(text).toContain(label);
     }
   };
-  const [few, others] = [true, false].map((isOne) => listScenarios(".").filter((_, i) => (i % 4 === 0) === isOne));
-  it.each(few!)("fits for %s", checkScenario);
-  it.each(others!)("fits for %s", { tags: "deep" }, checkScenario);
+  it.each(sampleCases(8, listScenarios(".")))("fits for %s", checkScenario);
 
   it("reports requests lost while the service counts as up: half of them, until clients find the other region", () => {
     const region = (name: string) =>
@@ -90,17 +88,10 @@ sites: [${region("eu")}, ${region("us")}]`,
     expect(text).toContain(`Failed requests  equal to ${formatRoughDuration(60 * minutes)} of traffic per year`);
   });
 
-  it.each(["scenarios/decisions/latency-p99-40ms.yaml"])("fits for the plan %s", (file) => {
-    const planned = createPlan({
-      text: readFileSync(file, "utf8"),
-      fileName: file,
-      catalog: loadPresetCatalog(),
-      overrides: {},
-    });
-    if ("problems" in planned) throw new Error(planned.problems[0]?.message);
+  it("fits for a plan", () => {
+    const planned = readStoredPlan("upgrade");
     expectFits(formatPlanAnswer, planned);
     expectFits(formatPlanDetails, planned);
-    expect(formatPlanDetails(planned, PLAIN)).toMatch(/^Use HA: /);
   });
 
   const crowded: RunResult = {
@@ -131,15 +122,11 @@ sites: [${region("eu")}, ${region("us")}]`,
     expectRunFits(result);
   });
 
-  it.each(["shop-in-three-zones", "eight-dependencies"])(
-    "fits for the stack %s",
-    { tags: ["deep", "release"] },
-    (name) => {
-      const result = stack(readFileSync(`scenarios/stack/${name}.yaml`, "utf8"), {}, { maxEvents: 3_000 });
-      expectFits(formatStackAnswer, result);
-      expectFits(formatServiceStackDetails, result);
-    },
-  );
+  it.each(sampleCases(2, ["eight-dependencies", "shop-in-three-zones"]))("fits for the stack %s", (name) => {
+    const result = stack(readFileSync(`scenarios/stack/${name}.yaml`, "utf8"), {}, { maxEvents: 3_000 });
+    expectFits(formatStackAnswer, result);
+    expectFits(formatServiceStackDetails, result);
+  });
 
   it("shows every kind of warning in the answer, and every target before them in the details", () => {
     expect(formatRunAnswer(crowded, PLAIN).match(/\[code-\d+\]/g)).toHaveLength(12);

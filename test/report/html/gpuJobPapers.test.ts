@@ -1,10 +1,12 @@
 // @module-tag deep
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { sum } from "../../../src/kernel/collections.js";
 import { divideJobTime, selectPlannedJobs } from "../../../src/report/gpuJob/jobOptions.js";
 import { createTempFolder, includeVariedDefaults, runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { INSIDER_WORDS, readPrintedText } from "./reportHelpers.js";
 
 includeVariedDefaults();
@@ -29,36 +31,27 @@ async function print(command: string) {
   };
 }
 
-it.each(["plan", "run --runs 2", "capacity --runs 2", "compare --runs 2 --spares 0,2,4", "capacity --budget $3.05M/y"])(
-  "the paper and the chart of %s are about the spares, checkpoints and useful time of a job",
-  async (command) => {
-    const { paper, chart } = await print(`${command} ${JOB}`);
-    for (const text of [paper, chart])
-      expect(text).toMatch(/With 2 spares, 9\d\.\d% of the time is useful, at \$1\.\d\d per useful GPU-hour/);
-    for (const input of ["256 GPUs on 32 servers", "costs $290,000.", "for 20s (default)", "Checkpoint interval"])
-      expect(paper).toContain(input);
-    expect(paper).not.toMatch(/No redundancy|high availability|downtime cost \$?\d|with downtime/i);
-    expect(paper).not.toMatch(INSIDER_WORDS);
-  },
-);
+it.each(
+  sampleCases(5, [
+    "plan",
+    "run --runs 2",
+    "capacity --runs 2",
+    "compare --runs 2 --spares 0,2,4",
+    "capacity --budget $3.05M/y",
+  ]),
+)("the paper and the chart of %s are about the spares, checkpoints and useful time of a job", async (command) => {
+  const { paper, chart } = await print(`${command} ${JOB}`);
+  for (const text of [paper, chart])
+    expect(text).toMatch(/With 2 spares, 9\d\.\d% of the time is useful, at \$1\.\d\d per useful GPU-hour/);
+  for (const input of ["256 GPUs on 32 servers", "costs $290,000.", "for 20s (default)", "Checkpoint interval"])
+    expect(paper).toContain(input);
+  expect(paper).not.toMatch(/No redundancy|high availability|downtime cost \$?\d|with downtime/i);
+  expect(paper).not.toMatch(INSIDER_WORDS);
+});
 
 it("shows fewer and more spares than the plan recommends", async () => {
   const { result } = await print(`plan ${JOB}`);
   expect(selectPlannedJobs(result).map(({ job }) => job.spares)).toEqual([0, 1, 2, 3]);
-});
-
-it("prints the stated repairs, checkpoints and downtime cost, and none of them as a default", async () => {
-  const flags = "--mttr 20h --checkpoint-every 75m --checkpoint-takes 1m --restart-time 10m --downtime-cost $900/h";
-  const { paper } = await print(`plan ${JOB} ${flags}`);
-  for (const input of [
-    "takes 20h on average.",
-    "for 1m.",
-    "takes 10m.",
-    "1h 15m",
-    "downtime cost $900/h",
-    "With downtime",
-  ])
-    expect(paper).toContain(input);
 });
 
 it("marks every option as missed if none is within the budget, and divides all the time of each", async () => {

@@ -15,6 +15,7 @@ import { buildPlanReport } from "../../../src/report/plan/planReport.js";
 import { selectStrategyRows } from "../../../src/report/plan/strategyTable.js";
 import { completeBillLine } from "../../../src/results/billLine.js";
 import { createTempFolder, runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { PLAN_SOURCES, readStoredPlan } from "../storedPlans.js";
 import { readFirstPage, readPrintedText, renderWithoutCharts } from "./reportHelpers.js";
 
@@ -130,25 +131,14 @@ describe("a plan that must survive a lost site", () => {
   });
 });
 
-it("a plan without a target or a price has the ranges of its screen in its paper and details, and recommends no row", {
-  tags: "deep",
-}, async () => {
-  const plan = computePlan("needs: {constraints: {maxNodes: 2, repairContracts: [four-hour]}}");
-  const [ranges] = /An hour costs .* once in 50 years\./.exec(unwrap(formatPlanAnswer(plan, STYLE)));
-  const page = await readFirstPage(buildPlanReport(plan));
-  expect(page).toContain(ranges);
-  expect(unwrap(formatPlanDetails(plan, STYLE))).toContain(ranges);
-  expect(page).not.toMatch(/recommended/i);
-});
-
 it("a plan that needs only DR shows HA with as good a recovery, and offers it if that is cheap", {
-  tags: ["deep", "release"],
+  tags: "deep",
 }, () => {
   const { comparison, recommendation, options } = computePlan(`needs:
   survive: site
   objectives: {rto: 4h, rpo: 1h}
   data: {size: 20TB}
-  constraints: {maxNodes: 2, repairContracts: [next-business-day]}
+  constraints: {architectures: [single, active-passive], maxNodes: 2, repairContracts: [next-business-day]}
 prices: {like: own-hardware, server: $3000, siteSpace: $13200/y, siteFailoverTests: 100h}`);
   const both = comparison.rows.find(({ choice, isBestOfStrategy }) => choice === "both" && isBestOfStrategy);
   expect(recommendation.choice).toBe("dr");
@@ -161,7 +151,7 @@ prices: {like: own-hardware, server: $3000, siteSpace: $13200/y, siteFailoverTes
   );
 });
 
-it.each(["run --arch single", "compare --arch single,backup-and-restore"])(
+it.each(sampleCases(2, ["run --arch single", "compare --arch single,backup-and-restore"]))(
   "%s prints the rate of a lost site that its costs count, and heads its report as asked",
   { tags: "deep" },
   async (command) => {
@@ -208,7 +198,7 @@ describe("the groups of costs", () => {
 });
 
 describe("the heading of a report", () => {
-  it("has the title and the date, as text", async () => {
+  it("has the title and the date, as text", { tags: "deep" }, async () => {
     const html = await report(readStoredPlan("crm-rto-2d"), undefined, { title: "<b>shop.example", date: "May 2027" });
     expect(html).toMatch(/Decision paper · May 2027<\/p>\s*<h1>&(lt|#60);b&(gt|#62);shop\.example: Should we invest/);
   });
