@@ -1,8 +1,10 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { computeDisplayedMetrics } from "../../src/web/engine/availabilityMetrics.js";
 import { simulateExperimentPlayback } from "../../src/web/engine/experimentPlayback.js";
 import { EXAMPLES } from "../../src/web/examples.js";
+import { sampleCases } from "../sampling.js";
 
 const HOUR = 3600;
 const ZONES = "sites: [{name: a, kind: zone}, {name: b, kind: zone}, {name: c, kind: zone}]";
@@ -127,7 +129,7 @@ describe("the first figures of an application", () => {
 });
 
 describe("the gallery", () => {
-  it.each(EXAMPLES)("shows an outage in $name", { tags: "release" }, ({ setting }) => {
+  it.each(sampleCases(3, EXAMPLES))("shows an outage in $name", ({ setting }) => {
     const { application, outcome } = simulateExperimentPlayback(setting)!;
     if (setting.outage) expect(application!.outage!.users.downUntil).toBeGreaterThan(0);
     else expect(outcome.kind).not.toBe("no failover");

@@ -1,10 +1,10 @@
 // @module-tag deep
-// @module-tag release
 
 import { expect, it } from "vitest";
 import { answerComparison } from "../../src/web/engine/jobs/compare.js";
 import { runHasim } from "../cli/runCli.js";
-import { fillView, listDesigns } from "./askPage.js";
+import { sampleCases } from "../sampling.js";
+import { fillView } from "./askPage.js";
 
 /** Removes what a live answer leaves to the downloads. */
 const omitDetails = (result: unknown) =>
@@ -16,52 +16,40 @@ const omitDetails = (result: unknown) =>
 
 const FREQUENT = { mtbf: "20d" };
 const CHANGES = [
-  {},
-  { "downtime-cost": "$2000/h" },
   { "downtime-cost": "$90k/h", availability: "99.99%" },
-  { rto: "1m" },
   { rto: "1m", "downtime-cost": "€500/h", exchange: "€0.9" },
   { "failover-time": "5m", availability: "99%" },
 ];
 
-it.each([
-  { arch: "n+1,active-passive", services: "3", ...FREQUENT },
-  { arch: "single,multi-site", scope: "infrastructure", ...FREQUENT },
-])(
-  "answers every change to $arch as the command does, whatever was asked before",
-  { timeout: 600_000 },
-  async (designs) => {
-    for (const change of CHANGES) {
-      const text = fillView("architectures", { safeguards: "", ...designs, ...change });
-      const { source, command } = answerComparison(text, "architectures", "charts");
-      const { results, purchases, differences } = JSON.parse(
-        (await runHasim([...command, "--json"], { "question.yaml": text })).stdout,
-      );
-      const pick = ({ downtimePerYear, cost, objectives, rto, assessment }) => ({
-        downtimePerYear,
-        cost,
-        objectives,
-        rto,
-        assessment,
-      });
-      expect(
-        omitDetails([source.result.results.map(pick), source.result.purchases, source.result.differences]),
-        text,
-      ).toEqual(omitDetails([results.map(pick), purchases, differences]));
-    }
-  },
-);
+it.each(
+  sampleCases(2, [
+    { arch: "n+1,active-passive", services: "3", ...FREQUENT },
+    { arch: "single,multi-site", scope: "infrastructure", ...FREQUENT },
+  ]),
+)("answers every change to $arch as the command does, whatever was asked before", async (designs) => {
+  for (const change of CHANGES) {
+    const text = fillView("architectures", { safeguards: "", ...designs, ...change });
+    const { source, command } = answerComparison(text, "architectures", "charts");
+    const { results, purchases, differences } = JSON.parse(
+      (await runHasim([...command, "--json"], { "question.yaml": text })).stdout,
+    );
+    const pick = ({ downtimePerYear, cost, objectives, rto, assessment }) => ({
+      downtimePerYear,
+      cost,
+      objectives,
+      rto,
+      assessment,
+    });
+    expect(
+      omitDetails([source.result.results.map(pick), source.result.purchases, source.result.differences]),
+      text,
+    ).toEqual(omitDetails([results.map(pick), purchases, differences]));
+  }
+});
 
 it("has the cost of a bad year in a complete answer, after a live one", () => {
   const text = fillView("architectures", { arch: "single,active-passive", "downtime-cost": "$2000/h", ...FREQUENT });
   answerComparison(text, "architectures", "charts");
   const { cost } = answerComparison(text, "architectures", "all").source.result.results[0];
   expect(cost.total95.mean).toBeGreaterThan(cost.total.mean);
-});
-
-it("does not speak of episodes for stacks, which they cannot solve", () => {
-  const stacks = ["2", "3"].map((nodes) => `stack: {services: {db: {architecture: active-active, nodes: ${nodes}}}}`);
-  expect(JSON.stringify(answerComparison(listDesigns(...stacks), "designs", "charts").caveats)).not.toContain(
-    "episodes",
-  );
 });

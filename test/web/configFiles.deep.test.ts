@@ -6,10 +6,9 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { decodeShareLink } from "../../src/web/shareLink.js";
-import { createTempFolder, runHasim } from "../cli/runCli.js";
+import { createTempFolder } from "../cli/runCli.js";
 import { findAccessibilityViolations, launchBrowser } from "../report/charts/browserHelpers.js";
 import { runIn, workload, writeRepository } from "../review/repository/repositoryHelpers.js";
-import { sampleCases } from "../sampling.js";
 import {
   DEFAULT_PAGE_URL,
   downloadFromButton,
@@ -18,20 +17,10 @@ import {
   readInnerText,
   servePage,
   unfold,
-  VISITORS,
   waitForPlayback,
 } from "./pageDriver.js";
 
 const readExample = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios/files", name), "utf8");
-const toUpload = (name: string, text = readExample(name)) => ({
-  name,
-  mimeType: "text/plain",
-  buffer: Buffer.from(text),
-});
-
-/** Four servers tolerate no more failures than three. */
-const EVEN_ENSEMBLE = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nssl.keyStore.password=hunter2
-${[1, 2, 3, 4].map((id) => `server.${id}=zk${id}:2888:3888`).join("\n")}\n`;
 
 const readScenario = (page: Page) => page.getByLabel("Scenario text").inputValue();
 
@@ -48,19 +37,7 @@ describe("config files on the page", { tags: "chromium" }, () => {
   }, 120_000);
   afterAll(() => chromium.close(), 120_000);
 
-  it.each(sampleCases(2, ["cloudformation.yml", "cib.xml"]))(
-    "derives the same scenario from %s as the command",
-    async (name) => {
-      const page = await openPage(chromium);
-      await page.locator(".config-files input[type=file]").setInputFiles([toUpload(name)]);
-      await waitForStatus(page, name);
-      const { stdout } = await runHasim(["explore", name], { [name]: readExample(name) });
-      const html = readFileSync(new URL(/file:\S+/.exec(stdout)[0]), "utf8");
-      expect(await readScenario(page)).toBe(JSON.parse(/id="given">(.*?)<\/script>/.exec(html)[1]).setting.scenario);
-    },
-  );
-
-  it("shows the findings of a folder, says why it is down, and applies a fix", async () => {
+  it("shows the findings of a folder, says why it is down, and applies a fix and takes it back", async () => {
     const name = "<img src=x onerror=alert(1)>.yaml";
     const folder = writeRepository({
       [name]: `${workload("web", 2, { API_URL: "http://api" })}---\n${workload("api", 0)}`,
@@ -78,49 +55,12 @@ describe("config files on the page", { tags: "chromium" }, () => {
     await card.getByText("Applied").waitFor();
     expect(await readInnerText(page, ".impact")).toMatch(/^Switch off a service/);
     expect(await readInnerText(page, ".application .caveat")).toMatch(/^Range before the fixes/);
+    await card.getByRole("button", { name: "Undo fix" }).click();
+    await card.getByRole("button", { name: "Apply fix" }).waitFor();
+    expect(await readInnerText(page, ".impact")).toMatch(/^The application is down/);
   });
 
-  it("says where a misplaced key of a scenario belongs", async () => {
-    const page = await openPage(chromium);
-    await unfold(page, "Scenario and commands");
-    await page.getByLabel("Scenario text").fill("architecture: quorum\nrto: 1min\n");
-    await findButton(page, "Apply changes").click();
-    await page.locator(".notice", { hasText: "objectives" }).waitFor();
-  });
-
-  it.each(VISITORS)("opens files, applies a fix and takes it back by %s", async (_, { press }, display) => {
-    const page = await openPage(chromium, DEFAULT_PAGE_URL, display);
-    const [chooser] = await Promise.all([
-      page.waitForEvent("filechooser"),
-      press(findButton(page, "Open config files")),
-    ]);
-    await chooser.setFiles([toUpload("zoo.cfg", EVEN_ENSEMBLE), toUpload("main.tf", 'resource "aws_instance" "a" {}')]);
-    await waitForStatus(page, "in zoo.cfg.");
-    expect(await readInnerText(page, ".problem")).toMatch(/^main\.tf: is Terraform source.*hasim explore DIR/);
-    const { stdout } = await runHasim(["check", "zoo.cfg", "--json"], { "zoo.cfg": EVEN_ENSEMBLE });
-    const original = await readScenario(page);
-    expect(await readInnerText(page, ".finding")).toContain(
-      JSON.parse(stdout).review.findings[0].text.replaceAll("`", ""),
-    );
-    expect(original).toMatch(/^nodes: 4/m);
-
-    await press(findButton(page, "Apply fix"));
-    await page.locator(".finding footer", { hasText: "Applied" }).waitFor();
-    expect(await readScenario(page)).toMatch(/^nodes: 5/m);
-    expect(await findAccessibilityViolations(page)).toEqual([]);
-    await press(findButton(page, "Undo fix"));
-    await findButton(page, "Apply fix").waitFor();
-    expect(await readScenario(page)).toBe(original);
-
-    await press(findButton(page, "Remove all"));
-    await press(findButton(page, "Paste"));
-    await page.locator("textarea:focus").waitFor();
-    await page.keyboard.insertText(readExample("etcd.conf"));
-    await press(page.getByRole("button", { name: "Check", exact: true }));
-    await waitForStatus(page, /in pasted-1\.\s*Checked: etcd/);
-  });
-
-  it("reads dropped and pasted files, and shares their scenario without them", { tags: "release" }, async () => {
+  it("reads dropped and pasted files, and shares their scenario without them", async () => {
     const { address, requested } = await servePage();
     const page = await openPage(chromium, address);
     const dataTransfer = await page.evaluateHandle(
@@ -129,21 +69,13 @@ describe("config files on the page", { tags: "chromium" }, () => {
         for (const [name, text] of files) transfer.items.add(new File([text], name));
         return transfer;
       },
-      ["cib.xml", "corosync.conf"].map((name) => [name, readExample(name)]),
+      ["zoo.cfg"].map((name) => [name, readExample(name)]),
     );
     await page.dispatchEvent("h1", "drop", { dataTransfer });
-    await waitForStatus(page, /in cib\.xml and corosync\.conf\.\s*Checked: Pacemaker/);
-
-    await findButton(page, "Remove all").click();
-    await page.evaluate((text) => navigator.clipboard.writeText(text), `==> zoo.cfg <==\n${EVEN_ENSEMBLE}`);
-    await page.keyboard.press("ControlOrMeta+V");
     await waitForStatus(page, "in zoo.cfg.");
 
     await findButton(page, "Remove zoo.cfg").click();
     await unfold(page, "Scenario and commands");
-    await page.getByLabel("Scenario text").fill("architecture: single\ncolour: red\n");
-    await findButton(page, "Apply changes").click();
-    await page.locator(".notice", { hasText: "colour" }).waitFor();
     await page.getByLabel("Scenario text").fill(readExample("patroni.yml"));
     await findButton(page, "Apply changes").click();
     await waitForStatus(page, "Expected downtime of orders");

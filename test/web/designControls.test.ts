@@ -19,7 +19,7 @@ const read = (scenario: string, name: string): string =>
 describe("a list", () => {
   it.each(
     sampleCases(
-      5,
+      ARCHITECTURES.length,
       ARCHITECTURES,
       ARCHITECTURES.findIndex(({ name }) => name === "n+1"),
     ),
@@ -41,25 +41,29 @@ describe("a list", () => {
       }
   });
 
-  it.each([PAIR, "architecture: n+1\n", STACK])("keeps what is stated against the usual safeguards of %s", (design) => {
-    const guarded = `${design}safeguards: true\n`;
-    for (const fencing of ["none", "self-fencing", "on"]) {
-      const fenced = set(guarded, "fencing", fencing);
-      expect(simulateExperimentPlayback({ scenario: fenced }).fencing).toBe(fencing);
-      for (const quorum of ["majority", "majority with a witness"]) {
-        const scenario = set(fenced, "quorum", quorum);
-        const play = simulateExperimentPlayback({ scenario });
-        expect([play.fencing, play.witness]).toEqual([fencing, quorum !== "majority"]);
+  it.each(sampleCases(3, [PAIR, "architecture: n+1\n", STACK]))(
+    "keeps what is stated against the usual safeguards of %s",
+    { tags: "deep" },
+    (design) => {
+      const guarded = `${design}safeguards: true\n`;
+      for (const fencing of ["none", "self-fencing", "on"]) {
+        const fenced = set(guarded, "fencing", fencing);
+        expect(simulateExperimentPlayback({ scenario: fenced }).fencing).toBe(fencing);
+        for (const quorum of ["majority", "majority with a witness"]) {
+          const scenario = set(fenced, "quorum", quorum);
+          const play = simulateExperimentPlayback({ scenario });
+          expect([play.fencing, play.witness]).toEqual([fencing, quorum !== "majority"]);
+        }
       }
-    }
-    const bare = set(set(guarded, "quorum", "none"), "fencing", "none");
-    expect([read(bare, "quorum"), read(bare, "fencing")]).toEqual(["none", "none"]);
-    expect(simulateExperimentPlayback({ scenario: set(set(guarded, "fencing", "none"), "guard", "on") })).toMatchObject(
-      {
+      const bare = set(set(guarded, "quorum", "none"), "fencing", "none");
+      expect([read(bare, "quorum"), read(bare, "fencing")]).toEqual(["none", "none"]);
+      expect(
+        simulateExperimentPlayback({ scenario: set(set(guarded, "fencing", "none"), "guard", "on") }),
+      ).toMatchObject({
         isSplitBrainGuarded: true,
-      },
-    );
-  });
+      });
+    },
+  );
 
   it("plays what a file declines, and keeps it through other changes", () => {
     const declined = "architecture: n+1\nsafeguards: true\nfencing: no\nquorum: {witness: none}";

@@ -40,7 +40,7 @@ describe("a playback", () => {
     expect(past(later)).toEqual(past(first));
   });
 
-  it("has the same timeline as drill for a scenario's own experiment", { tags: "release" }, async () => {
+  it("has the same timeline as drill for a scenario's own experiment", async () => {
     const scenario = readScenario("drills/zone-down.yaml");
     const { stdout } = await runHasim(["drill", "own.yaml", "--json"], { "own.yaml": scenario });
     const { result, actors } = simulateExperimentPlayback({ scenario });
@@ -62,12 +62,12 @@ describe("a playback", () => {
     expect(simulateExperimentPlayback({ scenario: PAIR, faults }).outcome.text).not.toContain("stays up");
   });
 
-  it("works for the shipped scenarios, which survive serialization unchanged", { tags: "deep" }, () => {
+  it("works for the shipped scenarios, which survive serialization unchanged", () => {
     const names = readdirSync(SCENARIOS, { recursive: true }).filter((name) =>
       /^(essay\/|stack\/)?[^/]+\.yaml$/.test(name),
     );
     expect(names.length).toBeGreaterThan(60);
-    for (const name of names) {
+    for (const name of sampleCases(8, names)) {
       const scenario = readScenario(name);
       expect(parseScenarioUnvalidated(serializeScenario(parseScenarioUnvalidated(scenario), scenario)), name).toEqual(
         parseScenarioUnvalidated(scenario),

@@ -1,21 +1,28 @@
 // @module-tag deep
-// Changes each control that the page has, and checks that saving, opening and reloading keep it. For a sample, and for all
-// controls before a release, the answer must also stay the same, and be that of the command.
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { includeVariedDefaults } from "../cli/runCli.js";
+// A change of any control must reach the saved question, and a page that opens that question must show it. The controls are
+// those that the page renders, so a new one needs no entry here.
+import { isDeepStrictEqual } from "node:util";
+import { beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { parse } from "yaml";
+import { chooseView } from "../../src/web/engine/question/showQuestion.js";
+import { VIEWS } from "../../src/web/forms/views.js";
 import { createWorkbook } from "../importers/inventory/workbook.js";
 import { launchBrowser } from "../report/charts/browserHelpers.js";
-import { sampleCases } from "../sampling.js";
-import { DEFAULT_PAGE_URL, findButton, openPage, waitForPlayback } from "./pageDriver.js";
-import { expectSameAsCommand, openFiles, readAnswer, saveQuestion, showView } from "./pageQuestion.js";
-
-includeVariedDefaults();
+import type { Files } from "./askPage.js";
+import { findButton, openPage, waitForPlayback } from "./pageDriver.js";
+import { field, openFiles, saveQuestion, showView } from "./pageQuestion.js";
+import {
+  openWithoutBrowser,
+  type PageWithoutBrowser,
+  type Reply,
+  type Respond,
+  startEngine,
+} from "./pageWithoutBrowser.js";
 
 const listVms = (count: number) => [
-  ["Name", "Count", "vCPUs", "Memory (GB)", "Disk (GB)", "Cluster"],
-  ["web", count, 4, 8, 60, "north"],
-  ["db", 2, 8, 64, 900, "south"],
+  ["Name", "Count", "vCPUs", "Memory (GB)", "Cluster", "Disk (GB)"],
+  ["web", count, 4, 8, "north", 60],
+  ["db", 2, 8, 64, "south", 900],
 ];
 const DAYS = Array.from({ length: 28 }, (_, i) => `2026-01-${`${i + 1}`.padStart(2, "0")}T12:00:00Z,${1000 + 3 * i}`);
 
@@ -28,7 +35,7 @@ const TABLES = {
   "load.csv": `time,requests per second\n${DAYS.join("\n")}\n`,
 };
 
-const QUESTION = `needs: {downtimeCost: $900/h}
+const QUESTION = `needs: {downtimeCost: $900/h, constraints: {architectures: [single, active-passive], repairContracts: [four-hour]}}
 run: {architecture: active-passive, mtbf: 30d, detection: {heartbeat: {every: 1s, misses: 3}}}
 compare:
   designs: [{architecture: single, mtbf: 30d}, {architecture: active-passive, mtbf: 30d}]
@@ -37,10 +44,33 @@ capacity: {capacityPerNode: 500/s}
 tables: {inventory: vms.xlsx, quotes: [dell.csv, hpe.csv], tiers: tiers.csv, applications: bia.csv, load: load.csv}
 `;
 
+/** A load, a platform and the usual safeguards each add controls to Simulate. */
+const POOL = `run:
+  architecture: active-active
+  platform: {name: haproxy}
+  safeguards: true
+  service: {demand: 3/s, capacityPerNode: 5/s}
+  requests: {timeout: 2s, retries: 1}
+  mtbf: 30d
+`;
+
+const QUESTIONS = {
+  "a pair in Simulate": QUESTION,
+  "a pool in Simulate": POOL,
+  ...Object.fromEntries(
+    Object.entries(VIEWS).map(([view, { tab }]) => [
+      `${view} in ${tab}`,
+      `${chooseView(QUESTION, view)}x-tab: ${tab}\n`,
+    ]),
+  ),
+};
+
 /** The controls that choose what to play or to add, and state nothing. */
 const DISPLAY_ONLY = /^(Playback time|Fault to inject|Fault duration|Add a column)$/;
+/** The controls that do not keep showing what was entered. */
+const ONE_WAY = /^(The file holds|Any key)/;
 
-/** What to type where a field has no example. A new field needs an entry here, or a hint that begins with "such as". */
+/** What to type where a field has no hint that begins with "such as". */
 const VALUES: readonly (readonly [label: RegExp, text: string])[] = [
   [/^(Tier|Application) of/, "Renamed"],
   [/^Match of/, "web"],
@@ -49,169 +79,229 @@ const VALUES: readonly (readonly [label: RegExp, text: string])[] = [
   [/Downtime cost|Cost per hour/, "$700/h"],
   [/Data size/, "300GB"],
   [/Budget/, "$20k/y"],
-  [/Services to run|People|Hosts already|Spare hosts|vCPUs per core|Random seed/, "3"],
   [/Growth/, "7%"],
   [/Certainty|success rate/, "95%"],
   [/Restore rate/, "300MB/s"],
   [/Plan ahead/, "2y"],
   [/Load that one host/, "400/s"],
+  [/Demand/, "4/s"],
+  [/inter$|timeout[A-Z]/, "3s"],
+  [/asks$/, "answer"],
+  [/: check$/, "false"],
   [/MTBF/, "20d"],
-  [/Failover time|Restart time|repair|MTTR/i, "9min"],
+  [/Repair contract/, "four-hour"],
+  [/Failover time|Restart time|Client timeout|MTTR/, "9min"],
 ];
-const EXACT_VALUES: Readonly<Record<string, string>> = {
-  "Repair contract": "four-hour",
-  "Hosts that you keep": "2",
-};
 
-interface Control {
-  readonly label: string;
-  /** Which of the controls with that label it is. */
-  readonly nth: number;
-  readonly kind: string;
-  readonly value: string;
-  readonly hint: string;
-  readonly options: readonly string[];
-}
+/** The calls of the engine that take seconds, and those of them whose results offer no control. */
+const JOB = /^(answer|judge|findService|compute)/;
+const PICTURE = /^(drawChart|extendMap|tabulate)/;
 
-const CONTROLS = "main :is(input, select):not([hidden], :disabled)";
+/** Opens a question with the tables that it names. The page would add any other to the question. */
+const addTables = (saved: Files): Files => ({
+  ...Object.fromEntries(Object.entries(TABLES).filter(([name]) => saved["question.yaml"].includes(name))),
+  ...saved,
+});
 
-/** Unfolds everything, and lists the controls of the tab in their order. */
-const listControls = (page: Page): Promise<Control[]> =>
-  page.evaluate((selector) => {
-    // A locator would find them in an earlier task, after which the page may have replaced one.
-    const elements = [...document.querySelectorAll(selector)];
-    for (const fold of document.querySelectorAll("details")) fold.open = true;
-    const labels = elements.map((element) => {
-      const label = element.labels[0]?.cloneNode(true);
-      for (const inner of label?.querySelectorAll("select, input, small, .slider b, td") ?? []) inner.remove();
-      return (element.ariaLabel ?? label.textContent).trim();
-    });
-    return elements.map((element, i) => ({
-      label: labels[i],
-      nth: labels.slice(0, i).filter((label) => label === labels[i]).length,
-      kind: element.type,
-      value: /checkbox|radio/.test(element.type) ? `${element.checked}` : element.value,
-      hint: element.placeholder ?? "",
-      options: [...(element.options ?? [])].map(({ value }) => value),
-    }));
-  }, CONTROLS);
+/** One control of each kind, with what to enter in the browser. */
+const ONE_OF_EACH_KIND = [
+  { tab: "Simulate", kind: "select-one", label: /^Fencing/, value: "on" },
+  { tab: "Simulate", kind: "range", label: /^Nodes/, value: "3" },
+  { tab: "Simulate", kind: "text", label: "Restart time", value: "77s" },
+  { tab: "Simulate", kind: "radio", label: /^production/, value: "true" },
+  { tab: "Decide", kind: "text", label: "RTO of tier 1", value: "9h" },
+  { tab: "Decide", kind: "select-one", label: "Recover in", value: "cloud" },
+  { tab: "Decide", kind: "range", label: "Restore rate, slider", value: "3" },
+  { tab: "Buy", kind: "checkbox", label: "Proxmox VE", value: "true" },
+  { tab: "Buy", kind: "text", label: "Growth a year", value: "7%" },
+  { tab: "Buy", kind: "select-one", label: /^Disk \(GB\)/, value: "ignore" },
+];
 
-async function find(page: Page, { label, nth }: Control): Promise<{ locator: Locator; now: Control | undefined }> {
-  await page.locator("main[aria-busy=false]:not(:has(.read-files[aria-busy=true]))").waitFor();
-  const all = await listControls(page);
-  const index = all.findIndex((one) => one.label === label && one.nth === nth);
-  return { locator: page.locator(CONTROLS).nth(index), now: all[index] };
-}
+const isTicked = (kind: string): boolean => kind === "checkbox" || kind === "radio";
 
-async function change(locator: Locator, { label, kind, value, hint, options }: Control): Promise<void> {
-  if (kind === "checkbox" || kind === "radio") return locator.click();
-  if (kind === "range")
-    return locator.press(value === (await locator.getAttribute("max")) ? "ArrowLeft" : "ArrowRight");
-  if (kind === "select-one") {
-    const others = options.filter((option) => option !== value);
-    return void (await locator.selectOption(others.includes("ignore") ? "ignore" : others.at(-1)));
+describe("without a browser", () => {
+  let engine: ReturnType<typeof startEngine>;
+  beforeAll(() => {
+    engine = startEngine();
+    return engine.stop;
+  });
+
+  /** Returns the first text of a control's label. What follows it may be the value. */
+  function readLabel(element): string {
+    const label = element.closest("label") ?? element.previousElementSibling;
+    return [...label.childNodes].map(({ textContent }) => textContent.trim()).find(Boolean);
   }
-  const text = EXACT_VALUES[label] ?? /^such as (.*)/.exec(hint)?.[1] ?? VALUES.find(([one]) => one.test(label))?.[1];
-  expect(text, `a value for ${label}`).toBeDefined();
-  await locator.fill(text);
-  await locator.blur();
-}
 
-/** Runs in the page. While its flag is set, no job starts, since each would take a core for seconds. */
-function allowSkippingJobs(): void {
-  const { postMessage } = Worker.prototype;
-  Worker.prototype.postMessage = function (call) {
-    const isJob = /^(answer|judge|findService|tabulate)/.test(call[0]) && sessionStorage.skipsJobs;
-    if (call[0] === "computeRefinedMetrics" && sessionStorage.skipsJobs) this.terminate();
-    else postMessage.call(this, isJob || call[0] === "extendMap" ? ["ping", []] : call);
-  };
-}
+  /** Lists the controls of the tab on display. An `id` tells apart those that have the same label. */
+  function listControls({ document }: PageWithoutBrowser) {
+    const seen: string[] = [];
+    return [...document.querySelectorAll("main input, main select, main textarea")]
+      .filter(({ hidden, disabled }) => !hidden && !disabled)
+      .map((element) => {
+        const label = element.getAttribute("aria-label") ?? readLabel(element);
+        seen.push(label);
+        return {
+          element,
+          label,
+          id: `${label} ${seen.filter((other) => other === label).length}`,
+          kind: element.type,
+          value: isTicked(element.type) ? `${element.checked}` : element.value,
+          options: [...(element.options ?? [])].map(({ value }) => value),
+        };
+      });
+  }
 
-describe("every control of the page, in Chromium", { tags: "chromium", timeout: 7_200_000 }, () => {
-  let chromium: Browser;
-  beforeAll(async () => {
-    chromium = await launchBrowser();
-  }, 120_000);
-  afterAll(() => chromium.close(), 120_000);
+  type Control = ReturnType<typeof listControls>[number];
 
-  it.each([
-    ["Simulate", undefined],
-    ["Compare", "Architectures"],
-    ["Compare", "Your designs"],
-    ["Decide", "One service"],
-    ["Decide", "Applications"],
-    ["Decide", "A whole site"],
-    ["Buy", "For VMs"],
-    ["Buy", "For a load"],
-  ])("in %s, %s", async (tab, subject) => {
-    const page = await openPage(chromium, DEFAULT_PAGE_URL, { refinesMetrics: true });
-    await page.addInitScript(allowSkippingJobs);
-    const reload = async (skipsJobs: boolean) => {
-      await page.evaluate((flag) => sessionStorage.setItem("skipsJobs", flag), skipsJobs ? "yes" : "");
-      await page.reload();
-      await waitForPlayback(page);
+  const find = (page: PageWithoutBrowser, { id }: Control) => listControls(page).find((one) => one.id === id);
+
+  function chooseValue({ element, label, kind, value, options }: Control): string {
+    if (kind === "textarea") return `${value}seed: 77\n`;
+    if (kind === "range") return `${Number(value) + (value === element.max ? -1 : 1) * Number(element.step || 1)}`;
+    if (kind === "select-one") return options.includes("ignore") ? "ignore" : options.findLast((one) => one !== value);
+    return /^such as ([^,]*)/.exec(element.placeholder)?.[1] ?? VALUES.find(([one]) => one.test(label))?.[1] ?? "3";
+  }
+
+  async function change(page: PageWithoutBrowser, control: Control): Promise<void> {
+    const { element, kind } = control;
+    if (isTicked(kind)) element.checked = !element.checked;
+    else element.value = chooseValue(control);
+    await page.fire(element, "input", "change");
+    if (kind === "textarea") await page.press("Apply changes");
+  }
+
+  it.each(Object.entries(QUESTIONS))("every control of %s is saved, and shown after opening", async (_, question) => {
+    // Answers offer controls too. Each job is computed once, and its result stands in for those of the changed questions.
+    const replies = new Map<string, Promise<Reply>>();
+    // The pool needs no answer, since only the controls that the pair lacks are checked there.
+    let startsJobs = question !== POOL;
+    const respond: Respond = async (call) => {
+      const [name] = call;
+      const isJob = JOB.test(name);
+      if (PICTURE.test(name) || (isJob && !startsJobs && !replies.has(name))) return { problem: "skipped" };
+      const key = isJob ? name : JSON.stringify(call);
+      if (!replies.has(key)) replies.set(key, engine.respond(call));
+      return replies.get(key);
     };
-    await reload(false);
-    await openFiles(page, { ...TABLES, "question.yaml": QUESTION });
-    await showView(page, tab, subject);
-    expect(await readAnswer(page)).not.toEqual([]);
-    const start = { ...TABLES, ...(await saveQuestion(page)) };
-    // Only an answer offers these fields.
-    const own = await page.locator(".own-values label").allInnerTexts();
-    // The rows of a table are alike, and so are its columns.
-    const controls = (await listControls(page)).filter(
-      ({ label, kind, value, options }, i, all) =>
-        !DISPLAY_ONLY.test(label) &&
-        !/ of (tier|application) 2$/.test(label) &&
-        !(kind === "radio" && value === "true") &&
-        !(options.includes("ignore") && all[i + 1]?.options.includes("ignore")),
+
+    const editor = await openWithoutBrowser(respond, addTables({ "question.yaml": question }));
+    startsJobs = false;
+    const start = await editor.saveQuestion();
+    const reader = await openWithoutBrowser(
+      respond,
+      addTables(question === POOL ? { "question.yaml": QUESTION } : start),
+    );
+    const ofPair = question === POOL ? listControls(reader).map(({ id }) => id) : [];
+    const lead = editor.document.querySelector(".lead");
+    expect(lead.querySelector(".conclusion"), lead.textContent).not.toBeNull();
+    // The rows of a table are alike, and so are the columns and the roles of the files.
+    const all = listControls(editor);
+    const columns = all.filter(({ options }) => options.includes("ignore"));
+    const controls = all.filter(
+      (control) =>
+        !ofPair.includes(control.id) &&
+        !DISPLAY_ONLY.test(control.label) &&
+        !/ of (tier|application) 2 |^The file holds [2-9]/.test(control.id) &&
+        !(control.kind === "radio" && control.value === "true") &&
+        !columns.slice(0, -1).includes(control),
     );
     expect(controls.length).toBeGreaterThan(9);
 
-    /** Returns the files that are saved after the change, and the value that the control then has. */
-    async function changeAndSave(control: Control) {
-      await openFiles(page, start);
-      await change((await find(page, control)).locator, control);
-      const { now } = await find(page, control);
-      const saved = { ...TABLES, ...(await saveQuestion(page)) };
-      return { saved, value: now?.value };
-    }
-    async function reopen(saved: typeof start) {
-      await findButton(page, "Start over").click();
-      // The page would add a table that the question no longer names.
-      const named = Object.entries(saved).filter(
-        ([name]) => name === "question.yaml" || saved["question.yaml"].includes(name),
-      );
-      await openFiles(page, Object.fromEntries(named));
-    }
-
-    for (const control of sampleCases(controls.length, controls)) {
-      await openFiles(page, start);
-      await readAnswer(page);
-      const { saved } = await changeAndSave(control);
-      const answer = await readAnswer(page);
-      // If a change takes away the user's table, the tab shows an example, which is not saved.
-      if ((await page.locator(".example-mark", { hasText: "example-" }).count()) > 0) continue;
-      await expectSameAsCommand(page, TABLES);
-      await reload(false);
-      expect(await readAnswer(page), `${control.label} after a reload`).toEqual(answer);
-      await reopen(saved);
-      expect(await readAnswer(page), `${control.label} after opening`).toEqual(answer);
-    }
-
-    await reload(true);
-    await openFiles(page, start);
+    // Open tables stay, so they are opened again only around a change to them.
+    let hadOtherTables = false;
     for (const control of controls) {
-      if (!(await find(page, control)).now && (own.includes(control.label) || control.kind !== "text")) continue;
-      const { saved, value } = await changeAndSave(control);
-      expect.soft(saved, `${control.label} is saved`).not.toEqual(start);
-      await reopen(saved);
-      // These two do not keep showing what was entered.
-      if (!/^(The file holds|Any key)/.test(control.label)) {
-        expect.soft(value, `${control.label} changes`).not.toBe(control.value);
-        expect.soft((await find(page, control)).now?.value, `${control.label} after opening`).toBe(value);
+      const { label, kind } = control;
+      expect.soft(["textarea", ...ONE_OF_EACH_KIND.map((one) => one.kind)], `the kind of ${label}`).toContain(kind);
+      await editor.openFiles(hadOtherTables ? addTables(start) : start);
+      const fresh = find(editor, control);
+      expect(fresh, label).toBeDefined();
+      // In Simulate, a value for a default becomes a part of the scenario.
+      const isAbsorbed = fresh.element.closest(".own-values") && editor.document.querySelector(".theatre");
+      await change(editor, fresh);
+      const value = find(editor, control)?.value;
+      const saved = await editor.saveQuestion();
+      expect.soft(saved, `${label} is saved`).not.toEqual(start);
+
+      const hasOtherTables = !isDeepStrictEqual(parse(saved["question.yaml"]).tables, parse(question).tables);
+      await reader.openFiles(hadOtherTables || hasOtherTables ? addTables(saved) : saved);
+      hadOtherTables = hasOtherTables;
+      if (ONE_WAY.test(label) || isAbsorbed || kind === "textarea") {
+        expect
+          .soft((await reader.saveQuestion())["question.yaml"], `${label} is saved again`)
+          .toBe(saved["question.yaml"]);
+        continue;
       }
-      await openFiles(page, start);
+      expect.soft([undefined, control.value], `${label} changes`).not.toContain(value);
+      expect.soft(find(reader, control)?.value, `${label} after opening`).toBe(value);
     }
   });
+
+  const respondWithoutJobs: Respond = async (call) =>
+    JOB.test(call[0]) ? { problem: "skipped" } : engine.respond(call);
+
+  it("Undo brings back a removed table, and all that Start over has removed", async () => {
+    const page = await openWithoutBrowser(
+      respondWithoutJobs,
+      addTables({ "question.yaml": QUESTIONS["inventory in buy"] }),
+    );
+    const start = await page.saveQuestion();
+    for (const label of ["dell.csv ×", "Start over"]) {
+      const files = page.document.querySelector(".read-files").textContent;
+      await page.press(label);
+      expect(page.document.querySelector(".read-files")?.textContent).not.toBe(files);
+      await page.press("Undo");
+      expect(page.document.querySelector(".read-files").textContent).toBe(files);
+      expect(await page.saveQuestion()).toEqual(start);
+    }
+  });
+
+  it("Open files reads a question in Windows-1252", async () => {
+    const bytes = Buffer.from("# B\xfcro \x96 5 \x80\nneeds: {objectives: {rto: 4h}}\n", "latin1");
+    const page = await openWithoutBrowser(respondWithoutJobs, { "q.yaml": bytes });
+    expect((await page.saveQuestion())["question.yaml"]).toContain("# Büro – 5 €");
+  });
+});
+
+/** Runs in the page, and keeps it from starting any job but the first estimate of Simulate. */
+function skipJobs(): void {
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function (call) {
+    postMessage.call(this, /^(answer|judge|findService|extendMap)/.test(call[0]) ? ["ping", []] : call);
+  };
+}
+
+it("in Chromium, a control of each kind survives a reload, and saving and opening", { tags: "chromium" }, async () => {
+  const chromium = await launchBrowser();
+  onTestFinished(() => chromium.close());
+  const page = await openPage(chromium);
+  await page.addInitScript(skipJobs);
+  await page.evaluate(skipJobs);
+  await openFiles(page, addTables({ "question.yaml": chooseView(QUESTION, "site") }));
+
+  async function visitControls(visit: (locator, control: (typeof ONE_OF_EACH_KIND)[number]) => Promise<void>) {
+    for (const [i, control] of ONE_OF_EACH_KIND.entries()) {
+      if (control.tab !== ONE_OF_EACH_KIND[i - 1]?.tab) await showView(page, control.tab);
+      const locator = field(page, control.label).first();
+      await locator.evaluate((element) => element.closest("details")?.setAttribute("open", ""));
+      await visit(locator, control);
+      await waitForPlayback(page);
+    }
+  }
+  const expectValues = () =>
+    visitControls(async (locator, { kind, label, value }) =>
+      expect(`${await (isTicked(kind) ? locator.isChecked() : locator.inputValue())}`, `${label}`).toBe(value),
+    );
+
+  await visitControls(async (locator, { kind, value }) => {
+    if (isTicked(kind)) await locator.click();
+    else if (kind === "select-one") await locator.selectOption(value);
+    else await locator.fill(value);
+    await locator.blur();
+  });
+  const saved = await saveQuestion(page);
+  await page.reload();
+  await expectValues();
+  await findButton(page, "Start over").click();
+  await openFiles(page, addTables(saved));
+  await expectValues();
 });

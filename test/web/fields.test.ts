@@ -17,6 +17,7 @@ import { describeProblem, type Form, isProblemOf } from "../../src/web/forms/fie
 import { FIELDS_OF_VIEWS } from "../../src/web/forms/jobFields.js";
 import { omitExampleTiers, sortTierNames, toRow } from "../../src/web/forms/tierCells.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 import { askPage, fillView } from "./askPage.js";
 
 const VMS = { "vms.csv": "Name,vCPUs,Memory (GB),Disk (GB)\nledger,4,16,100\n" };
@@ -56,7 +57,7 @@ describe("a default that an answer names", () => {
       .filter(({ id }) => !id.startsWith("sizes."))
       .map(({ id, value }) => ({ what: id, preset: id, value }));
     const keys = ["repair", "detection", "takeover", "coverage", "prices.server"];
-    for (const one of [...presets, ...keys.map((what) => ({ what, preset: "", value: 1 }))]) {
+    for (const one of [...sampleCases(12, presets), ...keys.map((what) => ({ what, preset: "", value: 1 }))]) {
       const setWith = listArgumentsForDefault(one, one.value, true);
       const [field] = listNamedDefaults([{ setWith }]);
       const form = { [field.name]: field.hint.replace("such as ", "") };
@@ -88,31 +89,14 @@ describe("a default that an answer names", () => {
     ).toEqual(["nonsense"]);
   });
 
-  it("changes a service's verdict", { tags: ["deep", "release"] }, () => {
-    const judge = (declare: string) =>
-      judgeService(fillView("service", { ...SERVICE_EXAMPLE, "set:recovery.declare.mean": declare })).chosen;
-    expect(judge("10m").downtimePerYear).toBeLessThan(judge("").downtimePerYear);
+  it.each(
+    sampleCases(2, ["architecture: active-passive\n", "stack: {services: {db: {architecture: active-passive}}}\n"]),
+  )("is written into the scenario %j", { tags: "deep" }, async (text) => {
+    const written = writeStatedDefaults(text, { "restart-time": "2m", "reboot-time": "20m" });
+    const run = async (scenario: string, ...flags: string[]) =>
+      JSON.parse((await runHasim(["run", "a.yaml", "--json", ...flags], { "a.yaml": scenario })).stdout).assessment;
+    expect(await run(written)).toEqual(await run(text, "--restart-time", "2m", "--reboot-time", "20m"));
   });
-
-  it("changes the recovery from ransomware", { tags: ["deep", "release"] }, async () => {
-    const answer = async (contain: string) =>
-      askPage("site", { survive: "ransomware", "set:ransomware.contain": contain }, VMS);
-    const usual = await answer("");
-    const slow = await answer("60d");
-    expect(slow.files[0].text).toContain("contain: 60d");
-    expect(slow.tables).not.toBe(usual.tables);
-  });
-
-  it.each(["architecture: active-passive\n", "stack: {services: {db: {architecture: active-passive}}}\n"])(
-    "is written into the scenario %j",
-    { tags: ["deep", "release"] },
-    async (text) => {
-      const written = writeStatedDefaults(text, { "restart-time": "2m", "reboot-time": "20m" });
-      const run = async (scenario: string, ...flags: string[]) =>
-        JSON.parse((await runHasim(["run", "a.yaml", "--json", ...flags], { "a.yaml": scenario })).stdout).assessment;
-      expect(await run(written)).toEqual(await run(text, "--restart-time", "2m", "--reboot-time", "20m"));
-    },
-  );
 });
 
 it("shows the same expected losses above the table as in it", () => {

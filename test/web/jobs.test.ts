@@ -15,6 +15,7 @@ import { describeProblem, isProblemOf } from "../../src/web/forms/field.js";
 import { FIELDS_OF_VIEWS } from "../../src/web/forms/jobFields.js";
 import { nameCell } from "../../src/web/forms/tierCells.js";
 import { createWorkbook } from "../importers/inventory/workbook.js";
+import { sampleCases } from "../sampling.js";
 import { askPage, dropFiles, fillView, NO_WORK, showWork, toTableFile } from "./askPage.js";
 
 const readExample = (name: string) => readFileSync(join(import.meta.dirname, "../../scenarios", name), "utf8");
@@ -165,9 +166,8 @@ describe("a bad value", { tags: "deep" }, () => {
     }
   });
 
-  it.each(["architectures", "service", "load"])(
+  it.each(sampleCases(3, ["load", "architectures", "service"]))(
     "in another currency gets a fix that works, for %s",
-    { tags: ["deep", "release"] },
     async (view) => {
       const form = { "downtime-cost": "€2000/h", ...(view === "load" && { price: "€9000" }) };
       const { problems } = await answer(view, form).catch((thrown) => thrown);

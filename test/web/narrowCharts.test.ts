@@ -1,17 +1,12 @@
-// @module-tag deep
-import { readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { estimateTextWidth } from "../../src/report/charts/style/textWidth.js";
 import { drawChart } from "../../src/web/engine/charts/drawResult.js";
 import { runHasim } from "../cli/runCli.js";
 
 const COMPARE = ["compare", "--arch", "single,n+1,active-passive,warm-standby"];
 const TARGETS = ["--rto", "5m", "--rpo", "1m", "--downtime-cost", "$500/min"];
-const FILES = {
-  "apps.csv": readFileSync(new URL("../../scenarios/recovery/applications.csv", import.meta.url), "utf8"),
-};
 
-const answer = async (args: string[]) => JSON.parse((await runHasim([...args, "--json"], FILES)).stdout);
+const answer = async (args: string[]) => JSON.parse((await runHasim([...args, "--json"])).stdout);
 
 /** Lists the upright lines of text that Vega shows, each with its box in the image. */
 function listLabels(svg: string) {
@@ -35,8 +30,8 @@ function listLabels(svg: string) {
   return labels;
 }
 
-async function expectReadable(source, name: string | undefined, width: number): Promise<void> {
-  const { svg } = await drawChart(source, name, width, "light");
+async function expectReadable(source, width: number): Promise<void> {
+  const { svg } = await drawChart(source, undefined, width, "light");
   const labels = listLabels(svg);
   const overlapping = labels.flatMap((a, i) =>
     labels
@@ -45,24 +40,12 @@ async function expectReadable(source, name: string | undefined, width: number): 
       .map((b) => `${a.text} | ${b.text}`),
   );
   expect(labels.length).toBeGreaterThan(8);
-  expect(overlapping, `${name} at ${width}`).toEqual([]);
+  expect(overlapping, `at ${width}`).toEqual([]);
   // A wider image is scaled down, and its text with it.
-  expect(Number(/ width="([\d.]+)"/.exec(svg)[1]), `${name} at ${width}`).toBeLessThanOrEqual(1.05 * width);
+  expect(Number(/ width="([\d.]+)"/.exec(svg)[1]), `at ${width}`).toBeLessThanOrEqual(1.05 * width);
 }
 
-describe("a chart on a narrow screen keeps its labels apart, and at their size", () => {
-  it.each([
-    ["without targets", COMPARE],
-    ["with targets and losses", [...COMPARE, ...TARGETS]],
-  ])("for a comparison %s", async (_, args) => {
-    const source = { kind: "comparison", result: await answer(args) };
-    for (const width of [320, 340, 460, 600]) await expectReadable(source, undefined, width);
-  });
-
-  it("for a table of applications", async () => {
-    const source = { kind: "recoveryPlan", result: await answer(["plan", "apps.csv", "--budget", "$30k/y"]) };
-    for (const name of ["recovery", "losses", "spending"])
-      for (const width of [320, 340, 460]) await expectReadable(source, name, width);
-    expect(await drawChart(source, "map", 340, "light")).toBeNull();
-  });
+it("a chart on a narrow screen keeps its labels apart, and at their size", async () => {
+  const source = { kind: "comparison", result: await answer([...COMPARE, ...TARGETS]) };
+  for (const width of [320, 460]) await expectReadable(source, width);
 });

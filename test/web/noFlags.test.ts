@@ -41,7 +41,7 @@ async function readBoth({ source, conclusion, tables, caveats, otherCaveats }: D
 
 it.each(
   sampleCases(
-    2,
+    8,
     Object.entries({
       "doubtful columns": () => buy({ ...HOST, delivery: "8w" }, DOUBTFUL_VMS),
       "present hosts": () => buy({}, WITH_HOSTS),
@@ -90,7 +90,7 @@ it.each([DOUBTFUL_VMS, HISTORY, "a,b\n1,2\n", "day,value\n2026-01-01,600\n2026-0
   },
 );
 
-it("a VM that is named like a flag keeps its name", async () => {
+it("a VM that is named like a flag keeps its name", { tags: "deep" }, async () => {
   const answer = await recover({}, "Name,vCPUs,Memory (GB),Disk (GB)\n--link,2,8,\ndb,4,16,500\n");
   for (const text of await readBoth(answer)) expect(text).toContain('no size: "--link".');
 });

@@ -109,28 +109,14 @@ export async function downloadFromButton(page: Page, name: string): Promise<stri
   return download.path();
 }
 
-export interface InputDevice {
+interface InputDevice {
   press(target: Locator): Promise<void>;
-  /** Moves a slider one step to the right. */
-  raise(slider: Locator): Promise<void>;
 }
-
-const THUMB_PX = 16;
 
 export const mouseInput: InputDevice = {
   async press(target) {
     await target.click();
     await waitForPlayback(target.page());
-  },
-  async raise(slider) {
-    const [from, to] = await slider.evaluate(({ value, step, min, max }) =>
-      [0, 1].map((steps) => (+value + steps * step - min) / (max - min)),
-    );
-    const { width, height } = (await slider.boundingBox())!;
-    const locate = (share: number) => ({ x: THUMB_PX / 2 + share * (width - THUMB_PX), y: height / 2 });
-    // The next step may lie under the thumb, where a click changes nothing.
-    await slider.dragTo(slider, { sourcePosition: locate(from), targetPosition: locate(to) });
-    await waitForPlayback(slider.page());
   },
 };
 
@@ -150,12 +136,11 @@ async function tabToAndPress(target: Locator, key: string): Promise<void> {
 
 const PRECEDING = 2;
 
-export const keyboardInput: InputDevice = {
+const keyboardInput: InputDevice = {
   press: (target) => tabToAndPress(target, "Enter"),
-  raise: (slider) => tabToAndPress(slider, "ArrowRight"),
 };
 
-/** The ways to go through the same steps. Other tests click on a desktop anyway, so that repetition waits for a release. */
+/** The ways to go through the same steps. Other tests click on a desktop anyway, so that repetition is left to the soak. */
 export const VISITORS = sampleCases(2, [
   ["keys alone, on a dark phone", keyboardInput, { colorScheme: "dark", viewport: { width: 360, height: 740 } }],
   ["clicks", mouseInput, { colorScheme: "light" }],

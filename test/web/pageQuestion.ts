@@ -6,7 +6,7 @@ import { runHasim } from "../cli/runCli.js";
 import type { Files } from "./askPage.js";
 import { findButton, waitForPlayback } from "./pageDriver.js";
 
-export const field = (page: Page, label: string) => page.getByLabel(label, { exact: true });
+export const field = (page: Page, label: string | RegExp) => page.getByLabel(label, { exact: true });
 
 export async function showView(page: Page, tab: string, subject?: string): Promise<void> {
   await page.getByRole("tab", { name: tab }).click();

@@ -55,13 +55,13 @@ describe("the outcome of a playback", () => {
     expect(play(PAIR, shutDown("node-2", 2, "1h")).outcome).toMatchObject({ backAfter: 0, downSeconds: 0 });
   });
 
-  it("is not back after a collapse", () => {
+  it("is not back after a collapse", { tags: "deep" }, () => {
     const { setting } = EXAMPLES.find(({ name }) => name === "Retry storm");
     expect(simulateExperimentPlayback(setting).outcome).toMatchObject({ kind: "collapse", backAfter: null });
   });
 });
 
-describe("the downloads of Simulate", () => {
+describe("the downloads of Simulate", { tags: "deep" }, () => {
   const partitioned = play(PAIR, { ...PARTITION, for: "1min" });
   const outage = { targets: ["service:cache"], seconds: 4 * HOUR };
 

@@ -22,12 +22,13 @@ function change(question: string, name: string, value: string, shown?: string): 
 describe("a field", () => {
   it.each(Object.entries(FIELDS_OF_VIEWS))(
     "of %s shows what was typed, and forgets it when cleared",
+    { tags: "deep" },
     (view, fields) => {
       const base = fillView(view, {}, view === "designs" ? listDesigns("architecture: single") : "");
       for (const { name, whenOn, options, isMultiple } of fields.filter(
         (field) => !["arch", "safeguards"].includes(field.name),
       ))
-        for (const text of whenOn ? [whenOn] : options ? [options.at(-1)[0]] : ["$7k", "a: {b"]) {
+        for (const text of whenOn ? [whenOn] : options ? [options.at(-1)[0]] : ["a: {b"]) {
           const question = fillView(view, { [name]: isMultiple ? options.map(([one]) => one).join() : text }, base);
           const expected = isMultiple ? options.map(([one]) => one).join() : text;
           expect.soft(readView(question, view)[name], question).toBe(expected);

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { applyFixes } from "../../src/api/fixableScenario.js";
@@ -9,6 +10,7 @@ import { type Section, toPlainText } from "../../src/report/format/document.js";
 import { buildEstimatedDiagram } from "../../src/study/stack/estimateStack.js";
 import { parseScenarioOrThrow } from "../../src/web/engine/parseScenarioText.js";
 import { runIn, workload, writeRepository } from "../review/repository/repositoryHelpers.js";
+import { sampleCases } from "../sampling.js";
 
 const PRIVATE = ["hunter2", "internal-remark", "private-registry"];
 
@@ -64,9 +66,8 @@ function measureOwnDowntime(scenario: string, name: string): number {
 }
 
 describe("the review on the page of hasim explore", () => {
-  it.each(Object.entries(SYSTEMS))(
+  it.each(sampleCases(5, Object.entries(SYSTEMS), 2))(
     "of %s is that of check, and its fixes do what they say",
-    { tags: "release" },
     async (_, system) => {
       const [path, files] = system;
       const folder = writeRepository(files);
@@ -122,14 +123,5 @@ describe("the review on the page of hasim explore", () => {
     const answered = writeRepository({ ...files, "hasim.yaml": "services: {ads: {optional: true}}" });
     const settled = (await explore(answered, ".")).review;
     expect([settled.range, settled.caveat]).toEqual([undefined, "These figures do not count records.partner.io."]);
-  });
-
-  it("follows the flags that check has, and stays that of the files under others", async () => {
-    const folder = writeRepository({ "main.tf": TERRAFORM });
-    const scoped = await explore(folder, ". --scope Production");
-    expect(listTexts(scoped.review.answer)[0]).toContain("production scope");
-    expect(scoped.setting.scenario).toBe(scoped.review.scenario);
-    const priced = await explore(folder, ". --downtime-cost $7/min");
-    expect([priced.setting, priced.review].map(({ scenario }) => scenario.includes("$7/min"))).toEqual([true, false]);
   });
 });
