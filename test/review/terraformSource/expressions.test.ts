@@ -44,6 +44,7 @@ describe("unknown values", () => {
     ["jsondecode(jsonencode({ h = host })).h", HOST],
     ['jsondecode("[\\"${host}\\", ${u}]")', [HOST, UNKNOWN]],
     ["u ? true : false", UNKNOWN],
+    ["setsubtract([9007199254740993, 0.5], [1e22])", expect.stringMatching(/^⟦/)],
     ['"⟦a.b|c⟧"', "?a.b|c?"],
   ])("evaluates %s", (text, expected) => {
     expect(compute(text)).toEqual(expected);

@@ -27,6 +27,7 @@ import {
   isMap,
   isUnknown,
   NULL_VALUE,
+  ROUNDED,
   replaceData,
   TOO_LARGE,
   UNKNOWN_OPERAND,
@@ -74,6 +75,8 @@ const toCollection = (kind: string, value = NULL_VALUE, others: readonly Value[]
 function filterSet(args: readonly Value[], shouldBeInOthers: boolean): Value {
   const type = createCollectionType("set", unifyElementTypes(args.map(getType)));
   const [first = [], ...rest] = args.map((set) => toList(convertValue(set, type)));
+  // All rounded numbers have the same JSON, so they would count as equal.
+  if (args.some((set) => toJson(set).includes(ROUNDED))) throw UNKNOWN_OPERAND;
   const others = rest.map((other) => new Set(other.map(toJson)));
   const isKept = (text: string): boolean => others.every((other) => other.has(text) === shouldBeInOthers);
   return convertValue(createValue(first.filter((item) => isKept(toJson(item)))), type);
