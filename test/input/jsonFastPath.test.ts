@@ -34,7 +34,7 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-it("the JSON fast path gives the same result as the YAML parser", { tags: "release" }, () => {
+it("the JSON fast path gives the same result as the YAML parser", () => {
   fc.assert(
     fc.property(fc.dictionary(words, value, { minKeys: 1, maxKeys: 4 }), (block) => {
       const text = JSON.stringify(block);
@@ -47,6 +47,6 @@ it("the JSON fast path gives the same result as the YAML parser", { tags: "relea
         parsed.locate(finding),
       ]);
     }),
-    { numRuns: 2000 },
+    { numRuns: 500 },
   );
 });

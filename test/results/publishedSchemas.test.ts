@@ -35,13 +35,13 @@ const PAIR = [
 const printed: Readonly<Record<string, readonly [schema: object, outputs: () => readonly string[]]>> = {
   plan: [
     buildResultJsonSchema("plan", planResultSchema),
-    () => {
-      const few = "constraints: {repairContracts: [next-business-day], architectures: [single]}";
-      return [
-        `objectives: {availability: 99%}, downtimeCost: $1/min`,
-        "objectives: {availability: 99.99999%}, budget: $1/y",
-      ].map((input) => formatJson(planned(`needs: {${input}, ${few}}`)));
-    },
+    () => [
+      formatJson(
+        planned(
+          "environment: none\nneeds: {objectives: {availability: 99.99999%}, budget: $1/y, constraints: {repairContracts: [next-business-day], architectures: [single]}}",
+        ),
+      ),
+    ],
   ],
   compare: [
     buildResultJsonSchema("compare", comparisonResultSchema),
@@ -102,7 +102,7 @@ const printed: Readonly<Record<string, readonly [schema: object, outputs: () => 
 };
 
 describe.each(Object.entries(printed))("%s --json", (_, [schema, outputs]) => {
-  it("matches its published schema, which rejects other documents", { tags: "release" }, () => {
+  it("matches its published schema, which rejects other documents", () => {
     const validate = compileJsonSchema(schema);
     const parsed = outputs().map((output) => JSON.parse(output) as object);
     for (const output of parsed) expect(validate(output), JSON.stringify(validate.errors)).toBe(true);

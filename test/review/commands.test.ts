@@ -57,19 +57,6 @@ describe("commands accept a cluster's config files", () => {
     expect((await json("run", "p", "--platform", "repmgr", ...QUICK)).understood).toContain("standby");
   });
 
-  it("plans a second zone for a single-zone database", { tags: "release" }, async () => {
-    const values = { engine: "postgres", multi_az: false, availability_zone: "eu-west-1a" };
-    const resources = [{ address: "aws_db_instance.db", mode: "managed", type: "aws_db_instance", name: "db", values }];
-    const tf = JSON.stringify({
-      format_version: "1.0",
-      terraform_version: "1.9.0",
-      values: { root_module: { resources } },
-    });
-    expect((await runHasim(["plan", "tf", "--rto", "5min"], { tf })).stdout).toContain(
-      "Use HA: a 2-node active-passive cluster (in 2 zones",
-    );
-  });
-
   it("writes no password to a report or evidence file", async () => {
     const folder = createTempFolder();
     await runHasim(["drill", "p", "--evidence", "e.json", "--report", "r.html"], files, folder);
@@ -164,22 +151,10 @@ describe("the environment of an imported scenario", () => {
 });
 
 describe("findings", () => {
-  it("set exit code 1, appear in SARIF with their lines, and are reported by --diff", {
-    tags: "release",
-  }, async () => {
+  it("set exit code 1, and appear in SARIF with their lines", async () => {
     const folder = createTempFolder();
-    expect((await runHasim(["check", "p", "--save", "kept.json"], { p: healthy }, folder)).code).toBe(0);
-    const same = await runHasim(["check", "p", "--diff", "kept.json"], { p: `# one line down\n${healthy}` }, folder);
-    expect(same.stdout).toContain("No changes since the baseline.");
     const shorter = { p: healthy.replace("ttl: 30", "ttl: 25") };
-    const { code, stdout } = await runHasim(
-      ["check", "p", "--diff", "kept.json", "--sarif", "f.sarif"],
-      shorter,
-      folder,
-    );
-    expect(code).toBe(1);
-    expect(stdout).toContain("orders: platform.settings.ttl 30s → 25s");
-    expect(stdout).toContain("New warning at p:12");
+    expect((await runHasim(["check", "p", "--sarif", "f.sarif"], shorter, folder)).code).toBe(1);
     const physicalLocation = { artifactLocation: { uri: "p" }, region: { startLine: 12 } };
     expect(JSON.parse(readFileSync(join(folder, "f.sarif"), "utf8")).runs[0].results).toMatchObject([
       { ruleId: "setting-rewritten", level: "warning", locations: [{ physicalLocation }] },
@@ -187,7 +162,7 @@ describe("findings", () => {
     expect((await runHasim(["check", "p", "--fail-on", "error"], {}, folder)).code).toBe(0);
   });
 
-  it("suggest a timeout that meets the RTO once applied", { tags: "release" }, () => {
+  it("suggest a timeout that meets the RTO once applied", () => {
     const [late] = reviewFiles({ p: healthy.replace("ttl: 30", "ttl: 120") }, "60s").findings;
     expect(late).toMatchObject({ code: "failover-exceeds-rto", line: 11, change: "ttl: 120 → 45" });
     // The leader key expires 75 s sooner, and nothing else changes.

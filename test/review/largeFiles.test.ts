@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { createImportedTextFile, splitConfigLines } from "../../src/input/configFiles/configFileText.js";
 import { getImportErrors, importChecked, readExampleFile } from "./importHelpers.js";

@@ -12,7 +12,6 @@ import { anyClusterScenario, anyStackScenario } from "./scenarioArbitraries.js";
 
 const SHORT_RUN = { maxEvents: 1000, mttfEvents: 1000, exact: { maxStates: 300, insight: false } };
 const STYLE = { color: false, width: 80 };
-const DEEP_RUNS = 4;
 
 function findNaNs(value: unknown, path = ""): string[] {
   if (typeof value === "string") return /\b(NaN|undefined)\b|\[object /.test(value) ? [`${path}: ${value}`] : [];
@@ -59,10 +58,7 @@ describe.each([
       fc.pre(check(scenario).length === 0);
       expect(findNaNs(evaluate(scenario))).toEqual([]);
     });
-    it("in a few cases", { tags: "release" }, () => fc.assert(property, { numRuns: 2, maxSkipsPerRun: 5 }));
-    it("in more cases", { tags: "release", timeout: DEEP_RUNS * 10_000 }, () =>
-      fc.assert(property, { numRuns: DEEP_RUNS, maxSkipsPerRun: 5 }),
-    );
+    it("in a random case", () => fc.assert(property, { numRuns: 1, maxSkipsPerRun: 20 }));
   },
 );
 

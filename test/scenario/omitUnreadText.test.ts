@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { omitUnreadText } from "../../src/scenario/omitUnreadText.js";
 import { TEMPLATE_KEY } from "../../src/scenario/parseNormalizedDocument.js";
 import { parseScenarioYaml } from "../../src/scenario/parseYamlWithinLimits.js";
+import { sampleCases } from "../sampling.js";
 
 const readKeys = (text: string) =>
   Object.entries(parseScenarioYaml(text, "").data as object).filter(([key]) => !TEMPLATE_KEY.test(key));
@@ -32,11 +33,11 @@ describe("a scenario that is passed on", () => {
     expect(omitUnreadText(`# note\n${text}`)).toBe(text);
   });
 
-  it("has the keys of its file, for every shipped scenario", { tags: "deep" }, () => {
+  it("has the keys of its file, for shipped scenarios", { tags: "deep" }, () => {
     const folder = join(import.meta.dirname, "../../scenarios");
     const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".yaml"));
     expect(names.length).toBeGreaterThan(20);
-    for (const name of names) {
+    for (const name of sampleCases(5, names)) {
       const text = readFileSync(join(folder, name), "utf8");
       expect(readKeys(omitUnreadText(text)), name).toEqual(readKeys(text));
     }

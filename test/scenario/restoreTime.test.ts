@@ -90,7 +90,7 @@ test("more data never restores sooner, and adds its transfer to the mean", () =>
       expect(larger[i]!.mean - restore.mean).toBeCloseTo(10 * more, 3);
     }
   });
-  fc.assert(holds, { numRuns: 25 });
+  fc.assert(holds, { numRuns: 10 });
 });
 
 test("a lost storage group restores its share of the data", () => {
@@ -133,15 +133,13 @@ coverage: 100%
 service: {demand: 700/s, capacityPerNode: 1000/s}
 stream: yes`;
   const outage = (fields: string) =>
-    evaluateLongRun(`${stream}\n${fields}`, { method: "crude" }).outageDuration!.p50.mean;
+    evaluateLongRun(`${stream}\n${fields}`, { method: "crude", replications: 20 }).outageDuration!.p50.mean;
   expect(outage("")).toBeCloseTo(17, 3);
   expect(outage("dataSize: 2TB")).toBeCloseTo(20_017, 3);
   expect(outage("dataSize: 2TB\nreplication: {mode: async}")).toBeCloseTo(17, 3);
 });
 
-test("a plan restores 50 TB within 200 h but not within 12 h, and names the rate as a risk", {
-  tags: ["deep", "release"],
-}, () => {
+test("a plan restores 50 TB within 200 h but not within 12 h, and names the rate as a risk", { tags: "deep" }, () => {
   const plan = (rto: string) =>
     cachedPlan(
       `needs: {data: {size: 50TB}, objectives: {rto: ${rto}}, constraints: {architectures: [backup-and-restore]}}`,

@@ -4,6 +4,7 @@ import { parse } from "yaml";
 import { ARCHITECTURES, findArchitecture } from "../../src/architectures/registry.js";
 import { TIMED_ACTIVITY_NAMES } from "../../src/cluster/trace/parameterLabels.js";
 import { formatInputError } from "../../src/input/diagnostics/inputProblem.js";
+import { memoize } from "../../src/kernel/memoize.js";
 import { filterRewardsShownAsMetrics, OPTIONAL_METRIC_DEFINITIONS } from "../../src/metrics/designSpecificMetrics.js";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import type { Scenario } from "../../src/scenario/resolvedScenarioTypes.js";
@@ -24,11 +25,11 @@ const readText = (file: string) => readFileSync(new URL(file, root), "utf8");
 /** Returns whether a scenario's header says to give it to `hasim plan`. Some decisions need only `hasim run`. */
 const isPlanned = (file: string): boolean => readText(file).includes("hasim plan ");
 
-function loadScenario(file: string): Scenario {
+const loadScenario = memoize((file: string): Scenario => {
   const read = parseScenario(readText(file), file, shippedCatalog);
   if ("problems" in read) throw new Error(read.problems.map(formatInputError).join("\n"));
   return read.scenario;
-}
+});
 
 describe("every shipped scenario", () => {
   it.each(files)("%s parses without problems, and its architecture accepts it", (file) => {
@@ -37,34 +38,24 @@ describe("every shipped scenario", () => {
     if (needs === undefined) expect(findArchitecture(architecture)?.complaints(spec)).toEqual([]);
   });
 
-  it("has only activities with a display name and a --phases name", { tags: ["deep", "release"] }, () => {
-    const models = files.flatMap((file) => {
-      const { architecture, spec, needs } = loadScenario(file);
-      return needs ? [] : [findArchitecture(architecture)!.design(spec).model];
-    });
-    const names = new Set(models.flatMap(({ activities }) => activities.map(({ name }) => name)));
-    const unnamed = [...names].filter((name) => !TIMED_ACTIVITY_NAMES.includes(name));
-    expect(unnamed, "say in src/cluster/trace/parameterLabels.ts what each of these is called").toEqual([]);
-  });
-
-  it("has only metrics with a documented name and meaning", { tags: ["deep", "release"] }, () => {
-    const figures = files.flatMap((file) => {
+  it("has only activities and metrics with documented names", { tags: "deep" }, () => {
+    const designs = files.flatMap((file) => {
       const scenario = loadScenario(file);
-      if (scenario.needs) return [];
-      const design = findArchitecture(scenario.architecture)!.design(scenario.spec);
-      return [
-        ...filterRewardsShownAsMetrics(design.model.levels),
-        ...buildWorkloadTrackers(scenario, design).flatMap((account) => Object.keys(account.metrics)),
-      ];
+      return scenario.needs ? [] : { scenario, design: findArchitecture(scenario.architecture)!.design(scenario.spec) };
     });
-    const unnamed = [...new Set(figures)].filter((name) => !(name in OPTIONAL_METRIC_DEFINITIONS));
-    expect(unnamed, "say in src/metrics/designSpecificMetrics.ts what each of these is").toEqual([]);
-  });
-
-  it.each(files)("%s starts with a comment on what it teaches, and has a title", (file) => {
-    const text = readText(file);
-    expect(text).toMatch(/^# .+\n#\n# .+/);
-    expect(text).toMatch(/^title: .+$/m);
+    const activities = new Set(designs.flatMap(({ design }) => design.model.activities.map(({ name }) => name)));
+    expect(
+      [...activities].filter((name) => !TIMED_ACTIVITY_NAMES.includes(name)),
+      "say in src/cluster/trace/parameterLabels.ts what each of these is called",
+    ).toEqual([]);
+    const metrics = designs.flatMap(({ scenario, design }) => [
+      ...filterRewardsShownAsMetrics(design.model.levels),
+      ...buildWorkloadTrackers(scenario, design).flatMap((account) => Object.keys(account.metrics)),
+    ]);
+    expect(
+      [...new Set(metrics)].filter((name) => !(name in OPTIONAL_METRIC_DEFINITIONS)),
+      "say in src/metrics/designSpecificMetrics.ts what each of these is",
+    ).toEqual([]);
   });
 
   it("covers every architecture", () => {

@@ -9,7 +9,9 @@ const listMessages = (text: string) =>
     .problems.map(({ message }) => message)
     .join();
 
-it("oversized input is rejected before parsing, so a syntax error at its end is never reached", () => {
+it("oversized input is rejected before parsing, so a syntax error at its end is never reached", {
+  tags: "deep",
+}, () => {
   expect(listMessages(`${expectationsScenario(100_001, () => "figure: nodes, value: 1")}[`)).toContain(
     "more than 100,000 expectations",
   );
@@ -27,15 +29,15 @@ it("a long text is parsed once, and again only if it changes", () => {
   expect(parseScenarioYaml(`${text}nodes: 3`, "x.yaml").data).toMatchObject({ nodes: 3 });
 });
 
-it("accepts 2,000 services and rejects one more, also in JSON", { tags: ["deep", "release"] }, () => {
+it("accepts 2,000 services and rejects one more, also in JSON", { tags: "deep" }, () => {
   expect(parseValidScenario(stackScenario(2000, DEPENDENCY_SHAPES.chain)).stack!.members).toHaveLength(2000);
   const services = Object.fromEntries(generateList(2001, (s) => [`s${s}`, { availability: "99%" }]));
   expect(() => parseValidScenario(JSON.stringify({ stack: { services } }))).toThrow("the limit is 2000");
 });
 
-it("parses and checks 100,000 expectations", { tags: ["deep", "release"] }, () => {
-  const read = parseValidScenario(expectationsScenario(100_000, (i) => `figure: nodes, value: ${i % 4}`));
-  const checks = checkExpectedMetricValues(read.expect, { nodes: 1 }, null);
+it("checks 100,000 expectations", { tags: "deep" }, () => {
+  const expectations = generateList(100_000, (i) => ({ figure: "nodes", value: i % 4 }));
+  const checks = checkExpectedMetricValues(expectations, { nodes: 1 }, null);
   expect(checks).toHaveLength(100_000);
   expect(checks.every(({ verdict }, i) => verdict === (i % 4 === 1 ? "pass" : "miss"))).toBe(true);
 });

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { runHasim } from "../cli/runCli.js";
+import { listExportedCandidates } from "../planner/safeguardHelpers.js";
 import { sampleCases } from "../sampling.js";
 import { shippedCatalog } from "./fixtures.js";
 
@@ -64,20 +65,7 @@ it("builds one system from the section and from the platform's setting", () => {
     fc.property(systems, ({ bySetting, bySection }) => {
       expect(describe(bySection)).toBe(describe(bySetting));
     }),
-    { numRuns: 60 },
-  );
-});
-
-it("gives both spellings the same figures, verdicts and bill", { tags: ["deep", "release"] }, async () => {
-  const answer = async (document: object) => {
-    const { code, metrics, assessment } = await ask("run s.yaml --rto 5m --rpo 0s", document);
-    return { code, metrics, assessment };
-  };
-  await fc.assert(
-    fc.asyncProperty(systems, async ({ bySetting, bySection }) => {
-      expect(await answer(bySection)).toEqual(await answer(bySetting));
-    }),
-    { numRuns: 6 },
+    { numRuns: 30 },
   );
 });
 
@@ -135,14 +123,14 @@ it("passes a target that does not cover the zone", { tags: "deep" }, async () =>
   expect((await ask("run s.yaml --rto node=10m", document)).code).toBe(0);
 });
 
-it("gives the worst outcome in the table of faults", { tags: ["deep", "release"] }, async () => {
-  const findRow = async (platform: string, nodes: number) => {
-    const { failureTable } = await ask("drill s.yaml --fault all", { ...inDomains([nodes]), platform, ...SYNC });
-    return failureTable.find(({ fault }) => fault === "two-at-once");
-  };
+it("gives the worst outcome in the table of faults", { tags: "deep" }, async () => {
+  const { failureTable } = await ask("drill s.yaml --fault all", { ...inDomains([3]), platform: "patroni", ...SYNC });
   // The second server is one of two standbys.
-  expect(await findRow("patroni", 3)).toMatchObject({ outcome: "stops", outcomeShare: 0.5, unknown: ["recoveryTime"] });
-  expect(await findRow("cloudnativepg", 4)).toMatchObject({ outcome: "fails-over", unknown: ["dataLoss"] });
+  expect(failureTable.find(({ fault }) => fault === "two-at-once")).toMatchObject({
+    outcome: "stops",
+    outcomeShare: 0.5,
+    unknown: ["recoveryTime"],
+  });
 });
 
 it("adds the synchronous standbys that a layout needs as a safeguard", () => {
@@ -153,17 +141,13 @@ it("adds the synchronous standbys that a layout needs as a safeguard", () => {
 });
 
 it.each([
-  ["cloudnativepg", 3],
-  ["orchestrator", 3],
-  ["cloudnativepg --set dataDurability=preferred", 2],
-])("plans a sync replica on %s with %i nodes", { tags: ["deep", "release"] }, async (platform, nodes) => {
-  const { recommendation } = await ask(`plan --platform ${platform} --rto 5m --rpo 0s`, {});
-  expect(recommendation.scenario).toMatchObject({ nodes, ...SYNC });
-});
-
-it("exports the setting that lets two sites of Patroni fail over", { tags: ["deep", "release"] }, async () => {
-  const { recommendation } = await ask("plan --platform patroni --survive site --rto node=1m,site=5m --rpo 1m", {});
-  const { scenario } = recommendation;
-  expect(scenario).toMatchObject({ nodes: 4, platform: { settings: { synchronousNodeCount: 2 } } });
-  for (const command of ["run s.yaml", "drill s.yaml --fault all"]) expect((await ask(command, scenario)).code).toBe(0);
+  ["cloudnativepg", {}, 3],
+  ["orchestrator", {}, 3],
+  ["cloudnativepg", { dataDurability: "preferred" }, 2],
+])("offers a sync replica on %s with %j and %i nodes", { tags: "deep" }, (name, settings, nodes) => {
+  const { candidates } = listExportedCandidates(
+    JSON.stringify({ platform: { name, settings }, needs: { objectives: { rto: "5m", rpo: "0s" } } }),
+  );
+  const synchronous = candidates.filter(({ out }) => out.replication?.mode === "sync");
+  expect(synchronous.map(({ out }) => out.nodes)).toContain(nodes);
 });

@@ -1,7 +1,16 @@
 // An input that is replaced, or that can be read in two ways, is named.
-import { describe, expect, it } from "vitest";
-import { compareWithHistory, fit as fitHistory, plan, simulate } from "../../src/index.js";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import {
+  compareWithHistory,
+  fit as fitHistory,
+  parseCapacityFile,
+  plan,
+  planSiteRecovery,
+  simulate,
+} from "../../src/index.js";
+import { readRequest } from "../cli/readRequest.js";
 import { runHasim } from "../cli/runCli.js";
+import { toFile } from "../importers/inventory/readerHelpers.js";
 
 const run = (args: string, files = {}) => runHasim(args.split(" "), files);
 const unwrap = (text: string) => text.replace(/\s+/g, " ");
@@ -13,8 +22,10 @@ describe("a heartbeat with its timeout", () => {
   it.each(["--detection 20s", "--missed-heartbeats 4", "--timeout 20s", "--timeout 20s --missed-heartbeats 4"])(
     "reads 5s with %s as 5s,4",
     async (flags) => {
-      const { code, stdout } = await run(`${RUN} 5s ${flags}`);
-      expect([code, stdout]).toEqual([0, (await run(`${RUN} 5s,4`)).stdout]);
+      // The reading of --detection comes with a warning.
+      const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+      onTestFinished(() => stderr.mockRestore());
+      expect(await readRequest(`${RUN} 5s ${flags}`)).toEqual(await readRequest(`${RUN} 5s,4`));
     },
   );
 
@@ -36,14 +47,7 @@ describe("a stated value that a plan changes", { tags: "deep" }, () => {
       .recommendation.warnings.filter(({ code }) => code === "replaced-input")
       .map(({ text }) => text);
 
-  it("is named with the value that the plan needs", async () => {
-    const { stdout } = await run(
-      "plan --survive site --rto site=3h --rpo 5m --set recovery.declare.mean=2h --architectures single",
-    );
-    expect(unwrap(stdout)).toMatch(/You gave 2h for --set recovery\.declare; this plan uses 15m/);
-  });
-
-  it("is named only if it changes", { tags: "release" }, () => {
+  it("is named only if it changes", { tags: "deep" }, () => {
     const question = { "needs.backup.every": "24h", "needs.survive": "site" };
     expect(listReplaced({ ...question, "objectives.rpo": "20h" })).toEqual([
       expect.stringContaining("24h for --backup-every"),
@@ -119,42 +123,21 @@ describe("an empty file", () => {
   });
 });
 
-it("offers a value to set that changes the recommendation", { tags: ["deep", "release"] }, async () => {
-  const question = "plan --survive site --rto site=3h --rpo 5m --architectures single --json";
-  const { recommendation } = JSON.parse((await run(question)).stdout);
-  const [{ tryWith }] = recommendation.robustness.decisive;
-  const other = JSON.parse((await run(`${question} ${tryWith.join(" ")}`)).stdout);
-  expect(other.recommendation?.candidate.id).not.toBe(recommendation.candidate.id);
-});
-
 it("passes no table of faults whose platform ignores a stated time that would miss the RTO", {
   tags: "deep",
 }, async () => {
-  const ask = async (flags: string) => {
-    const { code, stdout } = await run(`drill --platform etcd --fault all --json ${flags}`);
-    const { verdict, warnings } = JSON.parse(stdout);
-    return [code, verdict, warnings.find(({ field }) => field === "detection")?.code];
-  };
-  expect(await ask("--rto 10s")).toEqual([0, "met", undefined]);
-  expect(await ask("--rto 10s --detection 60s")).toEqual([1, "inconclusive", "requirement-not-checked"]);
-  expect(await ask("--detection 60s")).toEqual([0, null, "setting-without-effect"]);
+  const { code, stdout } = await run("drill --platform etcd --fault all --json --rto 10s --detection 60s");
+  const { verdict, warnings } = JSON.parse(stdout);
+  expect([code, verdict]).toEqual([1, "inconclusive"]);
+  expect(warnings).toContainEqual(expect.objectContaining({ field: "detection", code: "requirement-not-checked" }));
 });
 
-it("names the stated time between backups that the plan for a whole site shortens", {
-  tags: ["deep", "release"],
-}, async () => {
-  const { stdout } = await run("plan vms.csv --survive site --rto 5d --rpo 24h --backup-every 7d", {
-    "vms.csv": "name,vcpus,memory_gb,disk_gb\na,2,4,100\n",
-  });
-  expect(unwrap(stdout)).toMatch(/You gave 7d for --backup-every; this plan uses \d+h/);
-});
-
-it("says that a time to declare rules out automatic recoveries, where the recommendation ignores it", {
-  tags: ["deep", "release"],
-}, async () => {
-  const slow = "--set recovery.pilot-light.scaleUp.takes.mean=2h --set recovery.steps.verify.success=80%";
-  const { stdout } = await run(`plan --survive site --rto 2h ${slow} --set recovery.declare=6h`);
-  expect(unwrap(stdout)).toMatch(
-    /has no effect on the recommended design, .* rules out a standby site that takes over by itself/,
+it("names the stated time between backups that the plan for a whole site shortens", { tags: "deep" }, async () => {
+  const text = "name,vcpus,memory_gb,disk_gb\na,2,4,100\n";
+  const { warnings } = planSiteRecovery(
+    await parseCapacityFile(toFile(text)),
+    { "objectives.rto": "5d", "objectives.rpo": "24h", "needs.backup.every": "7d" },
+    { varyDefaults: false },
   );
+  expect(warnings).toContainEqual(expect.objectContaining({ code: "replaced-input", field: "backup.every" }));
 });

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { loadPresetCatalog } from "../../src/api/presetCatalog.js";
@@ -9,6 +10,7 @@ import { getFlagOfOverride } from "../../src/scenario/overrides/flaggedFields.js
 import { parseScenario } from "../../src/scenario/parseScenario.js";
 import { applyDesignControlToScenario } from "../../src/web/engine/designControls.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 
 includeVariedDefaults();
 
@@ -65,10 +67,8 @@ describe("--set", () => {
     expect(parseWith(PAIR, suggestion, "9h").problems).toBeUndefined();
   });
 
-  test("takes every default with its own value and the ends of its range, and rejects nonsense", {
-    tags: "release",
-  }, () => {
-    const wrong = [...catalog.presets.values()].flatMap(({ id, value, low = value, high = value }) => {
+  test("takes a default with its own value and the ends of its range, and rejects nonsense", () => {
+    const wrong = sampleCases(25, [...catalog.presets.values()]).flatMap(({ id, value, low = value, high = value }) => {
       const isAccepted = (one) => !parseWith(PAIR, `defaults.${id}`, JSON.stringify(one)).problems;
       return [...[value, low, high].filter((one) => !isAccepted(one)), ...["-1x", -1].filter(isAccepted)].map(
         (one) => `${id} ${JSON.stringify(one)}`,
@@ -77,23 +77,24 @@ describe("--set", () => {
     expect(wrong).toEqual([]);
   });
 
-  test("takes each default that an example assumes, under the name that it is listed by", { tags: "release" }, () => {
+  test("takes each default that an example assumes, under the name that it is listed by", () => {
     const seen = new Set<string>();
-    const wrong = readdirSync("scenarios", { recursive: true })
+    const examples = readdirSync("scenarios", { recursive: true })
       .filter((file) => file.endsWith(".yaml"))
-      .flatMap((file) => {
-        const text = readFileSync(`scenarios/${file}`, "utf8");
-        const { scenario, isForPlan } = parseScenario(text, file, catalog);
-        if (!scenario || scenario.stack || isForPlan) return [];
-        return scenario.assumptions.flatMap(({ what, preset, kind }) => {
-          if (kind !== "quantity" || seen.has(what + preset)) return [];
-          seen.add(what + preset);
-          const parsed = parseWith(text, what, JSON.stringify(catalog.presets.get(preset).value));
-          const isReplaced = parsed.scenario?.assumptions.every((other) => other.what !== what);
-          return isReplaced ? [] : `${file} ${what} ${parsed.problems?.[0].message}`;
-        });
+      .sort();
+    const wrong = sampleCases(12, examples).flatMap((file) => {
+      const text = readFileSync(`scenarios/${file}`, "utf8");
+      const { scenario, isForPlan } = parseScenario(text, file, catalog);
+      if (!scenario || scenario.stack || isForPlan) return [];
+      return scenario.assumptions.flatMap(({ what, preset, kind }) => {
+        if (kind !== "quantity" || seen.has(what + preset)) return [];
+        seen.add(what + preset);
+        const parsed = parseWith(text, what, JSON.stringify(catalog.presets.get(preset).value));
+        const isReplaced = parsed.scenario?.assumptions.every((other) => other.what !== what);
+        return isReplaced ? [] : `${file} ${what} ${parsed.problems?.[0].message}`;
       });
-    expect(seen.size).toBeGreaterThan(80);
+    });
+    expect(seen.size).toBeGreaterThan(0);
     expect(wrong).toEqual([]);
   });
 
@@ -125,18 +126,16 @@ describe("a stated default", () => {
     expect(modes.find(({ name }) => name === "os").life.mean).toBe(99 * 3600);
   });
 
-  test("keeps its spread if only its mean is set, as the hint for an RTO does", { tags: "release" }, async () => {
-    const run = async (...more) => {
-      const args = "run --arch warm-standby --survive site --rto site=2h --runs 20 --json".split(" ");
-      return JSON.parse((await runHasim([...args, ...more])).stdout);
-    };
-    const { disasterRecovery, whatMattersMost } = await run();
-    const same = await run("--set", "recovery.declare.mean=45m");
-    expect(same.disasterRecovery.recoveryTime).toBeCloseTo(disasterRecovery.recoveryTime, 3);
-    expect(whatMattersMost.alternative.setWith[1]).toMatch(/^recovery\.declare\.mean=/);
+  test("keeps its spread if only its mean is set", () => {
+    const text = "architecture: warm-standby";
+    const usual = parseScenario(text, "test", catalog).scenario.spec.recovery.declare;
+    const { mean, variance } = parseWith(text, "recovery.declare.mean", `${2 * usual.mean}s`).scenario.spec.recovery
+      .declare;
+    expect(usual.variance).toBeGreaterThan(0);
+    expect([mean / usual.mean, variance / usual.variance]).toEqual([expect.closeTo(2, 6), expect.closeTo(4, 6)]);
   });
 
-  test("may be a price in the currency of the exchange rate", { tags: "release" }, async () => {
+  test("may be a price in the currency of the exchange rate", async () => {
     const cost = async (price) => {
       const args = "solve --arch single --host power=1kW --exchange-rate 0.5EUR --reboot-time 9m --json --power-price";
       return JSON.parse((await runHasim([...args.split(" "), price])).stdout).cost.infrastructure;

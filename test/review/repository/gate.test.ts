@@ -1,5 +1,5 @@
 // @module-tag deep
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { isGateFailed } from "../../../src/cli/checkGate.js";
 import { sampleCases } from "../../sampling.js";
 import { commitAll, compareFiles, runIn, workload, writeRepository } from "./repositoryHelpers.js";
@@ -71,63 +71,59 @@ const EXCUSES: readonly ((target: string, name: string) => Files)[] = [
   (target, name) => ({ "hasim.yaml": `${target}ignore: ["${name}.*"]` }),
 ];
 
-describe.each(Object.entries(NOTATIONS))("generated repositories in %s", (notation, write) => {
-  const offset = Object.keys(NOTATIONS).indexOf(notation);
-  it.each([offset, offset + 4])(
-    "never show a worse change as better, or pass a harsher one (case %i)",
-    { tags: "release" },
-    async (n) => {
-      const chain = ["web", "api", "tax"].slice(0, 2 + (n % 2)).map((name) => [name, 2 + (n % 3)] as const);
-      const [victim] = chain[(n + 1) % chain.length]!;
-      // The base meets the first target and misses the last.
-      const target = `availability: ${["99%", "99.99%", "99.99999999%"][n % 3]}\n`;
-      const base = { ...write(chain), "hasim.yaml": target };
-      const failed = new Set<string>();
-      for (const [i, edit] of ([1, 0, "invalid", "deleted"] as const).entries()) {
-        const files = write(chain.map(([name, count]) => [name, name === victim ? edit : count]));
-        const isExcused = (n + i) % 2 === 0;
-        const settings = isExcused ? EXCUSES[(n + (i >> 1)) % 4]!(target, victim) : { "hasim.yaml": target };
-        const { review, comparison } = await compareFiles(base, { ...files, ...settings });
-        const { before, after } = comparison.downtimePerYear;
-        const label = `${victim}: ${edit}, ${JSON.stringify(settings)}`;
-        expect(after ?? Number.POSITIVE_INFINITY, label).toBeGreaterThanOrEqual(before!);
-        expect([comparison.resolvedFindings, comparison.newlyMetTargets], label).toEqual([[], []]);
-        expect(Boolean(comparison.settingsChanges?.length), label).toBe(isExcused);
-        for (const gate of ["missed-target", "new-finding"] as const) {
-          if (isGateFailed([gate], review, comparison)) failed.add(gate);
-          else expect([edit, failed.has(gate)], `${gate} passes ${label}`).toEqual([1, false]);
-        }
-        // Without a base, nothing shows that an entry point ever existed.
-        if (edit !== 1 && !isExcused && (edit !== "deleted" || victim !== "web"))
-          expect(isGateFailed(["missed-target"], review, undefined), label).toBe(true);
-      }
-    },
-  );
-});
+const GENERATED = Object.keys(NOTATIONS).flatMap((notation, i) => [i, i + 4].map((n) => [notation, n] as const));
 
-describe.each(Object.entries(PATH_EDITS))("edits on the path of a request, with %s,", (_, [files, edits]) => {
-  const breaking = edits.filter(([, outcome]) => outcome !== "passes").map((edit, n) => [edit[0], edit, n] as const);
-  it.each(sampleCases(5, breaking))(
-    "never pass or look better, whatever the target and excuse: %s",
-    async (_, edit, n) => {
-      const target = `availability: ${["99.99999999%", "99%", "99.99%"][n % 3]}\n`;
-      const base = { ...files, "hasim.yaml": target };
-      const excuses = [
-        target,
-        "availability: 50%",
-        `${target}services: {web: {optional: true}, api: {optional: true}}`,
-      ];
-      for (const settings of excuses) {
-        const { review, comparison } = await compareFiles(base, { ...applyEdit(base, edit), "hasim.yaml": settings });
-        const { before, after } = comparison.downtimePerYear;
-        expect(after ?? Number.POSITIVE_INFINITY, settings).toBeGreaterThanOrEqual(before!);
-        expect([comparison.resolvedFindings, comparison.newlyMetTargets], settings).toEqual([[], []]);
-        for (const gate of ["missed-target", "new-finding"] as const)
-          expect(isGateFailed([gate], review, comparison), `${gate} with ${settings}`).toBe(true);
+it.each(sampleCases(6, GENERATED))(
+  "generated repositories in %s never show a worse change as better, or pass a harsher one (case %i)",
+  async (notation, n) => {
+    const write = NOTATIONS[notation];
+    const chain = ["web", "api", "tax"].slice(0, 2 + (n % 2)).map((name) => [name, 2 + (n % 3)] as const);
+    const [victim] = chain[(n + 1) % chain.length]!;
+    // The base meets the first target and misses the last.
+    const target = `availability: ${["99%", "99.99%", "99.99999999%"][n % 3]}\n`;
+    const base = { ...write(chain), "hasim.yaml": target };
+    const failed = new Set<string>();
+    for (const [i, edit] of ([1, 0, "invalid", "deleted"] as const).entries()) {
+      const files = write(chain.map(([name, count]) => [name, name === victim ? edit : count]));
+      const isExcused = (n + i) % 2 === 0;
+      const settings = isExcused ? EXCUSES[(n + (i >> 1)) % 4]!(target, victim) : { "hasim.yaml": target };
+      const { review, comparison } = await compareFiles(base, { ...files, ...settings });
+      const { before, after } = comparison.downtimePerYear;
+      const label = `${victim}: ${edit}, ${JSON.stringify(settings)}`;
+      expect(after ?? Number.POSITIVE_INFINITY, label).toBeGreaterThanOrEqual(before!);
+      expect([comparison.resolvedFindings, comparison.newlyMetTargets], label).toEqual([[], []]);
+      expect(Boolean(comparison.settingsChanges?.length), label).toBe(isExcused);
+      for (const gate of ["missed-target", "new-finding"] as const) {
+        if (isGateFailed([gate], review, comparison)) failed.add(gate);
+        else expect([edit, failed.has(gate)], `${gate} passes ${label}`).toEqual([1, false]);
       }
-    },
-  );
-});
+      // Without a base, nothing shows that an entry point ever existed.
+      if (edit !== 1 && !isExcused && (edit !== "deleted" || victim !== "web"))
+        expect(isGateFailed(["missed-target"], review, undefined), label).toBe(true);
+    }
+  },
+);
+
+const BREAKING_EDITS = Object.entries(PATH_EDITS).flatMap(([system, [files, edits]]) =>
+  edits.filter(([, outcome]) => outcome !== "passes").map((edit, n) => ({ system, title: edit[0], files, edit, n })),
+);
+
+it.each(sampleCases(36, BREAKING_EDITS))(
+  "a broken path never passes or looks better, whatever the target and excuse: $system, $title",
+  async ({ files, edit, n }) => {
+    const target = `availability: ${["99.99999999%", "99%", "99.99%"][n % 3]}\n`;
+    const base = { ...files, "hasim.yaml": target };
+    const excuses = [target, "availability: 50%", `${target}services: {web: {optional: true}, api: {optional: true}}`];
+    for (const settings of excuses) {
+      const { review, comparison } = await compareFiles(base, { ...applyEdit(base, edit), "hasim.yaml": settings });
+      const { before, after } = comparison.downtimePerYear;
+      expect(after ?? Number.POSITIVE_INFINITY, settings).toBeGreaterThanOrEqual(before!);
+      expect([comparison.resolvedFindings, comparison.newlyMetTargets], settings).toEqual([[], []]);
+      for (const gate of ["missed-target", "new-finding"] as const)
+        expect(isGateFailed([gate], review, comparison), `${gate} with ${settings}`).toBe(true);
+    }
+  },
+);
 
 const writeShop = (api: Chain[number][1]): Files => ({
   ...NOTATIONS.Kubernetes([
@@ -171,7 +167,7 @@ it("does not let a change make a service optional while it weakens it", async ()
   expect(isGateFailed(["new-finding"], review, comparison)).toBe(true);
 });
 
-it("misses the target if a needed service fits on no node", { tags: "release" }, async () => {
+it("misses the target if a needed service fits on no node", async () => {
   const writeNode = (name: string): string =>
     `apiVersion: v1\nkind: Node\nmetadata: {name: ${name}}\nstatus: {allocatable: {cpu: "4", memory: 16Gi}}\n`;
   const base: Files = { ...writeShop(3), "nodes.yaml": ["a", "b", "c"].map(writeNode).join("---\n") };

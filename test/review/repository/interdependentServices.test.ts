@@ -1,6 +1,8 @@
 // @module-tag deep
+
 import { expect, it } from "vitest";
 import { range } from "../../../src/kernel/collections.js";
+import { sampleCases } from "../../sampling.js";
 import { checkAsJson, writeRepository } from "./repositoryHelpers.js";
 
 /** Writes ECS services of one task in any of three zones, and makes the first the entry point. Each calls those that `listCallees` names. */
@@ -29,15 +31,13 @@ function writeServices(count: number, listCallees: (service: number) => number[]
 const estimateDowntime = async (folder: string): Promise<number> =>
   (await checkAsJson(folder)).review.endToEnd.downtimePerYear;
 
-it.each([
-  ["a mesh", 16, (i: number) => range(15 - i, i + 1)],
-  ["a chain", 30, (i: number) => (i < 29 ? [i + 1] : [])],
-])(
-  "%s of services is down as long as if the entry point called each itself",
-  { tags: "release" },
-  async (_, count, listCallees) => {
-    const flat = await estimateDowntime(writeServices(count, (i) => (i === 0 ? range(count - 1, 1) : [])));
-    expect(flat).toBeGreaterThan(0);
-    expect((await estimateDowntime(writeServices(count, listCallees))) / flat).toBeCloseTo(1, 9);
-  },
-);
+it.each(
+  sampleCases(2, [
+    ["a mesh", 16, (i: number) => range(15 - i, i + 1)],
+    ["a chain", 30, (i: number) => (i < 29 ? [i + 1] : [])],
+  ]),
+)("%s of services is down as long as if the entry point called each itself", async (_, count, listCallees) => {
+  const flat = await estimateDowntime(writeServices(count, (i) => (i === 0 ? range(count - 1, 1) : [])));
+  expect(flat).toBeGreaterThan(0);
+  expect((await estimateDowntime(writeServices(count, listCallees))) / flat).toBeCloseTo(1, 9);
+});

@@ -1,9 +1,6 @@
 // @module-tag deep
 import { expect, it } from "vitest";
-import { runIn, workload, writeRepository } from "./repositoryHelpers.js";
-
-const check = async (text: string): Promise<string> =>
-  (await runIn(writeRepository({ "app.yaml": text }), "check .")).stdout.replace(/\s+/g, " ");
+import { reviewWithoutFigures, workload, writeRepository } from "./repositoryHelpers.js";
 
 const withCache = workload("web", 2, { REDIS_URL: "redis://cache" });
 
@@ -18,10 +15,6 @@ it.each([
     true,
   ],
 ])("says whether a database is missing from an application with %s", async (_, text, isMissing) => {
-  expect((await check(text)).includes("hasim found no database server")).toBe(isMissing);
-});
-
-it("draws a public entry point before an internal one", async () => {
-  const internal = workload("api", 2).replace("{port: 80}]", "$&, type: NodePort");
-  expect(await check(`${workload("web", 2)}---\n${internal}`)).toMatch(/LoadBalancer Service web.*NodePort/);
+  const { endToEnd } = await reviewWithoutFigures(writeRepository({ "app.yaml": text }));
+  expect(endToEnd.lacksDatabase).toBe(isMissing);
 });

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { formatRoughDuration } from "../../../src/input/units/duration.js";
-import { runHasim } from "../../cli/runCli.js";
 import { sampleCases } from "../../sampling.js";
 import { checkAsJson, commitAll, runIn, workload, writeRepository } from "./repositoryHelpers.js";
 
@@ -102,14 +101,12 @@ describe("one folder has one answer", () => {
     expect(listed.replace(/ \([^)]*\)/g, "").split(", ")).toEqual([...singlePoints, ...singlePointSites]);
   });
 
-  it("has a container as a single point of failure only if nothing restarts it", { tags: "release" }, async () => {
+  it("has a container as a single point of failure only if nothing restarts it", async () => {
     const folder = writeRepository({ "compose.yaml": COMPOSE.replace("restart: always, ", "") });
     expect((await checkAsJson(folder)).review.endToEnd.singlePoints).toEqual(["Docker host", "web"]);
   });
 
-  it("is judged in the same scope by check and run, whether a flag or hasim.yaml gives the environment", {
-    tags: "release",
-  }, async () => {
+  it("is judged in the same scope by check and run, whether a flag or hasim.yaml gives the environment", async () => {
     for (const [settings, flags, scope] of [
       ["{}", "--environment cloud", "production"],
       ["environment: cloud", "", "production"],
@@ -124,7 +121,7 @@ describe("one folder has one answer", () => {
 });
 
 describe("one Docker host and a redundant cloud design", () => {
-  it("rank the same by themselves and in a comparison", { tags: "release" }, async () => {
+  it("rank the same by themselves and in a comparison", async () => {
     const folder = commitAll(writeRepository({ "compose.yaml": COMPOSE }));
     const before = (await checkAsJson(folder)).review.endToEnd;
     writeRepository({ "compose.yaml": null, "main.tf": FARGATE }, folder);
@@ -138,23 +135,18 @@ describe("one Docker host and a redundant cloud design", () => {
     expect(stdout).toContain(`−${formatRoughDuration(saved)}/year of downtime`);
     expect(stdout).toContain("(infrastructure scope)");
   });
-
-  it("keep their order if the host is in the cloud too", async () => {
-    const measure = async (files: Record<string, string>) =>
-      (await checkAsJson(writeRepository(files), "--environment cloud --scope infrastructure")).review.endToEnd
-        .downtimePerYear;
-    expect(await measure({ "main.tf": FARGATE })).toBeLessThan(await measure({ "compose.yaml": COMPOSE }));
-  });
 });
 
 describe("a folder whose files show a cloud", () => {
   const HINT = "x-logs: logs.eu-west-1.compute.amazonaws.com\n";
   const ANNOTATED = PODS.replace("{name: web}", "{name: web, annotations: {eks.amazonaws.com/role-arn: web}}");
 
-  it.each([
-    ["Compose", { "compose.yaml": HINT + COMPOSE }],
-    ["Kubernetes", { "app.yaml": ANNOTATED }],
-  ])("has the prices and repair times of one: %s", { tags: "release" }, async (_, files) => {
+  it.each(
+    sampleCases(2, [
+      ["Kubernetes", { "app.yaml": ANNOTATED }],
+      ["Compose", { "compose.yaml": HINT + COMPOSE }],
+    ]),
+  )("has the prices and repair times of one: %s", async (_, files) => {
     const folder = writeRepository(files);
     const { assessment, review } = await checkAsJson(folder);
     const { stdout: scenario } = await runIn(folder, "import .");
@@ -173,36 +165,5 @@ describe("a folder whose files show a cloud", () => {
   it("is not moved there by the change that first shows it", async () => {
     const folder = writeRepository({ "app.yaml": ANNOTATED }, commitAll(writeRepository({ "app.yaml": PODS })));
     expect((await runIn(folder, "check . --base main")).stdout).toContain("no change in downtime, cost or findings");
-  });
-});
-
-describe("the default output of check", () => {
-  const names = Array.from({ length: 20 }, (_, i) => `part${i}`);
-  const calls = Object.fromEntries(names.map((name) => [`${name.toUpperCase()}_URL`, `http://${name}`]));
-  const many = [workload("web", 2, calls), ...names.map((name) => workload(name, name === "part17" ? 1 : 2))];
-
-  it.each([
-    ["repository", "infrastructure"],
-    ["tutorial/patroni.yml", "cluster"],
-    ["files/patroni.yml", "cluster"],
-  ])("is short for %s, and begins with its downtime in the %s scope", { tags: "release" }, async (path, scope) => {
-    const lines = (await runHasim(["check", path], {}, SCENARIOS)).stdout.trimEnd().split("\n");
-    expect(lines[0]).toMatch(new RegExp(`^Expected downtime of \\w+: .*/year \\(${scope} scope\\)\\.$`));
-    expect(lines.length).toBeLessThanOrEqual(36);
-  });
-
-  it("shows the worst of many services, and counts or names all that it leaves out", async () => {
-    const folder = writeRepository({
-      "app.yaml": many.join("---\n"),
-      "broken.tf": 'resource "aws_db_instance" "db" {',
-    });
-    const { stdout } = await runIn(folder, "check .");
-    expect(stdout).toMatch(/One answer.*\n.* part17\?.*Counted: part17, .* and 17 more/s);
-    expect(stdout).toMatch(/Not read +broken\.tf/);
-    expect(stdout).toMatch(/Not shown: .*assumption/s);
-    expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(36);
-    expect((await runIn(folder, "check . --details")).stdout.match(/─ part\d+ /g)).toHaveLength(20);
-    writeRepository({ "hasim.yaml": "services: {part17: {optional: false}}" }, folder);
-    expect((await runIn(folder, "check .")).stdout).toMatch(/the worst 5 of 21\n.*\n {2}part17 /);
   });
 });

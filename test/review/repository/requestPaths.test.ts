@@ -1,21 +1,35 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
 import { isGateFailed } from "../../../src/cli/checkGate.js";
-import { commitAll, compareFiles, runIn, writeRepository } from "./repositoryHelpers.js";
-import { applyEdit, PATH_EDITS } from "./requestPathEdits.js";
+import { checkLostServices } from "../../../src/review/study/checkLostServices.js";
+import { checkRequestPaths } from "../../../src/review/study/checkRequestPaths.js";
+import { matchRenames } from "../../../src/review/study/matchRenames.js";
+import { commitAll, compareFiles, readFiles, runIn, writeRepository } from "./repositoryHelpers.js";
+import { applyEdit, type Files, PATH_EDITS } from "./requestPathEdits.js";
 
 const SETTINGS = { "hasim.yaml": "availability: 90%\n" };
 
+/** Returns what the rules for lost services and broken paths say of a change. */
+async function judgeChange(before: Files, after: Files) {
+  const system = await readFiles(after);
+  const base = matchRenames(await readFiles(before), system).system;
+  const breaks = checkRequestPaths(base, system);
+  if (checkLostServices(base, system).length > 0 || breaks.some(({ isCertain }) => isCertain)) return "missed";
+  return breaks.length > 0 ? "inconclusive" : "passes";
+}
+
 describe.each(Object.entries(PATH_EDITS))("with %s", (_, [files, edits]) => {
-  it.each(edits)("%s: %s", { tags: "release" }, async (...edit) => {
-    const base = { ...files, ...SETTINGS };
-    const { review, comparison } = await compareFiles(base, applyEdit(base, edit));
-    const [, outcome] = edit;
-    expect(comparison.newlyMissedTargets.map(({ verdict }) => verdict)).toEqual(outcome === "passes" ? [] : [outcome]);
-    expect(isGateFailed(["missed-target"], review, comparison)).toBe(outcome !== "passes");
-    if (outcome === "passes")
-      expect(comparison.newFindings.map(({ code }) => code)).not.toContain("request-path-broken");
+  it.each(edits)("%s: %s", async (...edit) => {
+    expect(await judgeChange(files, applyEdit(files, edit))).toBe(edit[1]);
   });
+});
+
+it.each(["missed", "inconclusive", "passes"])("gives the target and the gate the outcome %s", async (outcome) => {
+  const [files, edits] = PATH_EDITS["an Ingress"]!;
+  const base = { ...files, ...SETTINGS };
+  const { review, comparison } = await compareFiles(base, applyEdit(base, edits.find((edit) => edit[1] === outcome)!));
+  expect(comparison.newlyMissedTargets.map(({ verdict }) => verdict)).toEqual(outcome === "passes" ? [] : [outcome]);
+  expect(isGateFailed(["missed-target"], review, comparison)).toBe(outcome !== "passes");
 });
 
 it("names the caller's line, and shows nothing of its address", async () => {
