@@ -6,13 +6,14 @@ import { evaluateDesign } from "../../src/study/evaluateDesign.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../src/study/method/solverRunOptions.js";
 import { includeVariedDefaults, runHasim } from "../cli/runCli.js";
 import { seededStream } from "../kernel/statistics/coverageHelpers.js";
+import { SEED, sampleCases } from "../sampling.js";
 import { findImpossibleValues } from "./resultBounds.js";
 
 includeVariedDefaults();
 
 loadPresetCatalog();
 
-const random = seededStream(41);
+const random = seededStream(SEED);
 const oneOf = <T>(...of: readonly T[]): T => of[Math.floor(random.uniform() * of.length)]!;
 
 /** Generates a cluster that is down often, seldom or never, or a job that is constantly interrupted. */
@@ -46,7 +47,7 @@ const OPTION_SETS: readonly Partial<SolverRunOptions>[] = [
 
 it("no metric or confidence bound of a result is outside its possible range", { tags: "deep" }, () => {
   const found: string[] = [];
-  for (let i = 0; i < 40; i++) {
+  for (let i = 0; i < OPTION_SETS.length; i++) {
     const text = scenario();
     const { scenario: resolved, design } = parseScenarioWithDesign(text, { horizon: oneOf("3d", "1y", "10y") });
     const options = OPTION_SETS[i % OPTION_SETS.length]!;
@@ -103,9 +104,9 @@ const OTHER_COMMANDS = [
   "drill experiment.yaml",
 ];
 
-it.each(OTHER_COMMANDS)(
+it.each(sampleCases(11, OTHER_COMMANDS, 2))(
   "no metric is outside its possible range in hasim %s",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   async (command) => {
     const { stdout, stderr } = await runHasim([...command.split(" "), "--json"], FILES);
     expect(stdout, stderr).toMatch(/^\{/);

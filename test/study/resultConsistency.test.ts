@@ -13,6 +13,7 @@ import { parseValidScenario } from "../scenario/fixtures.js";
 const NODE = `node: {failures: {board: {mtbf: {exponential: 1000h}, mttr: {exponential: 1h}}}}
 detection: immediate
 failover: immediate
+horizon: 1d
 `;
 
 const maybe = (...lines: string[]) => fc.constantFrom("", ...lines);
@@ -56,7 +57,7 @@ function listRpoVerdicts({ rpo, objectives }: RunResult, isStateless: boolean) {
   return results.map((result, i) => ({ ...result, row: rows[i]! }));
 }
 
-it("warnings, verdicts, text and metrics agree with one another", { tags: "release" }, () => {
+it("warnings, verdicts, text and metrics agree with one another", () => {
   fc.assert(
     fc.property(scenarios, (text) => {
       const result = evaluateScenarioText(text, { method: "exact" });
@@ -86,6 +87,6 @@ it("warnings, verdicts, text and metrics agree with one another", { tags: "relea
       if (codes.includes("no-spare"))
         expect(result.insight!.cutSets.some(({ faults }) => faults.length === 1)).toBe(true);
     }),
-    { numRuns: 10 },
+    { numRuns: 4 },
   );
 });

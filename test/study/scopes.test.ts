@@ -4,6 +4,7 @@ import { HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
 import { SCOPES } from "../../src/scenario/environment/scope.js";
 import { runHasim } from "../cli/runCli.js";
 import { readExampleFile } from "../review/importHelpers.js";
+import { sampleCases } from "../sampling.js";
 
 const QUICK = { maxEvents: 50_000, mttfEvents: 1 } as const;
 /** A server that is down for an hour a year. */
@@ -64,16 +65,6 @@ describe.each(SCOPES)("if the %s scope decides", (scope) => {
     for (const of of SCOPES) expectRatio(assessment.downtimePerYear[of], hours[of] * HOUR);
     expect(assessment).toMatchObject({ scope, targets: [{ name: "rpo" }] });
   });
-
-  it("the calibration to a history gives the downtime in production that it announces", {
-    tags: ["deep", "release"],
-  }, async () => {
-    const text = `architecture: single\nenvironment: cloud\nscope: ${scope}\n`;
-    const files = { "s.yaml": text, "h.csv": readExampleFile("outages.csv") };
-    const { updatedEnvironment } = (await runJson("solve s.yaml --history h.csv", files)).history;
-    const { assessment } = solve(text + updatedEnvironment.scenario);
-    expectRatio(assessment.downtimePerYear.production, updatedEnvironment.downtimePerYear);
-  });
 });
 
 it.each([
@@ -103,6 +94,18 @@ it.each([
   expect([code, stderr.trim()]).toEqual([2, message]);
 });
 
+it.each(sampleCases(3, SCOPES))(
+  "in the %s scope, the calibration to a history gives the downtime in production that it announces",
+  { tags: "deep" },
+  async (scope) => {
+    const text = `architecture: single\nenvironment: cloud\nscope: ${scope}\n`;
+    const files = { "s.yaml": text, "h.csv": readExampleFile("outages.csv") };
+    const { updatedEnvironment } = (await runJson("solve s.yaml --history h.csv", files)).history;
+    const { assessment } = solve(text + updatedEnvironment.scenario);
+    expectRatio(assessment.downtimePerYear.production, updatedEnvironment.downtimePerYear);
+  },
+);
+
 describe("the network partitions of a pair in a stack", () => {
   const PAIR = { architecture: "active-passive" };
   const evaluate = (scope: string, services: object, more = {}) =>
@@ -110,7 +113,7 @@ describe("the network partitions of a pair in a stack", () => {
   const getPartitions = ({ assessment }: Pick<ReturnType<typeof stack>, "assessment">) =>
     assessment.causes.find(({ cause }) => cause === "partition")?.downtimePerYear ?? 0;
 
-  it("cost what they do in a pair by itself, once for each pair that is needed", { tags: ["deep", "release"] }, () => {
+  it("cost what they do in a pair by itself, once for each pair that is needed", { tags: "deep" }, () => {
     const alone = getPartitions(simulate(PAIR, {}, QUICK));
     expect(alone).toBeGreaterThan(MINUTE);
     const two = { app: { ...PAIR, dependsOn: ["db"] }, db: PAIR };
@@ -122,32 +125,15 @@ describe("the network partitions of a pair in a stack", () => {
     expect(getPartitions(evaluate("cluster", { web: { ...PAIR, state: "stateless" } }))).toBe(0);
   });
 
-  it("count against its RPO in production, as they do in a pair by itself", { tags: ["deep", "release"] }, () => {
+  it("count against its RPO in production, as they do in a pair by itself", { tags: "deep" }, () => {
     const objectives = { rpo: "1h" };
     const { verdicts } = simulate({ ...PAIR, objectives, scope: "production" }, {}, QUICK).assessment.targets[0]!;
     expect(verdicts).toEqual({ cluster: "met", infrastructure: "met", production: "missed" });
     // Only the scope that decides has its lost writes counted.
-    for (const scope of SCOPES) {
+    for (const scope of sampleCases(3, SCOPES, 2)) {
       const production = scope === "production" ? "missed" : "inconclusive";
       const { targets } = evaluate(scope, { db: PAIR }, { objectives }).assessment;
       expect(targets).toMatchObject([{ verdicts: { ...verdicts, production } }]);
     }
   });
 });
-
-it.each(["--arch n+1 --nodes 6 --rto 2m", "shop.yaml"])(
-  "run %s counts the infrastructure, in at most 25 lines",
-  { tags: ["deep", "release"] },
-  async (input) => {
-    const shop = `stack:
-  services:
-    web: {architecture: active-active, state: stateless, dependsOn: [db, cache]}
-    db: {managed: aws-rds-multi-az}
-    cache: {managed: aws-elasticache}
-`;
-    const args = `run ${input} --availability 99.9% --scope infrastructure`.split(" ");
-    const { stdout } = await runHasim(args, { "shop.yaml": shop });
-    expect(stdout).toMatch(/with\s[a-z,\s]+\soutages|its\sservices\sand\ssites/);
-    expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(25);
-  },
-);

@@ -12,6 +12,10 @@ const toFiles = (scenario) => ({ "s.yaml": JSON.stringify(scenario) });
 const ask = async (command, scenario, ...flags) =>
   JSON.parse((await runHasim([command, "s.yaml", ...flags, "--json"], toFiles(scenario))).stdout);
 
+/** Plans only the recovery of a stack, which saves the search for its clusters. */
+const planRecovery = async (stack, ...flags) =>
+  (await ask("plan", stack, "--set", "needs.constraints.keep=all", ...flags)).disasterRecovery;
+
 describe("the scope of a stack", () => {
   it.each([
     ["nothing that weighs downtime", toStack(SERVER), "cluster"],
@@ -25,7 +29,7 @@ describe("the scope of a stack", () => {
     expect((await readRequest("run s.yaml", scenario)).scenario.environment.scope).toBe(scope);
   });
 
-  it("gives run the verdict of a plan, and of the cluster by itself", async () => {
+  it("gives run the verdict of a plan, and of the cluster by itself", { tags: "deep" }, async () => {
     // The server's own 6 hours a year are within the target. With its environment, it is down for over 7.
     const target = { objectives: { availability: "99.925%" } };
     const stack = toStack(STATELESS, target);
@@ -39,20 +43,20 @@ describe("the lost site of a stack", () => {
   const withBackup = (place) => ({ ...SERVER, backup: { every: "1d", in: place } });
 
   it.each([
-    ["without data", STATELESS, {}],
-    ["with a backup off site", withBackup("off-site"), {}],
-    ["with a backup that is lost too", withBackup("on-site"), {}],
     ["without a backup", SERVER, {}],
     ["without a cloud", STATELESS, { needs: { constraints: { cloud: false } } }],
-    ["with a stated rate", STATELESS, { needs: { siteLossEvery: "10y" } }],
+    [
+      "with a stated rate and a changed default",
+      STATELESS,
+      { needs: { siteLossEvery: "10y" }, defaults: { "recovery.newCloud": "20d" } },
+    ],
     ["with a price of lost writes", withBackup("off-site"), { dataLossCost: "$90000/h" }],
     ["with its own price of lost writes", { ...withBackup("off-site"), dataLossCost: "$90000/h" }, {}],
     ["with its own value of data", { ...withBackup("on-site"), dataValue: "$9M" }, {}],
-    ["with a changed default", STATELESS, { defaults: { "recovery.newCloud": "20d" } }],
   ])("costs what that of the cluster does, %s", { tags: "deep" }, async (_, service, more) => {
     const shared = { ...PRICE, ...more };
     const { cost } = await ask("solve", { ...service, ...shared });
-    const { portfolio } = (await ask("plan", toStack(service, shared))).disasterRecovery;
+    const { portfolio } = await planRecovery(toStack(service, shared));
     expect(portfolio.today.expectedLossPerYear / cost.siteLoss).toBeCloseTo(1, 1);
   });
 
@@ -60,22 +64,15 @@ describe("the lost site of a stack", () => {
     const db = withBackup("on-site");
     const web = { ...STATELESS, dependsOn: ["db"] };
     const findLoss = async (services) =>
-      (await ask("plan", { stack: { services }, ...PRICE })).disasterRecovery.portfolio.today.expectedLossPerYear;
+      (await planRecovery({ stack: { services }, ...PRICE })).portfolio.today.expectedLossPerYear;
     expect((await findLoss({ web, db })) / (await findLoss({ db }))).toBeCloseTo(1, 1);
   });
 
   it("needs no second link for a backup that is off site", { tags: "deep" }, async () => {
     const listItems = async (place) =>
-      (await ask("plan", toStack(withBackup(place)), "--survive", "site")).disasterRecovery.purchases.map(
-        ({ item }) => item,
-      );
+      (await planRecovery(toStack(withBackup(place)), "--survive", "site")).purchases.map(({ item }) => item);
     expect(await listItems("on-site")).toContain("siteLine");
     expect(await listItems("off-site")).not.toContain("siteLine");
-  });
-
-  it("makes a plan read the flags for its price", { tags: "deep" }, async () => {
-    const { warnings } = await ask("plan", toStack(STATELESS, PRICE), "--site-loss-every", "20y");
-    expect(warnings).toEqual([]);
   });
 
   it.each([

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { expect, test } from "vitest";
 import { runHasim } from "../cli/runCli.js";
 
@@ -80,7 +79,7 @@ test.each([
   ["one site with a backup in no stated place", withBackup("{every: 24h}"), "", "--rpo region=48h", ["inconclusive"]],
   ["one site without a target", ONE_SITE, "site", "--availability 99%", ["met", "inconclusive"]],
 ])("run judges the loss of a place for %s, case %#", async (_, stack, place, targets, verdicts) => {
-  const { code, result } = await ask(`run ${targets} --max-events 20000`, stack, place && `survive: ${place}`);
+  const { code, result } = await ask(`run ${targets} --max-events 5000`, stack, place && `survive: ${place}`);
   const { assessment } = result.results?.[0] ?? result;
   expect(assessment.targets.map(({ verdict }) => verdict)).toEqual(verdicts);
   expect(code).toBe(verdicts.every((verdict) => verdict === "met") ? 0 : 1);

@@ -1,13 +1,16 @@
 // @module-tag deep
-// @module-tag release
+
 import { describe, expect, it } from "vitest";
-import { compare, simulate, solve } from "../../../src/index.js";
+import { compare, simulate } from "../../../src/index.js";
 import type { Estimate } from "../../../src/results/runResult.js";
 import { expectRunToMatchPlan, findRecommendation } from "../../planner/recommendationHelpers.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 
 const HOURS = 8766;
 const WEEK = 168;
 const OPTIONS = { level: 0.999, maxEvents: 300_000, mttfEvents: 1000 };
+
+const solveLongRun = (text: string) => evaluateLongRun(text, { method: "exact" });
 
 function expectWithin({ low, high, mean }: Estimate, value: number): void {
   expect(value).toBeGreaterThanOrEqual(low);
@@ -55,7 +58,6 @@ const busyPrice = (hours: number, days: number) => (hour: number) => 60 * (isIn(
 
 describe("where repairs wait for working hours", () => {
   it.each<[string, string, (hour: number, elapsed: number) => number]>([
-    ["busy hours that are the working hours", BUSY, busyPrice(8, 5)],
     ["longer busy hours", "{flat: $1/min, busy: {costs: $38/min, hours: 12, days: 6}}", busyPrice(12, 6)],
     ["idle staff", "{staff: {people: 10, each: $60/h, idle: 100%, days: 5}}", (hour) => (isIn(8, 5)(hour) ? 600 : 0)],
     [
@@ -68,7 +70,7 @@ describe("where repairs wait for working hours", () => {
   );
 
   it("the exact solver prices each repair's working hour at the busy rate", () => {
-    const { cost, downtimePerYear, outagesPerYear } = solve(office(BUSY));
+    const { cost, downtimePerYear, outagesPerYear } = solveLongRun(office(BUSY));
     // The small difference comes from crews going home a hundredth of a second later.
     const expected = downtimePerYear.mean! / 60 + outagesPerYear.mean! * 60 * 38;
     expect(cost.outage!.mean! / expected).toBeCloseTo(1, 3);
@@ -125,12 +127,12 @@ downtimeCost: ${cost}`;
     ["staff who have gone home by the peak", "{staff: {people: 1, each: $90/h, idle: 100%, days: 7}}", 0, 40],
   ])("%s", (_, cost, peakPrice, otherPrice) => {
     const expected = HOURS * (0.25 * atPeak * peakPrice + 0.75 * offPeak * otherPrice);
-    expect(solve(pair(cost)).cost.outage!.mean! / expected).toBeCloseTo(1, 6);
+    expect(solveLongRun(pair(cost)).cost.outage!.mean! / expected).toBeCloseTo(1, 6);
   });
 
   it("maintenance in quiet hours is priced at their rate", () => {
     const patched = (quiet: boolean) =>
-      solve(`architecture: single
+      solveLongRun(`architecture: single
 scope: cluster
 node: {failures: {hardware: {mtbf: 100000y, mttr: 1s}}}
 service: {demand: 50/s, capacityPerNode: 100/s}

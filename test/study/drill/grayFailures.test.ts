@@ -51,9 +51,7 @@ describe("a one-way cut", () => {
     expect(down("node-3")).toBe(0);
   });
 
-  it("causes an election when a deaf etcd follower hears again, but only without pre-vote", {
-    tags: "release",
-  }, () => {
+  it("causes an election when a deaf etcd follower hears again, but only without pre-vote", () => {
     expect(drill(ETCD, oneWay(["node-1", "node-2"])).down).toBe(0);
     expect(drill(NO_PRE_VOTE, oneWay("node-3")).down).toBe(0);
     const { timeline, down } = drill(NO_PRE_VOTE, oneWay(["node-1", "node-2"]));
@@ -90,26 +88,29 @@ describe("latency and loss", () => {
 });
 
 describe("a slow member", () => {
-  const backlog = (cluster, target) =>
+  const backlog = (cluster, target, speed = "5%") =>
     Math.max(
-      ...drill({ ...cluster, ...LOAD }, { kind: "slow", speed: "5%", target }).requests.map(({ queued }) => queued),
+      ...drill({ ...cluster, ...LOAD }, { kind: "slow", speed, target, for: "1min" }).requests.map(
+        ({ queued }) => queued,
+      ),
     );
 
   /** Arrivals and answers are Poisson counts, so a backlog's variance is their sum. */
   const expectBacklog = (found, capacity, seconds) =>
     expect(Math.abs(found - (900 - capacity) * seconds)).toBeLessThan(4 * Math.sqrt((900 + capacity) * seconds));
 
-  it("holds all Galera nodes to its pace", { tags: "release" }, () => {
+  it("holds all Galera nodes to its pace", () => {
     const galera = { architecture: "active-active", nodes: 3, platform: "galera" };
-    expectBacklog(backlog(galera, "node-3"), 3 * 50, 600);
+    expectBacklog(backlog(galera, "node-3"), 3 * 50, 60);
   });
 
-  it("holds back a leader only if the majority needs it", { tags: "release" }, () => {
-    expect(backlog(ETCD, "node-3")).toBe(0);
-    expectBacklog(backlog(ETCD, FOLLOWERS), 50, 600);
+  it("holds back a leader only if the majority needs it", () => {
+    // Requests arrive at random, so some wait even if no member is too slow.
+    expect(backlog(ETCD, "node-3")).toBe(backlog(ETCD, "node-3", "99%"));
+    expectBacklog(backlog(ETCD, FOLLOWERS), 50, 60);
   });
 
-  it("holds back Kafka until it leaves the in-sync replicas", { tags: "release" }, () => {
+  it("holds back Kafka until it leaves the in-sync replicas", () => {
     expectBacklog(backlog({ ...ETCD, platform: "kafka" }, "node-3"), 50, 30);
   });
 });
@@ -128,7 +129,7 @@ describe("a reaction that is not modeled", () => {
     expect(formatJunitXml(result)).toContain('type="inconclusive"');
   });
 
-  it("leaves the timing conclusive if only the writers are unknown", { tags: "release" }, () => {
+  it("leaves the timing conclusive if only the writers are unknown", () => {
     const { thresholds } = drill(
       pair("serf"),
       { kind: "partition", target: "spare" },

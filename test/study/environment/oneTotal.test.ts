@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { HOUR, YEAR } from "../../../src/input/units/timeConstants.js";
 import { runCommand } from "../../corpus/answerSystem.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateScenarioText } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
@@ -51,11 +52,17 @@ describe("the environment in series", () => {
     expect(cost.outage.mean / ((expected * YEAR * 1000) / HOUR)).toBeCloseTo(1, 4);
   });
 
-  it.each([
-    "architecture: active-passive\ndowntimeCost: $1000/h",
-    "architecture: n+1\nnodes: 4\ndowntimeCost: {flat: $1000/h, after: {2h: $9000/h}}",
-    "architecture: single\nslaCredit: {fee: $100k/month, below: {99.9%: 10%}}",
-  ])("agrees with a simulation of the whole: %j", { tags: "deep" }, (text) => {
+  it.each(
+    sampleCases(
+      3,
+      [
+        "architecture: active-passive\ndowntimeCost: $1000/h",
+        "architecture: n+1\nnodes: 4\ndowntimeCost: {flat: $1000/h, after: {2h: $9000/h}}",
+        "architecture: single\nslaCredit: {fee: $100k/month, below: {99.9%: 10%}}",
+      ],
+      1,
+    ),
+  )("agrees with a simulation of the whole: %j", { tags: "deep" }, (text) => {
     const added = evaluateScenarioText(text, { level: 0.999 });
     const simulated = evaluateScenarioText(text, { method: "crude", replications: 2000, level: 0.999 });
     for (const read of [
@@ -72,9 +79,9 @@ describe("the environment in series", () => {
 describe("one design has one total", { tags: "deep" }, () => {
   const PRICE = "--downtime-cost '$20000/h'";
 
-  it.each(["", "--prices cloud", "--mtbf 3y"])("in run, compare and plan, with %j", async (flags) => {
+  it.each(sampleCases(3, ["", "--prices cloud", "--mtbf 3y"]))("in run, compare and plan, with %j", async (flags) => {
     const ask = async (command: string, files?) => (await runCommand(command, files)).result;
-    const plan = await ask(`plan ${PRICE} ${flags}`);
+    const plan = await ask(`plan ${PRICE} --architectures active-passive ${flags}`);
     const files = { "a.yaml": JSON.stringify(plan.recommendation.scenario) };
     const run = await ask("run a.yaml", files);
     const compared = await ask("compare a.yaml", files);

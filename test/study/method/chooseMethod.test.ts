@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { loadPresetCatalog } from "../../../src/api/presetCatalog.js";
 import { parseScenario } from "../../../src/scenario/parseScenario.js";
@@ -10,6 +11,7 @@ import { chooseSolverMethod, type SolverSelectionMetrics } from "../../../src/st
 import { ImportanceSamplingRun, predictMonteCarloEventsNeeded } from "../../../src/study/method/rareEventRun.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { measureModelForSolverChoice } from "../../../src/study/method/solverSelectionMetrics.js";
+import { sampleCases } from "../../sampling.js";
 
 const LARGE: SolverSelectionMetrics["chain"] = null;
 const chain = (replacedDistributions = 0) => ({ states: 133, replacedDistributions });
@@ -142,13 +144,11 @@ describe("--method auto", () => {
     });
   });
 
-  it("distrusts a rare-event run in which a rare fault that cannot be biased hardly occurred", {
-    tags: "release",
-  }, () => {
+  it("distrusts a rare-event run in which a rare fault that cannot be biased hardly occurred", () => {
     const shocks = "commonCause: {every: {uniform: [1y, 20000y]}, mttr: {exponential: 2000h}}\n";
     const seldom = evaluate(servers("active-passive", 2, "1000h", "{exponential: 8h}", shocks), {
       method: "accelerated",
-      maxEvents: 100_000,
+      maxEvents: 20_000,
     });
     expect(seldom).toMatchObject({ solver: "monte-carlo", choice: { fellBack: true } });
     expect(seldom.choice.why).toMatch(
@@ -156,8 +156,8 @@ describe("--method auto", () => {
     );
   });
 
-  it("reproduces a time-limited result from its number of replications", { tags: "release" }, () => {
-    for (const text of [threeOfFive, pair, servers("active-passive", 2, "100h", LOGNORMAL)]) {
+  it("reproduces a time-limited result from its number of replications", () => {
+    for (const text of sampleCases(3, [threeOfFive, pair, servers("active-passive", 2, "100h", LOGNORMAL)])) {
       // This counts clock checks, of which a rare-event run makes one before each replication.
       let left = 230;
       const cut = evaluate(text, { precision: 0.001, goOn: () => --left > 0 });
@@ -169,9 +169,7 @@ describe("--method auto", () => {
 });
 
 describe("a comparison", () => {
-  it("is exact if both results are, paired if both are plain simulations, and independent if one uses rare-event simulation", {
-    tags: "release",
-  }, () => {
+  it("is exact if both results are, paired if both are plain simulations, and independent if one uses rare-event simulation", () => {
     const options = { ...DEFAULT_RUN_OPTIONS, mttfEvents: 0 };
     const small = compareDesigns(
       [toQuery(pair), toQuery(servers("active-passive", 2, "100h", "{exponential: 4h}"))],

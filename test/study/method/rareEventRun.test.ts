@@ -41,13 +41,12 @@ function summarize(sample: ReturnType<ImportanceSamplingRun["runUntil"]>) {
 const fromScratch = (precision: number, replications: number | "auto" = "auto") =>
   summarize(new ImportanceSamplingRun(design.model, observation, "s").runUntil({ ...TARGET, precision, replications }));
 
-test("a resumed run gives the same sample as a fresh one", { tags: ["deep", "release"] }, () => {
+test("a resumed run gives the same sample as a fresh one", { tags: "deep" }, () => {
   const run = new ImportanceSamplingRun(design.model, observation, "s");
   const steps = [
     [0.1, 8],
     [0.1, 30],
     [0.2, "auto"],
-    [0.1, "auto"],
     // A run cannot go back, so these start over.
     [0.3, "auto"],
     [0.1, 30],

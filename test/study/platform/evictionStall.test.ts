@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { YEAR } from "../../../src/input/units/timeConstants.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
@@ -43,7 +42,9 @@ describe("the stall until a lost member is evicted", () => {
 });
 
 it("reports no longest outage that rare-event simulation gave almost no weight", () => {
-  const { solver, outageDuration } = evaluateLongRun("{architecture: active-active, state: stateless}");
+  const { solver, outageDuration } = evaluateLongRun("{architecture: active-active, state: stateless}", {
+    precision: 0.2,
+  });
   expect(solver).toBe("rare-event");
   // Markov's inequality bounds the duration that 1 in `count` outages exceeds.
   expect(outageDuration.max).toBeLessThanOrEqual(outageDuration.count * outageDuration.mean.high);

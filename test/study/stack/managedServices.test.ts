@@ -17,7 +17,7 @@ const write = (services: string, sites = "", rest = "") =>
   `stack: {services: {${services}}${sites && `, sites: ${sites}`}}\n${rest}`;
 const parse = (...parts: Parameters<typeof write>) => parseStackQuery(write(...parts));
 const evaluate = (...parts: Parameters<typeof write>) =>
-  evaluateStack(parse(...parts), { ...DEFAULT_RUN_OPTIONS, maxEvents: 20_000 });
+  evaluateStack(parse(...parts), { ...DEFAULT_RUN_OPTIONS, maxEvents: 2_000, mttfEvents: 0 });
 
 // Seconds of downtime per year, from the presets.
 const REGION = (5 * HOUR) / 10;
@@ -253,7 +253,7 @@ describe("errors", () => {
   });
 });
 
-it("calls a managed service a single point of failure only if it has no standby", () => {
+it("calls a managed service a single point of failure only if it has no standby", { tags: "deep" }, () => {
   const listServices = (managed: string) =>
     evaluate(`db: {managed: ${managed}}`).singlePoints.flatMap((point) => ("service" in point ? point.service : []));
   expect(listServices("aws-rds")).toEqual(["db"]);

@@ -1,9 +1,10 @@
 // @module-tag deep
-// @module-tag release
+
 import { expect, it } from "vitest";
 import { solve } from "../../../src/index.js";
 import { DEFAULT_RUN_OPTIONS, type SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
 import { evaluateStack } from "../../../src/study/stack/evaluateStack.js";
+import { sampleCases } from "../../sampling.js";
 import { parseStackQuery } from "./parseStack.js";
 
 const COMMON = `
@@ -32,19 +33,19 @@ architecture: active-active
 nodes: 2
 sites: ${places(", nodes: 1")}`;
 
-it("shared hosts and their enclosing zone take all their services down at once", { tags: "deep" }, () => {
+it("shared hosts and their enclosing zone take all their services down at once", () => {
   const exact = solve(alone).unavailability.mean!;
   // Host and zone losses are nearly independent, so about 10/4010 + (20/2020)².
   expect(exact / (10 / 4010 + (20 / 2020) ** 2)).toBeCloseTo(1, 1);
   const found = (how: Partial<SolverRunOptions>) =>
-    evaluateStack(shared, { ...DEFAULT_RUN_OPTIONS, level: 0.999, ...how }).unavailability;
+    evaluateStack(shared, { ...DEFAULT_RUN_OPTIONS, level: 0.999, mttfEvents: 0, ...how }).unavailability;
   expect(found({ method: "exact" }).mean! / exact).toBeCloseTo(1, 9);
-  const { low, high } = found({ exact: { maxStates: 5 } });
+  const { low, high } = found({ exact: { maxStates: 5 }, maxEvents: 100_000 });
   expect(low).toBeLessThan(exact);
   expect(high).toBeGreaterThan(exact);
 });
 
-it.each(["four-hour", "next-business-day"])(
+it.each(sampleCases(2, ["four-hour", "next-business-day"]))(
   "a host fails and is repaired like a server that is itself a node: %s",
   (contract) => {
     const server = (what: string) =>

@@ -46,7 +46,7 @@ describe("services in the same site", () => {
     ["solved as one model", { method: "exact" }, 1e-6],
     // Half-widths are 2% at 95% confidence, so three times that is never exceeded.
     ["simulated as one model", { method: "crude", precision: 0.02 }, 0.06],
-  ] as const)("have the correct ceiling and potential savings, %s", { tags: "deep" }, (_, how, within) => {
+  ] as const)("have the correct ceiling and potential savings, %s", (_, how, within) => {
     const { services } = found(how);
     const near = (value: number, expected: number) => expect(Math.abs(value / expected - 1)).toBeLessThan(within);
     // Either would be enough, but both go down with the cellar.
@@ -60,9 +60,7 @@ describe("services in the same site", () => {
   });
 });
 
-it("a service that is down ten hours a year with its room gets no warning about more than five nines", {
-  tags: "deep",
-}, () => {
+it("a service that is down ten hours a year with its room gets no warning about more than five nines", () => {
   const inRooms = (rooms: string, spread: string) =>
     parseStackQuery(`mttr: {lognormal: {mean: 6h, sigma: 0.6}}
 crews: 1
@@ -73,7 +71,12 @@ stack:
     old: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}
     new: {architecture: active-active, nodes: 3, service: {need: 1}, in: [${spread}]}`);
   const listWarnings = (query: ReturnType<typeof parseStackQuery>) => {
-    const { solver, warnings } = evaluateStack(query, { ...DEFAULT_RUN_OPTIONS, precision: 0.3 });
+    const { solver, warnings } = evaluateStack(query, {
+      ...DEFAULT_RUN_OPTIONS,
+      precision: 0.3,
+      maxEvents: 20_000,
+      mttfEvents: 0,
+    });
     expect(solver).toBe("combined");
     return warnings.filter(({ code }) => code === "no-common-cause").map(({ text }) => text);
   };

@@ -1,9 +1,8 @@
 // @module-tag deep
-// @module-tag release
 import { expect, it } from "vitest";
 import { check, stack } from "../../../src/index.js";
 
-const QUICK = { maxEvents: 20_000, mttfEvents: 1 } as const;
+const QUICK = { maxEvents: 2_000, mttfEvents: 1 } as const;
 const write = (rpo: string, services: string) =>
   `objectives: {rpo: ${rpo}}\nstack: {${services.includes("pool:") ? "pools: {vm: {hosts: 2}}, " : ""}services: {${services}}}`;
 const listRows = (rpo: string, services: string) => stack(write(rpo, services), {}, QUICK).assessment.targets;

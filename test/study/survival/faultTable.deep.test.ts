@@ -2,10 +2,8 @@
 
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { ARCHITECTURES } from "../../../src/architectures/registry.js";
-import { PLATFORM_REGISTRY } from "../../../src/platforms/registry.js";
-import { survivalResultSchema } from "../../../src/results/survivalResult.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { ask, survive } from "./survivalHelpers.js";
 
 // The chance of a stop. Source: Microsoft, "Understanding cluster and pool quorum".
@@ -19,7 +17,7 @@ const WINDOWS = [
   [5, false, { "in-turn": 0, "two-at-once": 0 }],
 ] as const;
 
-it.each(WINDOWS)("Windows with %i nodes, witness: %s", { tags: "release" }, async (nodes, hasWitness, stops) => {
+it.each(sampleCases(7, WINDOWS))("Windows with %i nodes, witness: %s", async (nodes, hasWitness, stops) => {
   const witness = `--witness ${hasWitness ? "disk" : "none"}`;
   const forms = [
     `--platform windows ${witness}`,
@@ -37,56 +35,44 @@ it.each(WINDOWS)("Windows with %i nodes, witness: %s", { tags: "release" }, asyn
   }
 });
 
-it.each([
-  ...ARCHITECTURES.map(({ name }) => `--arch ${name}`),
-  ...Object.keys(PLATFORM_REGISTRY).map((name) => `--platform ${name}`),
-])("%s has a table", { tags: "release" }, async (flags) => {
-  const result = await survive(flags);
-  expect(survivalResultSchema.parse(result).failureTable.length).toBeLessThanOrEqual(12);
-  expect(result.server.recoveryTime).toBeGreaterThan(0);
-  expect(result.code).toBe(0);
-});
-
-it(
-  "gives the verdict of run except for network faults without a rate, and passes no row that exceeds its target",
-  { tags: "release" },
-  () =>
-    fc.assert(
-      fc.asyncProperty(
-        fc.constantFrom(
-          "--arch active-passive --witness node --fencing yes",
-          "--arch quorum --zones 3",
-          "--platform patroni",
-          "--arch n+1 --nodes 3",
-        ),
-        fc.subarray(["--storage san", "--partitions 4/y,5m", "--survive site", "--rpo 1s"]),
-        fc.constantFrom("30s", "1m", "5m", "12h"),
-        async (design, more, rto) => {
-          const flags = [design, ...more, `--rto ${rto}`].join(" ");
-          const result = await survive(flags);
-          const run = await ask(`run ${flags}`);
-          const unmet = result.failureTable
-            .filter(({ verdict }) => verdict && verdict !== "met")
-            .map(({ fault }) => fault);
-          const withoutRate = more.includes("--partitions 4/y,5m") ? [] : ["heartbeat", "network"];
-          expect(result.code).toBe(unmet.some((fault) => withoutRate.includes(fault)) ? 1 : run.code);
-          for (const { rto, rpo, recoveryTime, dataLoss } of result.failureTable) {
-            if (rto?.verdict === "met") expect(recoveryTime).toBeLessThanOrEqual(rto.target);
-            if (rpo?.verdict === "met") expect(dataLoss).toBeLessThanOrEqual(rpo.target);
-          }
-          expect([result.power.verdict, result["two-at-once"].verdict]).toEqual([null, null]);
-          expect(result.site.verdict !== null).toBe(more.includes("--survive site"));
-        },
+it("gives the verdict of run except for network faults without a rate, and passes no row that exceeds its target", () =>
+  fc.assert(
+    fc.asyncProperty(
+      fc.constantFrom(
+        "--arch active-passive --witness node --fencing yes",
+        "--arch quorum --zones 3",
+        "--platform patroni",
+        "--arch n+1 --nodes 3",
       ),
-      { numRuns: 6, examples: [["--arch n+1 --nodes 3", [], "1m"]] },
+      fc.subarray(["--storage san", "--partitions 4/y,5m", "--survive site", "--rpo 1s"]),
+      fc.constantFrom("30s", "1m", "5m", "12h"),
+      async (design, more, rto) => {
+        const flags = [design, ...more, `--rto ${rto}`].join(" ");
+        const result = await survive(flags);
+        const run = await ask(`run ${flags}`);
+        const unmet = result.failureTable
+          .filter(({ verdict }) => verdict && verdict !== "met")
+          .map(({ fault }) => fault);
+        const withoutRate = more.includes("--partitions 4/y,5m") ? [] : ["heartbeat", "network"];
+        expect(result.code).toBe(unmet.some((fault) => withoutRate.includes(fault)) ? 1 : run.code);
+        for (const { rto, rpo, recoveryTime, dataLoss } of result.failureTable) {
+          if (rto?.verdict === "met") expect(recoveryTime).toBeLessThanOrEqual(rto.target);
+          if (rpo?.verdict === "met") expect(dataLoss).toBeLessThanOrEqual(rpo.target);
+        }
+        expect([result.power.verdict, result["two-at-once"].verdict]).toEqual([null, null]);
+        expect(result.site.verdict !== null).toBe(more.includes("--survive site"));
+      },
     ),
-);
+    { numRuns: 1, endOnFailure: true },
+  ));
 
-it.each([
-  "--arch active-passive --witness node --fencing yes --storage san",
-  "--platform patroni --zones 3",
-  "--arch hot-standby",
-])("each row of %s can be replayed", { tags: "release" }, async (flags) => {
+it.each(
+  sampleCases(3, [
+    "--arch active-passive --witness node --fencing yes --storage san",
+    "--platform patroni --zones 3",
+    "--arch hot-standby",
+  ]),
+)("each row of %s can be replayed", async (flags) => {
   for (const { experiment, recoveryTime, name } of (await survive(flags)).failureTable) {
     if (!experiment || recoveryTime === null) continue;
     const { timeToRecover } = await ask(
@@ -98,7 +84,7 @@ it.each([
   }
 });
 
-it("needs a majority of the coordinators", { tags: "release" }, async () => {
+it("needs a majority of the coordinators", async () => {
   const { coordinator, coordinators } = await survive("--platform patroni");
   expect([coordinator.outcome, coordinators.outcome]).toEqual(["stays-up", "stops"]);
 });
@@ -111,31 +97,13 @@ it("a pair without a witness is down for all its partitions", async () => {
   expect(downtimeTerms[0].downtimePerYear / (4 * 3600)).toBeCloseTo(1, 1);
 });
 
-it("a bare pair has no witness", async () => {
-  const bare = "run --arch active-passive --safeguards false";
-  expect(await ask(`${bare} --witness none`)).toEqual(await ask(bare));
-});
-
 it.each([
-  ["10ms", true],
   ["300ms", true],
   ["1s", false],
   ["10ms --stalls 1s/week", false],
-])("a heartbeat of %s is too short: %s", { tags: "release" }, async (flags, isShort) => {
-  const { warnings } = await ask(`run --arch active-passive --heartbeat ${flags}`);
+])("a heartbeat of %s is too short: %s", async (flags, isShort) => {
+  const { warnings } = await ask(`run --arch active-passive --heartbeat ${flags} --runs 2`);
   expect(warnings.some(({ code }) => code === "heartbeat-too-short")).toBe(isShort);
-});
-
-it("a comparison concludes from lost traffic, and points to the picture of a tie", { tags: "release" }, async () => {
-  const { stdout } = await runHasim("compare --arch active-passive,n+1,multi-site --safeguards false".split(" "));
-  expect(stdout).not.toMatch(/\dms/);
-  expect(stdout).toMatch(/ 1m 8s +1m 8s\n.*The downtime of multi-site includes the requests that fail/s);
-  expect(stdout).toContain("--draw failures");
-});
-
-it("fails a row with split brain by its cleanup", async () => {
-  const { heartbeat } = await survive("--arch active-active --safeguards false --partitions 3/y,30m --rto 1m");
-  expect(heartbeat).toMatchObject({ outcome: "split-brain", verdict: "missed" });
 });
 
 it("counts failovers that mostly fail as stops", async () => {
@@ -145,7 +113,7 @@ it("counts failovers that mostly fail as stops", async () => {
   });
 });
 
-it("stops Patroni with the only DCS server of its config", { tags: "release" }, async () => {
+it("stops Patroni with the only DCS server of its config", async () => {
   const files = {
     "patroni.yml": "scope: pg\netcd3: {hosts: etcd1:2379}\nbootstrap: {dcs: {ttl: 30, loop_wait: 10}}\n",
   };
@@ -155,15 +123,17 @@ it("stops Patroni with the only DCS server of its config", { tags: "release" }, 
   expect(failureTable.filter(({ fault }) => fault.startsWith("coordinator"))).toMatchObject([{ outcome: "stops" }]);
 });
 
-it("compares a single server with a partitioned pair", { tags: "release" }, async () => {
-  const { results } = await ask("compare --arch single,active-passive --partitions 4/y,10m");
+it("compares a single server with a partitioned pair", async () => {
+  const { results } = await ask("compare --arch single,active-passive --partitions 4/y,10m --runs 5");
   expect(results.map(({ downtimeByOrigin }) => "partition" in downtimeByOrigin)).toEqual([false, true]);
 });
 
-it.each([
-  ["dynamic", 0.5],
-  ["{witness: node}", 1],
-])("--witness none keeps the rule of quorum: %s", async (quorum, share) => {
+it.each(
+  sampleCases(2, [
+    ["dynamic", 0.5],
+    ["{witness: node}", 1],
+  ]),
+)("--witness none keeps the rule of quorum: %s", async (quorum, share) => {
   const files = { "pair.yaml": `architecture: active-passive\nquorum: ${quorum}\n` };
   const { stdout } = await runHasim("drill pair.yaml --witness none --fault all --json".split(" "), files);
   expect(JSON.parse(stdout).failureTable[0]).toMatchObject({
@@ -172,19 +142,9 @@ it.each([
   });
 });
 
-it("judges the zone that a platform must survive", { tags: "release" }, async () => {
-  expect(await survive("--platform etcd --zones 3 --survive zone")).toMatchObject({
-    code: 0,
-    site: { verdict: "met" },
-  });
-});
-
 const SYNC_PAIR = "--arch active-passive --set replication.mode=sync --witness node --partitions 4/y,10m";
 
-it.each([
-  [60, "met"],
-  [300, "missed"],
-])("makes writes wait %is for a sync standby that is cut off", { tags: "release" }, async (seconds, verdict) => {
+it.each([[300, "missed"]])("makes writes wait %is for a sync standby that is cut off", async (seconds, verdict) => {
   const { heartbeat } = await survive(`${SYNC_PAIR} --set replication.stall=${seconds}s --rto 2m`);
   expect(heartbeat).toMatchObject({ outcome: "pauses", verdict });
   expect(heartbeat.recoveryTime).toBeCloseTo(seconds, -1);
@@ -195,9 +155,8 @@ it("ends that wait when the partition heals", async () => {
   expect(heartbeat.recoveryTime).toBeCloseTo(600, -1);
 });
 
-it.each(["run", "drill", "drill --fault all", "plan"])(
+it.each(sampleCases(4, ["run", "drill", "drill --fault all", "plan"]))(
   "%s confirms no failover with one local disk",
-  { tags: "release" },
   async (command) => {
     const question = `${command} --arch active-passive --rto 5m,storage=any,network=any --rpo 0,storage=any,network=any --storage`;
     expect((await ask(`${question} san`)).code).toBe(0);

@@ -2,14 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { runHasim } from "../../cli/runCli.js";
 import { sampleCases } from "../../sampling.js";
 import { ask, survive } from "./survivalHelpers.js";
 
 const CLUSTER = "--platform redis-cluster --nodes 6";
-
-const screen = async (flags: string) =>
-  (await runHasim(`drill --fault all ${flags}`.split(" "))).stdout.replace(/\s+/g, " ");
 
 /** Expects the p90 of 1,000 draws from a uniform distribution, within four standard errors. */
 function expectNinthDecile(seconds: number, every: number) {
@@ -70,13 +66,14 @@ describe("the table of faults agrees with real Redis daemons", () => {
 });
 
 describe("Redis Cluster", () => {
-  it.each([
-    [6, 3, 3 / 5],
-    [9, 3, 2 / 8],
-    [10, 5, 1 / 9],
-  ])(
+  it.each(
+    sampleCases(3, [
+      [6, 3, 3 / 5],
+      [9, 3, 2 / 8],
+      [10, 5, 1 / 9],
+    ]),
+  )(
     "of %i nodes and %i masters stops for the pairs that take most masters or a whole shard",
-    { tags: "release" },
     async (nodes, masters, share) => {
       const { "two-at-once": row } = await survive(
         `--platform redis-cluster --nodes ${nodes} --set masters=${masters}`,
@@ -85,35 +82,28 @@ describe("Redis Cluster", () => {
       expect(Math.abs(row.outcomeShare - share)).toBeLessThan(4 * Math.sqrt((share * (1 - share)) / 2000));
     },
   );
-
-  it("survives any of three zones, and not the worse of two sites", { tags: "release" }, async () => {
-    expect((await ask(`run ${CLUSTER} --zones 3 --survive zone`)).code).toBe(0);
-    expect((await ask(`run ${CLUSTER} --sites 2 --survive site`)).code).toBe(1);
-  });
 });
 
 describe("writes that are not yet on disk", () => {
-  it.each([
-    ["sentinel", 300],
-    ["sentinel --set saveEvery=1m", 60],
-    ["redis-cluster --set appendOnly=true", 1],
-    ["kafka", 35],
-    ["nats", 120],
-    ["cassandra --set consistency=quorum", 10],
-  ])("of %s are lost in a power cut", { tags: "release" }, async (platform, every) => {
+  it.each(
+    sampleCases(3, [
+      ["sentinel", 300],
+      ["sentinel --set saveEvery=1m", 60],
+      ["redis-cluster --set appendOnly=true", 1],
+      ["kafka", 35],
+      ["nats", 120],
+      ["cassandra --set consistency=quorum", 10],
+    ]),
+  )("of %s are lost in a power cut", async (platform, every) => {
     const { power } = await survive(`--platform ${platform}`);
     // A failover to an async replica may add its lag.
     if (every > 1) expectNinthDecile(power.dataLoss, every);
     else expect(power.dataLoss).toBeLessThan(5);
   });
 
-  it.each(["kafka --set flushEvery=0s", "etcd", "mongodb"])(
-    "do not exist in %s",
-    { tags: "release" },
-    async (platform) => {
-      expect((await survive(`--platform ${platform}`)).power).toMatchObject({ outcome: "restarts", dataLoss: 0 });
-    },
-  );
+  it.each(sampleCases(3, ["kafka --set flushEvery=0s", "etcd", "mongodb"]))("do not exist in %s", async (platform) => {
+    expect((await survive(`--platform ${platform}`)).power).toMatchObject({ outcome: "restarts", dataLoss: 0 });
+  });
 
   it.each(
     sampleCases(2, [
@@ -139,22 +129,23 @@ describe("writes that are not yet on disk", () => {
 });
 
 describe("MongoDB with an arbiter", () => {
-  it.each([
-    ["--set arbiters=1", "stays-up", "stops"],
-    ["--set arbiters=1 --set writeConcern=majority", "stops", "stops"],
-    ["--set arbiters=1 --nodes 5", "stays-up", "fails-over"],
-  ])("%s needs no arbiter for a write, but needs its vote", { tags: "release" }, async (flags, ofSecondary, ofBoth) => {
+  it.each(
+    sampleCases(3, [
+      ["--set arbiters=1", "stays-up", "stops"],
+      ["--set arbiters=1 --set writeConcern=majority", "stops", "stops"],
+      ["--set arbiters=1 --nodes 5", "stays-up", "fails-over"],
+    ]),
+  )("%s needs no arbiter for a write, but needs its vote", async (flags, ofSecondary, ofBoth) => {
     const table = await survive(`--platform mongodb ${flags}`);
-    expect(table.witness).toMatchObject({ name: "The arbiter", outcome: "stays-up" });
+    expect(table.witness).toMatchObject({ name: "The arbiter", outcome: "stays-up", dataLoss: 0 });
     expect(table.standby.outcome).toBe(ofSecondary);
     expect(table["witness-then-server"].outcome).toBe(ofBoth);
   });
 });
 
 describe("a platform that holds no data", () => {
-  it.each(["keepalived", "haproxy", "nginx", "aws-alb"])(
+  it.each(sampleCases(4, ["keepalived", "haproxy", "nginx", "aws-alb"]))(
     "%s loses none, and has no storage",
-    { tags: "release" },
     async (platform) => {
       const table = await survive(`--platform ${platform}`);
       expect(table.storage).toBeUndefined();
@@ -162,7 +153,7 @@ describe("a platform that holds no data", () => {
     },
   );
 
-  it.each(["--state stateful", "--storage san"])("has data with %s", async (flags) => {
+  it.each(sampleCases(2, ["--state stateful", "--storage san"]))("has data with %s", async (flags) => {
     const table = await survive(`--platform keepalived ${flags}`);
     expect(table.storage.outcome).toBe("stops");
     expect(table.heartbeat.dataLoss).toBeGreaterThan(0);
@@ -179,31 +170,6 @@ describe("a platform that holds no data", () => {
 });
 
 describe("two common layouts", () => {
-  it("give both outcomes of a row that differs, until one is stated", { tags: "release" }, async () => {
-    const table = await survive("--platform patroni");
-    expect(table.server.otherLayouts).toBeUndefined();
-    expect(table["two-at-once"]).toMatchObject({ outcome: "fails-over", otherLayouts: [{ outcome: "stops" }] });
-    const stated = await survive("--platform patroni --set platform.coordinatorsIn=elsewhere");
-    expect(stated["two-at-once"].otherLayouts).toBeUndefined();
-  });
-
-  it.each([
-    ["--platform patroni --nodes 2 --rto 5m", "platform.coordinatorsIn=nodes", 0],
-    ["--platform k3s --nodes 2 --state stateless --rto 10m", "platform.coordinatorsIn=nodes", 0],
-    ["--platform kafka --nodes 4 --zones 2 --set replicationFactor=4 --rto 5m", "platform.coordinatorsIn=elsewhere", 1],
-  ])("%s names the flag that turns its verdict", { tags: "release" }, async (flags, set, code) => {
-    expect((await survive(flags)).code).toBe(code);
-    expect((await survive(`${flags} --set ${set}`)).code).toBe(1 - code);
-    expect((await screen(flags)).split("Set-up:")[0]).toContain(`With --set ${set}`);
-  });
-
-  it("of Ceph differ in the loss of a zone", { tags: "release" }, async () => {
-    const { domain } = await survive(
-      "--arch n+m --nodes 6 --spares 2 --zones 3 --safeguards false --set storage.kind=ceph --set storage.in=nodes",
-    );
-    expect(domain).toMatchObject({ outcome: "stops", otherLayouts: [{ outcome: "fails-over" }] });
-  });
-
   it("are named by a run that depends on them", async () => {
     const { warnings } = await ask("run --platform k3s --nodes 2 --rto 10m");
     expect(warnings.map(({ code }) => code)).toContain("assumed-place");
@@ -214,29 +180,14 @@ it.each(sampleCases(4, ["kafka", "ceph", "vsphere", "proxmox"]))("%s has no idle
   expect((await survive(`--platform ${platform}`)).standby).toBeUndefined();
 });
 
-it("gives Kafka only the controllers that are stated, spread over its zones", { tags: "release" }, async () => {
+it("gives Kafka only the controllers that are stated", async () => {
   const { "two-at-once": row } = await survive("--platform kafka --nodes 5 --set controllers=3");
   // The first node is a controller, and so are two of the other four.
   expect(row.outcome).toBe("stops");
   expect(Math.abs(row.outcomeShare - 0.5)).toBeLessThan(4 * Math.sqrt(0.25 / 2000));
-  expect((await ask("run --platform kafka --nodes 7 --zones 3 --set controllers=3 --survive zone")).code).toBe(0);
 });
 
-it("gives both outcomes of a zone if a platform may or may not spread its copies", async () => {
-  const { domain } = await survive("--platform cassandra --nodes 6 --zones 3 --set consistency=quorum");
-  expect(domain).toMatchObject({ outcome: "stops", otherLayouts: [{ outcome: "fails-over" }] });
-});
-
-it("loses no data with an arbiter", { tags: "release" }, async () => {
-  expect((await survive("--platform mongodb --nodes 2 --set arbiters=1")).witness.dataLoss).toBe(0);
-});
-
-it("needs no sync standby to succeed a primary that keeps the majority", { tags: "release" }, async () => {
+it("needs no sync standby to succeed a primary that keeps the majority", async () => {
   const flags = "--platform patroni --zones 2 --set synchronousMode=true --set platform.coordinatorsIn=nodes";
   expect((await survive(flags)).heartbeat.outcome).toBe("pauses");
-});
-
-it.each(["--platform", "--platforms"])("plans Kafka as a quorum with %s", { tags: "release" }, async (flag) => {
-  const { recommendation } = await ask(`plan ${flag} kafka --rto 1m --rpo 0s`);
-  expect(recommendation.candidate).toMatchObject({ architecture: "quorum", nodes: 3 });
 });

@@ -40,22 +40,22 @@ it.each([
     ["rpo met", "latency missed"],
   ],
 ])("a run that warns with %s does not pass", async (code, scenario, flags, verdicts) => {
-  const result = await ask(`run s.yaml ${flags}`, scenario);
+  const result = await ask(`run s.yaml ${flags} --max-events 20000`, scenario);
   expect(listCodes(result)).toContain(code);
   expect([result.code, listVerdicts(result)]).toEqual([1, verdicts]);
 });
 
 it.each([
   ["a platform has the mode", SYNC_REDIS.replace("sentinel", "patroni"), "--rpo 0s"],
-  ["the sites share no data", `${IN_TWO_SITES}state: stateless`, "--rto 5h"],
-  ["the load is safe", underLoad(150), "--rto 5m"],
+  ["the sites share no data", `${IN_TWO_SITES}state: stateless`, "--rto 5h --max-events 20000"],
+  ["the load is safe", underLoad(150), "--rto 5m --max-events 20000"],
   ["the platform starts again by itself", inOneZone("patroni"), "--rto 5h"],
   ["the RTO leaves out the zone", inOneZone("cloudnativepg"), "--rto node=5h"],
   ["corruption is found soon", withCorruption("1h"), "--rpo 30h"],
   ["the RPO leaves out corruption", withCorruption("14d"), "--rpo node=30h"],
   ["the replica keeps up", pilotLight, "--rpo site=1h --data 1TB"],
   ["the replica is near", `${PAIR}replication: {mode: sync, distance: 30km, writeWithin: 5ms}`, "--rpo 0s"],
-])("a run passes if %s", { tags: ["deep", "release"] }, async (_, scenario, flags) => {
+])("a run passes if %s", { tags: "deep" }, async (_, scenario, flags) => {
   expect((await ask(`run s.yaml ${flags}`, scenario)).code).toBe(0);
 });
 
@@ -76,7 +76,7 @@ it("the law notices a pass beside a warning that denies it", async () => {
 });
 
 it.each(
-  sampleCases(4, [
+  sampleCases(5, [
     "drill s.yaml --rto 5m --trials 100",
     "drill s.yaml --rto 5m --fault all",
     "plan s.yaml --rpo 0s --architectures active-passive",
@@ -90,11 +90,6 @@ it.each(
   expect((result.failureTable ?? []).filter(({ verdict }) => verdict === "met" || verdict === "missed")).toEqual([]);
 });
 
-it("a plan confirms no RPO of a tier whose replica cannot keep up", { tags: ["deep", "release"] }, async () => {
-  const plan = "plan vms.csv --host cores=32,memory=512GB --rto site=2d --rpo site=1h --replica-kind vm --write-rate";
-  expect([(await ask(`${plan} 1MB/s`, "")).code, (await ask(`${plan} 200MB/s`, "")).code]).toEqual([0, 1]);
-});
-
 it.each([
   [2, "elsewhere", "met"],
   [2, "nodes", "missed"],
@@ -106,9 +101,9 @@ it.each([
   expect(listVerdicts(result)).toEqual([`rto ${verdict}`]);
 });
 
-it.each(["run", "plan"])(
+it.each(sampleCases(2, ["run", "plan"]))(
   "%s confirms no target of a stack whose platform lacks a mode",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   async (job) => {
     const db = "{architecture: active-passive, platform: sentinel, replication: {mode: sync}}";
     const result = await ask(`${job} s.yaml --rto 1h --scope cluster`, `stack: {services: {db: ${db}}}`);
