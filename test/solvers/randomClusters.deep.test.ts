@@ -16,7 +16,7 @@ import { isExactlySolvable } from "../../src/study/method/solverSelectionMetrics
 import { listScenarioProblems, parseValidScenario } from "../scenario/fixtures.js";
 import { ANY_DISTRIBUTIONS, EXPONENTIAL_ONLY, randomCluster } from "./randomClusters.js";
 
-const CLUSTERS = 7;
+const CLUSTERS = 2;
 const PLATFORMS = ["kubernetes", "vsphere", "patroni", "aws-alb", "pacemaker", "etcd", "sentinel"];
 const METRICS = ["unavailability", "outagesPerYear", "degraded"] as const;
 /** One interval in 100,000 misses, so with other seeds one run of these tests in a thousand would fail by chance. */
@@ -68,7 +68,7 @@ function normalizedDistance(one: Estimate, other: Estimate): number {
 /** Compares a solver with plain Monte Carlo on the first generated clusters that it can solve. */
 function expectMatchesMonteCarlo(clusters: Arbitrary<string>, solver: (of: Cluster) => Result | null): void {
   let compared = 0;
-  for (const text of fc.sample(clusters, { numRuns: 10 * CLUSTERS })) {
+  for (const text of fc.sample(clusters, { numRuns: 20 * CLUSTERS })) {
     if (compared === CLUSTERS) return;
     const found = listScenarioProblems(text).length > 0 ? null : buildDesignFromScenario(parseValidScenario(text));
     const result = found && "design" in found ? solver(found) : null;

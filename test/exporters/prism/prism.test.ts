@@ -14,6 +14,7 @@ import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import type { Model } from "../../../src/kernel/stochasticModel.js";
 import { generateMarkovChain, TooManyStatesError } from "../../../src/solvers/markov/stateSpace/generateChain.js";
 import { buildSpec, exponentialDraft, type SpecDraft } from "../../architectures/specArbitraries.js";
+import { sampleCases } from "../../sampling.js";
 import { readPrismExplicit } from "./prismExplicitReader.js";
 import { computeHasimMetrics, expectSameMetrics, solvePrismExport } from "./prismMetrics.js";
 import { parsePrismProperties } from "./prismParser.js";
@@ -60,7 +61,7 @@ describe("the PRISM export, read by an independent parser", () => {
     });
   });
 
-  it.each(counted)("matches hasim within 1e-9 for any exportable $name", (architecture) => {
+  it.each(sampleCases(9, counted, 2))("matches hasim within 1e-9 for any exportable $name", (architecture) => {
     let exported = 0;
     fc.assert(
       fc.property(

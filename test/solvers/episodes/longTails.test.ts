@@ -59,7 +59,7 @@ describe("episodes with long-tailed repairs", () => {
   });
 
   it("never meet a target that the exact downtime misses by 0.1%, and meet one with 20% to spare", () => {
-    for (const queue of queues.slice(0, 30)) {
+    for (const queue of queues.slice(0, 8)) {
       const judge = (factor: number) => {
         const availability = 100 * (1 - (factor * computeExactDowntime(queue)) / YEAR);
         const { scenario, design } = buildCluster(

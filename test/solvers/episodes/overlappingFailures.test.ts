@@ -11,6 +11,7 @@ import {
   sketchRecoveries,
   solveEpisodes,
 } from "../../../src/solvers/episodes/solveEpisodes.js";
+import { sampleCases } from "../../sampling.js";
 import { buildCluster, simulateRtoCompliance } from "./longSimulations.js";
 
 const PAIR = `architecture: active-passive
@@ -42,7 +43,7 @@ const DESIGNS = [
 
 const EVENTS = 1.2e7;
 
-describe.each(DESIGNS)("the RTO compliance of $name", ({ rto, text }) => {
+describe.each(sampleCases(4, DESIGNS))("the RTO compliance of $name", ({ rto, text }) => {
   const cluster = buildCluster(`${text}
 environment: none
 repairContract: next-business-day

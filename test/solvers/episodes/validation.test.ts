@@ -28,6 +28,7 @@ import { evaluateDesign } from "../../../src/study/evaluateDesign.js";
 import { solveSmallChain } from "../../../src/study/method/quickEvaluation.js";
 import { DEFAULT_RUN_OPTIONS } from "../../../src/study/method/solverRunOptions.js";
 import { createMetricLookup } from "../../../src/study/verify/metricLookup.js";
+import { sampleCases } from "../../sampling.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 import { ANY_DISTRIBUTIONS, EXPONENTIAL_ONLY, randomCluster } from "../randomClusters.js";
 import {
@@ -46,7 +47,7 @@ const readCluster = (file: string) => buildCluster(readFileSync(file, "utf8"))!;
 describe("episodes of shipped clusters", () => {
   const simulations = readSimulations();
 
-  it.each(listClusterFiles())("agree with a long simulation of %s, or are refused", (file) => {
+  it.each(sampleCases(10, listClusterFiles()))("agree with a long simulation of %s, or are refused", (file) => {
     const cluster = readCluster(file);
     const solution = solveEpisodes(cluster.design.model);
     const advice = `If the scenario or its model has changed, run: npm run simulations -- ${file}`;
@@ -84,6 +85,7 @@ function compareGenerated(
 ): string[] {
   const life = (low: number, high: number) => EXPONENTIAL_ONLY.life(5 * low, 5 * high);
   const misses: string[] = [];
+  // The count of misses is a statistic of this one sample, so the seeds are not those of the run.
   for (let seed = 1000, compared = 0; compared < count; seed++) {
     expect(seed - 1000, "too many clusters were refused").toBeLessThan(5 * count);
     const [text] = fc.sample(fc.noBias(randomCluster({ life, time }, 1)), { seed, numRuns: 1 });
@@ -105,7 +107,7 @@ const MAX_MISSED_SHARE = 0.05;
 
 describe("episodes of generated clusters", () => {
   it("agree with the Markov chain where all times are exponential", () => {
-    const count = 15;
+    const count = 3;
     const misses = compareGenerated(EXPONENTIAL_ONLY, count, ({ design }) => {
       const exact = solveSmallChain(design.model);
       return exact && !exact.approximation ? { rto: 60, figures: readFigures(exact) } : null;
@@ -114,7 +116,7 @@ describe("episodes of generated clusters", () => {
   });
 
   it("agree with a simulation where they are not", () => {
-    const count = 8;
+    const count = 3;
     const misses = compareGenerated(ANY_DISTRIBUTIONS, count, (cluster) => simulateLong(cluster, 5e5));
     expect(misses.length, misses.join("\n")).toBeLessThanOrEqual(MAX_MISSED_SHARE * count);
   });

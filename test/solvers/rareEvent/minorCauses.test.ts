@@ -8,6 +8,7 @@ import { RareEventSimulator } from "../../../src/solvers/rareEvent/rareEventSimu
 import { ReplicationResultColumn } from "../../../src/solvers/simulation/observers/measurementSpec.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { buildMeasurementSpec } from "../../../src/study/method/buildMeasurementSpec.js";
+import { sampleCases } from "../../sampling.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 
 /** Both nodes are rarely lost at once, while minutes of downtime from other causes are frequent. */
@@ -51,18 +52,16 @@ function replicate(text: string, excursion: number, phase: string): { values: nu
 }
 
 // The excursion lengths are those of a short pilot run, which saw no hardware failure of the pair.
-it.each([
-  ["pair", PAIR, 220],
-  ["n+m", TWO_SPARES, 5000],
-])(
-  "a cause with 0.1% of the downtime or less is estimated nearly as precisely as the rest: %s",
-  { tags: "release" },
-  (_, text, seconds) => {
-    const { values, exact, ofAll } = replicate(text, seconds, "capacityLost");
-    const { mean, high } = meanConfidenceInterval(values, 0.95);
-    const error = (high - mean!) / 1.96;
-    expect(ofAll).toBeLessThan(0.0012);
-    expect(error / exact).toBeLessThan(0.05);
-    expect(Math.abs(mean! - exact) / error).toBeLessThan(4);
-  },
-);
+it.each(
+  sampleCases(2, [
+    ["n+m", TWO_SPARES, 5000],
+    ["pair", PAIR, 220],
+  ]),
+)("a cause with 0.1% of the downtime or less is estimated nearly as precisely as the rest: %s", (_, text, seconds) => {
+  const { values, exact, ofAll } = replicate(text, seconds, "capacityLost");
+  const { mean, high } = meanConfidenceInterval(values, 0.95);
+  const error = (high - mean!) / 1.96;
+  expect(ofAll).toBeLessThan(0.0012);
+  expect(error / exact).toBeLessThan(0.05);
+  expect(Math.abs(mean! - exact) / error).toBeLessThan(4);
+});

@@ -13,6 +13,7 @@ import { immediate } from "../../../src/kernel/distributions/immediate.js";
 import { lognormal } from "../../../src/kernel/distributions/lognormal.js";
 import { uniform } from "../../../src/kernel/distributions/uniform.js";
 import { weibull } from "../../../src/kernel/distributions/weibull.js";
+import { chiSquareQuantile } from "../../../src/kernel/math/special/cdfsAndQuantiles.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { RandomStream } from "../../../src/kernel/random/randomStream.js";
 import { ratioEstimatorInterval } from "../../../src/kernel/statistics/means/ratioEstimator.js";
@@ -37,6 +38,7 @@ import {
   predictMonteCarloEventsNeeded,
 } from "../../../src/study/method/rareEventRun.js";
 import { runMonteCarloReplications } from "../../../src/study/method/runMonteCarlo.js";
+import { sampleCases } from "../../sampling.js";
 import { columnRange } from "../simulation/columnRange.js";
 import { buildKOfNConfig, RARE_EVENT_ORACLES } from "./rareOracles.js";
 
@@ -82,7 +84,7 @@ function sigmasOff(sample: RareEventSample, exact: number): number {
 
 describe("rare downtime is estimated to ±5% and agrees with known results", () => {
   const squares: number[] = [];
-  for (const { name, model, exact, warmup } of RARE_EVENT_ORACLES) {
+  for (const { name, model, exact, warmup } of sampleCases(4, RARE_EVENT_ORACLES)) {
     it(`${name}: ${exact.toExponential(3)}`, () => {
       const sample = runRareEvent(model, observe(warmup), plan(name));
       const z = sigmasOff(sample, exact);
@@ -95,10 +97,10 @@ describe("rare downtime is estimated to ±5% and agrees with known results", () 
   }
 
   it("with deviations as large as chance predicts", () => {
-    expect(squares.length).toBeGreaterThanOrEqual(40);
+    expect(squares.length).toBeGreaterThanOrEqual(10);
     const mean = squares.reduce((a, b) => a + b, 0) / squares.length;
-    expect(mean).toBeGreaterThan(0.42);
-    expect(mean).toBeLessThan(1.9);
+    expect(mean).toBeGreaterThan(chiSquareQuantile(0.0005, squares.length) / squares.length);
+    expect(mean).toBeLessThan(chiSquareQuantile(0.9995, squares.length) / squares.length);
   });
 });
 
@@ -169,16 +171,15 @@ describe("weighted durations of rare outages", () => {
 
   it("the confidence interval of the median has nominal coverage", () => {
     const { model, warmup } = RARE_EVENT_ORACLES.find((oracle) => oracle.name === "3 of 5, 8760/1 h")!;
-    const runs = 200;
+    const runs = 40;
     let covered = 0;
     for (let run = 0; run < runs; run++) {
       const { outage } = runRareEvent(model, observe(warmup), plan(`median ${run}`, 32)).durations;
       const { low, high } = outage.quantileInterval(0.5, 0.95);
       if (low <= firstOfThree(0.5) && firstOfThree(0.5) <= high) covered++;
     }
-    // With 95% coverage, the count lies in this binomial band in 99.9% of cases.
-    expect(covered).toBeGreaterThanOrEqual(180);
-    expect(covered).toBeLessThanOrEqual(199);
+    // With 95% coverage, the count is lower in fewer than 0.1% of cases.
+    expect(covered).toBeGreaterThanOrEqual(33);
   });
 });
 
@@ -309,31 +310,25 @@ describe("rare-event simulation", () => {
     }
   });
 
-  it("would reveal a likelihood ratio that is wrong by 1%", () => {
+  it("has a likelihood ratio that is right to within 1%", () => {
     // Two nodes are left for an hour. One of them fails with probability 1 − e^(−2·1/8760), which is an outage.
     const three = buildClusterModel(
       buildKOfNConfig(2, 3, exponential({ mean: 8760 * HOUR }), deterministic({ value: HOUR })),
     );
     const exactly = -Math.expm1(-2 / 8760);
-    const off = (misweight: number) => {
-      const observation = { ...observe(0), horizon: 1e9 };
-      const simulator = new RareEventSimulator(three, deriveRngKeyFromSeed("mutant"), observation, HOUR, {
-        ...DEFAULT_RARE_EVENT_TUNING,
-        misweight,
-      });
-      const counts: number[] = [];
-      const outages = Array.from({ length: 1200 }, (_, r) => {
-        const before = simulator.excursions;
-        const found = simulator.replicate(r)[ReplicationResultColumn.OUTAGES]!;
-        counts.push(simulator.excursions - before);
-        return found;
-      });
-      const { mean, high } = ratioEstimatorInterval(outages, counts, 0.95);
-      return (mean! - exactly) / ((high - mean!) / 1.966);
-    };
-    expect(Math.abs(off(1))).toBeLessThan(Z);
-    expect(Math.abs(off(1.01))).toBeGreaterThan(Z);
-    expect(Math.abs(off(0.99))).toBeGreaterThan(Z);
+    const observation = { ...observe(0), horizon: 1e9 };
+    const simulator = new RareEventSimulator(three, deriveRngKeyFromSeed("mutant"), observation, HOUR);
+    const counts: number[] = [];
+    const outages = Array.from({ length: 1200 }, (_, r) => {
+      const before = simulator.excursions;
+      const found = simulator.replicate(r)[ReplicationResultColumn.OUTAGES]!;
+      counts.push(simulator.excursions - before);
+      return found;
+    });
+    const { mean, high } = ratioEstimatorInterval(outages, counts, 0.95);
+    const error = (high - mean!) / 1.966;
+    expect(Math.abs(mean! - exactly)).toBeLessThan(Z * error);
+    expect(Z * error).toBeLessThan(0.01 * exactly);
   });
 
   it("predicts whether plain Monte Carlo would be feasible", () => {

@@ -9,6 +9,7 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { SYSTEM_DOWN_REWARD_INDEX } from "../../../src/kernel/stochasticModel.js";
 import { RareEventSimulator } from "../../../src/solvers/rareEvent/rareEventSimulator.js";
 import { ReplicationResultColumn } from "../../../src/solvers/simulation/observers/measurementSpec.js";
+import { sampleCases } from "../../sampling.js";
 import { productFormOracle } from "./rareOracles.js";
 
 const HOUR = 3600;
@@ -21,21 +22,17 @@ const LIVES: readonly (readonly [string, Distribution])[] = [
 
 // With a crew each, the nodes are down equally often and independently in steady state. If they started new together,
 // they would fail together.
-it.each(LIVES)(
-  "nodes have random ages in steady state, even with lifetimes of %s",
-  { tags: "release" },
-  (name, life) => {
-    const { model, exact, warmup } = productFormOracle(name, 1, 2, life, exponential({ mean: 10 * HOUR }));
-    const horizon = 16 * LIFE;
-    const observation = { warmup, horizon, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
-    const simulator = new RareEventSimulator(model, deriveRngKeyFromSeed("ages"), observation, 10 * HOUR);
-    const shares = Array.from(
-      { length: 4000 },
-      (_, r) => simulator.replicate(r)[ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX]! / horizon,
-    );
-    const mean = shares.reduce((a, b) => a + b) / shares.length;
-    const error = Math.sqrt(shares.reduce((sum, x) => sum + (x - mean) ** 2, 0)) / shares.length;
-    expect(error / exact).toBeLessThan(0.05);
-    expect(Math.abs(mean - exact) / error).toBeLessThan(4);
-  },
-);
+it.each(sampleCases(3, LIVES))("nodes have random ages in steady state, even with lifetimes of %s", (name, life) => {
+  const { model, exact, warmup } = productFormOracle(name, 1, 2, life, exponential({ mean: 10 * HOUR }));
+  const horizon = 16 * LIFE;
+  const observation = { warmup, horizon, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" as const };
+  const simulator = new RareEventSimulator(model, deriveRngKeyFromSeed("ages"), observation, 10 * HOUR);
+  const shares = Array.from(
+    { length: 4000 },
+    (_, r) => simulator.replicate(r)[ReplicationResultColumn.REWARDS + SYSTEM_DOWN_REWARD_INDEX]! / horizon,
+  );
+  const mean = shares.reduce((a, b) => a + b) / shares.length;
+  const error = Math.sqrt(shares.reduce((sum, x) => sum + (x - mean) ** 2, 0)) / shares.length;
+  expect(error / exact).toBeLessThan(0.05);
+  expect(Math.abs(mean - exact) / error).toBeLessThan(4);
+});

@@ -21,7 +21,7 @@ import {
 } from "../../../src/solvers/simulation/observers/measurementSpec.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { buildMeasurementSpecWithWorkload } from "../../../src/study/measureDesign.js";
-import { anyDraft, buildDraftModel, HOUR, runOptions } from "../../architectures/specArbitraries.js";
+import { anyDraft, buildDraftModel, HOUR } from "../../architectures/specArbitraries.js";
 import { sampleCases } from "../../sampling.js";
 import { createReplicationRunner } from "./createRunner.js";
 
@@ -102,15 +102,14 @@ describe("the simulation engine", () => {
     },
   );
 
-  it.each(Object.entries(LARGE))(
+  it.each(sampleCases(3, Object.entries(LARGE), 1))(
     "matches the uncached engine while running few handlers, with %s",
-    { tags: "release" },
     (_, text) => {
       expect(compareWithUncached(...fromText(text), 150_000)).toBeLessThan(0.2);
     },
   );
 
-  it("runs each handler exactly once if states do not recur", { tags: "release" }, () => {
+  it("runs each handler exactly once if states do not recur", () => {
     expect(compareWithUncached(...fromFile("bench/problem-b.yaml", { nodes: "200" }), 30_000)).toBe(1);
   });
 
@@ -126,7 +125,7 @@ describe("the simulation engine", () => {
       fc.property(anyDraft(architecture), fc.boolean(), (draft, randomAges) => {
         compareWithUncached(buildDraftModel(architecture, draft), observe(randomAges), 3000);
       }),
-      runOptions(4),
+      { numRuns: 4 },
     );
   });
 
@@ -170,7 +169,7 @@ describe("the simulation engine", () => {
     ["always", () => fromFile("five-services-one-spare.yaml")],
     ["on return to the initial state", () => fromText(LARGE["a standby site"])],
     ["when the spare is the last node again", () => fromText("{architecture: n+1, nodes: 22}")],
-  ])("gives the same per-service results without slot renumbering: %s", { tags: "release" }, (_, load) => {
+  ])("gives the same per-service results without slot renumbering: %s", (_, load) => {
     const [model, observe] = load();
     expect(model.renumbering).toBeDefined();
     const [one, other] = [model, { ...model, renumbering: undefined }].map((each) =>
@@ -183,7 +182,7 @@ describe("the simulation engine", () => {
     expect(compareWithUncached(...fromText("{architecture: active-active, nodes: 5}"), 60_000)).toBeLessThan(0.1);
   });
 
-  it("matches the uncached engine once the state cache is full", { tags: ["deep", "release"] }, () => {
+  it("matches the uncached engine once the state cache is full", () => {
     const take = vi.spyOn(WorldStateInterner.prototype, "spend");
     expect(
       compareWithUncached(...fromText("{architecture: active-active, nodes: 300, state: stateless}"), 5_000_000),
@@ -193,9 +192,8 @@ describe("the simulation engine", () => {
   });
 
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));
-  it.each(files)(
+  it.each(sampleCases(12, files))(
     "matches the uncached engine on %s, so its mechanisms keep all state in the world",
-    { tags: ["deep", "release"] },
     (file) => {
       compareWithUncached(...fromFile(file), 60_000);
     },
@@ -203,10 +201,9 @@ describe("the simulation engine", () => {
 
   it.skipIf(process.platform !== "linux")(
     "gives the same output if the system has no address space for WebAssembly",
-    { tags: ["deep", "release"] },
     () => {
       const [free, limited] = ["", "ulimit -v 4000000;"].map((limit) =>
-        spawnSync("bash", ["-c", `${limit} exec "$0" bin/hasim.js run n+1 --json`, process.execPath], {
+        spawnSync("bash", ["-c", `${limit} exec "$0" bin/hasim.js run single --runs 30 --json`, process.execPath], {
           encoding: "utf8",
         }),
       );

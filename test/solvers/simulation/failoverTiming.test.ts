@@ -9,6 +9,7 @@ import { simulateFailoverIncident } from "../../../src/solvers/simulation/drill/
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { getProtocol } from "../../platforms/getProtocol.js";
 import { PLATFORMS } from "../../platforms/platformsWithDefaults.js";
+import { sampleCases } from "../../sampling.js";
 
 const INCIDENTS = 2000;
 
@@ -91,29 +92,38 @@ const cases = (Object.keys(PLATFORMS) as PlatformName[]).flatMap((platform) =>
   getProtocol(platform).faults.map((fault, i) => ({
     platform,
     fault,
-    tags: i === 0 && QUICK_PLATFORMS.includes(platform) ? [] : ["deep", "release"],
+    isQuick: i === 0 && QUICK_PLATFORMS.includes(platform),
   })),
 );
+const quickCases = cases.filter(({ isQuick }) => isQuick);
+const deepCases = cases.filter(({ isQuick }) => !isQuick);
 
-describe.each(cases)("$platform with the fault $fault", ({ platform, fault, tags }) => {
-  it("matches its derived timing in each time, their sum and their correlation", { tags }, () => {
-    const platformWithDefaults = getProtocol(platform);
-    const timing = deriveFailoverTimeDistributions(platformWithDefaults.incident(platformWithDefaults.defaults, fault));
-    const pairs = simulateProtocol(platform, fault);
-    if (typeof timing === "string" || timing.classes.length === 0) {
-      const last = typeof timing === "string" ? ("ttd" as const) : ("rest" as const);
-      expect(pairs.every((pair) => Number.isNaN(pair[last]))).toBe(true);
-      return;
-    }
-    const distribution = sampleTiming(timing);
-    for (const of of [(p: Pair) => p.ttd, (p: Pair) => p.rest, (p: Pair) => p.ttd + p.rest]) {
-      expect(ksDistance(pairs.map(of), distribution.map(of))).toBeLessThan(CRITICAL);
-    }
-    // A correlation's standard error is 0.022 here. Allow for two such errors, and for the loss from dividing into
-    // classes.
-    expect(Math.abs(correlation(pairs) - correlation(distribution))).toBeLessThan(0.12);
-  });
-});
+describe.each([...quickCases, ...sampleCases(25, deepCases)])(
+  "$platform with the fault $fault",
+  ({ platform, fault, isQuick }) => {
+    it("matches its derived timing in each time, their sum and their correlation", {
+      tags: isQuick ? [] : "deep",
+    }, () => {
+      const platformWithDefaults = getProtocol(platform);
+      const timing = deriveFailoverTimeDistributions(
+        platformWithDefaults.incident(platformWithDefaults.defaults, fault),
+      );
+      const pairs = simulateProtocol(platform, fault);
+      if (typeof timing === "string" || timing.classes.length === 0) {
+        const last = typeof timing === "string" ? ("ttd" as const) : ("rest" as const);
+        expect(pairs.every((pair) => Number.isNaN(pair[last]))).toBe(true);
+        return;
+      }
+      const distribution = sampleTiming(timing);
+      for (const of of [(p: Pair) => p.ttd, (p: Pair) => p.rest, (p: Pair) => p.ttd + p.rest]) {
+        expect(ksDistance(pairs.map(of), distribution.map(of))).toBeLessThan(CRITICAL);
+      }
+      // A correlation's standard error is 0.022 here. Allow for two such errors, and for the loss from dividing into
+      // classes.
+      expect(Math.abs(correlation(pairs) - correlation(distribution))).toBeLessThan(0.12);
+    });
+  },
+);
 
 describe("exactly derived timings", () => {
   it("keepalived: three advertisement intervals plus the skew, minus the time since the last advertisement", () => {

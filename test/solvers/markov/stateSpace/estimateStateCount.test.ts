@@ -1,20 +1,26 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { generateMarkovChain, TooManyStatesError } from "../../../../src/solvers/markov/stateSpace/generateChain.js";
 import { probeExceedsStateLimit } from "../../../../src/solvers/markov/stateSpace/stateLimitProbe.js";
 import { buildModel as modelIn } from "../../../cluster/membership/longRun.js";
+import { sampleCases } from "../../../sampling.js";
 
 const buildModel = (architecture, nodes) => modelIn(`architecture: ${architecture}\nnodes: ${nodes}`);
 
 describe("the early check for a chain that is too large", () => {
-  it.each([
-    ["n+1", 4],
-    ["active-active", 4],
-    ["quorum", 3],
-    ["orchestrated", 3],
-    ["training", 3],
-  ])("has no false positive, and detects a limit of a tenth of the size: %s of %d", (architecture, nodes) => {
+  it.each(
+    sampleCases(
+      5,
+      [
+        ["n+1", 4],
+        ["active-active", 4],
+        ["quorum", 3],
+        ["orchestrated", 3],
+        ["training", 3],
+      ],
+      2,
+    ),
+  )("has no false positive, and detects a limit of a tenth of the size: %s of %d", (architecture, nodes) => {
     const model = buildModel(architecture, nodes);
     const { states } = generateMarkovChain(model);
     expect(probeExceedsStateLimit(model, {}, states)).toBe(false);

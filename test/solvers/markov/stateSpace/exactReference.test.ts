@@ -14,7 +14,7 @@ const HOUR = 3600;
 
 describe("the exact solver reproduces the reference models", () => {
   for (const [name, { model, parameters, exact }] of Object.entries(fixture.cases)) {
-    it(`case ${name} to 1e-9`, { tags: name === "D1" ? ["deep", "release"] : [] }, () => {
+    it(`case ${name} to 1e-9`, { tags: name === "D1" ? "deep" : [] }, () => {
       const chain = generateMarkovChain(buildClusterModel(buildReferenceConfig(model, parameters)));
       const pi = solveSteadyState(chain);
       const reward = (wanted: string) => steadyStateMean(pi, getRewardVector(chain, chain.levelNames.indexOf(wanted)));

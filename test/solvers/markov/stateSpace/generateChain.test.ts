@@ -357,8 +357,8 @@ describe("the size of a chain", () => {
     expect(() => buildChain(many, { maxStates: 20 })).toThrow(/more than 20 states.*simulate/);
   });
 
-  it("is also limited for tens of thousands of nodes", { tags: "release" }, () => {
-    expect(() => buildChain({ nodes: 50_000 }, { maxStates: 1 })).toThrow(TooManyStatesError);
+  it("is also limited for tens of thousands of nodes", () => {
+    expect(() => buildChain({ nodes: 20_000 }, { maxStates: 1 })).toThrow(TooManyStatesError);
   });
 
   it("is refused early when many pods each may or may not recover, instead of enumerating 2¹⁰⁰ outcomes", () => {

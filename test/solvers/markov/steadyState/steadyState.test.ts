@@ -190,9 +190,7 @@ it("a steady-state mean weights every state", () => {
   expect(steadyStateMean(Float64Array.of(0.25, 0.75), Float64Array.of(4, 8))).toBe(7);
 });
 
-it("Gauss–Seidel stops when only the rounding noise of thousands of states is left", {
-  tags: ["deep", "release"],
-}, () => {
+it("Gauss–Seidel stops when only the rounding noise of thousands of states is left", { tags: "deep" }, () => {
   const job = {
     architecture: "training",
     nodes: 19,

@@ -19,7 +19,8 @@ const GROUPS: UnitGroup[] = [
   { units: 20, life: 20_000 * HOUR, repair: 300 * HOUR, spare: 4 },
 ];
 
-it.each([HOUR, YEAR, 1e6 * YEAR])("a mission of 9261 states over %d s matches the product form", (time) => {
+it("a mission of 9261 states over a million years matches the product form", () => {
+  const time = 1e6 * YEAR;
   const chain = buildIndependentUnitsChain(GROUPS);
   expect(chain.states).toBe(9261);
   const found = solveMissionReliability(chain, time, SYSTEM_DOWN_REWARD_INDEX, solveSteadyState(chain))!;

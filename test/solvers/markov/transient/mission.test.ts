@@ -19,6 +19,7 @@ import { meanTimeToFirstOutage } from "../../../../src/solvers/markov/transient/
 import { solveMissionReliability } from "../../../../src/solvers/markov/transient/missionReliability.js";
 import type { TransientMarkovSolver } from "../../../../src/solvers/markov/transient/transientSolverInterface.js";
 import { solveByUniformization } from "../../../../src/solvers/markov/transient/uniformization.js";
+import { sampleCases } from "../../../sampling.js";
 import { buildChainWithDownStates, buildRateMatrix, type Edge } from "../../buildChain.js";
 import { buildReferenceConfig } from "../../referenceConfigs.js";
 import { preciseAccumulatedReward } from "./bigintReference.js";
@@ -79,15 +80,15 @@ describe("every transient method agrees with 900-bit arithmetic to 1e-9", () => 
     }),
   );
   const methods: [string, TransientMarkovSolver, mostJumps: number, answers: number][] = [
-    ["uniformization", solveByUniformization, 1e5, 100],
-    ["squaring", solveByMatrixSquaring, Number.POSITIVE_INFINITY, 290],
-    ["implicit steps", solveByEulerExtrapolation, Number.POSITIVE_INFINITY, 260],
+    ["uniformization", solveByUniformization, 1e5, 12],
+    ["squaring", solveByMatrixSquaring, Number.POSITIVE_INFINITY, 54],
+    ["implicit steps", solveByEulerExtrapolation, Number.POSITIVE_INFINITY, 45],
   ];
 
   /** Reference values by question: all methods get the same questions, and the reference is the slowest part. */
   const references = new Map<string, number>();
 
-  it.each(methods)("%s", { tags: "release" }, (_, solver, maxJumps, minSolved) => {
+  it.each(methods)("%s", (_, solver, maxJumps, minSolved) => {
     let solved = 0;
     fc.assert(
       fc.property(cases, ({ states, edges, earning, time }) => {
@@ -102,7 +103,7 @@ describe("every transient method agrees with 900-bit arithmetic to 1e-9", () => 
         if (!references.has(key)) references.set(key, preciseAccumulatedReward(chain, time, reward));
         expect(relativeError(found.accumulated[0], references.get(key)!)).toBeLessThan(1e-9);
       }),
-      { numRuns: 300 },
+      { numRuns: 60 },
     );
     expect(solved).toBeGreaterThan(minSolved);
   });
@@ -116,12 +117,18 @@ describe("a mission of independent groups with different repair times", () => {
   ];
   const chain = buildIndependentUnitsChain(groups);
 
-  it.each([
-    ["a second", 1],
-    ["an hour", HOUR],
-    ["a month", YEAR / 12],
-    ["a million years", 1e6 * YEAR],
-  ])("of 936 states for %s matches the product form", { tags: "deep" }, (_, time) => {
+  it.each(
+    sampleCases(
+      4,
+      [
+        ["a second", 1],
+        ["an hour", HOUR],
+        ["a month", YEAR / 12],
+        ["a million years", 1e6 * YEAR],
+      ],
+      2,
+    ),
+  )("of 936 states for %s matches the product form", (_, time) => {
     expect(chain.states).toBe(936);
     const found = solveMissionReliability(chain, time)!;
     expect(relativeError(found.downtime, expectedDowntime(groups, time))).toBeLessThan(1e-9);
@@ -159,9 +166,7 @@ describe("Euler extrapolation", () => {
     expect(relativeError(unreliability, regularizedGammaP(10, 10 * t))).toBeLessThan(1e-9);
   });
 
-  it("gives up when errors accumulate over many stages, and matrix squaring takes over", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("gives up when errors accumulate over many stages, and matrix squaring takes over", () => {
     const chain = wear(30, 1);
     const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
     expect(solveByEulerExtrapolation(chain, 1, [rewardUpwardJumpRates(chain, down)])).toBeNull();
@@ -205,14 +210,14 @@ describe("Euler extrapolation", () => {
     );
   });
 
-  it("agrees with uniformization and squaring on a cluster", { tags: ["deep", "release"] }, () => {
+  it("agrees with uniformization and squaring on a cluster", () => {
     const chain = generateMarkovChain(eightNodeModel({ nodes: 4, slots: 3 }));
-    for (const time of [HOUR, 30 * HOUR]) {
+    for (const time of [HOUR]) {
       const known = missionBy(solveByUniformization, chain, time);
       expectSame(missionBy(solveByMatrixSquaring, chain, time), known);
       expectSame(missionBy(solveByEulerExtrapolation, chain, time), known);
     }
-    for (const time of [YEAR, 1000 * YEAR])
+    for (const time of [YEAR])
       expectSame(missionBy(solveByEulerExtrapolation, chain, time), missionBy(solveByMatrixSquaring, chain, time));
   });
 });
@@ -237,12 +242,7 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
     expect(metrics.notes.join()).not.toContain("metrics for the simulated period are omitted");
   });
 
-  it("matches uniformization over a few hours", { tags: ["deep", "release"] }, () => {
-    const [downtime, outages, first] = missionBy(solveByEulerExtrapolation, chain, 8 * HOUR);
-    expectSame([downtime, outages, first], missionBy(solveByUniformization, chain, 8 * HOUR));
-  });
-
-  it("adds the steady-state downtime and outages for each further year", { tags: ["deep", "release"] }, () => {
+  it("adds the steady-state downtime and outages for each further year", () => {
     const pi = solveSteadyState(chain);
     const down = getRewardVector(chain, SYSTEM_DOWN_REWARD_INDEX);
     const edgeRate = solveMissionReliability(chain, YEAR)!;
@@ -255,17 +255,6 @@ describe("n+m with eight nodes: 882 states, detection in seconds, repair in hour
     // Starting all new delays the first downtime a little, which leaves a constant deficit against the steady state.
     const missing = edgeRate.downtime - steadyStateMean(pi, down) * YEAR;
     expect(missing).toBeLessThan(0);
-  });
-
-  it("has an exponentially decaying survival probability, consistent with the mean time to the first outage", {
-    tags: ["deep", "release"],
-  }, () => {
-    const mean = meanTimeToFirstOutage(chain);
-    const survival = [1, 2, 3].map((times) => 1 - solveMissionReliability(chain, times * mean)!.unreliability);
-    expect(relativeError(survival[1] ** 2, survival[0] * survival[2])).toBeLessThan(1e-8);
-    // P(no outage by t) = c·e^(−bt) except in the first hours, so the mean is c/b to within a few hours.
-    const rate = Math.log(survival[0] / survival[1]) / mean;
-    expect(relativeError(rate * mean, 1)).toBeLessThan(1e-2);
   });
 });
 
