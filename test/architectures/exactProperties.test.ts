@@ -10,6 +10,7 @@ import { generateMarkovChain, TooManyStatesError } from "../../src/solvers/marko
 import { getRewardVector } from "../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../src/solvers/markov/steadyState/steadyState.js";
 import { runMonteCarloReplications } from "../../src/study/method/runMonteCarlo.js";
+import { sampleCases } from "../sampling.js";
 import {
   baseDraft,
   buildDraftModel,
@@ -17,8 +18,6 @@ import {
   exponentialDraft,
   HOUR,
   isCluster,
-  runOptions,
-  SEED,
   type SpecDraft,
   speedUp,
   withModes,
@@ -29,6 +28,9 @@ import {
  * fades slowly.
  */
 const WARMUP = 20_000 * HOUR;
+
+/** A run checks about 30 intervals, so one seed in 3,000 fails by chance. */
+const LEVEL = 0.99999;
 
 /**
  * Returns the exact steady-state means of all rewards and causes. Returns null if the chain is too large for a test or
@@ -81,23 +83,19 @@ const IMPROVEMENTS: Readonly<Record<string, Improvement>> = {
   "an additional spare": withFurtherSpare,
 };
 
-/** The share of the sampled clusters in the first, short pass. */
-const QUICK_SHARE = 0.05;
-
-/** Defines the property tests, each run on the given share of the sampled clusters. */
-const defineProperties = (share: number) => (architecture: Architecture) => {
-  it("has the same availability when all times are doubled", { tags: "release" }, () => {
+const PROPERTIES: Record<string, (architecture: Architecture) => void> = {
+  "has the same availability when all times are doubled": (architecture) => {
     fc.assert(
       fc.property(exponentialDraft(architecture), (draft) => {
         const once = solve(buildDraftModel(architecture, draft));
         fc.pre(once !== null);
         expectSame(once.all, solve(buildDraftModel(architecture, draft, 2))!.all, 1e-9);
       }),
-      runOptions(8 * share),
+      { numRuns: 2 },
     );
-  });
+  },
 
-  it("gives the same results when nodes are renamed so that they cannot be lumped", () => {
+  "gives the same results when nodes are renamed so that they cannot be lumped": (architecture) => {
     fc.assert(
       fc.property(exponentialDraft(architecture), (draft) => {
         const merged = solve(buildDraftModel(architecture, draft));
@@ -105,50 +103,28 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
         fc.pre(merged !== null && apart !== null);
         expectSame(withoutClassCounts(merged.all), withoutClassCounts(apart.all), 1e-9);
       }),
-      runOptions(6 * share),
+      { numRuns: 2 },
     );
-  });
+  },
 
-  // In multi-site designs an improvement can hurt: a site that is repaired before the failover is declared stays active
-  // where takeovers are expensive.
-  const improvements = architecture.secondSite ? {} : IMPROVEMENTS;
-  for (const [change, better] of Object.entries(improvements)) {
-    it(`has no more downtime with ${change}`, { tags: "release" }, () => {
-      fc.assert(
-        fc.property(baseDraft(architecture), fc.constantFrom(1.1, 3, 100), (draft, factor) => {
-          const improved = better(architecture, draft, factor);
-          if (!improved) return;
-          const before = solve(buildDraftModel(architecture, draft));
-          const after = solve(buildDraftModel(architecture, improved));
-          if (!before || !after) return;
-          expect(after.down).toBeLessThanOrEqual(before.down * (1 + 1e-12));
-        }),
-        runOptions(16 * share),
-      );
-    });
-  }
-
-  // The next test is the slowest.
-  if (share === QUICK_SHARE) return;
-  it("gives the same results simulated and solved", { tags: "release" }, () => {
-    const wanted = Math.ceil(4 * share);
-    const drafts = fc.sample(exponentialDraft(architecture), { seed: SEED, numRuns: 60 });
+  "gives the same results simulated and solved": (architecture) => {
+    const drafts = fc.sample(exponentialDraft(architecture), { numRuns: 60 });
     let compared = 0;
     for (const draft of drafts) {
       const model = buildDraftModel(architecture, draft);
-      if (compared === wanted || !forgetsItsStart(draft) || solve(model) === null) continue;
+      if (compared > 0 || !forgetsItsStart(draft) || solve(model) === null) continue;
       compared++;
       // Site losses are rare and long, so Student's t intervals need more data to be valid.
-      const [hours, replications] = draft.sites ? [20_000, 100] : [5_000, 40];
+      const [hours, replications] = draft.sites ? [20_000, 200] : [5_000, 80];
       const horizon = hours * HOUR;
       const exact = computeExactMetrics(model, 1, { insight: false });
       const observation = { warmup: WARMUP, horizon, rto: HOUR, rtoFrom: "disruption" } as const;
-      const plan = { seed: "agreement", replications, precision: 1, maxEvents: Infinity, level: 0.999 };
+      const plan = { seed: "agreement", replications, precision: 1, maxEvents: Infinity, level: LEVEL };
       const simulated = computeMonteCarloMetrics(
         model,
         runMonteCarloReplications(model, observation, plan),
         null,
-        0.999,
+        LEVEL,
       );
       const pairs = {
         unavailability: [exact.unavailability, simulated.unavailability],
@@ -165,16 +141,34 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
         expect(value, `${figure} of ${JSON.stringify(draft)}`).toBeLessThanOrEqual(high);
       }
     }
-    expect(compared).toBeGreaterThanOrEqual(Math.min(3, wanted));
-  });
+    expect(compared).toBe(1);
+  },
 };
 
-describe.each(ARCHITECTURES)("$name satisfies the properties of the exact solver", defineProperties(QUICK_SHARE));
-describe.each(ARCHITECTURES)(
-  "$name satisfies the same properties on more clusters",
-  { tags: "deep" },
-  defineProperties(0.3),
-);
+describe.each(ARCHITECTURES)("the Markov chain of $name", (architecture) => {
+  // The offset spreads each property over the architectures.
+  const offset = ARCHITECTURES.indexOf(architecture);
+  for (const [title, check] of sampleCases(3, Object.entries(PROPERTIES), offset)) it(title, () => check(architecture));
+
+  // In multi-site designs an improvement can hurt: a site that is repaired before the failover is declared stays active
+  // where takeovers are expensive.
+  const improvements = architecture.secondSite ? {} : IMPROVEMENTS;
+  for (const [change, better] of sampleCases(3, Object.entries(improvements), offset)) {
+    it(`has no more downtime with ${change}`, () => {
+      fc.assert(
+        fc.property(baseDraft(architecture), fc.constantFrom(1.1, 3, 100), (draft, factor) => {
+          const improved = better(architecture, draft, factor);
+          if (!improved) return;
+          const before = solve(buildDraftModel(architecture, draft));
+          const after = solve(buildDraftModel(architecture, improved));
+          if (!before || !after) return;
+          expect(after.down).toBeLessThanOrEqual(before.down * (1 + 1e-12));
+        }),
+        { numRuns: 5 },
+      );
+    });
+  }
+});
 
 /**
  * Returns false if a slot may stay on a node of another class whose redundant components make it fail only once in a

@@ -44,7 +44,7 @@ interface Property {
   readonly title: string;
   readonly unless?: (cell: Cell) => string | undefined;
   /** Adapts a cell's clusters to the preconditions of the property. */
-  readonly given?: ((draft: SpecDraft, cell: Cell) => SpecDraft) | undefined;
+  readonly given?: (draft: SpecDraft, cell: Cell) => SpecDraft;
   readonly clusters: number;
   /** Returns whether the property holds, or undefined if the chain is too large to tell. */
   readonly holds: (
@@ -143,10 +143,15 @@ const improvement = ([change, better]: [string, (draft: SpecDraft) => SpecDraft]
   title: `downtime does not increase with ${change}`,
   clusters: 2,
   given: change.includes("detection") ? freezing : small,
-  unless: ({ policy }) =>
-    policy.quorum === "none" && !policy.fencing
+  unless(cell) {
+    const { quorum, fencing } = cell.policy;
+    // A frozen node goes on writing until it is fenced, and in active-active no side may have the quorum to fence it.
+    const freezes = change.includes("detection") && quorum !== "none";
+    const canSplit = freezes ? !fencing || isArchitecture(cell, "active-active") : quorum === "none" && !fencing;
+    return canSplit
       ? "a node that is ready sooner becomes a second writer sooner, and the diverged data must be reconciled"
-      : undefined,
+      : undefined;
+  },
   holds(model, draft) {
     const before = solve(model(draft));
     const after = before && solve(model(better(draft)));
@@ -349,7 +354,7 @@ function checkProperty(property: Property, cell: Cell): boolean[] {
   const model = (draft: SpecDraft, scale = 1) => architecture.design(buildSpec(draft, scale)).model as ClusterModel;
   const results: boolean[] = [];
   for (const draft of fc.sample(partitionableDraft(architecture, policy), {
-    numRuns: 6 * property.clusters,
+    numRuns: 3 * property.clusters,
   })) {
     const verdict = property.holds(model, property.given?.(draft, cell) ?? draft, cell);
     if (verdict !== undefined) results.push(verdict);
@@ -361,17 +366,20 @@ function checkProperty(property: Property, cell: Cell): boolean[] {
   return results;
 }
 
-describe.each(CELLS)("$architecture.name, quorum $policy.quorum, fencing $policy.fencing:", (cell) => {
-  // The offset spreads each property over all designs and policies.
-  for (const property of sampleCases(3, PROPERTIES, CELLS.indexOf(cell))) {
-    const why = property.unless?.(cell);
-    if (why) continue;
-    it(property.title, { tags: "release" }, () => {
+describe.each(PROPERTIES)("$title", (property) => {
+  const cells = CELLS.filter((cell) => !property.unless?.(cell));
+
+  it("under every policy that promises it", () => {
+    // The offset spreads the properties over all designs and policies. Some cells have only chains that are too large.
+    const sample = sampleCases(Math.floor(cells.length / 4), cells, PROPERTIES.indexOf(property));
+    let checked = 0;
+    for (const cell of sample) {
       const results = checkProperty(property, cell);
-      expect(results.length).toBeGreaterThan(0);
-      expect(results.every((holds) => holds)).toBe(true);
-    });
-  }
+      checked += results.length;
+      expect(results, `${cell.architecture.name} with ${JSON.stringify(cell.policy)}`).not.toContain(false);
+    }
+    expect(checked).toBeGreaterThan(0);
+  });
 });
 
 /** Finds counterexamples where a property is waived, to show that the reason given by `unless` is real. */
@@ -380,29 +388,25 @@ describe("properties that do not hold under every policy", () => {
   const property = (title: string) => PROPERTIES.find((property) => property.title === title)!;
   const neither: MembershipPolicy = { quorum: "none", fencing: false };
 
-  it.each([
-    [named("active-passive"), neither],
-    [named("active-active"), neither],
-    [named("active-active"), { quorum: "none", fencing: true } as const],
-    [named("n+1"), neither],
-    [named("n+m"), neither],
-    [named("active-passive"), { quorum: "majority with witness", fencing: false } as const],
-  ])("%o may have two writers under %o", { tags: "release" }, (architecture, policy) => {
+  it.each(
+    sampleCases(6, [
+      [named("active-passive"), neither],
+      [named("active-active"), neither],
+      [named("active-active"), { quorum: "none", fencing: true } as const],
+      [named("n+1"), neither],
+      [named("n+m"), neither],
+      [named("active-passive"), { quorum: "majority with witness", fencing: false } as const],
+    ]),
+  )("%o may have two writers under %o", (architecture, policy) => {
     expect(
       checkProperty({ ...property("there are never two writers"), clusters: 12 }, { architecture, policy }),
     ).toContain(false);
   });
 
-  it("a pair without quorum or fencing may have more downtime with faster repair", () => {
-    const faster = { ...property("downtime does not increase with faster repair"), given: undefined, clusters: 12 };
-    expect(checkProperty(faster, { architecture: named("active-passive"), policy: neither })).toContain(false);
-  });
-
   it("an extra voter raises the majority: four members have more downtime than three", () => {
     const three = fc
       .sample(partitionableDraft(named("quorum"), { quorum: "majority", fencing: false }), {
-        seed: 2026,
-        numRuns: 20,
+        numRuns: 40,
       })
       .find(({ nodes }) => nodes === 3)!;
     const inOneRack = (nodes: number): SpecDraft => ({

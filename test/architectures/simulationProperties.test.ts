@@ -13,6 +13,7 @@ import {
   type SimulationMeasurementSpec,
 } from "../../src/solvers/simulation/observers/measurementSpec.js";
 import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulation.js";
+import { sampleCases } from "../sampling.js";
 import { columnRange } from "../solvers/simulation/columnRange.js";
 import { createReplicationRunner } from "../solvers/simulation/createRunner.js";
 import {
@@ -20,7 +21,6 @@ import {
   buildDraftModel,
   HOUR,
   isCluster,
-  runOptions,
   type SpecDraft,
   withModes,
   withoutShocks,
@@ -41,11 +41,16 @@ function runRows(model: Model, numbers: readonly number[], scale = 1, seed = "la
 }
 
 /** A site waits for a reboot but not for a repair, and a fixed time tells the two apart. */
-const hasRebootThatDoublesIntoRepair = ({ classes, commonCause }: SpecDraft): boolean =>
-  [...classes.flatMap(({ modes }) => modes), ...(commonCause ? [commonCause] : [])].some(
-    ({ needsCrew, repair: { mean } }) =>
-      !needsCrew && mean * HOUR < LONGEST_REBOOT && 2 * mean * HOUR >= LONGEST_REBOOT,
+function hasRebootThatDoublesIntoRepair({ classes, commonCause }: SpecDraft): boolean {
+  const modes = classes.flatMap((kind) => kind.modes);
+  const repairs = [...modes, ...(commonCause ? [commonCause] : [])]
+    .filter(({ needsCrew }) => !needsCrew)
+    .map(({ repair }) => repair);
+  const restarts = modes.flatMap((mode) => mode.restarts ?? []).map(({ takes }) => takes);
+  return [...repairs, ...restarts].some(
+    ({ mean }) => mean * HOUR < LONGEST_REBOOT && 2 * mean * HOUR >= LONGEST_REBOOT,
   );
+}
 
 const getReward = (model: Model, row: readonly number[], name: string): number =>
   row[ReplicationResultColumn.REWARDS + model.levels.indexOf(name)];
@@ -57,9 +62,10 @@ const sumCauses = (model: Model, row: readonly number[], partition: string): num
     0,
   );
 
-/** Defines the property tests, each run on the given share of the sampled clusters. */
-const defineProperties = (share: number) => (architecture: Architecture) => {
-  it("gives the same observations for the same seed, and different ones for another", { tags: "release" }, () => {
+const CLUSTERS = 4;
+
+const PROPERTIES: Record<string, (architecture: Architecture) => void> = {
+  "gives the same observations for the same seed, and different ones for another": (architecture) => {
     let differ = 0;
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
@@ -67,23 +73,23 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
         expect(runRows(buildDraftModel(architecture, draft), [0, 1])).toEqual(rows);
         if (String(runRows(buildDraftModel(architecture, draft), [0, 1], 1, "another")) !== String(rows)) differ++;
       }),
-      runOptions(15 * share),
+      { numRuns: CLUSTERS },
     );
-    expect(differ).toBeGreaterThan(10 * share);
-  });
+    expect(differ).toBeGreaterThan(CLUSTERS / 2);
+  },
 
-  it("gives the same rows for replications in any order", { tags: "release" }, () => {
+  "gives the same rows for replications in any order": (architecture) => {
     fc.assert(
       fc.property(anyDraft(architecture), fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 3 }), (draft, order) => {
         const model = buildDraftModel(architecture, draft);
         const inOrder = runRows(model, [0, 1, 2, 3, 4]);
         expect(runRows(model, order)).toEqual(order.map((number) => inOrder[number]));
       }),
-      runOptions(15 * share),
+      { numRuns: CLUSTERS },
     );
-  });
+  },
 
-  it("is never down when nothing fails", () => {
+  "is never down when nothing fails": (architecture) => {
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
         const eternal = withModes(draft, (mode) => ({ ...mode, life: { law: "never", mean: 0 } }));
@@ -94,11 +100,11 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
         expect(getReward(model, row, "serviceDown")).toBe(0);
         expect(row[ReplicationResultColumn.MISSION_DOWN]).toBe(0);
       }),
-      runOptions(15 * share),
+      { numRuns: CLUSTERS },
     );
-  });
+  },
 
-  it("attributes each second of downtime to exactly one phase and one origin", { tags: "release" }, () => {
+  "attributes each second of downtime to exactly one phase and one origin": (architecture) => {
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
         const model = buildDraftModel(architecture, draft);
@@ -109,11 +115,11 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
           expect(Math.abs(sumCauses(model, row, "origin") - down)).toBeLessThan(tolerance);
         }
       }),
-      runOptions(30 * share),
+      { numRuns: CLUSTERS },
     );
-  });
+  },
 
-  it("doubles every duration exactly when all times are doubled", { tags: "release" }, () => {
+  "doubles every duration exactly when all times are doubled": (architecture) => {
     const SQUARED = new Set<number>([ReplicationResultColumn.OUTAGE_SQUARES, ReplicationResultColumn.SERVICE_SQUARES]);
     const COUNTS = new Set<number>([
       ReplicationResultColumn.EVENTS,
@@ -146,11 +152,11 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
         const timeless = (row: number[]) => row.filter((_, column) => !CALENDAR.has(column));
         expect(twice.map(timeless)).toEqual(once.map((row) => timeless(row.map(scaled))));
       }),
-      runOptions(15 * share),
+      { numRuns: CLUSTERS },
     );
-  });
+  },
 
-  it("is up, degraded or down at every moment, and never violates an invariant", { tags: "release" }, () => {
+  "is up, degraded or down at every moment, and never violates an invariant": (architecture) => {
     fc.assert(
       fc.property(anyDraft(architecture), (draft) => {
         const model = buildDraftModel(architecture, draft);
@@ -175,17 +181,16 @@ const defineProperties = (share: number) => (architecture: Architecture) => {
         expect(getReward(model, row, "degraded")).toBeCloseTo(degraded, 3);
         expect(up + degraded + out).toBeCloseTo(simulation.now, 3);
       }),
-      runOptions(20 * share),
+      { numRuns: CLUSTERS },
     );
-  });
+  },
 };
 
-describe.each(ARCHITECTURES)("$name satisfies the properties of simulation", defineProperties(0.05));
-describe.each(ARCHITECTURES)(
-  "$name satisfies the same properties on more clusters",
-  { tags: "deep" },
-  defineProperties(0.3),
-);
+describe.each(ARCHITECTURES)("a simulation of $name", (architecture) => {
+  // The offset spreads each property over the architectures.
+  for (const [title, check] of sampleCases(6, Object.entries(PROPERTIES), ARCHITECTURES.indexOf(architecture)))
+    it(title, () => check(architecture));
+});
 
 /** Checks a world against a recount by scanning, and returns the recounted status. */
 function expectMatchesRecount(

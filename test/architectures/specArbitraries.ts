@@ -470,11 +470,6 @@ export function withNetworkFaults(draft: SpecDraft, i: number): SpecDraft {
   return { ...draft, network: { ...draft.network!, partitions: [partition], suspicion } };
 }
 
-export const SEED = 2026;
-
-/** Returns options for a property test with a fixed seed, so that it always tries the same drafts. */
-export const runOptions = (numRuns: number) => ({ seed: SEED, numRuns: Math.ceil(numRuns) });
-
 export const buildDraftModel = (architecture: Architecture, draft: SpecDraft, scale = 1): Model =>
   architecture.design(buildSpec(draft, scale)).model;
 
