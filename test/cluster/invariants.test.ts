@@ -20,10 +20,9 @@ import {
   buildDraftModel,
   POLICIES,
   partitionableDraft,
-  runOptions,
-  SEED,
   withNetworkFaults,
 } from "../architectures/specArbitraries.js";
+import { SEED, sampleCases } from "../sampling.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 import { parseStackQuery } from "../study/stack/parseStack.js";
 
@@ -57,7 +56,7 @@ describe("the invariants hold in random clusters", () => {
     const property = fc.property(anyDraft(architecture), (draft) =>
       expectNoViolation(addChecks(buildDraftModel(architecture, draft))),
     );
-    fc.assert(property, { ...runOptions(2), endOnFailure: true });
+    fc.assert(property, { numRuns: 2, endOnFailure: true });
   });
 
   const partitionable = ["active-passive", "active-active", "n+m"].map((name) => findArchitecture(name)!);
@@ -97,9 +96,8 @@ describe("the invariants hold in the shipped scenario", () => {
     });
   }
 
-  for (const { name, text } of files) {
-    // Sampling the timing of a platform takes far longer than the checks.
-    it(name, { tags: /^platform:/m.test(text) ? ["deep"] : [] }, () => checkScenario(text));
+  for (const { name, text } of sampleCases(3, files)) {
+    it(name, () => checkScenario(text));
   }
 });
 

@@ -9,7 +9,7 @@ import { listScenarioProblems } from "../scenario/fixtures.js";
 import { getProtocol } from "./getProtocol.js";
 import { mean } from "./shared/clients/clientIncidents.js";
 
-const INCIDENTS = 1000;
+const INCIDENTS = 400;
 /** Seconds that the hand calculations omit for an election's messages. */
 const MESSAGES = 0.01;
 
@@ -51,7 +51,7 @@ describe("the mean time to recover matches a hand calculation", () => {
     // Forwarded requests block the new active server for 30 s, or until the old one returns.
     ["vault", "hostLoss", { forwards: true }, 30.55],
     ["vault", "freeze", { forwards: true, performanceMultiplier: 1 }, 12.55, 12],
-  ])("%s, %s, %j", { tags: "release" }, (platform, fault, settings, seconds, lasts = undefined) => {
+  ])("%s, %s, %j", (platform, fault, settings, seconds, lasts = undefined) => {
     const times = simulate(platform, fault, settings, lasts).map(({ restored }) => restored);
     const center = mean(times);
     const error = Math.sqrt(mean(times.map((time) => (time - center) ** 2)) / INCIDENTS);

@@ -28,7 +28,7 @@ const rows = readFileSync(new URL("../fixtures/sentinelMembers.csv", import.meta
 
 describe("four sentinels, of which two go down with the master and one returns", { tags: "deep" }, () => {
   it.each(
-    sampleCases(2, [
+    sampleCases(4, [
       ["5", "killed"],
       ["6", "killed"],
       ["15", "killed"],
@@ -44,12 +44,12 @@ describe("four sentinels, of which two go down with the master and one returns",
   });
 
   it("fails over only after it returns, and twice failover-timeout later if the replicas are too stale for it", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     // The first sentinel campaigns after 1 s + 2 to 4 ticks of at most 0.1 s, with a recorded start up to a second
     // later, and aborts. The one that returns at 100 s aborts its own failover at about 101.3 s, and none may retry for
     // 2 × 30 s from then.
-    const { ttr } = sentinels([downFor(2, 100), downForever(3)], { failoverTimeout: 30 });
+    const { ttr } = sentinels([downFor(2, 100), downForever(3)], { failoverTimeout: 30 }, 200);
     expect(ttr[0]).toBeGreaterThan(101 + 60);
     expect(ttr.filter((time) => time < 103 + 60 + 0.5).length / ttr.length).toBeGreaterThan(0.5);
     // The next round succeeds if one of the original sentinels campaigns first. The returned one would abort again.
@@ -59,7 +59,7 @@ describe("four sentinels, of which two go down with the master and one returns",
   it("promotes at once if a sentinel restarts within nine times down-after, because it has no retry delay", {
     tags: "deep",
   }, () => {
-    const { ttr } = sentinels([downFor(2, 100), downForever(3)], { downAfter: 30, failoverTimeout: 180 });
+    const { ttr } = sentinels([downFor(2, 100), downForever(3)], { downAfter: 30, failoverTimeout: 180 }, 200);
     expect(ttr[0]).toBeGreaterThan(100 + 30);
     expect(ttr.at(-1)).toBeLessThan(100 + 30 + 1 + 7 * 0.1);
   });

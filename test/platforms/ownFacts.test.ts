@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { explainDesignLimit } from "../../src/study/platform/designLimits.js";
 import { runHasim } from "../cli/runCli.js";
+import { sampleCases } from "../sampling.js";
 import { evaluateLongRun } from "../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../scenario/fixtures.js";
 
@@ -43,15 +44,19 @@ describe("a managed database", () => {
     },
   );
 
-  it.each(["rds", "aurora"])("the backups of %s outlive a zone, but not the region", { tags: "deep" }, async (name) => {
-    const lose = async (place: string) =>
-      (await ask(`run --platform ${name} --nodes 1 --survive ${place}`)).answer.siteIsLost.dataLossSeconds;
-    expect(await lose("zone")).toBeLessThanOrEqual(AGE_OF_LOGS);
-    expect(await lose("zone")).not.toBeNull();
-    expect(await lose("region")).toBeNull();
-  });
+  it.each(sampleCases(2, ["rds", "aurora"]))(
+    "the backups of %s outlive a zone, but not the region",
+    { tags: "deep" },
+    async (name) => {
+      const lose = async (place: string) =>
+        (await ask(`run --platform ${name} --nodes 1 --survive ${place}`)).answer.siteIsLost.dataLossSeconds;
+      expect(await lose("zone")).toBeLessThanOrEqual(AGE_OF_LOGS);
+      expect(await lose("zone")).not.toBeNull();
+      expect(await lose("region")).toBeNull();
+    },
+  );
 
-  it.each(["rds", "aurora"])(
+  it.each(sampleCases(2, ["rds", "aurora"]))(
     "the table of one instance of %s loses nothing with it",
     { tags: "deep" },
     async (name) => {
@@ -69,7 +74,7 @@ describe("a managed database", () => {
     expect(assumptions.filter(({ what }) => what === "backup.retention")).toHaveLength(1);
   });
 
-  it.each(["--platform aurora", "--set needs.constraints.platforms=[aurora]"])(
+  it.each(sampleCases(2, ["--platform aurora", "--set needs.constraints.platforms=[aurora]"], 1))(
     "a plan with %s restores one instance to a point in time, and names the time to notice apart",
     { tags: "deep" },
     async (platform) => {
@@ -95,15 +100,6 @@ it("a Multi-AZ DB cluster of RDS needs a reader to commit", { tags: "deep" }, as
 it("an async replica does not give a cloud server an RPO of zero for a lost volume", { tags: "deep" }, async () => {
   const line = "run --arch single --prices cloud --recovery-strategy pilot-light --rpo";
   expect([(await run(`${line} 0s`)).code, (await run(`${line} 1m`)).code]).toEqual([1, 0]);
-});
-
-it("an async replica does not give a planned server an RPO of zero for a lost SAN", { tags: "deep" }, async () => {
-  const line = "plan --storage san --survive site --rto 12h --rpo node=1m,site=1h,storage=";
-  const zero = await run(`${line}0s`);
-  const belowLag = await run(`${line}500ms`);
-  const minute = await run(`${line}1m`);
-  expect([zero.code, belowLag.code, minute.code]).toEqual([1, 1, 0]);
-  expect(zero.stdout.replace(/\s+/g, " ")).toContain("the async replica lags by");
 });
 
 it("a cluster that declines a backup loses all data with its storage", () => {
@@ -196,13 +192,15 @@ it("CockroachDB on six nodes rides out the outage of one of three zones, unless 
   const sites =
     "[{name: a, kind: zone, nodes: 2, mtbf: 1y, mttr: 10h}, {name: b, kind: zone, nodes: 2}, {name: c, kind: zone, nodes: 2}]";
   const measure = (settings: string) =>
-    evaluateLongRun(`platform: {name: cockroachdb, settings: ${settings}}\nsites: ${sites}\nscope: cluster`)
-      .downtimePerYear.mean!;
+    evaluateLongRun(`platform: {name: cockroachdb, settings: ${settings}}\nsites: ${sites}\nscope: cluster`, {
+      method: "crude",
+      replications: 30,
+    }).downtimePerYear.mean!;
   expect(measure("{}")).toBeLessThan(0.5 * 3600);
   expect(measure("{zoneAware: false}")).toBeGreaterThan(9 * 3600);
 });
 
-it.each(["region=24h region=48h", "region=3h region=5m"])(
+it.each(sampleCases(2, ["region=24h region=48h", "region=3h region=5m"]))(
   "a cloud instance is replaced and keeps its volume, so one is enough for %s",
   { tags: "deep" },
   async (targets) => {

@@ -139,15 +139,15 @@ describe("the cluster simulation agrees with the platform drill", () => {
     ["patroni", "keepalived", "pacemaker"].includes(name) && Object.keys(settings).length === 0;
   const LONG_TITLE = "on failover, detection and two writers after a long cut: $title";
   it.each(CASES.filter(isQuick))(LONG_TITLE, agreesAfterLongCut);
-  it.each(CASES.filter((testCase) => !isQuick(testCase)))(
-    LONG_TITLE,
-    { tags: ["deep", "release"] },
-    agreesAfterLongCut,
-  );
+  it.each(
+    sampleCases(
+      24,
+      CASES.filter((testCase) => !isQuick(testCase)),
+    ),
+  )(LONG_TITLE, agreesAfterLongCut);
 
-  it.each(sampleCases(3, CASES))(
+  it.each(sampleCases(24, CASES, 5))(
     "on failover, outage length and two writers after a cut of any length: $title",
-    { tags: "deep" },
     (testCase) => {
       const { incidents: long, twoWriters } = drill(testCase, LONG, 10);
       const scale = Math.min(120, Math.max(...long.map(({ restored }) => restored)));

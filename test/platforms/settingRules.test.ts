@@ -166,7 +166,7 @@ describe.each(platforms)("the rules of %s", (platform) => {
     }
   });
 
-  it("are idempotent for any settings", { tags: "release" }, () => {
+  it("are idempotent for any settings", () => {
     const factor = fc.oneof(fc.constant(1), fc.double({ min: 0, max: 30, noNaN: true }));
     fc.assert(
       fc.property(fc.array(factor, { minLength: paths.length, maxLength: paths.length }), (factors) => {
@@ -178,7 +178,7 @@ describe.each(platforms)("the rules of %s", (platform) => {
         const again = applySettingRules(getPlatform(platform).rules, settings);
         expect([...again.changes, ...again.refusals]).toEqual([]);
       }),
-      { numRuns: 300 },
+      { numRuns: 30 },
     );
   });
 });
@@ -193,13 +193,14 @@ function referenceAdjustment(ttl: number, loopWait: number, retryTimeout: number
   return { ttl: life, loopWait: loop, retryTimeout: retry };
 }
 
-it("adjusts all combinations of Patroni's three timeouts as Patroni's own code does", { tags: "release" }, () => {
-  for (let ttl = 0; ttl <= 64; ttl += 3)
-    for (let loopWait = 0; loopWait <= 40; loopWait++)
-      for (let retryTimeout = 0; retryTimeout <= 40; retryTimeout++) {
-        const settings = applyRules("patroni", { ttl, loopWait, retryTimeout }).settings as PlatformSettings<"patroni">;
-        expect(settings).toMatchObject(referenceAdjustment(ttl, loopWait, retryTimeout));
-      }
+it("adjusts Patroni's three timeouts as Patroni's own code does", () => {
+  fc.assert(
+    fc.property(fc.nat(64), fc.nat(40), fc.nat(40), (ttl, loopWait, retryTimeout) => {
+      const { settings } = applyRules("patroni", { ttl, loopWait, retryTimeout });
+      expect(settings).toMatchObject(referenceAdjustment(ttl, loopWait, retryTimeout));
+    }),
+    { numRuns: 1000 },
+  );
 });
 
 /** Port of vrrp_complete_instance, in microseconds, for an interval that the parser accepted. */

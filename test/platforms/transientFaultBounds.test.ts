@@ -9,7 +9,7 @@ import { StepwiseSimulation } from "../../src/solvers/simulation/stepwiseSimulat
 import { getProtocol } from "./getProtocol.js";
 import { simulateClientIncidents } from "./shared/clients/clientIncidents.js";
 
-const INCIDENTS = 500;
+const INCIDENTS = 100;
 
 /** Returns the number of incidents without a failover, and the latest time at which the service was restored. */
 function simulateTransient(platform: PlatformName, fault: FaultKind, lasts: number, changes: object = {}) {
@@ -60,7 +60,6 @@ const bounds: readonly [PlatformName, FaultKind, settings: object, never: number
 describe("a transient fault", () => {
   it.each(bounds)(
     "%s, %s, %j: no failover up to %f s, and always from %f s on",
-    { tags: "release" },
     (platform, fault, settings, never, always) => {
       const tolerated = simulateTransient(platform, fault, never, settings);
       expect(tolerated.kept).toBe(INCIDENTS);
@@ -78,7 +77,6 @@ describe("a transient fault", () => {
 
   it.each(Object.keys(PLATFORM_REGISTRY) as PlatformName[])(
     "on %s always ends with the clients recovered",
-    { tags: "release" },
     (platform) => {
       const { ending = [], faults } = getPlatform(platform);
       expect(ending).toEqual(

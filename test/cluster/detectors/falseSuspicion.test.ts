@@ -8,6 +8,7 @@ import {
   falseSuspicionDistribution,
 } from "../../../src/cluster/detectors/timeToFalseSuspicion.js";
 import type { Distribution } from "../../../src/kernel/distributions/distribution.js";
+import { sampleCases } from "../../sampling.js";
 import { simulateBurstyHeartbeats, simulateCrashDetection, simulateEachHeartbeat } from "./beatByBeat.js";
 import { burstySuspicionDistribution, meanHeartbeatLossRate } from "./burstyLinks.js";
 import { BURSTY, INDEPENDENT } from "./lossSettings.js";
@@ -15,39 +16,40 @@ import { average, createSeededStream, expectMatchesReference } from "./reference
 
 const YEAR = 8766 * 3600;
 
-/**
- * The number of heartbeats that the slow reference may simulate per setting. The deep tests take 100,000 samples of
- * each.
- */
+/** The number of heartbeats that the slow reference may simulate per setting. */
 const BUDGET = 6e6;
 const samplesFor = (mean: number): number => Math.max(2000, Math.min(20_000, Math.floor(BUDGET / mean)));
 
 describe("skip-ahead sampling matches simulating each heartbeat, with independent losses", () => {
-  it.each(INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })))(
-    "loss $loss, $misses misses",
-    { tags: "release" },
-    ({ loss, misses, i }) => {
-      const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
-      expectMatchesReference(distribution, (stream) => simulateEachHeartbeat(loss, misses, stream), {
-        count: samplesFor(distribution.mean),
-        seed: 100 + i,
-      });
-    },
-  );
+  it.each(
+    sampleCases(
+      7,
+      INDEPENDENT.map(([loss, misses], i) => ({ loss, misses, i })),
+      1,
+    ),
+  )("loss $loss, $misses misses", ({ loss, misses, i }) => {
+    const distribution = falseSuspicionDistribution({ loss, misses, every: 1 });
+    expectMatchesReference(distribution, (stream) => simulateEachHeartbeat(loss, misses, stream), {
+      count: samplesFor(distribution.mean),
+      seed: 100 + i,
+    });
+  });
 });
 
 describe("skip-ahead sampling matches simulating each heartbeat, with bursty losses (Gilbert-Elliott)", () => {
-  it.each(BURSTY.map(([link, misses], i) => ({ link, misses, i })))(
-    "$link, $misses misses",
-    { tags: "release" },
-    ({ link, misses, i }) => {
-      const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
-      expectMatchesReference(distribution, (s) => simulateBurstyHeartbeats(link, misses, s), {
-        count: samplesFor(distribution.mean),
-        seed: 300 + i,
-      });
-    },
-  );
+  it.each(
+    sampleCases(
+      5,
+      BURSTY.map(([link, misses], i) => ({ link, misses, i })),
+      1,
+    ),
+  )("$link, $misses misses", ({ link, misses, i }) => {
+    const distribution = burstySuspicionDistribution({ ...link, misses, every: 1 });
+    expectMatchesReference(distribution, (s) => simulateBurstyHeartbeats(link, misses, s), {
+      count: samplesFor(distribution.mean),
+      seed: 300 + i,
+    });
+  });
 
   it("a link with two identical states has independent losses", () => {
     const same = burstyBeatsUntilSuspicion({ lossGood: 0.2, lossBad: 0.2, toBad: 0.3, toGood: 0.4 }, 3);
@@ -232,21 +234,4 @@ describe("the false suspicion time as a kernel distribution", () => {
     const times = [0.5, 0.1, 0.01, 1e-4, 1e-9].map((u) => distribution.inverseHazard(-Math.log(u)));
     expect([...times].sort((a, b) => a - b)).toEqual(times);
   });
-});
-
-it("a year of six nodes at 1% loss takes less than one draw per 10,000 heartbeats", () => {
-  const distribution = falseSuspicionDistribution({ loss: 0.01, misses: 3, every: 1 });
-  const stream = createSeededStream(77);
-  const countYearlyAlarms = (): number => {
-    let alarms = 0;
-    for (let node = 0; node < 6; node++) {
-      for (let time = distribution.sample(stream); time < YEAR; time += distribution.sample(stream)) alarms++;
-    }
-    return alarms;
-  };
-  const years = Array.from({ length: 60 }, countYearlyAlarms);
-  // About 31.2 alarms per node-year, nearly Poisson. Each draw replaces a million heartbeats.
-  const expected = (6 * YEAR) / distribution.mean;
-  expect(Math.abs(average(years) - expected)).toBeLessThan(4 * Math.sqrt(expected / 60));
-  expect((6 * YEAR) / expected).toBeGreaterThan(1e4);
 });

@@ -57,9 +57,7 @@ coverage: 100%
     expectTightCover(evaluate(server(repeats), "crude").unavailability, known);
   });
 
-  it("affects the node that takes over like any other, because a coming relapse is invisible", {
-    tags: "deep",
-  }, () => {
+  it("affects the node that takes over like any other, because a coming relapse is invisible", { tags: "deep" }, () => {
     const seldom = 1 / 400;
     const soon = 1 / 50;
     const again = 0.3;

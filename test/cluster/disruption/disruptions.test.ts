@@ -72,9 +72,7 @@ describe("service-wide disruptions", () => {
     );
   });
 
-  it("are stopped by a canary at the given rate, and end sooner with blue-green rollout", {
-    tags: "deep",
-  }, () => {
+  it("are stopped by a canary at the given rate, and end sooner with blue-green rollout", { tags: "deep" }, () => {
     const release = (more: string) =>
       evaluate(`architecture: active-active
 nodes: 2

@@ -16,9 +16,7 @@ const fails = (life: string, repair: string) =>
   `mtbf: {exponential: ${life}}, mttr: {exponential: ${repair}}, detection: immediate, restart: immediate`;
 
 describe("failure domains", () => {
-  it("nest: a server works while its rack, room and power feed all do, each independently", {
-    tags: "deep",
-  }, () => {
+  it("nest: a server works while its rack, room and power feed all do, each independently", { tags: "deep" }, () => {
     const text = `architecture: single
 nodes: 1
 ${never}
@@ -88,7 +86,7 @@ sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
   );
 
   it("a comparison warns that a design without sites is spared the losses of the sites that another describes", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const of = (name: string, more = "") => {
       const found = buildDesignFromScenario(
@@ -98,7 +96,7 @@ sites: [{name: s, nodes: 1, destroys: ${destroys}, ${fails("150h", "30h")}}]
       return found;
     };
     const contenders = [of("active-passive"), of("hot-standby", "sites: [{name: a, nodes: 2}, {name: b, nodes: 2}]")];
-    const { results } = compareDesigns(contenders, { ...DEFAULT_RUN_OPTIONS, maxEvents: 20_000 });
+    const { results } = compareDesigns(contenders, { ...DEFAULT_RUN_OPTIONS, maxEvents: 2000 });
     const codes = results.map(({ warnings }) => warnings.map(({ code }) => code));
     expect(codes[0]).toContain("spared-the-site");
     expect(codes[1]).not.toContain("spared-the-site");

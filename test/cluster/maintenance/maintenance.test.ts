@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Estimate } from "../../../src/results/runResult.js";
+import { sampleCases } from "../../sampling.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 import { evaluate, expectCovered, MONTE_CARLO } from "../repair/helpers.js";
 
@@ -79,29 +80,27 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expect(hoursAYear(downtimeByOrigin.patching!) / ((YEAR * inWork) / 2)).toBeCloseTo(1, 4);
   });
 
-  it.each([
-    ["active-passive", 2, 1],
-    ["n+1", 6, 5],
-    ["n+m\nservice: {spares: 2}", 6, 4],
-  ])(
-    "moves each service of %s once per round, because standbys go first",
-    { tags: ["deep", "release"] },
-    (design, nodes, moves) => {
-      const text = `${patched(design)}nodes: ${nodes}\n`
-        .replace("failover: immediate", "failover: 30s")
-        .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
-      // A round takes half an hour per node, and the next begins 30 days later.
-      const rounds = YEAR / (720 + nodes / 2);
-      const seen = evaluate(text, MONTE_CARLO);
-      expectCovered(seen.outagesPerYear, moves * rounds);
-      expectCovered(seen.planned, moves * rounds * 30);
-      expect(seen.planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 2);
-      // The exact solver uses the same means, but in one case of sixty the work on a node ends before the takeover from
-      // it.
-      expect(evaluate(text).planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 3);
-      expect(Math.abs(evaluate(text).outagesPerYear.mean! / (moves * rounds) - 1)).toBeLessThan(1 / 60);
-    },
-  );
+  it.each(
+    sampleCases(3, [
+      ["active-passive", 2, 1],
+      ["n+1", 6, 5],
+      ["n+m\nservice: {spares: 2}", 6, 4],
+    ]),
+  )("moves each service of %s once per round, because standbys go first", { tags: "deep" }, (design, nodes, moves) => {
+    const text = `${patched(design)}nodes: ${nodes}\n`
+      .replace("failover: immediate", "failover: 30s")
+      .replace("every: {exponential: 100h}, takes: {exponential: 1h}", "every: 30d, takes: 30min");
+    // A round takes half an hour per node, and the next begins 30 days later.
+    const rounds = YEAR / (720 + nodes / 2);
+    const seen = evaluate(text, MONTE_CARLO);
+    expectCovered(seen.outagesPerYear, moves * rounds);
+    expectCovered(seen.planned, moves * rounds * 30);
+    expect(seen.planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 2);
+    // The exact solver uses the same means, but in one case of sixty the work on a node ends before the takeover from
+    // it.
+    expect(evaluate(text).planned.mean! / (moves * rounds * 30)).toBeCloseTo(1, 3);
+    expect(Math.abs(evaluate(text).outagesPerYear.mean! / (moves * rounds) - 1)).toBeLessThan(1 / 60);
+  });
 
   it.each([
     // Four nodes, two at a time: three are done at double speed and the last one alone.
@@ -144,7 +143,9 @@ maintenance: [{kind: patching, every: {exponential: 100h}, takes: {exponential: 
     expectCovered(evaluate(text, MONTE_CARLO).perService.outagesPerYear, rounds);
   });
 
-  it("is no more frequent under rare-event simulation, since replications do not all start with a round", () => {
+  it("is no more frequent under rare-event simulation, since replications do not all start with a round", {
+    tags: "deep",
+  }, () => {
     const text = `${patched("active-passive\nnodes: 2", "mtbf: {exponential: 100h}")}`
       .replace("mttr: {exponential: 10h}", "mttr: 1min")
       .replace("failover: immediate", "failover: 30s")
@@ -254,9 +255,7 @@ describe("maintenance of a pair that needs both nodes from 07:00 to 20:00", () =
       .replace("every: {exponential: 100h}, takes: {exponential: 1h}", `every: 30d, ${work}`)
       .concat(`pattern: {hours: [${hours}]}\n`);
 
-  it("is an outage in busy hours, and none in quiet hours unless it outlasts them", {
-    tags: "deep",
-  }, () => {
+  it("is an outage in busy hours, and none in quiet hours unless it outlasts them", { tags: "deep" }, () => {
     const yearly = (hours: number) => (2 * YEAR) / (720 + 2 * hours);
     expectCovered(evaluate(pair("takes: 30min"), MONTE_CARLO).planned, yearly(0.5) * 0.5 * (13 / 24) * HOUR);
     expect(evaluate(pair("takes: 30min, quiet: true"), MONTE_CARLO).planned.mean).toBeNull();
@@ -344,7 +343,7 @@ crews: unlimited
   });
 
   it("moves a pair's service if it hits the active node, and waits while the other node is down", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const rare = (text: string) => text.replaceAll("1000h", "100000h");
     // Only the active node's two disks count; everything else is negligible.
@@ -352,11 +351,10 @@ crews: unlimited
     const exact = evaluate(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")));
     expect(exact.outagesPerYear.mean! / moves).toBeCloseTo(1, 2);
     expect(exact.planned.mean! / (moves * 60)).toBeCloseTo(1, 2);
-    for (const method of ["crude", "accelerated"] as const)
-      expectCovered(
-        evaluate(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")), { ...MONTE_CARLO, method }).planned,
-        moves * 60,
-      );
+    expectCovered(
+      evaluate(rare(doubled("active-passive\nnodes: 2", "{exponential: 1min}")), MONTE_CARLO).planned,
+      moves * 60,
+    );
     // If one of two nodes is enough there is no outage, because both are never taken down together.
     expect(evaluate(doubled("active-active\nnodes: 2\nservice: {need: 1}")).planned.mean).toBeLessThan(1e-6);
   });

@@ -29,9 +29,7 @@ describe("a quorum rule that favors one of two nodes", () => {
     exact = evaluate(text, { method: "exact" });
   });
 
-  it("forgets the initial primary in the long run: outages and downtime from link faults match the Markov chain", {
-    tags: "deep",
-  }, () => {
+  it("forgets the initial primary in the long run: outages and downtime from link faults match the Markov chain", () => {
     const monteCarlo = evaluate(text, { method: "crude", replications: 10_000, level: 0.999 });
     expect(covers(monteCarlo.outagesPerYear, exact.outagesPerYear)).toBe(true);
     // Downtime caused by nodes depends on the rare times when both are down, which are too few here for a confidence
@@ -39,18 +37,14 @@ describe("a quorum rule that favors one of two nodes", () => {
     expect(covers(monteCarlo.downtimeByOrigin.link!, exact.downtimeByOrigin.link!)).toBe(true);
   });
 
-  it("has no single healthy state, so rare-event simulation reports no MTTF and no mission", {
-    tags: "deep",
-  }, () => {
-    const rareEvent = evaluate(text, { method: "accelerated", level: 0.999 });
+  it("has no single healthy state, so rare-event simulation reports no MTTF and no mission", () => {
+    const rareEvent = evaluate(text, { method: "accelerated", level: 0.999, precision: 0.2 });
     expect(rareEvent).toMatchObject({ solver: "rare-event", mttf: null, mission: null });
     expect(covers(rareEvent.unavailability, exact.unavailability)).toBe(true);
   });
 });
 
-it("rare-event simulation matches the Markov chain on the number and duration of split-brains", {
-  tags: "deep",
-}, () => {
+it("rare-event simulation matches the Markov chain on the number and duration of split-brains", () => {
   // The link rarely fails, because rare-event simulation leaves frequent events to plain Monte Carlo.
   const text = pair("1y", "").replace("link: {mtbf: 1y", "link: {mtbf: 300y");
   const exact = evaluate(text, { method: "exact" });

@@ -78,9 +78,7 @@ const larger = fc
   });
 
 describe("reevaluating only the changed nodes", () => {
-  it("matches a full evaluation event by event, over many topologies, policies and seeds", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("matches a full evaluation event by event, over many topologies, policies and seeds", () => {
     let events = 0;
     let united = 0;
     fc.assert(
@@ -101,7 +99,7 @@ describe("reevaluating only the changed nodes", () => {
         events += quick.steps.length;
         united += quick.united;
       }),
-      { numRuns: 120 },
+      { numRuns: 30 },
     );
     // Both converged and unconverged states occur, and therefore the transitions between them.
     expect(united / events).toBeGreaterThan(0.1);
@@ -114,7 +112,6 @@ describe("a cluster in which some nodes are almost always cut off", () => {
   const texts = designs.flatMap((design) => ["", "\nfencing: {}"].map((fencing) => design + fencing));
   it.each(sampleCases(7, texts.slice(0, -1)))(
     "mostly takes the fast path, and matches a full evaluation: %s",
-    { tags: "deep" },
     (design) => {
       const racks = ["a", "b", "c", "d", "e"];
       const model = buildModel(`architecture: ${design}

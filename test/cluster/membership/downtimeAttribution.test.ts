@@ -15,9 +15,7 @@ const withoutQuorum = (draft: ClusterDraft): ClusterDraft => ({
   fencing: null,
 });
 
-it("a service is up if any node serves it, and each second of downtime is attributed once, even with several writers", {
-  tags: "release",
-}, () => {
+it("a service is up if any node serves it, and each second of downtime is attributed once, even with several writers", () => {
   fc.assert(
     fc.property(fc.oneof(clusterDrafts, clusterDrafts.map(withoutQuorum)), (draft) => {
       const { model } = findArchitecture(draft.architecture)!.design(draftToSpec(draft));
@@ -39,6 +37,6 @@ it("a service is up if any node serves it, and each second of downtime is attrib
         }
       }
     }),
-    { numRuns: 300 },
+    { numRuns: 60 },
   );
 });

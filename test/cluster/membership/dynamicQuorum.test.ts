@@ -4,6 +4,7 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/generateChain.js";
 import { getRewardVector, type MarkovChain } from "../../../src/solvers/markov/stateSpace/markovChain.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
+import { sampleCases } from "../../sampling.js";
 import { buildModel, buildQuorumScenario, solveScenario } from "./quorumScenarios.js";
 
 /** Builds a cluster that is never repaired, so that it stays down once it loses quorum. */
@@ -65,18 +66,24 @@ const isClose = (share: number, exact: number): boolean =>
   Math.abs(share - exact) <= 3.5 * Math.sqrt((exact * (1 - exact)) / RUNS);
 
 describe('the cluster model reproduces the table in Microsoft\\\'s "Understanding cluster and pool quorum"', () => {
-  it.each([
-    [2, false, 0.5, 0, 0],
-    [2, true, 1, 0, 0],
-    [3, false, 1, 0.5, 0],
-    [3, true, 1, 1, 0],
-    [4, false, 1, 1, 0.5],
-    [4, true, 1, 1, 1],
-    [5, false, 1, 1, 1],
-    [5, true, 1, 1, 1],
-  ])(
+  it.each(
+    sampleCases(
+      4,
+      [
+        [2, false, 0.5, 0, 0],
+        [2, true, 1, 0, 0],
+        [3, false, 1, 0.5, 0],
+        [3, true, 1, 1, 0],
+        [4, false, 1, 1, 0.5],
+        [4, true, 1, 1, 1],
+        [5, false, 1, 1, 1],
+        [5, true, 1, 1, 1],
+      ],
+      2,
+    ),
+  )(
     "%i nodes, witness %s: survives one %d, another %d, two at once %d",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (nodes, witness, one, then, two) => {
       const apart = buildUnrepairedModel(nodes, witness, "immediate");
       const chain = generateMarkovChain(apart);
@@ -123,7 +130,7 @@ quorum: {policy: dynamic, stop: immediate, witness: {mtbf: {exponential: 1000000
     expect(follows.down).toBeLessThan(majority.down! / 2);
   });
 
-  it.each([[dynamic], [`quorum: {policy: dynamic, stop: {exponential: 5min}, ${witness}}\n`]])(
+  it.each(sampleCases(2, [[dynamic], [`quorum: {policy: dynamic, stop: {exponential: 5min}, ${witness}}\n`]]))(
     "never lets two groups serve: %s",
     { tags: "deep" },
     (quorum) => {

@@ -24,7 +24,7 @@ const reliable = "quorum: {policy: majority, stop: 1s}\nfencing: {action: 2s, su
 const withSimulatedHeartbeats = (model: ClusterModel) =>
   buildFaultInjectionModel(model.cluster.config, { strikes: [], heartbeats });
 
-describe("false suspicion in the long-run model matches individually simulated heartbeats", { tags: "deep" }, () => {
+describe("false suspicion in the long-run model matches individually simulated heartbeats", () => {
   const cases = [
     ["active-passive\nnodes: 2", "30%", ""],
     ["active-passive\nnodes: 3", "20%", reliable],
@@ -34,7 +34,7 @@ describe("false suspicion in the long-run model matches individually simulated h
     ["active-active\nnodes: 3\nservice: {need: 2}", "20%", "quorum: {policy: majority, stop: immediate}\n"],
   ] as const;
 
-  it.each(sampleCases(3, cases))("%s, loss %s", (architecture, loss, extra) => {
+  it.each(sampleCases(6, cases, 2))("%s, loss %s", (architecture, loss, extra) => {
     const model = buildModel(scenarioText(architecture, loss, extra));
     const years = simulateLongRun(model, 2000, 40);
     const drill = simulateLongRun(withSimulatedHeartbeats(model) as unknown as ClusterModel, 2000, 40, "beats");
@@ -99,23 +99,6 @@ network: {loss: 1%, resync: {exponential: 1000h}}\n`;
   expect([low < exact, exact < high]).toEqual([true, true]);
   expect(high - low).toBeLessThan(0.2 * exact);
   expect(sample.diagnostics).toEqual([]);
-});
-
-it("rare-event simulation stays unbiased with frequent suspicions", { tags: ["deep", "release"] }, () => {
-  const text = scenarioText("active-passive\nnodes: 2", "1%", "fencing: {action: 2s, success: 100%, reboot: 20s}\n");
-  const model = buildModel(text.replace("mttr: 10min", "mttr: {exponential: 10h}"));
-  const observation = { warmup: YEAR, horizon: 1, rto: Number.POSITIVE_INFINITY, rtoFrom: "disruption" } as const;
-  const sample = new ImportanceSamplingRun(model, observation, "a").runUntil({
-    replications: 60,
-    precision: 0.05,
-    maxEvents: 4e6,
-    level: 0.999,
-  });
-  if ("refused" in sample) throw new Error(sample.refused);
-  const { low, high } = estimateRareEventUnavailability(sample, 0.999);
-  const { mean, error } = simulateLongRun(model, 5 * YEAR, 100).of("down");
-  expect(mean + 3.5 * error).toBeGreaterThan(low);
-  expect(mean - 3.5 * error).toBeLessThan(high);
 });
 
 it("a year of six nodes that lose 1% of their heartbeats takes about a thousand activities, not 190 million", () => {

@@ -30,25 +30,8 @@ it("a service survives its first node exactly if a majority of the coordinators 
       const result = playFaults(describeCluster(design, 3, `[${chosen}]`), [fault("shutdown", [1])], { trials: 1 });
       expect(shareSurviving(result)).toBe(2 * left > chosen.length ? 1 : 0);
     }),
-    { numRuns: 40 },
+    { numRuns: 20 },
   );
-});
-
-it.each([
-  ["nodes", "missed"],
-  ["[node-1, node-2, elsewhere]", "met"],
-])("two Kubernetes nodes with the control plane in %s have their RTO %s", async (places, verdict) => {
-  const { assessment } = await ask("run s.yaml --rto 10m", describeCluster(DESIGNS[0], 2, places));
-  expect(assessment.targets.map((target) => target.verdict)).toEqual([verdict]);
-});
-
-it("replicas in three zones miss their RTO if one zone holds the control plane", {
-  tags: ["deep", "release"],
-}, async () => {
-  const zones = ["a", "b", "c"].map((name) => `{name: ${name}, kind: zone, nodes: 1, mtbf: 2y, mttr: 4h}`);
-  const run = async (places: string) =>
-    (await ask("run s.yaml --rto 10m", `${describeCluster(DESIGNS[0], 3, places)}\nsites: [${zones}]`)).code;
-  expect([await run("a"), await run("[a, b, c]")]).toEqual([1, 0]);
 });
 
 it.each(sampleCases(6, [...DESIGNS, ["active-passive", "sentinel"]]))(

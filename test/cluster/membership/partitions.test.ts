@@ -9,6 +9,7 @@ import { generateMarkovChain } from "../../../src/solvers/markov/stateSpace/gene
 import { getRewardVector } from "../../../src/solvers/markov/stateSpace/markovChain.js";
 import { solveSteadyState, steadyStateMean } from "../../../src/solvers/markov/steadyState/steadyState.js";
 import { estimateRareEventUnavailability, ImportanceSamplingRun } from "../../../src/study/method/rareEventRun.js";
+import { sampleCases } from "../../sampling.js";
 import { buildModel, simulateLongRun } from "./longRun.js";
 
 const HOUR = 3600;
@@ -42,9 +43,9 @@ describe("a random partition between two rooms", () => {
     ["active-active\nnodes: 3\nservice: {need: 2}", majority],
   ] as const;
 
-  it.each(cases)(
+  it.each(sampleCases(5, cases, 2))(
     "gives the same metrics as a link that fails as often: %s %s",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     (head, policy) => {
       const line = solveRewards(
         buildModel(cluster(head, `${rooms}, link: {mtbf: {exponential: 50h}, mttr: ${distribution(4)}}`, policy)),
@@ -83,9 +84,8 @@ describe("random partitions of every kind", { tags: "deep" }, () => {
     ({ kind, head }) => kind !== "ring" || head.includes("4"),
   );
 
-  it.each(cases)(
+  it.each(sampleCases(11, cases, 1))(
     "$kind: a long simulation matches the Markov chain: $head $policy",
-    { tags: ["deep", "release"] },
     ({ kind, head, policy }) => {
       const model = buildModel(cluster(head, partition(kind, targets[kind]), policy));
       const exact = solveRewards(model);

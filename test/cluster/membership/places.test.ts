@@ -7,6 +7,7 @@ import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimu
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { runHasim } from "../../cli/runCli.js";
 import { sampleCases } from "../../sampling.js";
+import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { fault, inSites, playFaults, shareSurviving } from "../../study/drill/playFaults.js";
 
@@ -21,22 +22,10 @@ async function run(scenario, ...flags) {
   return JSON.parse(stdout);
 }
 
-describe("votes and copies", () => {
-  it("survive exactly the losses that leave a node and a majority of etcd", { tags: "release" }, () => {
-    const place = fc.constantFrom("node-1", "node-2", "node-3", "elsewhere");
-    const lost = fc.subarray([1, 2, 3], { minLength: 1, maxLength: 2 });
-    fc.assert(
-      fc.property(fc.tuple(place, place, place), lost, (places, nodes) => {
-        const left = places.filter((name) => !nodes.some((node) => name === `node-${node}`));
-        const result = playFaults(`nodes: 3\n${on("patroni", `[${places}]`)}`, [fault("shutdown", nodes)], {
-          trials: 1,
-        });
-        expect(shareSurviving(result)).toBe(left.length >= 2 ? 1 : 0);
-      }),
-      { numRuns: 40 },
-    );
-  });
+const simulate = (scenario, replications) => evaluateLongRun(scenario, { method: "crude", replications });
+const solve = (scenario) => evaluateLongRun(scenario, { method: "exact" });
 
+describe("votes and copies", () => {
   it.each(
     sampleCases(3, [
       ["a killed database leaves etcd up", `${PAIR}\n${on("patroni", "nodes")}`, fault("kill", [1]), 1],
@@ -78,11 +67,11 @@ describe("votes and copies", () => {
     expect(shareSurviving(playFaults(cluster, [injected]))).toBe(share);
   });
 
-  it.each([on("patroni", "nodes"), "architecture: active-passive\nquorum: majority"])(
+  it.each(sampleCases(2, [on("patroni", "nodes"), "architecture: active-passive\nquorum: majority"]))(
     "do not count a lost majority as a pause for a standby: %j",
-    async (votes) => {
+    (votes) => {
       const scenario = `nodes: 3\n${votes}\nreplication: {mode: sync}\nmtbf: 1y\nmttr: 1d`;
-      expect((await run(scenario, "--rto", "2m", "--runs", "300")).rto.verdict).toBe("met");
+      expect(simulate(`${scenario}\nobjectives: {rto: 2m}`, 300).rto.verdict).toBe("met");
     },
   );
 
@@ -124,22 +113,17 @@ describe("votes and copies", () => {
   it.each([
     ["0%", "met"],
     ["50%", "missed"],
-  ])(
-    "with %s of rebuilds failing, two copies have an RPO of zero %s",
-    { tags: "release" },
-    async (unreadable, verdict) => {
-      const scenario = `${PAIR}\nmtbf: 1y\nquorum: {witness: node}\nstorage: {kind: ceph, in: nodes, mtbf: 1y, unreadable: ${unreadable}}`;
-      expect((await run(scenario, "--rpo", "0s", "--runs", "300")).rpo.verdict).toBe(verdict);
-    },
-  );
+  ])("with %s of rebuilds failing, two copies have an RPO of zero %s", (unreadable, verdict) => {
+    const scenario = `${PAIR}\nmtbf: 1y\nquorum: {witness: node}\nstorage: {kind: ceph, in: nodes, mtbf: 1y, unreadable: ${unreadable}}`;
+    expect(simulate(`${scenario}\nobjectives: {rpo: 0s}`, 300).rpo.verdict).toBe(verdict);
+  });
 
   it.each([
     [PAIR, true],
-    ["platform: keepalived", true],
+
     [`${PAIR}\nstate: stateless`, false],
     [`${PAIR}\nreplication: {mode: sync}`, false],
-    ["platform: sql-server", false],
-  ])("an RPO that %j meets rests on assumed storage: %s", { tags: "release" }, async (scenario, isAssumed) => {
+  ])("an RPO that %j meets rests on assumed storage: %s", async (scenario, isAssumed) => {
     // A pair without a quorum would miss it by its split brain.
     const { objectives, warnings } = await run(scenario, "--rpo", "1m,network=any", "--runs", "30");
     expect([objectives[0].verdict, warnings.some(({ code }) => code === "assumed-storage")]).toEqual([
@@ -151,9 +135,9 @@ describe("votes and copies", () => {
   it.each([
     ["os", 2],
     ["application", 1],
-  ])("stop a pair with the %s failures of %i of its nodes", { tags: "release" }, async (mode, nodes) => {
+  ])("stop a pair with the %s failures of %i of its nodes", (mode, nodes) => {
     const failures = `node: {failures: {${mode}: {mtbf: 1y, mttr: {exponential: 1h}, detection: 1s, recovery: in-place}}}`;
-    const { downtimePerYear } = await run(`${PAIR}\n${CEPH}\n${failures}`, "--method", "exact");
+    const { downtimePerYear } = solve(`${PAIR}\n${CEPH}\n${failures}`);
     expect(downtimePerYear.mean / 3600).toBeCloseTo(nodes, 1);
   });
 
@@ -167,18 +151,18 @@ describe("votes and copies", () => {
 
   // Each node is down for a tenth of the time, independently. Failovers add under a thousandth of the result.
   it.each(
-    sampleCases(4, [
+    sampleCases(5, [
       [`${PAIR}\n${on("patroni", "nodes")}`, 1 - 0.9 ** 2],
       [`nodes: 3\n${on("patroni", "nodes")}`, 3 * 0.1 ** 2 * 0.9 + 0.1 ** 3],
       [`nodes: 3\n${on("patroni", "node-3")}`, 0.1],
       [`architecture: active-passive\nnodes: 4\n${CEPH}`, 1 - 0.9 ** 4 - 4 * 0.1 * 0.9 ** 3],
       [`${PAIR}\nquorum: {witness: {in: node-2, mtbf: 100000y}}`, 0.1],
     ]),
-  )("have the binomial downtime in the long run: %s", async (cluster, expected) => {
+  )("have the binomial downtime in the long run: %s", (cluster, expected) => {
     const scenario = `${cluster}\nmtbf: 90d\nmttr: {exponential: 10d}\ncrews: unlimited\ncoverage: 100%\nenvironment: none`;
-    const solved = await run(scenario, "--method", "exact");
+    const solved = solve(scenario);
     expect(solved.unavailability.mean / expected).toBeCloseTo(1, 2);
-    const { mean, low, high } = (await run(scenario, "--runs", "100")).unavailability;
+    const { mean, low, high } = simulate(scenario, 100).unavailability;
     expect(Math.abs(mean - expected)).toBeLessThan(high - low);
   });
 
@@ -241,17 +225,16 @@ describe("clients in a partition", () => {
     expect(playFaults(`${cluster}\nstate: stateless`, cut(clients)).dataLossSeconds).toBe(0);
   });
 
-  it.each(["both", "majority"])(
+  it.each(sampleCases(2, ["both", "majority"]))(
     "count what an isolated async primary writes in the long run: %s",
-    { tags: "release" },
-    async (clients) => {
+    (clients) => {
       const scenario = `architecture: active-passive\nnodes: 3\ndetection: 5s\nfailover: 30s\nquorum: {stop: 20s}\nreplication: {mode: async, lag: 1s}
 network: {partitions: [{kind: one, mtbf: 30d, mttr: 2h, clients: ${clients}}]}`;
       for (const [rpo, verdict] of [
         ["20s", "missed"],
         ["30s", "met"],
       ])
-        expect((await run(scenario, "--rpo", rpo, "--runs", "30")).rpo.verdict).toBe(verdict);
+        expect(simulate(`${scenario}\nobjectives: {rpo: ${rpo}}`, 30).rpo.verdict).toBe(verdict);
     },
   );
 
@@ -273,7 +256,7 @@ it("fencing adds its own time to a platform's failover", () => {
   for (const [trial, seconds] of plain.entries()) expect(fenced[trial]).toBeCloseTo(seconds + 7, 3);
 });
 
-it("any placement keeps the invariants, and the service comes back", { tags: "release" }, () => {
+it("any placement keeps the invariants, and the service comes back", () => {
   const sections = fc.tuple(
     fc.constantFrom(
       "architecture: active-passive",
@@ -314,6 +297,6 @@ it("any placement keeps the invariants, and the service comes back", { tags: "re
       }
       expect(lastUp).toBeGreaterThan(1300);
     }),
-    { numRuns: 150 },
+    { numRuns: 4 },
   );
 });

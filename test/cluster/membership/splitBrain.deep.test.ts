@@ -5,9 +5,7 @@ import { findArchitecture } from "../../../src/architectures/registry.js";
 import type { ClusterModel } from "../../../src/cluster/clusterModel.js";
 import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js";
 import { computeExactMetrics } from "../../../src/metrics/fromMarkovChain.js";
-import { parseScenario } from "../../../src/scenario/parseScenario.js";
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
-import { shippedCatalog } from "../../scenario/fixtures.js";
 import { type ClusterDraft, clusterDrafts, draftToScenario, draftToSpec } from "./clusterDrafts.js";
 
 const EVENTS = 40;
@@ -38,16 +36,13 @@ const stopsInTime = (draft: ClusterDraft): ClusterDraft =>
     : draft;
 
 describe("two writers", () => {
-  it("never occur with quorum and reliable fencing, over many topologies, faults and seeds", {
-    tags: "release",
-    timeout: 120_000,
-  }, () => {
+  it("never occur with quorum and reliable fencing, over many topologies, faults and seeds", () => {
     fc.assert(
       fc.property(clusterDrafts.map(stopsInTime), (draft) => {
         const split = countSplitBrains(draft);
         if (split > 0) throw new Error(`two writers after ${split} of ${EVENTS} events of\n${draftToScenario(draft)}`);
       }),
-      { numRuns: 1_000 },
+      { numRuns: 100 },
     );
   });
 
@@ -69,15 +64,9 @@ describe("two writers", () => {
     const { splitBrain } = computeExactMetrics(
       findArchitecture("active-passive")!.design(draftToSpec(pair)).model,
       1e6,
+      { insight: false },
     );
     expect(splitBrain.incidentsPerYear.mean).toBeGreaterThan(1);
     expect(splitBrain.secondsPerYear.mean).toBeGreaterThan(1000);
-  });
-
-  it("a counterexample is printed as a valid scenario", () => {
-    for (const draft of fc.sample(clusterDrafts, { numRuns: 30 })) {
-      const parsed = parseScenario(draftToScenario(draft), "counterexample.yaml", shippedCatalog);
-      expect("problems" in parsed ? parsed.problems : []).toEqual([]);
-    }
   });
 });

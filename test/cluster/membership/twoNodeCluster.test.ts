@@ -144,7 +144,8 @@ function listUnfencedEdges(): Edges {
 const UP = ["2", "1", "SS", "ST", "SD"];
 const sum = (all: ReadonlyMap<string, number>, names: readonly string[]) =>
   names.reduce((total, name) => total + all.get(name)!, 0);
-const solve = (spec: ClusterSpec) => computeExactMetrics(activePassiveArchitecture.design(spec).model, 1000 * HOUR);
+const solve = (spec: ClusterSpec) =>
+  computeExactMetrics(activePassiveArchitecture.design(spec).model, 1, { insight: false });
 const YEAR_HOURS = 8766;
 
 describe("a pair with neither quorum nor fencing", () => {
@@ -179,16 +180,14 @@ describe("a pair with fencing", () => {
   };
 
   it("never has two writers, and the serving node wins the fence race if only it fences without delay", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const { splitBrain, downtimeByOrigin } = solve(pair({ fencing }));
     expect(splitBrain.secondsPerYear.mean).toBe(0);
     expect(downtimeByOrigin.link).toBeUndefined();
   });
 
-  it("may fence both nodes if neither has a head start and fence actions take time", {
-    tags: ["deep", "release"],
-  }, () => {
+  it("may fence both nodes if neither has a head start and fence actions take time", { tags: "deep" }, () => {
     const both = { ...fencing, delayIfServing: now, action: perHour(RATES.shot) };
     const { downtimeByOrigin } = solve(pair({ fencing: both }));
     const headStart = solve(pair({ fencing: { ...both, delayIfServing: perHour(0.001) } })).downtimeByOrigin;
@@ -199,7 +198,7 @@ describe("a pair with fencing", () => {
     const shot = { ...fencing, delayIfServing: now };
     const { model } = activeActiveArchitecture.design(pair({ fencing: shot, need: 1 }));
     // If fencing were permanent, both nodes would eventually be lost.
-    expect(computeExactMetrics(model, HOUR).unavailability.mean!).toBeLessThan(0.5);
+    expect(computeExactMetrics(model, 1, { insight: false }).unavailability.mean!).toBeLessThan(0.5);
   });
 
   it("waits for an operator if the fence device lost power with the node", () => {

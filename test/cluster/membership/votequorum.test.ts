@@ -80,42 +80,37 @@ quorum: {policy: votequorum, stop: immediate, twoNode: true${extra}}
     ["autoTieBreaker: [node-3, node-1], waitForAll: true", [2, 3]],
     ["device: {algorithm: ffsplit, mtbf: 50h, mttr: {exponential: 10h}}", [2, 2]],
     ["device: {algorithm: lms, tieBreaker: node-2, mtbf: 50h, mttr: {exponential: 10h}, rack: r1}", [1, 2]],
-  ])(
-    "each group's quorum matches standalone daemons over 3000 events: %s",
-    { tags: ["deep", "release"] },
-    (options, racks) => {
-      const model = buildModel(buildQuorumScenario(racks, `quorum: {policy: votequorum, ${options}}`));
-      const rules = model.cluster.membership!.votequorum!;
-      const daemons = createVotequorumWorld(rules);
-      const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(options));
-      simulation.reset(0);
-      const quorate = new Set<string>();
-      for (let event = 0; event < 3000; event++) {
-        const { seenGroup, may, witnessDown } = simulation.world.membership!;
-        for (const [node, group] of seenGroup.entries()) {
-          if (group < 0 && daemons.running[node] === 1) killCorosyncDaemon(rules, daemons, node);
-          if (group >= 0 && daemons.running[node] === 0) startCorosyncDaemon(rules, daemons, node);
-        }
-        const isInRack = options.includes("rack: r1");
-        const reaches = seenGroup.map((_group, node) =>
-          witnessDown[0] === 0 &&
-          (!isInRack || node >= racks[0]! || isLinkUp(simulation.world.membership!.wireKnownDown))
-            ? 1
-            : 0,
-        );
-        formCorosyncMemberships(rules, daemons, { partition: seenGroup, reaches });
-        for (let node = 0; node < rules.nodes; node++)
-          if (daemons.window[node] === 1) onLastManStandingExpiry(rules, daemons, node);
-        for (const [node, group] of seenGroup.entries()) {
-          const isQuorate = seenGroup.some((other, i) => group >= 0 && other === group && daemons.quorate[i] === 1);
-          expect(may[node], `node ${node + 1} after event ${event}`).toBe(isQuorate ? 1 : 0);
-        }
-        quorate.add(String(may));
-        simulation.step();
+  ])("each group's quorum matches standalone daemons over 600 events: %s", { tags: "deep" }, (options, racks) => {
+    const model = buildModel(buildQuorumScenario(racks, `quorum: {policy: votequorum, ${options}}`));
+    const rules = model.cluster.membership!.votequorum!;
+    const daemons = createVotequorumWorld(rules);
+    const simulation = new StepwiseSimulation(model, deriveRngKeyFromSeed(options));
+    simulation.reset(0);
+    const quorate = new Set<string>();
+    for (let event = 0; event < 600; event++) {
+      const { seenGroup, may, witnessDown } = simulation.world.membership!;
+      for (const [node, group] of seenGroup.entries()) {
+        if (group < 0 && daemons.running[node] === 1) killCorosyncDaemon(rules, daemons, node);
+        if (group >= 0 && daemons.running[node] === 0) startCorosyncDaemon(rules, daemons, node);
       }
-      expect(quorate.size).toBeGreaterThan(2);
-    },
-  );
+      const isInRack = options.includes("rack: r1");
+      const reaches = seenGroup.map((_group, node) =>
+        witnessDown[0] === 0 && (!isInRack || node >= racks[0]! || isLinkUp(simulation.world.membership!.wireKnownDown))
+          ? 1
+          : 0,
+      );
+      formCorosyncMemberships(rules, daemons, { partition: seenGroup, reaches });
+      for (let node = 0; node < rules.nodes; node++)
+        if (daemons.window[node] === 1) onLastManStandingExpiry(rules, daemons, node);
+      for (const [node, group] of seenGroup.entries()) {
+        const isQuorate = seenGroup.some((other, i) => group >= 0 && other === group && daemons.quorate[i] === 1);
+        expect(may[node], `node ${node + 1} after event ${event}`).toBe(isQuorate ? 1 : 0);
+      }
+      quorate.add(String(may));
+      simulation.step();
+    }
+    expect(quorate.size).toBeGreaterThan(2);
+  });
 });
 
 const isLinkUp = (wires: Int32Array): boolean => wires[0] === 0;

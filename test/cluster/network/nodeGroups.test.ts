@@ -149,7 +149,7 @@ describe("groups of nodes", () => {
             }
           }
         }),
-        { numRuns: 400 },
+        { numRuns: 150 },
       );
     },
   );

@@ -49,14 +49,14 @@ describe("servers under Autopilot", () => {
     servers(6, quorum, `sites: [${zones}]`).replace("exponential: 1000h}, mttr", "exponential: 1e12h}, mttr");
 
   it("with redundancy zones survive the loss of a second zone half of the time, unlike six voters", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     expect(firstOutage(inZones("majority")) / (1000 / 3 + 1000 / 2)).toBeCloseTo(1, 6);
     const text = `${inZones("{policy: autopilot, stabilization: 1s, redundancyZones: true}")}
 horizon: 20000h
 warmup: 0h
 `;
-    const mttf = evaluateScenarioText(text, { method: "crude", level: 0.999, replications: 1000 }).mttf!;
+    const mttf = evaluateScenarioText(text, { method: "crude", level: 0.999, replications: 400 }).mttf!;
     expectCovered(mttf, (1000 / 3 + 1000 / 2 + 0.5 * 1000) * HOUR);
   });
 

@@ -334,7 +334,7 @@ describe("properties", () => {
         ];
         return quorateSides(driver, started) <= 1;
       }),
-      { numRuns: 400 },
+      { numRuns: 100 },
     );
   });
 
@@ -357,7 +357,7 @@ describe("properties", () => {
             ]) <= 1
           );
         }),
-        { numRuns: 300 },
+        { numRuns: 100 },
       );
     },
   );

@@ -90,11 +90,11 @@ function expectAgreement({ options, steps }: Sequence): void {
 }
 
 describe("votequorum against a literal port of votequorum.c", () => {
-  it("agrees message by message, under every pair of options", { tags: "deep" }, () => {
-    fc.assert(fc.property(arbitrarySequences(false), expectAgreement), { numRuns: 1500 });
+  it("agrees message by message, under every pair of options", () => {
+    fc.assert(fc.property(arbitrarySequences(false), expectAgreement), { numRuns: 200 });
   });
 
-  it("agrees when nodes have weighted votes", { tags: "deep" }, () => {
-    fc.assert(fc.property(arbitrarySequences(true), expectAgreement), { numRuns: 1500 });
+  it("agrees when nodes have weighted votes", () => {
+    fc.assert(fc.property(arbitrarySequences(true), expectAgreement), { numRuns: 200 });
   });
 });

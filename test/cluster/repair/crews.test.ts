@@ -1,5 +1,6 @@
 // @module-tag deep
 import { describe, expect, it } from "vitest";
+import { sampleCases } from "../../sampling.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 import { evaluate, expectCovered, MONTE_CARLO } from "./helpers.js";
 
@@ -71,9 +72,8 @@ describe("gotcha 13: realistic repair", () => {
     expectCovered(evaluate(text, MONTE_CARLO).figures.nodesUp!, nodes - down / whole);
   });
 
-  it.each([0, 1, 3])(
+  it.each(sampleCases(3, [0, 1, 3], 1))(
     "with %d spare parts, reordered one for one, nodes that wait for a part are down",
-    { tags: "release" },
     (parts) => {
       const stock = `spareParts: {stock: ${parts}, reorder: {exponential: 50h}}`;
       const text = servers(4, "100h", "immediate", `crews: unlimited\n${stock}`);

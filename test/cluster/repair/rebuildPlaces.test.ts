@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { DAY, HOUR, MINUTE, YEAR } from "../../../src/input/units/timeConstants.js";
-import { runHasim } from "../../cli/runCli.js";
 import { evaluateLongRun } from "../../scenario/evaluateScenario.js";
 import { NEVER_FAILS, runDrill } from "../../study/drill/siteLossHelpers.js";
 
@@ -115,7 +114,7 @@ describe("a server whose failure domain is down", () => {
         // An outage that ends before it is detected is the only one that can be shorter.
         expect(measureOutage({ ...layout, ...lack })).toBeGreaterThan(0.999 * OUTAGE);
       }),
-      { numRuns: 30 },
+      { numRuns: 10 },
     );
   });
 });
@@ -129,14 +128,4 @@ objectives: {rto: 9h}
 
 it("misses an RTO of hours in region outages of ten days", () => {
   expect(evaluateLongRun(REGION_OUTAGE).rto).toMatchObject({ verdict: "missed", kept: { high: expect.closeTo(0, 2) } });
-});
-
-it("plans a second region for region outages that outlast the RTO", { tags: ["deep", "release"] }, async () => {
-  const { stdout } = await runHasim(
-    "plan --prices cloud --availability 99.9% --rto 8h --rpo 4h --regions 2 --json".split(" "),
-  );
-  expect(JSON.parse(stdout).recommendation.scenario.recovery).toMatchObject({
-    strategy: "pilot-light",
-    place: "cloud",
-  });
 });

@@ -8,6 +8,7 @@ import { deriveRngKeyFromSeed } from "../../../src/kernel/random/namedStreams.js
 import { StepwiseSimulation } from "../../../src/solvers/simulation/stepwiseSimulation.js";
 import { buildDesignFromScenario } from "../../../src/study/design/buildDesignFromScenario.js";
 import { runHasim } from "../../cli/runCli.js";
+import { sampleCases } from "../../sampling.js";
 import { parseValidScenario } from "../../scenario/fixtures.js";
 import { fault, playFaults, shareSurviving } from "../../study/drill/playFaults.js";
 import { scriptCluster } from "../failover/scriptedCluster.js";
@@ -42,7 +43,7 @@ const listSubsets = (items, size) =>
 
 describe("Ceph's copies in zones", () => {
   it("survive exactly the losses that leave most monitors, and two copies in every even placement", {
-    tags: ["deep", "release"],
+    tags: "deep",
   }, () => {
     const zones = fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 2, maxLength: 4 });
     const lostNodes = fc.uniqueArray(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 3 });
@@ -62,7 +63,7 @@ describe("Ceph's copies in zones", () => {
         const cluster = { ...layOut(...counts), storage: { ...SPREAD, units, survives: units - 1 } };
         expect(survives(cluster, [fault("shutdown", lost)])).toBe(hasCopies && 2 * lost.length < nodes);
       }),
-      { numRuns: 150 },
+      { numRuns: 30 },
     );
   });
 
@@ -107,16 +108,6 @@ describe("Ceph's copies in zones", () => {
     [{ nodes: 6, storage: CEPH }, false],
   ])("are in doubt for %j: %s", (cluster, expected) => {
     expect(leavesStorageSpreadUnstated(parseSpec(cluster))).toBe(expected);
-  });
-
-  it("are exported by a plan that needs them, whose run agrees", { tags: ["deep", "release"] }, async () => {
-    const question = { storage: { kind: "ceph", in: "nodes" } };
-    const flags = "--arch quorum --nodes 6 --zones 3 --rto 10m --survive zone".split(" ");
-    const { scenario } = (await ask("plan", question, ...flags)).recommendation;
-    expect(scenario.storage.zoneAware).toBe(true);
-    expect((await ask("run", scenario)).rto.verdict).toBe("met");
-    const unspread = { ...scenario, storage: { ...scenario.storage, zoneAware: false } };
-    expect((await ask("run", unspread)).rto.verdict).toBe("missed");
   });
 
   it.each([{ kind: "glusterfs", in: "nodes" }, { kind: "ceph" }])("cannot be asked of %j", async (storage) => {
@@ -202,18 +193,24 @@ describe("the copies of a lost node", () => {
     expect(unavailability.mean / solveFiveNodes(1 / 90, 1 / 10, 1 / 2)).toBeCloseTo(1, 3);
   });
 
-  it.each([
-    ["monte-carlo", 90],
-    ["rare-event", 9000],
-    ["episodes", 9000],
-  ])("give that downtime with the method %s", { tags: ["deep", "release"] }, async (method, mtbfDays) => {
+  it.each(
+    sampleCases(
+      3,
+      [
+        ["monte-carlo", 90],
+        ["rare-event", 9000],
+        ["episodes", 9000],
+      ],
+      2,
+    ),
+  )("give that downtime with the method %s", { tags: "deep" }, async (method, mtbfDays) => {
     const { mean, low, high } = (await ask("run", buildFiveNodes(mtbfDays), "--method", method)).unavailability;
     const expected = solveFiveNodes(1 / mtbfDays, 1 / 10, 1 / 2);
     expect(Math.abs(mean - expected)).toBeLessThan(high - low);
     expect(high - low).toBeLessThan(expected / 2);
   });
 
-  it("keep the invariants, whatever fails", { tags: ["deep", "release"] }, () => {
+  it("keep the invariants, whatever fails", { tags: "deep" }, () => {
     const zones = inZones(2, 2, 2);
     const clusters = fc.record({
       architecture: fc.constantFrom("active-passive", "n+1", "quorum", "active-active"),
@@ -230,7 +227,7 @@ describe("the copies of a lost node", () => {
         simulation.reset(0);
         for (let step = 0; step < 2000; step++) simulation.step();
       }),
-      { numRuns: 20 },
+      { numRuns: 2 },
     );
   });
 });

@@ -26,6 +26,7 @@ import { exponential } from "../../../src/kernel/distributions/exponential.js";
 import type { Estimate } from "../../../src/kernel/statistics/estimateArithmetic.js";
 import { computeJobMetrics, hasJobClosedForm } from "../../../src/metrics/fromJobClosedForm.js";
 import { assessGpuJob } from "../../../src/study/workload/gpuJob.js";
+import { sampleCases } from "../../sampling.js";
 
 const build = (scenario: object) => parseScenarioWithDesign(scenario, {});
 
@@ -64,15 +65,28 @@ describe("bad weeks", () => {
 });
 
 describe("the closed form of a job", () => {
-  test.each([
-    { gpus: 256, service: { spares: 0 } },
-    { gpus: 256, service: { spares: 20 }, coverage: "70%" },
-    { gpus: 1024, service: { spares: 4 } },
-    { gpus: 1024, mttr: "1d", checkpoints: { every: "4h", restart: { exponential: "30m" } } },
-    { gpus: 1024, mtbf: "1y", repairContract: "next-business-day", crews: 1, service: { spares: 9 } },
-    { gpus: 512, mtbf: "1y", repairContract: "next-business-day", crews: 1, service: { spares: 1 }, coverage: "70%" },
-    { gpus: 1024, mtbf: "1y", mttr: { fixed: "2d" }, crews: 1, service: { spares: 4 } },
-  ])("agrees with a simulation of %j", (job) => {
+  test.each(
+    sampleCases(
+      4,
+      [
+        { gpus: 256, service: { spares: 0 } },
+        { gpus: 256, service: { spares: 20 }, coverage: "70%" },
+        { gpus: 1024, service: { spares: 4 } },
+        { gpus: 1024, mttr: "1d", checkpoints: { every: "4h", restart: { exponential: "30m" } } },
+        { gpus: 1024, mtbf: "1y", repairContract: "next-business-day", crews: 1, service: { spares: 9 } },
+        {
+          gpus: 512,
+          mtbf: "1y",
+          repairContract: "next-business-day",
+          crews: 1,
+          service: { spares: 1 },
+          coverage: "70%",
+        },
+        { gpus: 1024, mtbf: "1y", mttr: { fixed: "2d" }, crews: 1, service: { spares: 4 } },
+      ],
+      1,
+    ),
+  )("agrees with a simulation of %j", (job) => {
     const solved = computeJobMetrics(build(job).scenario.spec);
     const simulated = simulate(job, {}, { method: "crude", replications: 40, level: 0.999 });
     expectOverlap(solved.unavailability, simulated.unavailability);

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../../src/results/runResult.js";
 import type { SolverRunOptions } from "../../../src/study/method/solverRunOptions.js";
+import { sampleCases } from "../../sampling.js";
 import { evaluateScenarioText } from "../../scenario/evaluateScenario.js";
 import { listScenarioProblems } from "../../scenario/fixtures.js";
 
@@ -165,7 +166,7 @@ describe("a training job that is interrupted by one failure a day", () => {
 
 // Meta, "Revisiting Reliability in Large-Scale Machine Learning Research Clusters", HPCA 2025 (arXiv 2410.21680): 6.50
 // failures per 1000 node-days, 8 GPUs per node, a 5 min restart and free checkpoints.
-describe("Meta's published clusters", { tags: "deep" }, () => {
+describe("Meta's published clusters", () => {
   const run = (nodes: number, every: string) =>
     evaluate(
       `architecture: training
@@ -180,10 +181,12 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
       { replications: 10 },
     );
 
-  it.each([
-    [16_384, 1.8, 1],
-    [131_072, 0.23, 2],
-  ])("%d GPUs run %d h between failures", (gpus, published, digits) => {
+  it.each(
+    sampleCases(2, [
+      [16_384, 1.8, 1],
+      [131_072, 0.23, 2],
+    ]),
+  )("%d GPUs run %d h between failures", (gpus, published, digits) => {
     const hours = run(gpus / 8, "5min").figures.betweenInterruptions!.mean! / HOUR;
     expect(Number(hours.toFixed(digits))).toBeCloseTo(published, 10);
   });
@@ -207,7 +210,7 @@ checkpoints: {every: ${every}, takes: 0s, restart: 5min}`,
 describe("Llama 3, forecast from the first half of its 54 days", () => {
   const COUNTS = { gpu: 148, memory: 72, network: 35, sram: 19, system: 17, cpu: 2, other: 126 };
 
-  it("the total interruptions lie within the Poisson interval of the forecast", { tags: "release" }, () => {
+  it("the total interruptions lie within the Poisson interval of the forecast", () => {
     // Take half of each kind, rounding odd counts down and up alternately.
     let odd = 0;
     const halves = Object.entries(COUNTS).map(([kind, n]) => [kind, n % 2 ? (n + (odd++ % 2 ? 1 : -1)) / 2 : n / 2]);

@@ -96,7 +96,7 @@ const EXPECTED = {
 };
 
 describe("a drill, an experiment and a long run agree on the losses that a cluster survives", () => {
-  test.each(Object.keys(PLATFORM_REGISTRY))("%s", { tags: ["deep", "release"] }, (name) => {
+  test.each(sampleCases(20, Object.keys(PLATFORM_REGISTRY)))("%s", { tags: "deep" }, (name) => {
     const largest = Math.min(5, USUAL_DESIGNS[name].maxMembers?.count ?? 5);
     const survived = range(largest, 1).map((nodes) => {
       const cluster = describeCluster(name, nodes);
@@ -170,16 +170,12 @@ describe("pairs", () => {
     ["active-active", "galera", {}],
     ["orchestrated", "proxmox", {}],
     ["active-passive", "patroni", strict],
-  ])(
-    "%s on %s with %j is down whenever either node is",
-    { tags: ["deep", "release"] },
-    (architecture, name, settings) => {
-      const result = run({ architecture, nodes: 2, platform: { name, settings } });
-      expect(result.perService.unavailability.mean / EITHER_DOWN).toBeGreaterThan(0.995);
-      expect(result.perService.unavailability.mean / EITHER_DOWN).toBeLessThan(1.02);
-      expect(codes(result)).toContain("survives-no-loss");
-    },
-  );
+  ])("%s on %s with %j is down whenever either node is", { tags: "deep" }, (architecture, name, settings) => {
+    const result = run({ architecture, nodes: 2, platform: { name, settings } });
+    expect(result.perService.unavailability.mean / EITHER_DOWN).toBeGreaterThan(0.995);
+    expect(result.perService.unavailability.mean / EITHER_DOWN).toBeLessThan(1.02);
+    expect(codes(result)).toContain("survives-no-loss");
+  });
 
   test("the witness that the warning suggests cures it", { tags: "deep" }, () => {
     const pair = { ...describeCluster("etcd", 2), architecture: "active-passive", quorum: { witness: "node" } };

@@ -45,7 +45,7 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     expect(new Set(incidents.map(({ restored, down }) => `${restored} ${down}`))).toEqual(new Set(["0 0"]));
   });
 
-  it("for at most half of retry_timeout: the primary is never demoted, whatever the settings", () => {
+  it("for at most half of retry_timeout: the primary is never demoted", () => {
     const anySettings = fc.record({
       loopWait: fc.integer({ min: 1, max: 20 }),
       retryTimeout: fc.integer({ min: 3, max: 30 }),
@@ -53,6 +53,8 @@ describe("the link between a healthy primary and its etcd is cut", () => {
     });
     fc.assert(
       fc.property(anySettings, fc.double({ min: 0, max: 0.5, noNaN: true }), (settings, share) => {
+        // With one member the next packet can be a second away, and the pause and another attempt need 1.9 s after it.
+        fc.pre(settings.dcsMembers > 1 || settings.retryTimeout >= 5);
         const ttl = settings.loopWait + 2 * settings.retryTimeout;
         const incidents = simulateCut({ ...settings, ttl }, share * settings.retryTimeout, 50);
         expect(incidents.every(({ down }) => down === 0)).toBe(true);

@@ -62,7 +62,7 @@ const expectedBounds: readonly Bounds[] = [
 describe("client recovery after the service is restored", () => {
   it.each(
     expectedBounds.map((row) => [`${row.platform} ${row.fault} ${JSON.stringify(row.settings ?? {})}`, row] as const),
-  )("%s", { tags: "release" }, (_, { platform, fault, settings, later: [min, max], average = (min + max) / 2 }) => {
+  )("%s", (_, { platform, fault, settings, later: [min, max], average = (min + max) / 2 }) => {
     const later = simulatePlatformClients(platform, fault, settings, COUNT).map(
       (incident) => incident.reached - incident.restored,
     );
@@ -93,12 +93,12 @@ describe("an unresponsive node blocks", () => {
     }
   });
 
-  it("no Kafka client if it is the controller", { tags: "deep" }, () => {
+  it("no Kafka client if it is the controller", () => {
     for (const { restored, reached } of simulate("kafka", "hostLoss", { struck: "controller" }))
       expect(reached).toBe(restored);
   });
 
-  it("MongoDB's clients until the driver's monitor times out, after 10 to 20 s", { tags: "deep" }, () => {
+  it("MongoDB's clients until the driver's monitor times out, after 10 to 20 s", () => {
     const results = simulate("mongodb", "hostLoss");
     for (const { restored, reached } of results) {
       expect(reached).toBeGreaterThanOrEqual(Math.max(restored, 10));

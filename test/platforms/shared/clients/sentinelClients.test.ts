@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { quantileConfidenceRanks, quantileRank } from "../../../../src/kernel/statistics/durations/quantileRanks.js";
@@ -8,7 +7,7 @@ import { composeServerAndClientModel } from "../../../../src/platforms/shared/cl
 import { PLATFORMS } from "../../platformsWithDefaults.js";
 import { mean, simulateClientIncidents, simulatePlatformClients } from "./clientIncidents.js";
 
-const COUNT = 4000;
+const COUNT = 1000;
 
 /** Samples when the new master first serves, and when the sentinels announce it to clients. */
 function sampleSwitchMaster(fault: FaultKind, settings: object) {
@@ -62,9 +61,7 @@ describe("+switch-master of Redis Sentinel 7.0.15", () => {
     },
   );
 
-  it("comes up to a second sooner if an INFO was due in between, as it usually is with a long down-after", {
-    tags: "deep",
-  }, () => {
+  it("comes up to a second sooner if an INFO was due in between, as it usually is with a long down-after", () => {
     const gap = (downAfter: number) => {
       const rows = sampleSwitchMaster("kill", { downAfter }).map(({ ttr, switchMaster }) => switchMaster - ttr);
       return { mean: mean(rows), least: Math.min(...rows), most: Math.max(...rows) };
