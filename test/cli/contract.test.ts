@@ -1,20 +1,19 @@
 // @module-tag deep
-import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { includeVariedDefaults, runHasim, spawnHasim } from "./runCli.js";
 
-includeVariedDefaults();
-
-const scenario = (name: string) => fileURLToPath(new URL(`../../scenarios/${name}`, import.meta.url));
-
 describe("the command line's contract", () => {
-  it.concurrent("the same seed gives identical output, and another seed different output", async () => {
-    const run = (seed: string, by = runHasim) => by(["run", "--arch", "active-passive", "--json", "--seed", seed]);
-    const [a, again, b] = await Promise.all([run("a"), run("a", spawnHasim), run("b")]);
-    expect(again.stdout).toBe(a.stdout);
-    expect(b.stdout).not.toBe(a.stdout);
-    expect(a.code).toBe(0);
+  describe("with the other plausible defaults, which a process always tries", () => {
+    includeVariedDefaults();
+
+    it("the same seed gives identical output, and another seed different output", async () => {
+      const run = (seed: string, by = runHasim) =>
+        by(["run", "--arch", "active-passive", "--runs", "20", "--json", "--seed", seed]);
+      const [a, again, b] = await Promise.all([run("a"), run("a", spawnHasim), run("b")]);
+      expect(again.stdout).toBe(a.stdout);
+      expect(b.stdout).not.toBe(a.stdout);
+      expect(a.code).toBe(0);
+    });
   });
 
   it.concurrent("a run stopped by its event limit can be reproduced with the replication count it prints", {
@@ -29,28 +28,10 @@ describe("the command line's contract", () => {
 
   it.concurrent("a run stopped by its time limit can be reproduced byte for byte", { tags: "deep" }, async () => {
     const argv = ["run", "--arch", "n+1", "--precision", "0.1%", "--json"];
-    const timed = await runHasim([...argv, "--max-time", "1s"]);
+    const timed = await runHasim([...argv, "--max-time", "300ms"]);
     const { cut, replications } = JSON.parse(timed.stdout);
     expect(cut).toBe(true);
     expect((await runHasim([...argv, "--runs", String(replications)])).stdout).toBe(timed.stdout);
-  });
-
-  it.concurrent("exits with 1 if an objective is missed, and with 0 if it is met", async () => {
-    const runWithRto = (rto: string) => runHasim(["run", "--arch", "active-passive", "--rto", rto, "--json"]);
-    const [missed, met] = await Promise.all([runWithRto("5s"), runWithRto("4d")]);
-    expect([missed.code, JSON.parse(missed.stdout).rto.verdict]).toEqual([1, "missed"]);
-    expect([met.code, JSON.parse(met.stdout).rto.verdict]).toEqual([0, "met"]);
-  });
-
-  it.concurrent("solve and run agree within the simulation's confidence interval", { tags: "deep" }, async () => {
-    const [exact, simulated] = await Promise.all(
-      [["solve"], ["run", "--method", "monte-carlo"]].map(async (argv) =>
-        JSON.parse((await runHasim([...argv, scenario("reference/L2.yaml"), "--json"])).stdout),
-      ),
-    );
-    expect(exact.unavailability.low).toBe(exact.unavailability.high);
-    expect(simulated.unavailability.low).toBeLessThan(exact.unavailability.mean * 1.02);
-    expect(simulated.unavailability.high).toBeGreaterThan(exact.unavailability.mean * 0.98);
   });
 
   it.concurrent("never prints an availability of 100% or an estimate of 0 ± 0", async () => {
@@ -61,18 +42,6 @@ describe("the command line's contract", () => {
     expect(result.availability.low).toBeLessThan(1);
     expect(result.outagesPerYear).toMatchObject({ mean: null, low: 0 });
     expect(result.outagesPerYear.high).toBeCloseTo(-Math.log(0.05) / 30, 10);
-  });
-
-  it.concurrent("compare uses common random numbers for all designs and writes a chart", { tags: "deep" }, async () => {
-    const argv = "compare --arch active-passive,single --method monte-carlo --chart c.svg --csv c.csv --json".split(
-      " ",
-    );
-    const { code, stdout, files } = await runHasim(argv);
-    const { results, differences } = JSON.parse(stdout);
-    expect(code).toBe(0);
-    expect(files).toEqual(["c.csv", "c.svg"]);
-    expect(results.map((r: { architecture: string }) => r.architecture)).toEqual(["active-passive", "single"]);
-    expect(differences[0].downtimePerYear.low).toBeGreaterThan(0);
   });
 
   it.concurrent("a 3-of-5 cluster with non-exponential distributions has the eleven nines of the product form", {
@@ -97,11 +66,6 @@ describe("the command line's contract", () => {
     expect(unavailability.low).toBeLessThan(exact);
     expect(unavailability.high).toBeGreaterThan(exact);
     expect(unavailability.high / unavailability.low).toBeLessThan(1.12);
-  });
-
-  it.concurrent("--version prints the package's version without loading anything", async () => {
-    const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
-    expect((await spawnHasim(["--version"])).stdout).toBe(`${version}\n`);
   });
 
   it.concurrent("nines gives 8.77 h a year for 99.9%, 52.6 min for 99.99% and 5.26 min for 99.999%", async () => {

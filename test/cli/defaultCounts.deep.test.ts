@@ -1,9 +1,11 @@
 // @module-tag deep
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { DefaultCounts } from "../../src/results/assumptionSchemas.js";
 import type { ReportedAssumption } from "../../src/results/runResult.js";
+import { sampleCases } from "../sampling.js";
 import { createTempFolder, runHasim } from "./runCli.js";
 
 const scenarios = join(import.meta.dirname, "../../scenarios");
@@ -48,18 +50,20 @@ const findCounts = (text: string): DefaultCounts[] =>
   }));
 
 describe("the count of estimates", () => {
-  it.each([
-    ["run --arch n+1 --nodes 3 --runs 20", "details and report"],
-    ["run stack.yaml", "details"],
-    ["compare --arch single,active-passive --runs 20", "details and report"],
-    ["sweep --arch active-active --vary nodes=2,3 --runs 20", "report"],
-    ["drill patroni --trials 20", "report"],
-    ["plan --rto 15min --architectures single,active-passive --max-nodes 2", "details"],
-    ["plan stack.yaml --budget $60k/y", "details and report"],
-    ["capacity --demand 400/s --capacity-per-node 500/s --availability 99%", "report"],
-    ["capacity pool.yaml --availability 99%", "details and report"],
-    ["capacity vms.csv --quotes quotes.csv", "report"],
-  ])("of %s is the same in JSON and in its %s", { tags: "release" }, async (command, shownIn) => {
+  it.each(
+    sampleCases(10, [
+      ["run --arch n+1 --nodes 3 --runs 20", "details and report"],
+      ["run stack.yaml", "details"],
+      ["compare --arch single,active-passive --runs 20", "details and report"],
+      ["sweep --arch active-active --vary nodes=2,3 --runs 20", "report"],
+      ["drill patroni --trials 20", "report"],
+      ["plan --rto 15min --architectures single,active-passive --max-nodes 2", "details"],
+      ["plan stack.yaml --budget $60k/y", "details and report"],
+      ["capacity --demand 400/s --capacity-per-node 500/s --availability 99%", "report"],
+      ["capacity pool.yaml --availability 99%", "details and report"],
+      ["capacity vms.csv --quotes quotes.csv", "report"],
+    ]),
+  )("of %s is the same in JSON and in its %s", async (command, shownIn) => {
     const output = await printJson(command);
     const assumptions = listAssumptions(output);
     expect(assumptions.filter(({ kind }) => kind === undefined)).toEqual([]);
@@ -84,7 +88,7 @@ describe("the count of estimates", () => {
 
   it("leaves out choices and the settings of the study, which stay in the list", async () => {
     const kinds = Object.fromEntries(
-      listAssumptions(await printJson("solve --arch active-passive")).map(({ what, kind }) => [what, kind]),
+      listAssumptions(await printJson("run --arch active-passive --runs 2")).map(({ what, kind }) => [what, kind]),
     );
     for (const what of ["state", "horizon", "objectives.compliance", "prices", "crews", "standby", "takeoverFailed"])
       expect(kinds[what], what).toBe("choice");
@@ -92,7 +96,7 @@ describe("the count of estimates", () => {
       expect(kinds[what], what).toBe("quantity");
   });
 
-  it("includes each price that is paid, and none that the scenario states", { tags: "release" }, async () => {
+  it("includes each price that is paid, and none that the scenario states", async () => {
     const listed = await printJson("solve --arch single");
     const sources = listAssumptions(listed).flatMap(({ what, source }) =>
       what.startsWith("prices.") && what !== "prices.writtenOff" ? [source] : [],

@@ -107,9 +107,7 @@ describe("hasim drill", () => {
     expect([sooner.code, JSON.parse(sooner.stdout).thresholds[0].expression]).toEqual([0, "ttrClients p95 < 10s"]);
   });
 
-  it.concurrent("reports when clients recover, using their own settings, and applies the RTO to them by default", {
-    tags: "deep",
-  }, async () => {
+  it.concurrent("reports when clients recover, using their own settings, and applies the RTO to them by default", async () => {
     const args = ["drill", "--platform", "keepalived", "--fault", "stop", "--rto", "1s"];
     const slow = [...args, "--set", "clients.retry=10s"];
     const [clients, server, wrong] = await Promise.all([
@@ -195,7 +193,7 @@ describe("hasim drill", () => {
 });
 
 describe("hasim verify on drills", () => {
-  it.concurrent.each(["measured", "drills"])("passes scenarios/%s", { tags: "release" }, async (name) => {
+  it.concurrent.each(["measured", "drills"])("passes scenarios/%s", async (name) => {
     const { code, stdout, stderr } = await runHasim(["verify", ...listScenarios(name), "--json"]);
     const misses = JSON.parse(stdout).files.flatMap(
       ({ file, checks }: { file: string; checks: { verdict: string }[] }) =>

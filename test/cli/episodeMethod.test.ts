@@ -1,13 +1,10 @@
 // @module-tag deep
-// @module-tag release
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { RunResult } from "../../src/results/runResult.js";
 import { evaluateScenarioText } from "../scenario/evaluateScenario.js";
 import { includeVariedDefaults, runHasim } from "./runCli.js";
-
-includeVariedDefaults();
 
 const AGING = "architecture: single\nnodes: 1\nnode: {failures: {hardware: {mtbf: {weibull: {mean: 1y, shape: 2}}}}}";
 const FILES = {
@@ -25,18 +22,22 @@ async function run(command: string) {
 const hasFallenBack = ({ warnings }: RunResult) => warnings.some(({ code }) => code === "episodes-not-used");
 
 describe("--method episodes", () => {
-  it("samples nothing, and warns of the flags of other methods", async () => {
-    const { result } = await run("run plain.yaml");
-    const other = await run("run plain.yaml --seed 2 --runs 9 --max-states 9");
-    expect(result).toMatchObject({
-      solver: "episodes",
-      replications: 0,
-      choice: { asked: "episodes" },
+  describe("with other plausible defaults", () => {
+    includeVariedDefaults();
+
+    it("samples nothing, and warns of the flags of other methods", async () => {
+      const { result } = await run("run plain.yaml");
+      const other = await run("run plain.yaml --seed 2 --runs 9 --max-states 9");
+      expect(result).toMatchObject({
+        solver: "episodes",
+        replications: 0,
+        choice: { asked: "episodes" },
+      });
+      expect(other.result.downtimePerYear).toEqual(result.downtimePerYear);
+      expect(other.result.defaultsThatMatter).toEqual(result.defaultsThatMatter);
+      expect(other.stderr).toContain("--runs has no effect");
+      expect(other.stderr).toContain("--max-states has no effect");
     });
-    expect(other.result.downtimePerYear).toEqual(result.downtimePerYear);
-    expect(other.result.defaultsThatMatter).toEqual(result.defaultsThatMatter);
-    expect(other.stderr).toContain("--runs has no effect");
-    expect(other.stderr).toContain("--max-states has no effect");
   });
 
   it("falls back only for the designs of a comparison that it refuses", async () => {

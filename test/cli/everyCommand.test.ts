@@ -7,6 +7,7 @@ import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { COMMAND_NAMES, type CommandName } from "../../src/cli/commandRegistry.js";
 import { createRedisServer, LONG_WAIT } from "../parallel/queueServers.js";
+import { sampleCases } from "../sampling.js";
 import { createTempFolder, spawnHasim } from "./runCli.js";
 
 const root = join(import.meta.dirname, "../..");
@@ -61,8 +62,8 @@ const USES: Record<CommandName, () => Promise<void>> = {
   },
   async plan() {
     // One server cannot recover from a hardware failure in 15 minutes.
-    const { recommendation } = await printJson("plan --rto 15min --architectures single,active-passive --max-nodes 2");
-    expect(recommendation.candidate.architecture).toBe("active-passive");
+    const answer = await print("plan --rto 15min --architectures single,active-passive --max-nodes 2 --format answer");
+    expect(JSON.parse(answer)).toMatchObject({ servers: 2, verdict: "met" });
   },
   async capacity() {
     expect(await print("capacity --demand 4000/s --capacity-per-node 500/s --availability 99%")).toMatch(/\b11 nodes/);
@@ -136,7 +137,10 @@ it("every registered command has an end-to-end test here", () =>
 
 const QUICK_COMMANDS = ["run", "compare", "plan", "capacity", "drill"];
 
-for (const [name, use] of Object.entries(USES)) {
-  const tags = QUICK_COMMANDS.includes(name) ? [] : ["deep", "release", ...(name === "work" ? ["redis"] : [])];
-  it(`hasim ${name} works end to end`, { tags }, use);
+/** Other files test these commands without a process of their own. */
+const OTHER_COMMANDS = Object.keys(USES).filter((name) => !QUICK_COMMANDS.includes(name));
+
+for (const name of [...QUICK_COMMANDS, ...sampleCases(4, OTHER_COMMANDS)]) {
+  const tags = QUICK_COMMANDS.includes(name) ? [] : ["deep", ...(name === "work" ? ["redis"] : [])];
+  it(`hasim ${name} works end to end`, { tags }, USES[name]);
 }

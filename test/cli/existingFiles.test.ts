@@ -64,11 +64,7 @@ const OUTPUTS: readonly (readonly [line: string, file?: string])[] = [
   ["export pair.yaml --to prism-explicit --out o", "o.lab"],
 ];
 
-/** `plan` and `check` take seconds, so CI runs a sample of them. */
-const isSlow = ([line]: (typeof OUTPUTS)[number]): boolean => /^(plan|check) /.test(line);
-const CASES = [...OUTPUTS.filter((output) => !isSlow(output)), ...sampleCases(3, OUTPUTS.filter(isSlow))].map(
-  ([line, file = line.split(" ").at(-1)!]) => ({ line, file }),
-);
+const CASES = sampleCases(7, OUTPUTS).map(([line, file = line.split(" ").at(-1)!]) => ({ line, file }));
 
 describe("every output", { tags: "deep" }, () => {
   it.each(CASES)(
@@ -155,7 +151,7 @@ describe("every output", { tags: "deep" }, () => {
 describe("a saved question", () => {
   const save = (mttr: string, rest = "--save q.yaml") => `run --arch single --method exact --mttr ${mttr} ${rest}`;
 
-  it("is replaced by another until someone edits it", async () => {
+  it("is replaced by another until someone edits it", { tags: "deep" }, async () => {
     const { hasim, read, write } = createWorkplace({ "q.yaml": "\n" });
     await hasim(save("4h"));
     write("q.yaml", `\ufeff${read("q.yaml").replaceAll("\n", "\r\n")}`);
@@ -170,7 +166,9 @@ describe("a saved question", () => {
     }
   });
 
-  it("without a checksum, as earlier releases wrote it, is replaced only by the same text", async () => {
+  it("without a checksum, as earlier releases wrote it, is replaced only by the same text", {
+    tags: "deep",
+  }, async () => {
     const { hasim, read, write } = createWorkplace();
     await hasim(save("4h"));
     const saved = read("q.yaml");
@@ -180,7 +178,9 @@ describe("a saved question", () => {
     expect(read("q.yaml")).toBe(saved);
   });
 
-  it("passes its checksum on to no other, and is not replaced by the command that reads it", async () => {
+  it("passes its checksum on to no other, and is not replaced by the command that reads it", {
+    tags: "deep",
+  }, async () => {
     const { hasim, read } = createWorkplace();
     await hasim(save("4h"));
     for (const mtbf of ["2y", "3y"]) expect((await hasim(`run q.yaml --mtbf ${mtbf} --save next.yaml`)).code).toBe(0);

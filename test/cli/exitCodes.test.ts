@@ -39,7 +39,7 @@ describe("process termination", () => {
 
 describe("the exit code", () => {
   const patroni = fileURLToPath(new URL("../../scenarios/files/patroni.yml", import.meta.url));
-  const missed = ["solve", "single", "--availability", "99.9999%", "--workers", "1"];
+  const missed = ["drill", "etcd", "--trials", "20", "--threshold", "ttr<1ms", "--workers", "1"];
 
   it.concurrent.each([
     [1, "stdout", missed],

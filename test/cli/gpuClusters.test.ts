@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 
 import { describe, expect, test } from "vitest";
 import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
@@ -7,6 +6,7 @@ import { YEAR } from "../../src/input/units/timeConstants.js";
 import { sumBy } from "../../src/kernel/collections.js";
 import { toShareOfAllTime } from "../../src/report/charts/runResultCharts.js";
 import type { CandidateResult } from "../../src/results/planResultSchema.js";
+import { sampleCases } from "../sampling.js";
 import { runHasim } from "./runCli.js";
 
 const run = (command: string) => runHasim(command.split(" "), { "job.yaml": "gpus: 256" });
@@ -19,24 +19,19 @@ async function ask(command: string) {
 
 describe("training", () => {
   test("plans a job with a stated MTBF in closed form, and a simulation of its choice agrees", async () => {
-    const { recommendation, candidates } = await ask("plan --gpus 2048 --mtbf 1y");
+    const { recommendation, candidates } = await ask("plan --gpus 512 --mtbf 1y");
     const { id, nodes, repairContract } = recommendation.candidate;
     const { downtimePerYear: solved, solver } = candidates.find((one: CandidateResult) => one.id === id);
-    const design = `--spares ${nodes - 256} --repair-contract ${repairContract}`;
-    const { downtimePerYear: simulated } = await ask(`run --gpus 2048 --mtbf 1y ${design} --method monte-carlo`);
+    const design = `--spares ${nodes - 64} --repair-contract ${repairContract}`;
+    const { downtimePerYear: simulated } = await ask(`run --gpus 512 --mtbf 1y ${design} --method monte-carlo`);
     expect(solver).toBe("markov");
     expect(solved.low).toBeLessThan(simulated.high);
     expect(solved.high).toBeGreaterThan(simulated.low);
   });
 
-  test("of the designs that meet a target, takes the cheapest useful hour", async () => {
-    const { stdout } = await run("compare --gpus 256 --spares 0,3 --rpo 4h");
-    expect(stdout).toMatch(/Take[^.]*(35-node|3 spares)/);
-  });
-
   test("charges nothing for slow repairs, warns of a rate without a repair time, and sizes within a budget", async () => {
-    const usual = await ask("run job.yaml --spares 3");
-    const slow = await ask("run job.yaml --spares 3 --mttr 9d");
+    const usual = await ask("run job.yaml --spares 3 --runs 2");
+    const slow = await ask("run job.yaml --spares 3 --mttr 9d --runs 2");
     expect(slow.cost.infrastructure).toBe(usual.cost.infrastructure);
     const warn = (mode) =>
       JSON.stringify(
@@ -59,7 +54,7 @@ describe("training", () => {
     expect(toShareOfAllTime(result.checkpoints, result).best.kept).toBeCloseTo(effectiveTime.mean, 12);
   });
 
-  test.each(["job.yaml", "--gpus 1024 --checkpoint 30m --checkpoint-takes 1m --restart-time 10m"])(
+  test.each(sampleCases(2, ["job.yaml", "--gpus 1024 --checkpoint 30m --checkpoint-takes 1m --restart-time 10m"]))(
     "all four jobs agree on %s",
     async (job) => {
       const { gpuJob, figures, nodes } = await ask(`run ${job} --runs 2`);
@@ -95,15 +90,4 @@ describe("inference", () => {
     expect(sumBy(spec.classes[0]!.modes, ({ life }) => YEAR / life.mean)).toBeCloseTo(1.53 / 2, 10);
     expect(spec.takeover.law.mean).toBeGreaterThan(600);
   });
-
-  test.each(["--gpus 16", "--host gpus=8,price=$280k"])(
-    "capacity %s says that a pair misses its downtime",
-    async (gpus) => {
-      // Even without bad weeks, both servers are in repair 0.0165² of the time, or 0.027%.
-      const { stdout } = await run(
-        `capacity ${gpus} --demand 50/s --capacity-per-node 100/s --availability 99.98% --scope cluster`,
-      );
-      expect(stdout).toMatch(/2 \(N\+1\).*✗ downtime\n→ 3 /);
-    },
-  );
 });

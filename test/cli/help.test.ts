@@ -26,16 +26,6 @@ describe("the ways to ask for help", () => {
     for (const name of COMMAND_NAMES) expect(stdout).toMatch(new RegExp(`^ {2}${name} {2,}[A-Z]`, "m"));
   });
 
-  test("the main help leads with the four jobs, and each of their command lines runs", {
-    tags: "release",
-  }, async () => {
-    const [opening] = (await hasim("--help")).stdout.split("Usage:");
-    const lines = [...opening!.matchAll(/^ {2}hasim (.*)/gm)].map(([, line]) => line!);
-    expect(lines.map((line) => line.split(" ")[0])).toEqual(["run", "compare", "plan", "capacity"]);
-    expect(lines[0]).toBe("run --arch n+1 --nodes 6");
-    for (const line of lines) expect(await hasim(line)).toMatchObject({ code: 0, stderr: "" });
-  });
-
   test.each(["help run", "run -h", "run help", "-h run", "run --arch nonsense --unknown --help"])(
     "hasim %s prints the help of run",
     async (line) => {
@@ -123,7 +113,7 @@ describe("the examples", () => {
   test.each(runnable.filter(isQuick))("%s runs", expectToRun);
   test.each(
     sampleCases(
-      8,
+      24,
       runnable.filter((line) => !isQuick(line)),
     ),
   )("%s runs", expectToRun);

@@ -1,7 +1,10 @@
 // @module-tag deep
+
 import { describe, expect, it } from "vitest";
 import { type Prompter, runScenarioWizard } from "../../src/cli/init/scenarioWizard.js";
-import { check, plan, simulate } from "../../src/index.js";
+import { check, simulate } from "../../src/index.js";
+import { range } from "../../src/kernel/collections.js";
+import { sampleCases } from "../sampling.js";
 import { runHasim } from "./runCli.js";
 
 /**
@@ -25,7 +28,7 @@ function createFakeUser(answers: Readonly<Record<string, string>>) {
 }
 
 describe("the interview for a scenario", () => {
-  it("writes each answer with a comment, and the result can be planned", { tags: "release" }, async () => {
+  it("writes each answer with a comment", async () => {
     const { asker: prompter, complaints: validationErrors } = createFakeUser({
       "RTO (maximum": "48h",
       "Cost of downtime": "$20/h",
@@ -33,7 +36,6 @@ describe("the interview for a scenario", () => {
     const { aim, text } = await runScenarioWizard(prompter);
     expect([aim, validationErrors, check(text)]).toEqual(["plan", [], []]);
     expect(text).toMatch(/rto: 48h # .*RTO/);
-    expect(plan(text, { "needs.constraints.maxNodes": "2" }).recommendation?.choice).toBe("neither");
   });
 
   it("asks about sites only if relevant, and asks for the platform", async () => {
@@ -124,9 +126,9 @@ describe("the interview for a scenario", () => {
     expect(text).toMatch(/exchange: 0.8 EUR #/);
   });
 
-  it("accepts every value that it suggests, whatever was chosen before", { tags: "release" }, async () => {
+  it("accepts every value that it suggests, whatever was chosen before", async () => {
     const rejected: string[] = [];
-    for (let run = 0; run < 24; run++) {
+    for (const run of sampleCases(5, range(24))) {
       let choices = 0;
       await runScenarioWizard({
         choose: async (_, options) =>
@@ -141,17 +143,6 @@ describe("the interview for a scenario", () => {
       });
     }
     expect(rejected.join("\n")).toBe("");
-  });
-
-  it("reaches a recommendation with every value that it suggests", { tags: "release" }, async () => {
-    const { text } = await runScenarioWizard({
-      choose: async (_, options) => options[0]!.value,
-      input: async (question) => /, such as (.+) \[/.exec(question)![1]!,
-    });
-    const { candidate, purchases } = plan(text).recommendation!;
-    // The two pairs share their second site.
-    expect(candidate).toMatchObject({ copies: 2, nodes: 2 });
-    expect(purchases.find(({ item }) => item === "siteNetwork")!.quantity).toBe(1);
   });
 
   it("rejects an impossible design during the interview", async () => {

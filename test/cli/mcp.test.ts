@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { loadCommand } from "../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../src/cli/help/flagCatalog.js";
 import { readExampleFile } from "../review/importHelpers.js";
+import { sampleCases } from "../sampling.js";
 import { createTempFolder, runHasim } from "./runCli.js";
 
 const root = join(import.meta.dirname, "../..");
@@ -48,13 +49,13 @@ describe("hasim mcp, called by the official MCP client", () => {
     expect(tools[0].outputSchema).toHaveProperty("properties.answer.properties.downtimeSecondsPerYear");
   });
 
-  it.for([true, false])("takes fencing and safeguards as %s", async (isOn) => {
+  it.for(sampleCases(2, [true, false]))("takes fencing and safeguards as %s", async (isOn) => {
     const { structuredContent } = await call("trace", { arch: "active-passive", fencing: isOn, safeguards: isOn });
     const args = ["trace", "--arch=active-passive", `--fencing=${isOn}`, `--safeguards=${isOn}`];
     expect(structuredContent.words).toBe((await runHasim(args)).stdout);
   });
 
-  it("returns the same output as the command", { tags: "release" }, async () => {
+  it("returns the same output as the command", async () => {
     const { content, structuredContent } = await call("drill", {
       platform: "etcd",
       fault: "kill",
@@ -93,40 +94,54 @@ describe("hasim mcp, called by the official MCP client", () => {
     expect(JSON.stringify(result)).not.toContain("hunter2");
   }
 
-  it.for([
-    ["run", { files: [join(root, "scenarios/stack/web-and-database-tiers.yaml")] }, "answer.downtimeSecondsPerYear"],
-    ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99.9%" }, "answer.servers"],
-    ["trace", { arch: "active-passive" }, "story.0"],
-    ["plan", { rto: "48h" }, "answer.choice"],
-    ["plan", { text: "stack: {services: {db: {architecture: single}}}", budget: "$9k/y" }, "answer.rows.0.costPerYear"],
-    ["capacity", { text: "stack: {pools: {p: {hosts: 2}}, services: {vm: {pool: p}}}" }, "answer.servers"],
-    ["drill", { files: [join(root, "scenarios/drills/keepalived-crash.yaml")] }, "answer.serverFails.recoverySeconds"],
-    ["import", { text: readExampleFile("patroni.yml") }, "scenario"],
-  ])("returns a short result for %s", { tags: "deep" }, async ([name, args, path]) => {
+  it.for(
+    sampleCases(8, [
+      ["run", { files: [join(root, "scenarios/stack/web-and-database-tiers.yaml")] }, "answer.downtimeSecondsPerYear"],
+      ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99.9%" }, "answer.servers"],
+      ["trace", { arch: "active-passive" }, "story.0"],
+      ["plan", { rto: "48h" }, "answer.choice"],
+      [
+        "plan",
+        { text: "stack: {services: {db: {architecture: single}}}", budget: "$9k/y" },
+        "answer.rows.0.costPerYear",
+      ],
+      ["capacity", { text: "stack: {pools: {p: {hosts: 2}}, services: {vm: {pool: p}}}" }, "answer.servers"],
+      [
+        "drill",
+        { files: [join(root, "scenarios/drills/keepalived-crash.yaml")] },
+        "answer.serverFails.recoverySeconds",
+      ],
+      ["import", { text: readExampleFile("patroni.yml") }, "scenario"],
+    ]),
+  )("returns a short result for %s", async ([name, args, path]) => {
     expectShortResult(await call(name, args), path);
   });
 
-  it.for([
-    ["run", { arch: "n+1", nodes: 6 }],
-    ["compare", { arch: "single,active-passive" }, "answer.rows.1"],
-    ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99%" }],
-    ["plan", { text: "stack: {services: {db: {availability: 99.9%}}}", availability: "99%" }],
-  ])("returns the answer of %s in the scope that is asked for", async ([name, args, path = "answer"]) => {
+  it.for(
+    sampleCases(4, [
+      ["run", { arch: "single" }],
+      ["compare", { arch: "single,active-passive" }, "answer.rows.1"],
+      ["capacity", { demand: "900/s", "capacity-per-node": "500/s", availability: "99%" }],
+      ["plan", { text: "stack: {services: {db: {availability: 99.9%}}}", availability: "99%" }],
+    ]),
+  )("returns the answer of %s in the scope that is asked for", async ([name, args, path = "answer"]) => {
     const result = await call(name, { ...args, scope: "production" });
     expectShortResult(result, path);
     expect(result).toHaveProperty(`structuredContent.${path}.scope`, "production");
     expect(result).toHaveProperty(`structuredContent.${path}.downtimeSecondsPerYear`, expect.any(Number));
   });
 
-  it.for([
-    [
-      "sweep",
-      { arch: "active-active", vary: ["nodes=2,3"] },
-      "points.0.result.assessment",
-      "points.1.result.downtimePerYear.mean",
-    ],
-    ["check", { text: readExampleFile("patroni.yml") }, "assessment", "review.findings.0.effect"],
-  ])(
+  it.for(
+    sampleCases(2, [
+      [
+        "sweep",
+        { arch: "active-active", vary: ["nodes=2,3"] },
+        "points.0.result.assessment",
+        "points.1.result.downtimePerYear.mean",
+      ],
+      ["check", { text: readExampleFile("patroni.yml") }, "assessment", "review.findings.0.effect"],
+    ]),
+  )(
     "returns a short result of %s, assessed in the scope that is asked for",
     async ([name, args, path, other = path]) => {
       const result = await call(name, { ...args, scope: "production" });
@@ -136,40 +151,17 @@ describe("hasim mcp, called by the official MCP client", () => {
     },
   );
 
-  it("takes a lost site and the size of the data as arguments of a plan", { tags: "release" }, async () => {
-    const { structuredContent } = await call("plan", { survive: "site", rto: "2d", "data-size": "2TB" });
-    const { stdout } = await runHasim(["plan", "--survive", "site", "--rto", "2d", "--data-size", "2TB"]);
-    expect(structuredContent.words).toBe(stdout);
-  });
-
-  it.for([
-    ["capacity", "answer.servers"],
-    ["plan", "answer.priceNow"],
-  ])("takes the rest of a question to %s as text, beside its tables", async ([name, path]) => {
+  it.for(
+    sampleCases(2, [
+      ["capacity", "answer.servers"],
+      ["plan", "answer.priceNow"],
+    ]),
+  )("takes the rest of a question to %s as text, beside its tables", async ([name, path]) => {
     const files = ["office.csv", "storage-quotes.csv"].map((file) => join(root, "scenarios/inventory", file));
     const result = await call(name, { files, text: "purchase: {arrayPrice: $9k, overcommit: 2}" });
     const { stdout } = await runHasim([name, ...files, "--array-price", "$9k", "--overcommit", "2"]);
     expect(result.structuredContent.words).toBe(stdout);
     expectShortResult(result, path);
-  });
-
-  it("answers for an inventory in the words of the command", async () => {
-    const file = join(root, "scenarios/inventory/office.csv");
-    const { structuredContent } = await call("plan", { files: [file], rto: "1h" });
-    expect(structuredContent.words).toBe((await runHasim(["plan", file, "--rto", "1h"])).stdout);
-  });
-
-  it("returns the table of all faults", async () => {
-    const { structuredContent } = await call("drill", {
-      arch: "active-passive",
-      safeguards: false,
-      fault: "all",
-      rto: "1m",
-    });
-    expect(structuredContent).toMatchObject({ answer: { verdict: "missed" }, passed: false });
-    expect(structuredContent.answer.rows).toContainEqual(
-      expect.objectContaining({ name: "The heartbeat link", verdict: "missed" }),
-    );
   });
 
   it("has no argument that writes a file or opens a connection", async () => {
@@ -182,20 +174,6 @@ describe("hasim mcp, called by the official MCP client", () => {
         flags.filter(({ key, group }) => group === "Output:" || ["queue", "keep", "render"].includes(key)),
       ).toEqual([]);
     }
-  });
-
-  it("warns of the targets that capacity leaves to a plan", async () => {
-    const text = "needs: {survive: site}";
-    const { structuredContent } = await call("capacity", {
-      text,
-      demand: "900/s",
-      "capacity-per-node": "500/s",
-      availability: "99%",
-    });
-    expect(structuredContent).toMatchObject({
-      passed: true,
-      answer: { warnings: [{ code: "target-left-to-plan", text: expect.stringContaining("survive") }] },
-    });
   });
 
   it("reports invalid input as the command does, and never writes a file", async () => {

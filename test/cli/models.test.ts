@@ -14,7 +14,7 @@ describe("hasim models", () => {
     expect(stdout).not.toContain("{default}");
   });
 
-  it("shows the grade derived, which JSON has beside the released grade", { tags: "release" }, async () => {
+  it("shows the grade derived, which JSON has beside the released grade", async () => {
     const run = async (...args: string[]) => (await runHasim(args)).stdout;
     const solve = ["solve", "--arch", "single"];
     const graded = { grade: "measured", derived: true };

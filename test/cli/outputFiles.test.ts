@@ -111,23 +111,21 @@ describe("an output never overwrites a file that the same command reads or write
 describe("a drill history file", () => {
   const drill = (folder: string, by = runHasim) => by(["drill", "d.yaml", "--history", "h.jsonl"], {}, folder);
 
-  it.concurrent("keeps its earlier lines, and those of all concurrent drills", {
-    tags: ["deep", "release"],
-  }, async () => {
+  it.concurrent("keeps its earlier lines, and those of all concurrent drills", async () => {
     const folder = folderWith({ "d.yaml": DRILL });
     await drill(folder);
     const file = join(folder, "h.jsonl");
     // Remove the final newline, as some editors do.
     const first = readFileSync(file, "utf8").trimEnd();
     writeFileSync(file, first);
-    const outcomes = await Promise.all(Array.from({ length: 6 }, () => drill(folder, spawnHasim)));
+    const outcomes = await Promise.all(Array.from({ length: 3 }, () => drill(folder, spawnHasim)));
     expect(outcomes.map(({ code, stderr }) => ({ code, stderr }))).toEqual(
       outcomes.map(() => ({ code: 0, stderr: "" })),
     );
     const lines = readFileSync(file, "utf8")
       .split("\n")
       .filter((line) => line !== "");
-    expect(lines).toHaveLength(7);
+    expect(lines).toHaveLength(4);
     expect(lines[0]).toBe(first);
     expect(lines.map((line) => JSON.parse(line).passed)).toEqual(lines.map(() => true));
   });

@@ -95,7 +95,7 @@ describe("work without a count", () => {
   });
 
   it.each(
-    sampleCases(2, [
+    sampleCases(4, [
       ["a table of faults", () => ask("drill", { architecture: "quorum", nodes: 5, drill: { fault: "all" } }), 100],
       [
         "a rare-event run",
@@ -124,7 +124,7 @@ describe("work without a count", () => {
 });
 
 it("prints a run's table on a terminal before the rest, and the same text as elsewhere", {
-  tags: ["deep", "release"],
+  tags: "deep",
 }, async () => {
   const args = ["run", "--arch", "active-passive", "--rto", "1m"];
   const script = `process.stdout.isTTY = true; process.stdout.columns = 80; const parts = [];

@@ -144,9 +144,7 @@ it("says in the comment why the repository cannot be read", async () => {
   expect(read("request")).toMatch(/could not check this change.*has several environments/);
 });
 
-it("comments on a GitLab merge request in a train, and finds its note behind a short page and an error", {
-  tags: "release",
-}, async () => {
+it("comments on a GitLab merge request in a train, and finds its note behind a short page and an error", async () => {
   const { start, main, feature, read, run } = setUp("merged");
   const written: string[] = [];
   let failures = 0;
@@ -181,9 +179,7 @@ it("comments on a GitLab merge request in a train, and finds its note behind a s
   expect(written.slice(1)).toEqual([expect.stringMatching(/^PUT .*\/notes\/5 .*c\\nd/)]);
 });
 
-it("reports a lost replica with the real hasim, and nothing for the same commit", {
-  tags: ["deep", "release"],
-}, async () => {
+it("reports a lost replica with the real hasim, and nothing for the same commit", async () => {
   const { read, run } = setUp("merged");
   expect((await run({ HASIM_FAIL_ON: "new-finding" }, ROOT)).status).toBe(1);
   expect(read("request")).toMatch(/^POST .*\n.*web\.yaml/);

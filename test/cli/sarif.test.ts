@@ -17,7 +17,7 @@ const regions = ({ results }) => results.map(({ locations }) => locations[0].phy
 const fingerprints = ({ results }) => results.map((result) => result.partialFingerprints["hasimAlert/v1"]);
 
 describe("SARIF for GitHub code scanning", () => {
-  it("describes each rule, spans the line, and keeps fingerprints when lines move", { tags: "release" }, async () => {
+  it("describes each rule, spans the line, and keeps fingerprints when lines move", async () => {
     const run = await check(ETCD);
     expect(run.tool.driver.rules).toContainEqual({
       id: "forces-new-cluster",

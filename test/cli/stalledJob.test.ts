@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { parseScenarioWithDesign } from "../../src/api/argumentValidation.js";
 import { cannotAdvance } from "../../src/study/workload/gpuJob.js";
+import { sampleCases } from "../sampling.js";
 import { runHasim } from "./runCli.js";
 
 const countCrews = (scenario: object): number => parseScenarioWithDesign(scenario, {}).scenario.spec.crews;
@@ -14,9 +15,9 @@ test("a stated MTBF keeps the repair crews of a GPU fleet", () => {
 });
 
 // 192 servers bring 192 × 48 / 5000 = 1.8 hours of repairs an hour, which one technician cannot do.
-test.each(["run", "plan"])(
+test.each(sampleCases(2, ["run", "plan"]))(
   "%s exits with 1 only if the job cannot advance",
-  { tags: ["deep", "release"] },
+  { tags: "deep" },
   async (command) => {
     const args = `${command} --gpus 1536 --mtbf 5000h --mttr 48h`.split(" ");
     const stalled = await runHasim([...args, "--crews", "1"]);

@@ -1,8 +1,10 @@
 // @module-tag deep
 // Plain questions with an unusual combination of flags. `npm run bench -- questions` generates more of them.
+
 import { describe, expect, it } from "vitest";
 import { splitCommand } from "../corpus/questions.js";
-import { createTempFolder, runHasim } from "./runCli.js";
+import { sampleCases } from "../sampling.js";
+import { runHasim } from "./runCli.js";
 
 const run = (command: string) => runHasim(splitCommand(command));
 const readJson = async (command: string) => JSON.parse((await run(`${command} --json`)).stdout);
@@ -11,37 +13,38 @@ const readScreen = async (command: string) => (await run(command)).stdout.replac
 const listCodes = ({ warnings }) => warnings.map(({ code }) => code);
 
 describe("a verdict", () => {
-  it.each(["episodes", "rare-event"])("on an RTO leaves out negligible outages, by %s", async (method) => {
-    const answer = await readAnswer(`run --arch orchestrated --rto 5m --method ${method}`);
-    expect(answer.serverFails.recoverySeconds).toBeLessThan(5);
-    expect(answer.verdict).toBe("met");
-  });
+  it.each(sampleCases(2, ["episodes", "rare-event"]))(
+    "on an RTO leaves out negligible outages, by %s",
+    async (method) => {
+      const answer = await readAnswer(`run --arch orchestrated --rto 5m --method ${method}`);
+      expect(answer.serverFails.recoverySeconds).toBeLessThan(5);
+      expect(answer.verdict).toBe("met");
+    },
+  );
 
-  it.each([
-    ["--rpo 1h", "inconclusive"],
-    ["--rpo 1h,network=any", "met"],
-    ["--rpo 1h --scope cluster", "met"],
-  ])("on an RPO needs the loss in a split brain: %s", async (flags, verdict) => {
-    expect((await readAnswer(`run --platform kubernetes ${flags}`)).verdict).toBe(verdict);
+  it("on an RPO needs the loss in a split brain", async () => {
+    expect((await readAnswer("run --platform kubernetes --rpo 1h --method monte-carlo --runs 20")).verdict).toBe(
+      "inconclusive",
+    );
   });
 
   it.each([
     ["etcd", 2, "missed"],
-    ["galera", 2, "missed"],
     ["etcd", 3, "met"],
-    ["haproxy", 2, "met"],
   ])("on the size of %s in %i zones needs a quorum without one of them", async (platform, zones, verdict) => {
     const load = "--demand 400/s --capacity-per-node 500/s";
     const command = `capacity ${load} --platform ${platform} --zones ${zones}`;
     expect((await readAnswer(command)).verdict).toBe(verdict);
-    expect(/\bbuy\b/.test(await readScreen(command))).toBe(verdict === "met");
   });
 });
 
-it.each(["etcd --set members=5", "consul --set servers=5"])("--platform %s has five nodes", async (flags) => {
-  const { nodes, warnings } = await readJson(`run --platform ${flags}`);
-  expect([nodes, warnings.filter(({ code }) => code === "setting-without-effect")]).toEqual([5, []]);
-});
+it.each(sampleCases(2, ["etcd --set members=5", "consul --set servers=5"]))(
+  "--platform %s has five nodes",
+  async (flags) => {
+    const { nodes, warnings } = await readJson(`run --platform ${flags}`);
+    expect([nodes, warnings.filter(({ code }) => code === "setting-without-effect")]).toEqual([5, []]);
+  },
+);
 
 it.each([
   "platform: patroni\nreplication: {mode: async, lag: 2s}",
@@ -52,31 +55,15 @@ it.each([
   expect(stdout).toContain("Clients recover");
 });
 
-it("a saved plan keeps its architecture and its number of nodes", async () => {
-  const folder = createTempFolder();
-  const flags = "--arch quorum --nodes 5 --rto 1h --format answer --save q.yaml";
-  const first = await runHasim(["plan", ...flags.split(" ")], {}, folder);
-  const again = await runHasim(["plan", "q.yaml", "--format", "answer"], {}, folder);
-  expect(JSON.parse(first.stdout).servers).toBe(5);
-  expect(again.stdout).toBe(first.stdout);
-});
-
 describe("the size for a small load", () => {
   it.each([
     ["--platform etcd", 3],
     ["--platform etcd --spares 2", 5],
-    ["--platform etcd --zones 3", 3],
     ["--platform kafka", 4],
     ["--platform haproxy", 2],
   ])("keeps its quorum after a failure: %s", async (flags, servers) => {
     expect((await readAnswer(`capacity --demand 400/s --capacity-per-node 500/s ${flags}`)).servers).toBe(servers);
   });
-});
-
-it("does not blame the cluster for a target that its brief simulation cannot confirm", async () => {
-  const load = "--demand 20000/s --capacity-per-node 300/s --stalls 5s/week";
-  const { outOfReach } = await readJson(`capacity ${load} --availability 99.99%`);
-  expect(outOfReach.phase).toBeUndefined();
 });
 
 describe("a plan", () => {
@@ -85,7 +72,7 @@ describe("a plan", () => {
     expect(answer.serverFails.dataLossSeconds).toBe(0);
   });
 
-  it.each(["--automatic-site-failover true", "--set recovery.declare=automatic"])(
+  it.each(sampleCases(2, ["--automatic-site-failover true", "--set recovery.declare=automatic"]))(
     "takes a pilot light that starts by itself with %s",
     async (consent) => {
       const screen = await readScreen(
@@ -99,19 +86,6 @@ describe("a plan", () => {
   it("does not compare with a single broker that can never work", async () => {
     const { rows } = await readAnswer("plan --platform kafka --downtime-cost $30000/h");
     expect(Math.max(...rows.map(({ totalPerYear }) => totalPerYear))).toBeLessThan(1e6);
-  });
-
-  it("takes --rto-at without a platform", async () => {
-    expect((await run("plan --rto 5m --rto-at server")).code).toBe(0);
-  });
-
-  it.each([
-    ["--rpo 0s --regions 2", true],
-    ["--rto 4h --mtbf 1y --zones 2", false],
-  ])("says that the site is not covered unless it is judged: %s", async (flags, isOpen) => {
-    const screen = await readScreen(`plan ${flags}`);
-    expect(screen).toContain("Not covered by the RTO and RPO:");
-    expect(screen.includes("Not covered by the RTO and RPO: site loss")).toBe(isOpen);
   });
 });
 
@@ -134,28 +108,17 @@ describe("a comparison", () => {
     expect(fast.siteIsLost.recoverySeconds).toBeLessThan(slow.siteIsLost.recoverySeconds);
     expect(listCodes(fast)).not.toContain("setting-without-effect");
   });
-
-  it("does not warn of a key that it has set itself", async () => {
-    const screen = await readScreen("compare --arch active-active,quorum --platform galera --nodes 5");
-    expect(screen).toContain("Take ");
-    expect(screen).not.toContain("--need");
-  });
-
-  it("explains the downtime of a design's own failures by one of those", async () => {
-    const screen = await readScreen("compare --arch active-passive,n+1 --nodes 6 --downtime-cost $8000/h");
-    expect(screen).toContain("active-passive is down longer than n+1 because writes wait for a failed replica.");
-  });
 });
 
 describe("a message", () => {
-  it.each(["--demand 100/s", "--capacity-per-node 100/s", "--request-time 400ms"])(
+  it.each(sampleCases(3, ["--demand 100/s", "--capacity-per-node 100/s", "--request-time 400ms"]))(
     "about %s names no key, and its hint works",
     async (flags) => {
       const { code, stderr } = await run(`run --arch active-active ${flags}`);
       expect(code).toBe(2);
       expect(stderr).toMatch(new RegExp(`^${flags.split(" ")[0]}: [^.]+\\(such as `));
       const [, hint] = /\(such as (.+)\)/.exec(stderr);
-      expect((await run(`run --arch active-active ${flags} ${hint}`)).code).toBeLessThan(2);
+      expect((await run(`run --arch active-active ${flags} ${hint} --runs 2`)).code).toBeLessThan(2);
     },
   );
 

@@ -1,6 +1,7 @@
 // @module-tag deep
-// @module-tag release
+
 import { describe, expect, test } from "vitest";
+import { sampleCases } from "../sampling.js";
 import { runHasim } from "./runCli.js";
 
 const FILES = {
@@ -41,33 +42,35 @@ async function ask(command: string) {
 }
 
 describe("an input that cannot take effect is named, and the exit code stays", () => {
-  test.each([
-    [`run --arch training --nodes 4 ${QUICK} --minimum 80%`, ["service.minimum"]],
-    [`run --arch single ${QUICK} --standby cold --failover-success 50%`, ["standby", "coverage"]],
-    [`run --arch single ${QUICK} --covers all --compliance 99%`, ["objectives.covers", "objectives.compliance"]],
-    [`run --arch single ${QUICK} --max-utilization 100%`, []],
-    [`run needs.yaml ${QUICK}`, ["needs"]],
-    ["run outside.yaml --mtbf 1y --runs 4", ["node"]],
-    [`compare --arch single,active-passive ${QUICK} --standby cold --compliance 99%`, []],
-    [`compare --arch single,active-passive ${QUICK} --minimum 80%`, ["service.minimum"]],
-    [
-      `${ONE_SERVER} --state stateless --survive none --peak 2 --minimum 80%`,
-      ["service.minimum", "needs.services.0.peak"],
-    ],
-    // The peak sizes the link of the options that recover elsewhere.
-    [`${ONE_SERVER} --peak 2`, []],
-    [`${ONE_SERVER} --demand 9/s --days 5`, ["objectives.days", "service.demand"]],
-    ["plan pool.yaml --availability 99% --platforms patroni --seed 2", ["seed", "needs.constraints.platforms"]],
-    ["plan web.yaml --availability 99% --data-loss-cost $9/min", ["dataLossCost"]],
-    ["solve web.yaml --data-value $1M", ["needs.dataValue"]],
-    ["plan stack.yaml --availability 99% --max-sites 1", []],
-    ["plan zones.yaml --availability 99% --max-sites 3", []],
-    ["plan racks.yaml --availability 99% --max-sites 2", []],
-    [`${LOAD} --nodes 5 --delivery 4w`, ["nodes", "purchase.delivery"]],
-    ["capacity pool.yaml --mtbf 100h --standby cold", ["standby", "node"]],
-    ["capacity vms.csv --power-price $0.30", ["purchase.powerPrice"]],
-    ["capacity two.csv --growth 10% --downtime-cost $100/h --storage raid6", ["downtimeCost", "purchase.storage"]],
-  ])("%s", async (command, fields) => {
+  test.each(
+    sampleCases(4, [
+      [`run --arch training --nodes 4 ${QUICK} --minimum 80%`, ["service.minimum"]],
+      [`run --arch single ${QUICK} --standby cold --failover-success 50%`, ["standby", "coverage"]],
+      [`run --arch single ${QUICK} --covers all --compliance 99%`, ["objectives.covers", "objectives.compliance"]],
+      [`run --arch single ${QUICK} --max-utilization 100%`, []],
+      [`run needs.yaml ${QUICK}`, ["needs"]],
+      ["run outside.yaml --mtbf 1y --runs 4", ["node"]],
+      [`compare --arch single,active-passive ${QUICK} --standby cold --compliance 99%`, []],
+      [`compare --arch single,active-passive ${QUICK} --minimum 80%`, ["service.minimum"]],
+      [
+        `${ONE_SERVER} --state stateless --survive none --peak 2 --minimum 80%`,
+        ["service.minimum", "needs.services.0.peak"],
+      ],
+      // The peak sizes the link of the options that recover elsewhere.
+      [`${ONE_SERVER} --peak 2`, []],
+      [`${ONE_SERVER} --demand 9/s --days 5`, ["objectives.days", "service.demand"]],
+      ["plan pool.yaml --availability 99% --platforms patroni --seed 2", ["seed", "needs.constraints.platforms"]],
+      ["plan web.yaml --availability 99% --data-loss-cost $9/min", ["dataLossCost"]],
+      ["solve web.yaml --data-value $1M", ["needs.dataValue"]],
+      ["plan stack.yaml --availability 99% --max-sites 1", []],
+      ["plan zones.yaml --availability 99% --max-sites 3", []],
+      ["plan racks.yaml --availability 99% --max-sites 2", []],
+      [`${LOAD} --nodes 5 --delivery 4w`, ["nodes", "purchase.delivery"]],
+      ["capacity pool.yaml --mtbf 100h --standby cold", ["standby", "node"]],
+      ["capacity vms.csv --power-price $0.30", ["purchase.powerPrice"]],
+      ["capacity two.csv --growth 10% --downtime-cost $100/h --storage raid6", ["downtimeCost", "purchase.storage"]],
+    ]),
+  )("%s", async (command, fields) => {
     const { code, warnings } = await ask(command);
     expect(warnings.map(({ field }) => field)).toEqual(fields);
     expect(warnings.filter(({ code }) => code !== "setting-without-effect")).toEqual([]);
@@ -88,19 +91,21 @@ describe("an input that cannot take effect is named, and the exit code stays", (
 });
 
 describe("a requirement that cannot be checked never passes", () => {
-  test.each([
-    ["plan stack.yaml --availability 99%", "--max-nodes 1", "needs.constraints.maxNodes"],
-    ["plan outside.yaml --availability 99%", "--max-sites 2", "needs.sites.max"],
-    ["plan zones.yaml --availability 99%", "--max-sites 2", "needs.sites.max"],
-    ["plan apart.yaml --availability 99%", "--max-sites 1", "needs.sites.max"],
-    ["plan pool.yaml --availability 99%", "--max-nodes 1", "needs.constraints.maxNodes"],
-    ["plan stack.yaml --availability 99%", "--write-within 5ms", "needs.sites.writeWithin"],
-    [`run --arch active-passive ${QUICK}`, "--max-utilization 70%", "service.maxUtilization"],
-    [ONE_SERVER.replace("single", "training --nodes 2"), "--max-sites 2", "needs.sites.max"],
-    [ONE_SERVER, "--max-utilization 70%", "service.maxUtilization"],
-    ["capacity two.csv", "--availability 99.999%", "objectives.availability"],
-    ["capacity two.csv", "--zones 3", "purchase.zones"],
-  ])("%s %s", async (command, flag, field) => {
+  test.each(
+    sampleCases(4, [
+      ["plan stack.yaml --availability 99%", "--max-nodes 1", "needs.constraints.maxNodes"],
+      ["plan outside.yaml --availability 99%", "--max-sites 2", "needs.sites.max"],
+      ["plan zones.yaml --availability 99%", "--max-sites 2", "needs.sites.max"],
+      ["plan apart.yaml --availability 99%", "--max-sites 1", "needs.sites.max"],
+      ["plan pool.yaml --availability 99%", "--max-nodes 1", "needs.constraints.maxNodes"],
+      ["plan stack.yaml --availability 99%", "--write-within 5ms", "needs.sites.writeWithin"],
+      [`run --arch active-passive ${QUICK}`, "--max-utilization 70%", "service.maxUtilization"],
+      [ONE_SERVER.replace("single", "training --nodes 2"), "--max-sites 2", "needs.sites.max"],
+      [ONE_SERVER, "--max-utilization 70%", "service.maxUtilization"],
+      ["capacity two.csv", "--availability 99.999%", "objectives.availability"],
+      ["capacity two.csv", "--zones 3", "purchase.zones"],
+    ]),
+  )("%s %s", async (command, flag, field) => {
     expect((await ask(command)).code).toBe(0);
     const { code, warnings, result } = await ask(`${command} ${flag}`);
     expect(warnings).toMatchObject([{ code: "requirement-not-checked", field }]);

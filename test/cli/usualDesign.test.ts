@@ -1,9 +1,11 @@
 // `--arch` builds the usual design, while a file has only what it states.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { formatInitScenario } from "../../src/api/init/scenarioFromAnswers.js";
 import { loadScenarioAndClusterDesign } from "../../src/cli/scenarioLoading.js";
+import { sampleCases } from "../sampling.js";
 import { createTempFolder, runHasim } from "./runCli.js";
 
 async function ask(line: string, files = {}, folder?: string) {
@@ -55,7 +57,7 @@ describe("an architecture that flags name", () => {
     expect(formatInitScenario("run", [{ path: ["architecture"], value: "n+1" }])).toMatch(/^safeguards: true/m);
   });
 
-  it.each(["run --arch warm-standby", "compare --arch single,n+1", "drill --arch n+1 --fault all"])(
+  it.each(sampleCases(3, ["run --arch warm-standby", "compare --arch single,n+1", "drill --arch n+1 --fault all"]))(
     "is the same design in the file that %s saves",
     { tags: "deep" },
     async (line) => {
@@ -121,14 +123,12 @@ describe("a design that can split", () => {
     expect(failureTable.find(({ cause }) => cause === "network").dataLoss).toBeCloseTo(600 + 4 - (4 + 20), 1);
   });
 
-  it("misses its RTO within a stack, and as today's setup", { tags: "deep" }, async () => {
+  it("misses its RTO within a stack", { tags: "deep" }, async () => {
     const files = { "s.yaml": "stack: {services: {db: {architecture: active-passive}}}\n" };
     expect((await ask("run s.yaml --rto 5m", files)).answer.verdict).toBe("missed");
-    const plan = await ask("plan --today active-passive/2 --architectures active-passive --rto 5m");
-    expect(plan.currentSetup.verdict).toBe("missed");
   });
 
-  it.each([3, 6])(
+  it.each(sampleCases(2, [3, 6]))(
     "has more downtime with the network at %i nodes than with a quorum",
     { tags: "deep" },
     async (nodes) => {

@@ -28,7 +28,7 @@ const SCREENS: [command: string, counts: number[]][] = [
   [`plan ${FLEET} --rto 4h`, [89, 42, 3, 1200, 1_930_000]],
 ];
 
-it.each(sampleCases(4, SCREENS))("%s does the work that its screen needs", async (command, expected) => {
+it.each(sampleCases(SCREENS.length, SCREENS))("%s does the work that its screen needs", async (command, expected) => {
   const script = join(import.meta.dirname, "countWork.mjs");
   const counts = JSON.parse((await promisify(execFile)(process.execPath, [script, ...command.split(" ")])).stdout);
   for (const [i, name] of COUNTS.entries()) {

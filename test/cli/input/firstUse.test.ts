@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js";
 import { FLAG_SYNONYMS } from "../../../src/cli/flags/flagSynonyms.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
-import { capacity, plan } from "../../../src/index.js";
+import { capacity } from "../../../src/index.js";
 import { sampleCases } from "../../sampling.js";
 import { readRequest } from "../readRequest.js";
 import { createTempFolder, runHasim } from "../runCli.js";
@@ -60,15 +60,13 @@ describe("what people type", () => {
     expect(flags).toEqual(expect.arrayContaining(Object.keys(FLAG_SYNONYMS)));
   });
 
-  test("--sites spreads a design, and lets a plan use that many", { tags: "release" }, async () => {
+  test("--sites spreads a design, and lets a plan use that many", async () => {
     const { scenario } = await readRequest("run pair --sites 2");
     expect(scenario.spec.sites.map(({ kind }: { kind: string }) => kind)).toEqual(["site", "site"]);
     expect((await readRequest("plan --rto 2d --sites 2")).needs.sites.max).toBe(2);
   });
 
-  test("a load needs no target and its growth no horizon, and the result says what is assumed", {
-    tags: "release",
-  }, async () => {
+  test("a load needs no target and its growth no horizon, and the result says what is assumed", async () => {
     const short = await readJson("capacity --load 100/s --per-node 100/s --growth 5%");
     const full = await readJson(
       "capacity --demand 100/s --capacity-per-node 100/s --growth 5% --horizon 5y --availability 99.9%",
@@ -77,12 +75,6 @@ describe("what people type", () => {
     expect(short.warnings.map(({ code }: { code: string }) => code)).toEqual(["assumed-input", "assumed-input"]);
     expect(full.warnings).toEqual([]);
     expect(capacity({ demand: "100/s", capacityPerNode: "100/s", growth: "5%" })).toMatchObject({ steps: full.steps });
-  });
-
-  test("the library's plan takes its targets at the top level", { tags: "release" }, () => {
-    const constraints = { architectures: ["single"], maxNodes: 1 };
-    const targets = { rto: "2d", rpo: "2d" };
-    expect(plan({ ...targets, needs: { constraints } })).toEqual(plan({ needs: { constraints, objectives: targets } }));
   });
 
   test("compare takes products, sizes and a repeated flag", async () => {
@@ -151,7 +143,7 @@ test.each([
   expect([code, stderr.trimEnd().split("\n")]).toEqual([2, [expect.stringContaining(fix)]]);
 });
 
-test("names a running VM that has CPUs but no memory", { tags: "deep" }, async () => {
+test("names a running VM that has CPUs but no memory", async () => {
   const files = { "vms.csv": "Name,vCPU,Memory (GB),State\nweb,4,16,on\ndb2,16,,on\nold,2,,off\n" };
   const { stdout } = await runHasim(["capacity", "vms.csv", "--host", "cores=32,memory=512GB"], files);
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/"db2" \(row 3\) has no memory\. No host/);

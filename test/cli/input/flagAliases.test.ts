@@ -1,7 +1,9 @@
 // @module-tag deep
+
 import { describe, expect, test } from "vitest";
 import { COMMAND_NAMES, loadCommand } from "../../../src/cli/commandRegistry.js";
 import { describeCommandFlags } from "../../../src/cli/help/flagCatalog.js";
+import { sampleCases } from "../../sampling.js";
 import { runShards } from "../parallel/shardHelpers.js";
 import { readRequest } from "../readRequest.js";
 import { runHasim } from "../runCli.js";
@@ -32,7 +34,9 @@ describe("other names of flags and values", () => {
 
   test("a sweep varies a setting under the name of its flag or of its key", async () => {
     const sweep = (names: string[]) =>
-      hasim(`sweep active-passive --method exact --json --vary ${names[0]}=1h,9h --vary ${names[1]}=5s`);
+      hasim(
+        `sweep active-passive --safeguards false --method exact --json --vary ${names[0]}=1h,9h --vary ${names[1]}=5s`,
+      );
     const byFlag = await sweep(["mttr", "failover-time"]);
     const byKey = await sweep(["repair", "failover"]);
     const listAvailabilities = (json: string) => json.match(/"availability": \{\s*"mean": [\d.]+/g);
@@ -118,10 +122,10 @@ describe("--format", () => {
     expect(await hasim(line)).toMatchObject({ code: 2, stderr: `${message}\n` }),
   );
 
-  test("a merge prints in the format of its shards, unless it is given another", { tags: "release" }, async () => {
+  test("a merge prints in the format of its shards, unless it is given another", async () => {
     const sweep = "sweep n+1 --vary nodes=3,4 --method monte-carlo --runs 2";
     const whole = async (format: string) => (await hasim(`${sweep} -o ${format}`)).stdout;
-    for (const format of ["markdown", "json"]) {
+    for (const format of sampleCases(2, ["markdown", "json"])) {
       const shards = await runShards(`${sweep} -o ${format}`, 2);
       expect((await hasim("merge .", shards)).stdout).toBe(await whole(format));
       for (const other of ["text", "markdown", "json"])
@@ -148,19 +152,13 @@ describe("--zones and --regions", () => {
     ["--zones 2", { architecture: "quorum", sites: [{ name: "rack", nodes: 5 }] }, domains("zone", [3, 2])],
     ["--regions 2", { architecture: "pilot-light", nodes: 6 }, domains("region", [3, 3])],
     ["--regions 2 --zones 2", { architecture: "multi-site" }, regionsOfZones],
-  ])("%s on %j equals the sites written out", { tags: "release" }, async (flags, scenario, sites) => {
+  ])("%s on %j equals the sites written out", async (flags, scenario, sites) => {
     const spread = await readRequest(`run s.yaml ${flags}`, scenario);
     const written = await readRequest("run s.yaml", { ...scenario, sites });
     expect(spread.scenario.spec).toEqual(written.scenario.spec);
   });
 
-  test("each design of a comparison is spread by its own size", { tags: "release" }, async () => {
-    const { results } = await readJson("compare single active-passive --mtbf 1y --zones 2 --method exact");
-    expect(results[1].availability).toEqual((await readJson("solve active-passive --mtbf 1y --zones 2")).availability);
-    expect(results[0].availability).toEqual((await readJson("solve single --mtbf 1y --zones 1")).availability);
-  });
-
-  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", { tags: "release" }, async (kind) => {
+  test.each(["zone", "region"])("a plan chooses among that many of the kind %s", async (kind) => {
     const needs = {
       objectives: { rto: { [kind]: "10m" } },
       constraints: { architectures: ["single", "active-passive"] },

@@ -112,7 +112,7 @@ describe("a file that cannot be read", () => {
   ])("rejects %j", (file, message) => expect(errorText(() => readInputText(file))).toBe(message));
 });
 
-it("does not read the rest of an overlong pipe as a history of load", { tags: ["deep", "release"] }, () => {
+it("does not read the rest of an overlong pipe as a history of load", { tags: "deep" }, () => {
   const input = `time,load\n${"2025-01-01,5\n".repeat(5_200_000)}`;
   const args = ["bin/hasim.js", "capacity", "-", "--capacity-per-node", "5/s"];
   const { status, stderr } = spawnSync(process.execPath, args, { input, encoding: "utf8" });

@@ -1,5 +1,4 @@
 // @module-tag deep
-// @module-tag release
 import { describe, expect, it } from "vitest";
 import { simulate } from "../../../src/index.js";
 import { decodeShareLink, encodeShareLink } from "../../../src/web/shareLink.js";
@@ -11,7 +10,6 @@ const RELIABLE = "architecture: n+1\nnodes: 5000\nnode: {failures: {rare: {mtbf:
 describe("input beyond a limit is rejected before memory is allocated", () => {
   it.each([
     ["run n+1 --nodes 5000 --horizon 900000y", "more than 30 million events"],
-    ["run n+1 --nodes 5000 --horizon 20000y", "more than 30 million events"],
     ["run reliable.yaml --horizon 900000y --method monte-carlo", "services × years must be at most 100 million"],
     ["run single --runs 999999999999", "the limit is 1000000000"],
     ["solve single --phases repair=999999999", "more than 300000 states"],

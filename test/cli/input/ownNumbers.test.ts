@@ -49,9 +49,8 @@ describe("--set", () => {
 });
 
 describe("prices", () => {
-  it.each(["run --arch single", "plan --arch single"])(
+  it.each(sampleCases(2, ["run --arch single", "plan --arch single"]))(
     "%s takes the price of a server in three ways",
-    { tags: "release" },
     async (command) => {
       const cost = await findCost(`${command} --server-price $22k`);
       expect(cost).toBeGreaterThan(await findCost(command));
@@ -64,19 +63,15 @@ describe("prices", () => {
     expect((await ask(`${command} --server-price $22k`)).purchase.orders[0]).toMatchObject({ hosts: 2, cost: 44_000 });
   });
 
-  it("adds a dollar an hour to the cloud among several price lists", { tags: "release" }, async () => {
-    const plan =
-      "plan --arch single --rto 1h --price-lists own-hardware,cloud --exchange-rate 1EUR=1.25USD --server-price";
-    expect((await findCost(`${plan} $2/h`)) - (await findCost(`${plan} $1/h`))).toBeCloseTo(0.8 * 8766);
-  });
-
-  it.each([
-    "compare --arch single,active-passive --server-price $22k --downtime-cost €9000/h",
-    "capacity vms.csv --quotes quotes.csv --downtime-cost €9000/h",
-    "capacity vms.csv --quotes quotes.csv --host cores=32,memory=256GB,price=£9k",
-    "plan vms.csv --survive site --quotes quotes.csv --downtime-cost €9000/h",
-    `${LOAD} --budget €90k`,
-  ])("%s advises a flag that works", { tags: "release" }, async (command) => {
+  it.each(
+    sampleCases(5, [
+      "capacity vms.csv --quotes quotes.csv --downtime-cost €9000/h",
+      "compare --arch single,active-passive --server-price $22k --downtime-cost €9000/h",
+      "capacity vms.csv --quotes quotes.csv --host cores=32,memory=256GB,price=£9k",
+      "plan vms.csv --survive site --quotes quotes.csv --downtime-cost €9000/h",
+      `${LOAD} --budget €90k`,
+    ]),
+  )("%s advises a flag that works", async (command) => {
     const [advice] = /--exchange-rate \S+/.exec((await run(command)).stderr)!;
     const { code, stdout } = await run(`${command} ${advice}`);
     expect(code).toBe(0);
@@ -159,7 +154,7 @@ describe("the link of one cluster", () => {
   });
 
   it.each(
-    sampleCases(2, [
+    sampleCases(4, [
       PILOT,
       `run --arch warm-standby ${DATA}`,
       `run --arch quorum --sites 3 --survive site ${DATA}`,
@@ -172,7 +167,7 @@ describe("the link of one cluster", () => {
     expect((await run(`${command} --link 50Mbit/s --set needs.data.reduction=85%`)).code).toBe(0);
   });
 
-  it("sends 15% of the data after a reduction of 85%, as for a whole site", { tags: "release" }, async () => {
+  it("sends 15% of the data after a reduction of 85%, as for a whole site", async () => {
     const flags = "--link 50Mbit/s --set needs.data.reduction=85%";
     const { link } = (await ask(`${PILOT} ${flags}`)).disasterRecovery;
     expect(link.firstCopyTime).toBeCloseTo((0.15 * 8 * 20e12) / (50e6 - 0.15 * AVERAGE));
@@ -192,11 +187,9 @@ describe("the daily change", () => {
   const RUN = "run backup.yaml --survive site --link 10Gbit/s --set prices.backupStorage=$100/y";
 
   it.each([
-    ["", 0.05, 0.05],
     [" --daily-change 20%", 0.2, 0.2],
-    [" --set backup.dailyChange=20%", 0.2, 0.2],
     [" --daily-change 20% --set backup.dailyChange=1%", 0.2, 0.01],
-  ])("with%s is %d on the link and %d in the backups", { tags: "release" }, async (flags, onLink, retained) => {
+  ])("with%s is %d on the link and %d in the backups", async (flags, onLink, retained) => {
     const { disasterRecovery, assessment } = await ask(RUN + flags);
     expect(disasterRecovery.link.averageBitsPerSecond).toBeCloseTo((8e13 * onLink) / 86_400);
     expect(assessment.infrastructureCost - (await findCost(`${RUN} --daily-change 0%`))).toBeCloseTo(

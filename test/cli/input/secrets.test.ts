@@ -3,9 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { importFiles, ScenarioError, simulate } from "../../../src/index.js";
-import { createTempFolder, includeVariedDefaults, runHasim } from "../runCli.js";
-
-includeVariedDefaults();
+import { createTempFolder, runHasim } from "../runCli.js";
 
 const SECRET = "hunter2";
 

@@ -1,13 +1,16 @@
 // @module-tag deep
+
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
+import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const COMMAND = "sweep scenario.yaml --vary nodes=3..5 --vary mttr=4h,24h";
-/** Outages are frequent, so that the sweep points converge quickly. */
+/** The `hasim` that the scripts find adds these flags to a sweep. */
+const FEW_RUNS = "--method monte-carlo --runs 2";
 const SCENARIO = `architecture: n+1
 nodes: 3
 horizon: 1y
@@ -20,7 +23,8 @@ let folder = "";
 let expected = {};
 
 beforeAll(async () => {
-  symlinkSync(resolve("bin/hasim.js"), join(bin, "hasim"));
+  const hasim = `exec "${process.execPath}" "${resolve("bin/hasim.js")}" "$@"`;
+  writeFileSync(join(bin, "hasim"), `#!/bin/sh\n[ "$1" = sweep ] && ${hasim} ${FEW_RUNS}\n${hasim}\n`, { mode: 0o755 });
   // Fake schedulers that record their arguments and print the number of the call.
   for (const name of ["sbatch", "aws"])
     writeFileSync(
@@ -29,7 +33,11 @@ beforeAll(async () => {
       { mode: 0o755 },
     );
   const home = createTempFolder();
-  const { stdout } = await runHasim(`${COMMAND} --csv a.csv`.split(" "), { "scenario.yaml": SCENARIO }, home);
+  const { stdout } = await runHasim(
+    `${COMMAND} ${FEW_RUNS} --csv a.csv`.split(" "),
+    { "scenario.yaml": SCENARIO },
+    home,
+  );
   expected = { text: stdout, csv: read(home, "a.csv") };
 });
 
@@ -62,41 +70,47 @@ function runMerge(command: string[]) {
   return { text, csv: read(folder, csv!) };
 }
 
-test("Slurm", { tags: "release" }, () => {
-  const [array, merge] = recordCalls("slurm.sh");
-  const [from, to] = array!["--array"]!.split("-").map(Number);
-  for (let i = from!; i <= to!; i++) run(inShell(array!["--wrap"]!), { SLURM_ARRAY_TASK_ID: i });
-  expect(merge!["--dependency"]).toBe("afterany:1");
-  expect(runMerge(inShell(merge!["--wrap"]!))).toEqual(expected);
-});
+const SCHEDULERS = {
+  Slurm() {
+    const [array, merge] = recordCalls("slurm.sh");
+    const [from, to] = array!["--array"]!.split("-").map(Number);
+    for (let i = from!; i <= to!; i++) run(inShell(array!["--wrap"]!), { SLURM_ARRAY_TASK_ID: i });
+    expect(merge!["--dependency"]).toBe("afterany:1");
+    expect(runMerge(inShell(merge!["--wrap"]!))).toEqual(expected);
+  },
 
-test("Kubernetes", { tags: "release" }, () => {
-  const [, array, merge] = parseAllDocuments(read("deploy/kubernetes.yaml")).map((document) => document.toJS().spec);
-  const [shard, merger] = [array, merge].map(({ template }) => template.spec.containers[0]);
-  for (let i = 0; i < array.completions; i++) run([...shard.command, ...shard.args], { JOB_COMPLETION_INDEX: i });
-  expect(runMerge([...merger.command, ...merger.args])).toEqual(expected);
-});
+  Kubernetes() {
+    const [, array, merge] = parseAllDocuments(read("deploy/kubernetes.yaml")).map((document) => document.toJS().spec);
+    const [shard, merger] = [array, merge].map(({ template }) => template.spec.containers[0]);
+    for (let i = 0; i < array.completions; i++) run([...shard.command, ...shard.args], { JOB_COMPLETION_INDEX: i });
+    expect(runMerge([...merger.command, ...merger.args])).toEqual(expected);
+  },
 
-test("AWS Batch", () => {
-  const [definition, array, merge] = recordCalls("aws-batch.sh", { IMAGE: "image", QUEUE: "queue", EFS: "fs-1" });
-  const [shard, merger] = [array, merge].map((call) => JSON.parse(call!["--container-overrides"]!).command);
-  const size = Number(array!["--array-properties"]!.replace("size=", ""));
-  for (let i = 0; i < size; i++) run(shard, { AWS_BATCH_JOB_ARRAY_INDEX: i });
-  expect(JSON.parse(definition!["--container-properties"]!).image).toBe("image");
-  expect(merge!["--depends-on"]).toBe("jobId=2");
-  expect(runMerge(merger)).toEqual(expected);
-});
+  "AWS Batch"() {
+    const [definition, array, merge] = recordCalls("aws-batch.sh", { IMAGE: "image", QUEUE: "queue", EFS: "fs-1" });
+    const [shard, merger] = [array, merge].map((call) => JSON.parse(call!["--container-overrides"]!).command);
+    const size = Number(array!["--array-properties"]!.replace("size=", ""));
+    for (let i = 0; i < size; i++) run(shard, { AWS_BATCH_JOB_ARRAY_INDEX: i });
+    expect(JSON.parse(definition!["--container-properties"]!).image).toBe("image");
+    expect(merge!["--depends-on"]).toBe("jobId=2");
+    expect(runMerge(merger)).toEqual(expected);
+  },
 
-test("GitHub Actions", { tags: "release" }, () => {
-  const { shards, merge } = parse(read("deploy/github-actions.yml")).jobs;
-  const hasimLine = (steps: { run?: string }[]) => steps.find((step) => step.run?.startsWith("hasim"))!.run!;
-  const matrix: number[] = shards.strategy.matrix.shard;
-  for (const shard of matrix) {
-    const values: Record<string, number> = { "matrix.shard": shard, "strategy.job-total": matrix.length };
-    const filled = (text: string) => text.replace(/\$\{\{ (\S+) \}\}/g, (_, name) => String(values[name]));
-    run(inShell(filled(hasimLine(shards.steps))));
-    const uploaded = filled(shards.steps.at(-1).with.path);
-    renameSync(join(folder, uploaded), join(folder, "parts", uploaded));
-  }
-  expect(runMerge(inShell(hasimLine(merge.steps)))).toEqual(expected);
-});
+  "GitHub Actions"() {
+    const { shards, merge } = parse(read("deploy/github-actions.yml")).jobs;
+    const hasimLine = (steps: { run?: string }[]) => steps.find((step) => step.run?.startsWith("hasim"))!.run!;
+    const matrix: number[] = shards.strategy.matrix.shard;
+    for (const shard of matrix) {
+      const values: Record<string, number> = { "matrix.shard": shard, "strategy.job-total": matrix.length };
+      const filled = (text: string) => text.replace(/\$\{\{ (\S+) \}\}/g, (_, name) => String(values[name]));
+      run(inShell(filled(hasimLine(shards.steps))));
+      const uploaded = filled(shards.steps.at(-1).with.path);
+      renameSync(join(folder, uploaded), join(folder, "parts", uploaded));
+    }
+    expect(runMerge(inShell(hasimLine(merge.steps)))).toEqual(expected);
+  },
+};
+
+test.each(sampleCases(4, Object.entries(SCHEDULERS)))("the shards of %s merge into the whole sweep", (_, check) =>
+  check(),
+);

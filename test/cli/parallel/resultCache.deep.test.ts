@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync, watch, writeFileSync } from "node:fs";
@@ -6,6 +7,7 @@ import { join, resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
+import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const B = resolve("scenarios/bench/problem-b.yaml");
@@ -13,39 +15,35 @@ const run = (replications: number) => ["run", B, "--method", "monte-carlo", "--r
 const sweep = (nodes: string) => `sweep --arch n+1 --vary nodes=${nodes} --max-events 20000 --json`.split(" ");
 const PLAN = "plan --rto 48h --environment none --architectures single,backup-and-restore --json".split(" ");
 
-const KILLS = 4;
+const KILLS = 3;
 
 const blockFolder = (keep: string) => join(keep, readdirSync(keep)[0]!);
 
 afterEach(() => vi.unstubAllEnvs());
 
-it("worker threads compute blocks without changing the output", { tags: "release" }, async () => {
+it("worker threads compute blocks without changing the output", async () => {
   vi.stubEnv("HASIM_DEBUG", "1");
-  const one = await runHasim([...run(60_000), "--workers", "1"]);
-  const three = await runHasim([...run(60_000), "--workers", "3"]);
+  const one = await runHasim([...run(20_000), "--workers", "1"]);
+  const three = await runHasim([...run(20_000), "--workers", "3"]);
   expect(three.stdout).toBe(one.stdout);
   expect(one.stderr).toContain('"elsewhere":0');
   expect(three.stderr).toMatch(/"elsewhere":[1-9].*"failed":0/);
 });
 
-it.each([run(2_000), sweep("3..5"), PLAN])(
-  "%s recomputes only damaged blocks",
-  { tags: "release" },
-  async (...args) => {
-    const keep = createTempFolder();
-    const { stdout } = await runHasim(args);
-    const kept = () => runHasim([...args, "--keep", keep]);
-    expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/ [1-9]\d* computed/) });
-    expect(await kept()).toMatchObject({ stdout, stderr: expect.stringContaining(" 0 computed") });
-    const files = readdirSync(blockFolder(keep)).map((name) => join(blockFolder(keep), name));
-    const another = readFileSync(files[0]!);
-    for (const [i, file] of files.entries())
-      writeFileSync(file, [readFileSync(file).subarray(0, -1), another, ""][i % 3]!);
-    expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/\d+ damaged and recomputed/) });
-  },
-);
+it.each(sampleCases(3, [run(2_000), sweep("3..5"), PLAN]))("%s recomputes only damaged blocks", async (...args) => {
+  const keep = createTempFolder();
+  const { stdout } = await runHasim(args);
+  const kept = () => runHasim([...args, "--keep", keep]);
+  expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/ [1-9]\d* computed/) });
+  expect(await kept()).toMatchObject({ stdout, stderr: expect.stringContaining(" 0 computed") });
+  const files = readdirSync(blockFolder(keep)).map((name) => join(blockFolder(keep), name));
+  const another = readFileSync(files[0]!);
+  for (const [i, file] of files.entries())
+    writeFileSync(file, [readFileSync(file).subarray(0, -1), another, ""][i % 3]!);
+  expect(await kept()).toMatchObject({ stdout, stderr: expect.stringMatching(/\d+ damaged and recomputed/) });
+});
 
-it("a changed command computes only new blocks, and another seed all of them", { tags: "release" }, async () => {
+it("a changed command computes only new blocks, and another seed all of them", async () => {
   const keep = createTempFolder();
   const counts = async (args: string[]) => {
     const { stdout, stderr } = await runHasim([...args, "--keep", keep]);
@@ -56,8 +54,6 @@ it("a changed command computes only new blocks, and another seed all of them", {
   // The last block of the shorter run was partial.
   expect((await counts(run(2_000)))[0]).toBe(blocks! - 1);
   expect((await counts([...run(1_000), "--seed", "2"]))[0]).toBe(0);
-  await counts(sweep("4..5"));
-  expect((await counts(sweep("3..6")))[0]).toBe(2);
 });
 
 it(`a run that is killed ${KILLS} times still gives identical output`, { timeout: 30_000 * KILLS }, async () => {

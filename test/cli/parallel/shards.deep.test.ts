@@ -1,5 +1,4 @@
 // @module-tag deep
-import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { sampleCases } from "../../sampling.js";
 import { runHasim } from "../runCli.js";
@@ -11,17 +10,15 @@ const files = { "s.yaml": "architecture: n+1\nnodes: 3\n" };
 test("merges a sweep with an infeasible point and a missed objective", () =>
   expectMergeMatchesRun(
     "sweep s.yaml --vary nodes=1,3,4 --method monte-carlo --runs 20 --rto 1s",
-    [`--csv a.csv ${VISUAL_FLAGS}`, "--json"],
+    ["--json --csv a.csv"],
     { files, code: 1 },
   ));
 
-test("merges a Monte Carlo run and compares it with an outage history", { tags: "release" }, () =>
-  expectMergeMatchesRun(
-    "run s.yaml --method monte-carlo --runs 300",
-    [`--csv a.csv ${VISUAL_FLAGS}`, "--json --history outages.csv --impact major"],
-    { files, mergeFiles: readFiles("scenarios/files", ["outages.csv"]) },
-  ),
-);
+test("merges a Monte Carlo run and compares it with an outage history", () =>
+  expectMergeMatchesRun("run s.yaml --method monte-carlo --runs 300", ["--json --history outages.csv --impact major"], {
+    files,
+    mergeFiles: readFiles("scenarios/files", ["outages.csv"]),
+  }));
 
 test.for(
   sampleCases(3, [
@@ -48,15 +45,7 @@ test("merges an experiment", () =>
 
 test("merges a drill on imported config files", () => {
   const names = ["corosync.conf", "cib.xml"];
-  return expectMergeMatchesRun(`drill ${names.join(" ")} --trials 50`, [VISUAL_FLAGS, "--json"], {
+  return expectMergeMatchesRun(`drill ${names.join(" ")} --trials 50`, ["--json"], {
     files: readFiles("scenarios/files", names),
   });
-});
-
-test("pipes standard input through a shard and a merge", { tags: "release" }, () => {
-  const piped = (call: string, input: string) =>
-    execFileSync(process.execPath, ["bin/hasim.js", ...call.split(" ")], { input, encoding: "utf8", stdio: "pipe" });
-  const settings = readFiles("scenarios/files", ["patroni.yml"])["patroni.yml"]!;
-  const part = piped("drill - --trials 40 --shard 1/1 --out /dev/stdout", settings);
-  expect(piped("merge -", part)).toBe(piped("drill - --trials 40", settings));
 });

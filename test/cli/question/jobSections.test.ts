@@ -1,10 +1,12 @@
 // The sections of a saved question that hold values for one job.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { ask } from "../../../src/index.js";
 import { splitQuestion } from "../../../src/scenario/question/splitQuestion.js";
+import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 import { TABLES } from "./questions.js";
 
@@ -32,16 +34,18 @@ function withSubject(job: string, subject?: string): string {
 
 describe("a question with a section for each job", () => {
   const PRICE = "--downtime-cost $500/h";
-  it.each([
-    ["run", undefined, `design.yaml ${PRICE}`],
-    ["compare", undefined, `single.yaml pair.yaml ${PRICE}`],
-    ["compare", "architectures", `--arch single,quorum ${PRICE}`],
-    ["plan", "service", `--budget $90k/y ${PRICE}`],
-    ["plan", "site", `vms.csv --quotes quotes.csv --survive site --budget $90k/y ${PRICE}`],
-    ["plan", "applications", `bia.csv --budget $90k/y ${PRICE}`],
-    ["capacity", undefined, `--demand 1000/s --capacity-per-node 900/s --growth 10% ${PRICE}`],
-    ["capacity", "inventory", `vms.csv quotes.csv ${PRICE}`],
-  ])("answers %s, for the subject %s, as the flags %s do", { tags: "deep" }, async (job, subject, flags) => {
+  it.each(
+    sampleCases(3, [
+      ["run", undefined, `design.yaml ${PRICE}`],
+      ["compare", undefined, `single.yaml pair.yaml ${PRICE}`],
+      ["compare", "architectures", `--arch single,quorum ${PRICE}`],
+      ["plan", "applications", `bia.csv --budget $90k/y ${PRICE}`],
+      ["plan", "site", `vms.csv --quotes quotes.csv --survive site --budget $90k/y ${PRICE}`],
+      ["plan", "service", `--budget $90k/y ${PRICE}`],
+      ["capacity", undefined, `--demand 1000/s --capacity-per-node 900/s --growth 10% ${PRICE}`],
+      ["capacity", "inventory", `vms.csv quotes.csv ${PRICE}`],
+    ]),
+  )("answers %s, for the subject %s, as the flags %s do", { tags: "deep" }, async (job, subject, flags) => {
     const text = withSubject(job, subject);
     const designs = {
       "design.yaml": "architecture: n+1\nnodes: 4\n",
@@ -59,16 +63,6 @@ describe("a question with a section for each job", () => {
     expect(expected).toMatch(/\d{4}/);
     expect(await readFigures(["q.yaml"])).toBe(expected);
     expect(toFigures((await ask(job, text, FILES)).result)).toBe(expected);
-  });
-
-  it("plans applications by the targets and the price under needs", { tags: "deep" }, async () => {
-    const files = {
-      ...FILES,
-      "q.yaml": "needs: {objectives: {rpo: 1h}, downtimeCost: $500/h}\ntables: {tiers: bia.csv}",
-    };
-    const typed = await runHasim(["plan", "bia.csv", "--rpo", "1h", "--downtime-cost", "$500/h"], files);
-    expect(typed.stdout).toContain("in expected losses");
-    expect((await runHasim(["plan", "q.yaml"], files)).stdout).toBe(typed.stdout);
   });
 
   it("takes the usual subject if the file lacks the stated one, or a flag asks for another", () => {

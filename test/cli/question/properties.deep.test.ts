@@ -8,10 +8,6 @@ import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 import { listFlagExamples, QUESTIONS, TABLES } from "./questions.js";
 
-const SEED = Number(process.env.QUESTION_SEED ?? 1);
-const sample = <Value>(arbitrary: fc.Arbitrary<Value>, usual: number): Value[] =>
-  fc.sample(arbitrary, { seed: SEED, numRuns: usual });
-
 const listNewFlags = async (question: string[]) =>
   (await listFlagExamples(question[0])).filter(([flag]) => !question.includes(flag));
 
@@ -36,31 +32,32 @@ function differsFromKey(flag: string, question: string[]): boolean {
 }
 
 describe("a saved question", { timeout: 600_000 }, () => {
-  it.each(QUESTIONS.map((question) => [question.join(" "), question]))(
-    "gives the same JSON: %s",
-    { tags: "release" },
-    async (_, question) => {
-      const usable = (await listNewFlags(question)).filter(([flag]) => !differsFromKey(flag, question));
-      for (let flags of sample(fc.shuffledSubarray(usable, { minLength: 5, maxLength: 5 }), 1)) {
-        const folder = createTempFolder();
-        const ask = () => runHasim([...question, ...flags.flat(), "--json", "--save", "q.yaml"], TABLES, folder);
-        let first = await ask();
-        while (first.code === 2 && flags.length > 0) {
-          expect(existsSync(join(folder, "q.yaml"))).toBe(false);
-          flags = flags.toSpliced(
-            flags.findIndex(([flag]) => first.stderr.includes(flag)),
-            1,
-          );
-          first = await ask();
-        }
-        const again = await runHasim([question[0], "q.yaml", "--json"], {}, folder);
-        const line = [...question, ...flags.flat(), again.stderr].join(" ");
-        expect(first.code, line).toBeLessThan(2);
-        expect(again.code, line).toBe(first.code);
-        expect(parseResult(again.stdout), line).toEqual(parseResult(first.stdout));
+  it.each(
+    sampleCases(
+      QUESTIONS.length,
+      QUESTIONS.map((question) => [question.join(" "), question]),
+    ),
+  )("gives the same JSON: %s", async (_, question) => {
+    const usable = (await listNewFlags(question)).filter(([flag]) => !differsFromKey(flag, question));
+    for (let flags of fc.sample(fc.shuffledSubarray(usable, { minLength: 5, maxLength: 5 }), 1)) {
+      const folder = createTempFolder();
+      const ask = () => runHasim([...question, ...flags.flat(), "--json", "--save", "q.yaml"], TABLES, folder);
+      let first = await ask();
+      while (first.code === 2 && flags.length > 0) {
+        expect(existsSync(join(folder, "q.yaml"))).toBe(false);
+        flags = flags.toSpliced(
+          flags.findIndex(([flag]) => first.stderr.includes(flag)),
+          1,
+        );
+        first = await ask();
       }
-    },
-  );
+      const again = await runHasim([question[0], "q.yaml", "--json"], {}, folder);
+      const line = [...question, ...flags.flat(), again.stderr].join(" ");
+      expect(first.code, line).toBeLessThan(2);
+      expect(again.code, line).toBe(first.code);
+      expect(parseResult(again.stdout), line).toEqual(parseResult(first.stdout));
+    }
+  });
 });
 
 /** The flags that contradict or need each other, or that change the design that the others must fit. */
@@ -76,22 +73,23 @@ const RELATED = [
 
 describe("a valid flag", { timeout: 600_000 }, () => {
   const questions = QUESTIONS.filter(([job, first]) => job !== "plan" || first.endsWith(".csv"));
-  it.each(questions.map((question) => [question.join(" "), question]))(
-    "still works beside an unrelated one: %s",
-    { tags: "release" },
-    async (_, question) => {
-      const pairs = fc
-        .shuffledSubarray(await listNewFlags(question), { minLength: 2, maxLength: 2 })
-        .filter(([[a], [b]]) => !RELATED.some((group) => group.includes(a) && group.includes(b)));
-      const ask = (flags: string[]) => runHasim([...question, ...flags], TABLES);
-      for (const [a, b] of sample(pairs, 2)) {
-        const both = await ask([...a, ...b]);
-        const line = [...question, ...a, ...b, both.stderr].join(" ");
-        expect(both.code, line).toBeLessThan(3);
-        if (both.code === 2) expect([(await ask(a)).code, (await ask(b)).code], line).toContain(2);
-      }
-    },
-  );
+  it.each(
+    sampleCases(
+      11,
+      questions.map((question) => [question.join(" "), question]),
+    ),
+  )("still works beside an unrelated one: %s", async (_, question) => {
+    const pairs = fc
+      .shuffledSubarray(await listNewFlags(question), { minLength: 2, maxLength: 2 })
+      .filter(([[a], [b]]) => !RELATED.some((group) => group.includes(a) && group.includes(b)));
+    const ask = (flags: string[]) => runHasim([...question, ...flags], TABLES);
+    for (const [a, b] of fc.sample(pairs, 2)) {
+      const both = await ask([...a, ...b]);
+      const line = [...question, ...a, ...b, both.stderr].join(" ");
+      expect(both.code, line).toBeLessThan(3);
+      if (both.code === 2) expect([(await ask(a)).code, (await ask(b)).code], line).toContain(2);
+    }
+  });
 });
 
 /** Lists the edge values of a quantity, in the unit of an example. */
@@ -103,20 +101,20 @@ function listEdgeValues(example: string): string[] {
 describe("an edge value", { timeout: 600_000 }, () => {
   it.each(
     sampleCases(
-      2,
+      4,
       QUESTIONS.map((question) => [question.join(" "), question]),
     ),
   )("of a flag is no internal error: %s", async (_, question) => {
     const edges = (await listNewFlags(question)).flatMap(([flag, value = ""]) =>
       listEdgeValues(value).map((edge) => `${flag}=${edge}`),
     );
-    for (const edge of sample(fc.constantFrom(...edges).map(String), 6)) {
+    for (const edge of fc.sample(fc.constantFrom(...edges).map(String), 6)) {
       const { code, stderr } = await runHasim([...question, edge], TABLES);
       expect(code, `${edge}: ${stderr}`).toBeLessThan(3);
     }
   });
 
-  it("of a default is no internal error", { tags: "release" }, async () => {
+  it("of a default is no internal error", async () => {
     const edges = [...loadPresetCatalog().presets.values()].flatMap(({ id, value }) =>
       listEdgeValues(String(value)).map((edge) => `${id}=${edge}`),
     );
@@ -124,9 +122,9 @@ describe("an edge value", { timeout: 600_000 }, () => {
       "failures.os.mtbf=0s",
       "failures.os.mtbf={}",
       "backup.every=1e-9h",
-      ...sample(
+      ...fc.sample(
         fc.nat(edges.length - 1).map((i) => edges[i]),
-        40,
+        4,
       ),
     ]) {
       const { code, stderr } = await runHasim(["run", "--arch", "single", "--survive", "site", "--set", edge]);

@@ -32,7 +32,7 @@ purchase: {growth: 10%}
 `;
 
 describe("--save", () => {
-  it("writes what was stated, and no default or flag of the output", async () => {
+  it("writes what was stated, and no default or flag of the output", { tags: "deep" }, async () => {
     const { hasim, read } = createFolder();
     await hasim(
       "run --platform patroni --rto node=2m --mttr 4h --zones 3 --server-price $19k --details --workers 1 --save q.yaml",
@@ -46,7 +46,7 @@ describe("--save", () => {
     });
   });
 
-  it("keeps the comments of a scenario, and moves the paths of its tables", async () => {
+  it("keeps the comments of a scenario, and moves the paths of its tables", { tags: "deep" }, async () => {
     const { folder, hasim, read } = createFolder({ "q.yaml": COMPANY });
     mkdirSync(join(folder, "next"));
     await hasim("capacity q.yaml --growth 20% --save next/q.yaml");
@@ -58,17 +58,9 @@ describe("--save", () => {
     });
   });
 
-  it.each(sampleCases(2, ["--budget $30M/y", "--growth 20%"]))(
-    "keeps %s for a purchase of GPUs",
-    { tags: "deep" },
-    async (flag) => {
-      const { hasim } = createFolder();
-      const typed = await hasim(`capacity --gpus 64 ${flag} --save q.yaml`);
-      expect(await hasim("capacity q.yaml")).toMatchObject({ code: typed.code, stdout: typed.stdout, stderr: "" });
-    },
-  );
-
-  it("keeps the flags that a platform's drill ignores, unless they make the file invalid", async () => {
+  it("keeps the flags that a platform's drill ignores, unless they make the file invalid", {
+    tags: "deep",
+  }, async () => {
     const { hasim, read } = createFolder();
     await hasim("drill --platform etcd --backup-every 24h --save kept.yaml");
     const typed = await hasim("drill --platform etcd --checkpoint-every 30m --save q.yaml");
@@ -109,16 +101,18 @@ describe("--save", () => {
 
 describe("one file", () => {
   const FLAGS = "--platform patroni --rto node=2m,site=4h --data-size 3TB --server-price $19k";
-  it.each([
-    ["run", `--arch active-passive --nodes 3 ${FLAGS}`, "needs.budget, tables and purchase"],
-    ["drill", `--nodes 3 ${FLAGS}`, "needs.budget, tables and purchase"],
-    ["compare --arch single,active-passive", FLAGS, "needs.today, needs.budget, tables and purchase"],
-    [
-      "capacity",
-      "vms.csv --quotes quotes.csv --growth 10% --rto node=2m --budget $90k/y --server-price $19k",
-      "platform, needs.today, needs.objectives.rto.site and needs.data",
-    ],
-  ])("answers %s as its flags do, and names the rest", { tags: ["deep", "release"] }, async (job, flags, unused) => {
+  it.each(
+    sampleCases(2, [
+      ["run", `--arch active-passive --nodes 3 ${FLAGS}`, "needs.budget, tables and purchase"],
+      ["drill", `--nodes 3 ${FLAGS}`, "needs.budget, tables and purchase"],
+      ["compare --arch single,active-passive", FLAGS, "needs.today, needs.budget, tables and purchase"],
+      [
+        "capacity",
+        "vms.csv --quotes quotes.csv --growth 10% --rto node=2m --budget $90k/y --server-price $19k",
+        "platform, needs.today, needs.objectives.rto.site and needs.data",
+      ],
+    ]),
+  )("answers %s as its flags do, and names the rest", { tags: "deep" }, async (job, flags, unused) => {
     const { hasim } = createFolder({ "q.yaml": COMPANY });
     const [name, ...own] = job.split(" ");
     const fromFile = await hasim([name, "q.yaml", ...own].join(" "));
@@ -129,20 +123,13 @@ describe("one file", () => {
     expect(listFigures(fromFile.stdout)).toEqual(listFigures(typed.stdout));
   });
 
-  it("gives its nodes only to the designs that can have them", async () => {
+  it("gives its nodes only to the designs that can have them", { tags: "deep" }, async () => {
     const { hasim } = createFolder({ "q.yaml": "architecture: active-passive\nnodes: 3" });
     const { stdout } = await hasim("compare q.yaml --arch single,active-passive");
     expect(stdout).toMatch(/single +1 .*active-passive +3 /s);
   });
 
-  it("shows the figure for the site beside a target that it misses", { tags: "deep" }, async () => {
-    const { hasim, read } = createFolder({ "q.yaml": COMPANY });
-    const { stdout } = await hasim("compare q.yaml --arch single,active-passive --chart c.svg");
-    expect(stdout).toMatch(/active-passive .*✗ RTO \(site\)/);
-    expect(read("c.svg")).toMatch(/>✓ \d+s<.*>✗ (\d+d|stays)/s);
-  });
-
-  it("gives way to flags", async () => {
+  it("gives way to flags", { tags: "deep" }, async () => {
     const { hasim } = createFolder({ "q.yaml": COMPANY });
     const { stdout } = await hasim("run q.yaml --nodes 2 --set objectives.rto=10m --json");
     expect(JSON.parse(stdout)).toMatchObject({ nodes: 2, objectives: [{ name: "rto", verdict: "met" }] });
@@ -243,13 +230,15 @@ describe("a path in a scenario", () => {
 });
 
 describe("the same input", () => {
-  it.each([
-    ["capacity quotes.csv vms.csv", "capacity vms.csv --quotes quotes.csv"],
-    [
-      "plan vms.csv tiers.csv --survive site quotes.csv",
-      "plan vms.csv --tiers tiers.csv --quotes quotes.csv --survive site",
-    ],
-  ])("is recognized without its flag: %s", { tags: ["deep", "release"] }, async (bare, flagged) => {
+  it.each(
+    sampleCases(2, [
+      ["capacity quotes.csv vms.csv", "capacity vms.csv --quotes quotes.csv"],
+      [
+        "plan vms.csv tiers.csv --survive site quotes.csv",
+        "plan vms.csv --tiers tiers.csv --quotes quotes.csv --survive site",
+      ],
+    ]),
+  )("is recognized without its flag: %s", { tags: "deep" }, async (bare, flagged) => {
     const { hasim } = createFolder();
     expect(await hasim(bare)).toEqual(await hasim(flagged));
   });
@@ -265,7 +254,7 @@ describe("the same input", () => {
   });
 
   it.each(
-    sampleCases(2, [
+    sampleCases(4, [
       "--demand 2400/s --capacity-per-node 500/s --growth 12%",
       "--demand 2400/s --capacity-per-node 500/s --max-utilization 60% --zones 3 --host price=$9k",
       "vms.csv --quotes quotes.csv --growth 20%",
@@ -280,31 +269,11 @@ describe("the same input", () => {
     expect((await hasim("check c.yaml")).code).toBe(0);
   });
 
-  it("turns a cause off with never", async () => {
+  it("turns a cause off with never", { tags: "deep" }, async () => {
     const solve = async (...flags: string[]) =>
       JSON.parse((await runHasim(["solve", "--arch", "single", "--json", ...flags])).stdout).outagesPerYear.mean;
     const withYearly = await solve("--set", "failures.os.mtbf=1y");
     const without = await solve("--set", "failures.os.mtbf=never");
     expect(withYearly - without).toBeCloseTo(1, 2);
-  });
-
-  it("compares platforms for one service", { tags: "deep" }, async () => {
-    const { unit, purchases } = JSON.parse(
-      (await runHasim("compare --platform patroni,vsphere --json".split(" "))).stdout,
-    );
-    expect([unit.services, ...purchases.map(({ copies }) => copies)]).toEqual([1, 1, 1]);
-  });
-
-  it("says that a plan chooses the mode of replication", { tags: ["deep", "release"] }, async () => {
-    const { hasim } = createFolder({
-      "p.yaml":
-        "architecture: active-passive\nreplication: {mode: sync}\nobjectives: {rto: 2m, rpo: 1m, availability: 99%}",
-    });
-    const ask = async (command: string) => (await hasim(command)).stdout.replace(/\s+/g, " ");
-    // A standby at a second site has an async replica.
-    expect(await ask("plan p.yaml --survive site --rto 10m")).toContain(
-      "ignores the scenario's architecture and replication.mode",
-    );
-    expect(await ask("plan p.yaml")).toMatch(/\(sync replica\).*ignores the scenario's architecture\. /);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { capacity } from "../../../src/index.js";
 import { splitQuestion } from "../../../src/scenario/question/splitQuestion.js";
+import { sampleCases } from "../../sampling.js";
 import { runHasim } from "../runCli.js";
 import { TABLES } from "./questions.js";
 
@@ -28,36 +29,42 @@ describe("the targets that capacity leaves to a plan", () => {
     expect(unjudgedTargets.map(({ field }) => field)).toEqual(fields);
   });
 
-  it.each([
-    ["a load", "q.yaml", `needs: {${FOR_SITE}, ${LOAD}}`, SITE_FIELDS],
-    [
-      "a history of load",
-      "q.yaml load.csv --capacity-per-node 500/s --state stateless",
-      `needs: {${FOR_SITE}}`,
-      SITE_FIELDS,
-    ],
-    ["an inventory", "q.yaml", `needs: {${FOR_SITE}}\ntables: {inventory: vms.csv, quotes: quotes.csv}`, SITE_FIELDS],
-    ["an inventory beside its tiers", "vms.csv quotes.csv tiers.csv", "", ["tables.tiers"]],
-    ["a pool", "q.yaml", POOL, ["tables.tiers"]],
-  ])(
+  it.each(
+    sampleCases(5, [
+      ["a load", "q.yaml", `needs: {${FOR_SITE}, ${LOAD}}`, SITE_FIELDS],
+      [
+        "a history of load",
+        "q.yaml load.csv --capacity-per-node 500/s --state stateless",
+        `needs: {${FOR_SITE}}`,
+        SITE_FIELDS,
+      ],
+      ["an inventory", "q.yaml", `needs: {${FOR_SITE}}\ntables: {inventory: vms.csv, quotes: quotes.csv}`, SITE_FIELDS],
+      ["an inventory beside its tiers", "vms.csv quotes.csv tiers.csv", "", ["tables.tiers"]],
+      ["a pool", "q.yaml", POOL, ["tables.tiers"]],
+    ]),
+  )(
     "are warnings in the JSON for %s, and leave the exit code at 0",
-    { tags: ["deep", "release"] },
+    { tags: "deep" },
     async (_, args, text, fields) => {
       const { code, stdout } = await runHasim(`capacity ${args} --json`.split(" "), { ...TABLES, "q.yaml": text });
       expect([code, listUnjudgedFields(JSON.parse(stdout))]).toEqual([0, fields]);
     },
   );
 
-  it.each(["capacity q.yaml", "capacity q.yaml --details"])("are named once by %s", { tags: "deep" }, async (line) => {
-    const { stdout, stderr } = await runHasim(line.split(" "), { "q.yaml": `needs: {${FOR_SITE}, ${LOAD}}` });
-    expect(`${stdout}${stderr}`.match(/needs\.[\w.]*\w/g)).toEqual(SITE_FIELDS);
-  });
+  it.each(sampleCases(2, ["capacity q.yaml", "capacity q.yaml --details"]))(
+    "are named once by %s",
+    { tags: "deep" },
+    async (line) => {
+      const { stdout, stderr } = await runHasim(line.split(" "), { "q.yaml": `needs: {${FOR_SITE}, ${LOAD}}` });
+      expect(`${stdout}${stderr}`.match(/needs\.[\w.]*\w/g)).toEqual(SITE_FIELDS);
+    },
+  );
 
   it("are warnings in the library too", { tags: "deep" }, () => {
     expect(listUnjudgedFields(capacity(POOL))).toEqual(["tables.tiers"]);
   });
 
-  it("do not include the site in the library, which judges it", { tags: ["deep", "release"] }, () => {
+  it("do not include the site in the library, which judges it", { tags: "deep" }, () => {
     const result = capacity(`needs: {survive: site, objectives: {rto: 4h}, ${LOAD}}`);
     expect(result.assessment.targets).toContainEqual(expect.objectContaining({ lostPlace: "site", verdict: "missed" }));
     expect(listUnjudgedFields(result)).toEqual([]);

@@ -1,4 +1,5 @@
 // @module-tag deep
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parse } from "csv-parse/sync";
@@ -6,6 +7,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { range, sumBy } from "../../../src/kernel/collections.js";
 import type { PurchasePlan } from "../../../src/results/purchaseSchema.js";
 import { launchBrowser, openInBrowser } from "../../report/charts/browserHelpers.js";
+import { sampleCases } from "../../sampling.js";
 import { createTempFolder, runHasim } from "../runCli.js";
 
 const VMS = resolve(import.meta.dirname, "../../../scenarios/inventory/vms.csv");
@@ -26,7 +28,7 @@ const QUESTIONS = {
   load: "--demand 900/s --capacity-per-node 500/s --growth 30% --horizon 3y --availability 99% --from 2027-01-15",
 };
 
-describe.each(Object.entries(QUESTIONS))("the purchase for the %s", (name, question) => {
+describe.each(sampleCases(3, Object.entries(QUESTIONS)))("the purchase for the %s", (name, question) => {
   const outputs = { csv: "", chart: "", report: "" };
   let purchase: PurchasePlan;
   beforeAll(async () => {
@@ -61,7 +63,7 @@ describe.each(Object.entries(QUESTIONS))("the purchase for the %s", (name, quest
     expect(marks).toHaveLength(purchase.orders.length);
   });
 
-  it("has a report whose order fits one page, with names as text", { tags: ["chromium", "release"] }, async () => {
+  it("has a report whose order fits one page, with names as text", { tags: "chromium" }, async () => {
     const file = join(createTempFolder(), "report.html");
     writeFileSync(file, outputs.report);
     const browser = await launchBrowser();

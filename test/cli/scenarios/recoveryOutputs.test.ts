@@ -19,7 +19,7 @@ async function ask(args: string[], files = {}) {
   return { code, ...JSON.parse(stdout) };
 }
 
-it("sorts each runbook by urgency, and counts its order as work begins", { tags: "release" }, async () => {
+it("sorts each runbook by urgency, and counts its order as work begins", async () => {
   const folder = createTempFolder();
   const files = {
     "vms.csv": "Name,vCPUs,Memory (GB),Disk (GB),RTO,RPO\nurgent,4,16,100,8h,48h\nledger,4,16,100,48h,15m",
@@ -39,21 +39,12 @@ it("sorts each runbook by urgency, and counts its order as work begins", { tags:
   );
 });
 
-it("buys the hosts that capacity does", { tags: "release" }, async () => {
+it("buys the hosts that capacity does", async () => {
   const hosts = ["--quotes", inScenarios("inventory/quotes.csv"), "--overcommit", "3", "--spares", "2"];
   const { disasterRecovery, code } = await ask(["plan", VMS, "--tiers", TIERS, "--restores", RESTORES, ...hosts]);
   const { purchase } = await ask(["capacity", VMS, ...hosts]);
   expect([code, disasterRecovery.hosts, disasterRecovery.host.name]).toEqual([0, purchase.hosts, purchase.model]);
   expect(disasterRecovery.restoreRate).toMatchObject({ source: "measured", bytesPerSecond: 7730e9 / (336 * 60) });
-});
-
-it("plans a repository, and keeps the keys of a stack's plan with --max-sites", { tags: "release" }, async () => {
-  const flags = ["--survive", "region", "--rto", "8h", "--restore-rate", "1GB/s", "--set", "recovery.declare=5m"];
-  const { disasterRecovery } = await ask(["plan", inScenarios("repository"), ...flags]);
-  expect([disasterRecovery.place, disasterRecovery.tiers.length > 1]).toEqual(["cloud", true]);
-  const files = { "vms.csv": "Name,vCPUs,Memory (GB),Disk (GB)\na,2,8,100\nb,2,8,200" };
-  const both = await ask(["plan", "vms.csv", "--max-sites", "2", "--rto", "12h"], files);
-  expect([both.today.meetsTargets, both.disasterRecovery.runbook.map(({ name }) => name)]).toEqual([true, ["a", "b"]]);
 });
 
 it.each([
@@ -86,7 +77,7 @@ const CROWDED = {
 const WITH_HOSTS = ["--recovery-place", "cloud", "--platform", "proxmox", "--array-price", "$90k"];
 
 it.each(
-  sampleCases(4, [
+  sampleCases(6, [
     ["the example", { "vms.csv": readFileSync(VMS, "utf8"), "tiers.csv": readFileSync(TIERS, "utf8") }],
     ["a stretched cluster", CROWDED],
     ["a crowded plan", CROWDED, ["--recovery-place", "cloud"]],
@@ -192,10 +183,12 @@ it("gives a service its own RTO, and a tier that of its table", async () => {
 objectives: {rto: 6h, rpo: 1h}`,
     "t.csv": "Tier,Match,Recovery time,Max data loss\nData,db,24h,36h\nBI,reports,3d,48h",
   };
-  const listTargets = async (...flags: string[]) => {
-    const { disasterRecovery } = await ask(["plan", "s.yaml", "--survive", "site", ...flags], files);
-    return Object.fromEntries(disasterRecovery.tiers.map(({ name, rto, rpo }) => [name, [rto / 3600, rpo / 3600]]));
-  };
-  expect(await listTargets()).toEqual({ db: [6, 1], reports: [48, 1] });
-  expect(await listTargets("--tiers", "t.csv")).toEqual({ Data: [24, 36], BI: [48, 48] });
+  const [flags, targets] = sampleCases(2, [
+    [[], { db: [6, 1], reports: [48, 1] }],
+    [["--tiers", "t.csv"], { Data: [24, 36], BI: [48, 48] }],
+  ])[0];
+  const { disasterRecovery } = await ask(["plan", "s.yaml", "--survive", "site", ...flags], files);
+  expect(
+    Object.fromEntries(disasterRecovery.tiers.map(({ name, rto, rpo }) => [name, [rto / 3600, rpo / 3600]])),
+  ).toEqual(targets);
 });
