@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { defineTag, detectPrerequisites } from "./test/prerequisites.js";
-import { createSkipReporter, SummaryReporter, slowFileReporter } from "./test/reporters.js";
+import { corpusReporter, createSkipReporter, createTimeReporter, SummaryReporter } from "./test/reporters.js";
 
 // Test files already run on all cores. Tests of worker threads pass `--workers` themselves.
 process.env.HASIM_WORKERS ??= "1";
@@ -14,19 +14,21 @@ process.env.HASIM_WORKERS ??= "1";
 delete process.env.COLUMNS;
 delete process.env.FORCE_COLOR;
 
+// CI names these two files.
 const report = process.env.TEST_REPORT;
+const timeLog = process.env.TEST_TIMES;
 
 const prerequisites = detectPrerequisites();
 const tags = [
   { name: "deep", description: "slow: runs in `npm run test:deep` and in CI, not in `npm test`" },
-  { name: "release", description: "deep, and too slow for CI: runs in `npm run test:release`" },
   ...prerequisites.map(defineTag),
 ];
 
 const reporters = [
   new SummaryReporter(),
   createSkipReporter(prerequisites),
-  ...(process.env.CI ? [slowFileReporter] : []),
+  corpusReporter,
+  ...(timeLog ? [createTimeReporter(timeLog)] : []),
 ];
 
 /** Builds the project, and redirects imports of `src/` to `dist/`, so that tests run the code that users get. */
@@ -67,9 +69,8 @@ const signsOfDeepTests = [
   ...sources.filter(({ text }) => text.includes('"deep"')).map(({ file }) => `/${basename(file, ".ts")}.js"`),
 ];
 const quickFiles = listTestFiles((text) => !isTagged(text) && !signsOfDeepTests.some((sign) => text.includes(sign)));
-const releaseFiles = listTestFiles((text) => text.includes("// @module-tag release\n"));
 const isDeepRun = process.argv.includes("--tags-filter=deep");
-const otherFiles = isDeepRun ? [...quickFiles, ...releaseFiles] : [];
+const otherFiles = isDeepRun ? quickFiles : [];
 
 /**
  * These check which tasks are computed and where, so they need empty caches. All other files share a process, which
@@ -82,11 +83,8 @@ class LongestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ project }: TestSpecification) => ["isolated", "fast", "deep"].indexOf(project.name);
     const isLong = ({ moduleId }: TestSpecification) => Number(moduleId.endsWith(".deep.test.ts"));
-    const isCorpus = ({ moduleId }: TestSpecification) => Number(moduleId.endsWith("/corpus.deep.test.ts"));
-    // The corpus keeps one core busy for most of the run. The other files stay with their project, because a process serves only one.
-    return (await super.sort(files)).sort(
-      (a, b) => isCorpus(b) - isCorpus(a) || rank(a) - rank(b) || isLong(b) - isLong(a),
-    );
+    // The files stay with their project, because a process serves only one.
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b) || isLong(b) - isLong(a));
   }
 }
 

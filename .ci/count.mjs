@@ -1,5 +1,5 @@
 // Merges Vitest's JSON reports of the two groups of tests, and prints "N passed, N failed, N skipped".
-// Exits with 1 unless every test is in exactly one group, and passed or was skipped there. Tests with the tag `release` are not counted.
+// Exits with 1 unless every test is in exactly one group, and passed or was skipped there.
 // node .ci/count.mjs [FAST.json [DEEP.json]], in the folder that holds test/. Leave out a group that was not started.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { relative, resolve } from "node:path";
@@ -43,9 +43,9 @@ function mergeByTest(reports) {
 
 function listUnreportedFiles(reported) {
   const names = new Set(reported.map(({ name }) => resolve(name)));
-  return readdirSync("test", { recursive: true })
-    .filter((file) => file.endsWith(".test.ts") && !names.has(resolve("test", file)))
-    .filter((file) => !readFileSync(resolve("test", file), "utf8").includes("// @module-tag release\n"));
+  return readdirSync("test", { recursive: true }).filter(
+    (file) => file.endsWith(".test.ts") && !names.has(resolve("test", file)),
+  );
 }
 
 const [fast = [], deep = []] = process.argv.slice(2).map(readReport);
@@ -53,7 +53,6 @@ for (const entries of mergeByTest({ fast, deep })) {
   const runs = entries.filter(hasRun);
   if (runs.length > 1) reportFailure(`${entries[0].label}: ran ${runs.length} times`);
   else if (runs.length === 1) counts[runs[0].status]++;
-  else if (entries.some(({ isInGroup, tags }) => isInGroup && tags.includes("release"))) continue;
   else if (entries.some(({ isInGroup }) => isInGroup)) counts.skipped++;
   // A group that did not run has been counted, and would otherwise be listed test by test.
   else if (fast.length > 0 && deep.length > 0) reportFailure(`${entries[0].label}: is in no group`);

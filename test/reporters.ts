@@ -1,13 +1,21 @@
+import { appendFileSync } from "node:fs";
 import type { RunnerTask } from "vitest";
-import { MinimalReporter, type Reporter, type TestCase, type TestModule } from "vitest/node";
+import { MinimalReporter, type Reporter, type TestCase } from "vitest/node";
+import { type Change, summarizeChanges } from "./corpus/changes.js";
 import type { Prerequisite } from "./prerequisites.js";
+
+declare module "vitest" {
+  interface TaskMeta {
+    /** The figures of a system that differ from its store. */
+    changedAnswers?: Change[];
+  }
+}
 
 /** Returns false for a test that Vitest calls skipped only because it belongs to another group, or because `-t` does not name it. */
 function isInThisRun(test: TestCase): boolean {
-  const excludingFilters = test.tags.includes("deep") ? test.tags.map((tag) => `!${tag}`) : ["deep"];
   const { tagsFilter, testNamePattern } = test.project.globalConfig;
   if (testNamePattern && !testNamePattern.test(test.fullName.replaceAll(" > ", " "))) return false;
-  return !excludingFilters.some((filter) => tagsFilter?.includes(filter));
+  return !tagsFilter?.includes(test.tags.includes("deep") ? "!deep" : "deep");
 }
 
 type SummaryArguments = Parameters<MinimalReporter["reportTestSummary"]>;
@@ -44,30 +52,24 @@ export const createSkipReporter = (prerequisites: readonly Prerequisite[]): Repo
   },
 });
 
-const LISTED_FILES = 15;
+/** Ends a run with a summary of the answers that differ from the store of the corpus, if any do. */
+export const corpusReporter: Reporter = {
+  onTestRunEnd(modules) {
+    const tests = modules.flatMap(({ children }) => [...children.allTests()]);
+    const changes = tests.flatMap((test) => test.meta().changedAnswers ?? []);
+    if (changes.length > 0) console.log(`\n${summarizeChanges(changes)}`);
+  },
+};
+
 /** A file that takes this many seconds is named when it ends, so that a long run shows its progress. */
 const LONG_FILE = 20;
 
-/** Returns the time for importing a file and running its tests. */
-function getDuration(module: TestModule): number {
-  const { collectDuration, duration } = module.diagnostic();
-  return (collectDuration + duration) / 1000;
-}
-
-/** Ends a run with its slowest files, and their share of the time of all. */
-export const slowFileReporter: Reporter = {
+/** Appends a line to `log` for each file, with its seconds and its path. Vitest's JSON report leaves out imports and hooks. */
+export const createTimeReporter = (log: string): Reporter => ({
   onTestModuleEnd(module) {
-    if (getDuration(module) > LONG_FILE) console.log(`${module.state()}: ${module.relativeModuleId}`);
+    const { collectDuration, duration } = module.diagnostic();
+    const seconds = (collectDuration + duration) / 1000;
+    appendFileSync(log, `${seconds} ${module.relativeModuleId}\n`);
+    if (seconds > LONG_FILE) console.log(`${module.state()}: ${module.relativeModuleId}`);
   },
-  onTestRunEnd(modules) {
-    const files = modules
-      .map((module) => ({ path: module.relativeModuleId, duration: getDuration(module) }))
-      .sort((a, b) => b.duration - a.duration);
-    const total = files.reduce((sum, { duration }) => sum + duration, 0);
-    console.log("The slowest files, imports included:");
-    for (const { path, duration } of files.slice(0, LISTED_FILES))
-      console.log(
-        `${duration.toFixed(1).padStart(7)} s ${((100 * duration) / total).toFixed(0).padStart(3)}%  ${path}`,
-      );
-  },
-};
+});

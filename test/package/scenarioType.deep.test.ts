@@ -54,7 +54,7 @@ function complete(statement: string): string[] {
 beforeAll(() => void execFileSync(process.execPath, [join(root, "build.mjs"), "--types"], { stdio: "inherit" }));
 
 describe("ScenarioDocument", () => {
-  it("accepts every shipped scenario", { tags: "release" }, () => {
+  it("accepts every shipped scenario", () => {
     const files = readdirSync(join(root, "scenarios"), { recursive: true }).filter((file) => file.endsWith(".yaml"));
     expect(files.length).toBeGreaterThan(200);
     const scenarios = files.map((file) => parse(readFileSync(join(root, "scenarios", file), "utf8"), { merge: true }));
@@ -109,7 +109,7 @@ describe("the library's functions", () => {
     expect(compile(calls.map((argument) => `simulate(${argument});`))).toEqual([]);
   });
 
-  it("have complete declarations, which compile without skipLibCheck", { tags: "release" }, () => {
+  it("have complete declarations, which compile without skipLibCheck", () => {
     // The native compiler takes a sixth of the time. Other packages' declarations have errors of their own.
     const flags =
       "--ignoreConfig --noEmit --listFiles --strict --exactOptionalPropertyTypes --module nodenext --target es2022 --checkers 1";

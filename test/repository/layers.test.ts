@@ -1,6 +1,6 @@
 // @module-tag deep
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
@@ -11,7 +11,6 @@ const config = join(root, ".dependency-cruiser.cjs");
 const rules: { name: string; comment: string }[] = createRequire(import.meta.url)(config).forbidden;
 
 interface Cruise {
-  modules: { source: string }[];
   summary: { violations: { from: string; to: string; rule: { name: string } }[] };
 }
 
@@ -174,14 +173,4 @@ describe("the layers of src", () => {
     expect(rules.map((rule) => rule.name).sort()).toEqual(violatingFiles.map(([rule]) => rule).sort());
     for (const rule of rules) expect(rule.comment).toMatch(/^Why: .+ Do: .+/s);
   });
-
-  // CI runs `npm run layers` every time. This also shows that it overlooks no file.
-  it("are respected in this repository, with every source file checked", () => {
-    const files = readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" });
-    const sources = files.filter((file) => file.endsWith(".ts")).map((file) => `src/${file.replaceAll("\\", "/")}`);
-    const { modules, summary } = cruise(root);
-    expect(modules.map((module) => module.source)).toEqual(expect.arrayContaining(sources));
-    expect(sources.length).toBeGreaterThan(30);
-    expect(summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`)).toEqual([]);
-  }, 400_000);
 });

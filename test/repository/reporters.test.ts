@@ -2,9 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { createTempFolder } from "../cli/runCli.js";
-import { slowFileReporter } from "../reporters.js";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -51,36 +50,21 @@ describe("the summary", () => {
   const files = {
     "vitest.config.mjs": `
       import { SummaryReporter } from ${JSON.stringify(join(root, "test/reporters.ts"))};
-      const tags = [{ name: "deep" }, { name: "release" }];
+      const tags = [{ name: "deep" }];
       export default { test: { globals: true, tags, reporters: [new SummaryReporter()] } };`,
     "a.test.js": `
       it("is quiet", () => {});
       it("breaks", () => expect.unreachable());
       it("is slow", { tags: "deep" }, () => {});
-      describe("expensive", { tags: ["deep", "release"] }, () => it.each([..."abcdefgh"])("%s", () => {}));`,
+      describe("expensive", { tags: "deep" }, () => it.each([..."abcdefgh"])("%s", () => {}));`,
   };
 
   it.each([
     ["--tags-filter=!deep", 1, "1 failed | 1 passed (2)"],
     ["--tags-filter=deep", 0, "9 passed (9)"],
-    ["--tags-filter=deep --tags-filter=!release", 0, "1 passed (1)"],
   ])("of a run with %s names its failures, and counts only its own tests", (flags, code, counts) => {
     const { status, stdout, stderr } = runVitest(files, flags.split(" "));
     expect([status, /^ +Tests +(.*)/m.exec(stdout)?.[1]], stderr).toEqual([code, counts]);
     expect([stderr.includes("breaks"), stdout.includes("is quiet")]).toEqual([code === 1, false]);
   });
-});
-
-it("the list of the slowest files counts imports and tests", () => {
-  const log = vi.spyOn(console, "log").mockImplementation(() => {});
-  onTestFinished(() => log.mockRestore());
-  const files = [...Array(100).fill(["ordinary", 100, 400]), ["tests", 0, 20_000], ["imports", 29_000, 1000]];
-  slowFileReporter.onTestRunEnd(
-    files.map(([relativeModuleId, collectDuration, duration]) => ({
-      relativeModuleId,
-      diagnostic: () => ({ collectDuration, duration }),
-    })),
-  );
-  expect(log.mock.calls.flat().slice(1, 3)).toEqual(["   30.0 s  30%  imports", "   20.0 s  20%  tests"]);
-  expect(log).toHaveBeenCalledTimes(16);
 });

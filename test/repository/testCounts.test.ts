@@ -44,9 +44,6 @@ describe("CI's count of tests", () => {
     expect(count({ ...FAST, ...skips }, { ...DEEP, ...skips })).toEqual([0, "4 passed, 0 failed, 3 skipped\n"]);
   });
 
-  it("does not count a test that runs only before a release", () =>
-    expect(count(FAST, { ...DEEP, c: ["skipped deep release"] })).toEqual([0, "4 passed, 0 failed, 0 skipped\n"]));
-
   it.each<[string, Report, Report, string]>([
     ["a test failed", { c: ["failed"] }, { c: ["skipped"] }, ""],
     ["a file could not be loaded", {}, { c: [] }, "test/c.test.ts: failed outside its tests\n"],
@@ -63,17 +60,4 @@ describe("CI's count of tests", () => {
 
   it("fails once if a group left no report", () =>
     expect(count(FAST, undefined, ["b"])).toEqual([1, "deep.json: no test ran\n2 passed, 1 failed, 0 skipped\n"]));
-});
-
-it("CI ranks the tests of both groups by their time", () => {
-  const cwd = realpathSync(createTempFolder());
-  const write = (report: string, durations: Record<string, number | undefined>) => {
-    const assertionResults = Object.entries(durations).map(([fullName, duration]) => ({ fullName, duration }));
-    writeFileSync(join(cwd, report), JSON.stringify({ testResults: [{ name: join(cwd, "a"), assertionResults }] }));
-  };
-  write("fast.json", { quick: 1000, skipped: undefined });
-  write("deep.json", { slow: 3000 });
-  const args = [join(import.meta.dirname, "../../.ci/rank.mjs"), "fast.json", "deep.json", "missing.json"];
-  const { stdout } = spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
-  expect(stdout.split("\n").slice(1, -1)).toEqual(["    3.00 s  75%  a > slow", "    1.00 s 100%  a > quick"]);
 });

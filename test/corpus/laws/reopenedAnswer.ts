@@ -43,9 +43,7 @@ const comparesFiles = (command: string): boolean => /^compare \S+\.yaml \S+\.yam
 
 /** A saved question has the same figures, bill, choice and verdicts. The whole plan of a cluster is too slow for CI. */
 export const checkSavedQuestion: Law = ({ answers }) => {
-  const cases = answers.filter(({ question, command, result }) =>
-    isClusterPlan(question) ? false : !comparesFiles(command),
-  );
+  const cases = answers.filter(({ question, command }) => !isClusterPlan(question) && !comparesFiles(command));
   return checkEach(sampleCases(40, cases, answers.length), ({ command }) =>
     reopen(command, ["--save", command.split(" ")[0]], compareFigures),
   );

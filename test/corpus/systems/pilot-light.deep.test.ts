@@ -1,0 +1,4 @@
+// @module-tag deep
+import { testSystem } from "../testSystem.js";
+
+testSystem("pilot-light");
