@@ -1,5 +1,4 @@
 // Answers the plans for one cluster with shared figures. The command would build its designs anew, and explain each choice.
-import { createHash } from "node:crypto";
 import { loadCommand } from "../../src/cli/commandRegistry.js";
 import { readPlanRequest } from "../../src/cli/commands/planning/planInputs.js";
 import { readFlags } from "../../src/cli/runCommand.js";
@@ -15,6 +14,7 @@ import { computeCandidateCost } from "../../src/planner/judgment/assessCandidate
 import type { PlanRequest } from "../../src/planner/request/planRequest.js";
 import type { SearchOutcome } from "../../src/planner/summarizePlan.js";
 import { summarizeDisasterRecovery } from "../../src/study/siteLoss/summarizeRecovery.js";
+import { isSampled } from "../sampling.js";
 import { formatCommand, type Question, splitCommand } from "./questions.js";
 
 /** Reads the flags of a plan as the command does. */
@@ -50,13 +50,11 @@ export type Planner = ReturnType<typeof createPlanner>;
 export const choosePlan = (command: string) =>
   createPlanner().answer({ subject: command, prices: "", targets: {}, hasScreen: false });
 
-const QUESTIONS_PER_SCREEN = 32;
+const QUESTIONS_PER_SCREEN = 16;
 
 /** Whether a question also gets its default screen, which takes many more searches. That depends on no other question. */
 const hasScreen = (question: Question): boolean =>
-  !question.edge &&
-  (question.hasScreen ??
-    createHash("sha256").update(formatCommand(question)).digest()[0]! % QUESTIONS_PER_SCREEN === 0);
+  !question.edge && (question.hasScreen ?? isSampled(QUESTIONS_PER_SCREEN, formatCommand(question)));
 
 /** Returns the figures of the chosen design, from the functions that give a plan its own. */
 function describeChoice({ context, space: { evaluator }, requirements, chosen }: SearchOutcome) {

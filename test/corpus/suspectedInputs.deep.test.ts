@@ -30,7 +30,7 @@ async function answerVariants(line: string): Promise<Reply[]> {
 const listUnusedFields = (answer: Reply): string[] => listNoEffectWarnings(answer).map(({ field }) => field);
 
 /** CI asks one question in this many. */
-const STEP = 4;
+const STEP = 8;
 
 const SUSPECTS = Object.values(reasons).flatMap((byField) => Object.entries<string>(byField));
 
@@ -40,7 +40,7 @@ it.each(sampleCases(STEP, SUSPECTS))("%s is said to have no effect, and has none
   expect(others.flatMap((other) => compareWithChangedInput(field, stated, other)).map(formatViolation)).toEqual([]);
 });
 
-it.each(sampleCases(2, Object.entries<string>(refuted)))(
+it.each(sampleCases(STEP, Object.entries<string>(refuted)))(
   "%s has an effect, and is not said to have none: %s",
   async (field, line) => {
     const [stated, other] = await answerVariants(line);

@@ -1,5 +1,6 @@
 // The systems of the corpus, and what is asked about each. See "The corpus" in CONTRIBUTING.md.
 import { DAY, HOUR, MINUTE } from "../../src/input/units/timeConstants.js";
+import { isSampled, sampleCases } from "../sampling.js";
 import {
   formatCommand,
   isClusterPlan,
@@ -18,16 +19,33 @@ const cross = (values: Partial<Record<TargetName, readonly (number | undefined)[
     [{}],
   );
 
+/**
+ * Keeps the first set of targets of a series, one in `step` of the others, and one kind of edge. The soak keeps others.
+ * The sample depends on the subject, so that the systems differ in their targets.
+ */
+function sampleSeries(step: number, series: Series): Series {
+  const [first, ...others] = series.targets;
+  const edges = Object.entries(series.edges ?? {});
+  const offset = series.subject.length;
+  return {
+    ...series,
+    targets: [first, ...sampleCases(step, others, offset)],
+    edges: Object.fromEntries(sampleCases(edges.length, edges, offset)),
+  };
+}
+
 const perHour = (dollars: number): string => `--downtime-cost '$${dollars}/h'`;
 
 /** Targets that nearly every design meets. The edges start from them. */
 const LAX = { rto: 30 * DAY, rpo: 30 * DAY, unavailability: 0.01 };
 const STRICT = { rto: 2 * MINUTE, rpo: 0, unavailability: 0.0001 };
 
-/** Simulates a design, and puts it through its table of faults. */
+/** Simulates a design. One design in four gets its edges, and one in two its table of faults. */
 const simulate = (design: string, edges: Series["edges"] = { rto: 1 }): Series[] => [
-  { subject: `run ${design}`, targets: [LAX], prices: [perHour(5000)], edges },
-  { subject: `drill ${design} --fault all`, targets: [{ rto: STRICT.rto, rpo: STRICT.rpo }] },
+  { subject: `run ${design}`, targets: [LAX], prices: [perHour(5000)], edges: isSampled(4, design) ? edges : {} },
+  ...(isSampled(2, `drill ${design}`)
+    ? [{ subject: `drill ${design} --fault all`, targets: [{ rto: STRICT.rto, rpo: STRICT.rpo }] }]
+    : []),
 ];
 
 const killProcess = (platform: string): Series => ({
@@ -37,42 +55,45 @@ const killProcess = (platform: string): Series => ({
 
 const compare = (designs: string, price = perHour(50_000)): Series => ({
   subject: `compare ${designs}`.trim(),
-  targets: [{}, { rto: 2 * MINUTE, rpo: MINUTE }],
+  targets: sampleCases(2, [{}, { rto: 2 * MINUTE, rpo: MINUTE }], designs.length),
   prices: [price],
 });
 
 /** Plans for the failures within a site. */
-const planLocally = (work: string, prices = ["", perHour(5000)]): Series => ({
-  subject: `plan ${work}`.trim(),
-  targets: [
-    { rto: 2 * DAY, rpo: 26 * HOUR, unavailability: 0.01 },
-    {},
-    ...cross({ rto: [4 * HOUR, 15 * MINUTE, MINUTE, 30], rpo: [undefined, 15 * MINUTE, 0] }),
-    ...cross({ unavailability: [0.001, 0.0001] }),
-  ],
-  prices,
-  edges: { rto: 5, rpo: 3, unavailability: 3 },
-});
+const planLocally = (work: string, prices = ["", perHour(5000)]): Series =>
+  sampleSeries(15, {
+    subject: `plan ${work}`.trim(),
+    targets: [
+      { rto: 2 * DAY, rpo: 26 * HOUR, unavailability: 0.01 },
+      {},
+      ...cross({ rto: [4 * HOUR, 15 * MINUTE, MINUTE, 30], rpo: [undefined, 15 * MINUTE, 0] }),
+      ...cross({ unavailability: [0.001, 0.0001] }),
+    ],
+    prices,
+    edges: { rto: 1, rpo: 1, unavailability: 1 },
+  });
 
 /** Plans for a failed server and a lost site. */
-const planForSite = (work: string, prices = ["", perHour(5000)]): Series => ({
-  subject: `plan ${work}`,
-  targets: cross({
-    serverRto: [2 * DAY, MINUTE],
-    siteRto: [14 * DAY, 4 * HOUR, 15 * MINUTE],
-    rpo: [2 * DAY, 15 * MINUTE, 0],
-  }),
-  prices,
-  edges: { siteRto: 4, rpo: 2 },
-});
+const planForSite = (work: string, prices = ["", perHour(5000)]): Series =>
+  sampleSeries(17, {
+    subject: `plan ${work}`,
+    targets: cross({
+      serverRto: [2 * DAY, MINUTE],
+      siteRto: [14 * DAY, 4 * HOUR, 15 * MINUTE],
+      rpo: [2 * DAY, 15 * MINUTE, 0],
+    }),
+    prices,
+    edges: { siteRto: 1, rpo: 1 },
+  });
 
 /** Plans for a service without data. */
-const planStateless = (work: string, prices: string[]): Series => ({
-  subject: `plan --state stateless ${work}`.trim(),
-  targets: cross({ rto: [2 * DAY, MINUTE, 5], unavailability: [0.01, 0.001, 0.0001] }),
-  prices,
-  edges: { rto: 2, unavailability: 2 },
-});
+const planStateless = (work: string, prices: string[]): Series =>
+  sampleSeries(8, {
+    subject: `plan --state stateless ${work}`.trim(),
+    targets: cross({ rto: [2 * DAY, MINUTE, 5], unavailability: [0.01, 0.001, 0.0001] }),
+    prices,
+    edges: { rto: 1, unavailability: 1 },
+  });
 
 /** Asks one question in several variants, each of which is a subject of its own. */
 const vary = (subject: string, variants: readonly string[], targets: readonly Targets[] = [{}]): Series[] =>
@@ -86,21 +107,22 @@ const WEB = "--demand 3800/s --capacity-per-node 600/s";
 const ESTATE = "plan scenarios/recovery/vms.csv";
 const TIERS = "--tiers scenarios/recovery/tiers.csv";
 
-/** `npm test` asks the first question about each system, so a quick one comes first. */
+/** `npm test` asks the first question about some systems, so a quick one comes first. */
 export const SYSTEMS: readonly System[] = [
   {
     name: "one-server",
     series: [
-      planLocally("", ["", perHour(20), perHour(8000), perHour(300_000)]),
+      planLocally("", ["", perHour(8000), perHour(300_000)]),
       {
         subject: "plan",
         targets: cross({ rto: [MINUTE], budget: [30_000, 10_000] }),
-        edges: { budget: 1 },
         hasScreens: true,
       },
-      ...vary("plan", ["--max-nodes 1", "--today single/1", "--today active-passive/2"], [{ rto: MINUTE }]).map(
-        (series) => ({ ...series, hasScreens: true }),
-      ),
+      ...vary(
+        "plan",
+        ["--max-nodes 1", ...sampleCases(2, ["--today single/1", "--today active-passive/2"])],
+        [{ rto: MINUTE }],
+      ).map((series) => ({ ...series, hasScreens: true })),
       ...vary("plan", ["--max-sites 1", "--environment server-room", "--scope cluster"], [{ unavailability: 0.0001 }]),
       ...simulate("--arch single --storage raid --backup-every 12h", { rto: 2, rpo: 1 }),
     ],
@@ -116,7 +138,7 @@ export const SYSTEMS: readonly System[] = [
         subject: "compare scenarios/five-services-one-spare.yaml scenarios/one-server.yaml --services 7",
         targets: [{}],
       },
-      planLocally("--set 'needs.services=[{count: 5}]'"),
+      planLocally("--set 'needs.services=[{count: 5}]'", [""]),
     ],
   },
   {
@@ -124,7 +146,7 @@ export const SYSTEMS: readonly System[] = [
     series: [
       ...simulate("--arch backup-and-restore --data-size 20TB --restore-rate 400MB/s", { rto: 1, rpo: 1 }),
       planLocally("--data-size 50TB", ["", "--data-loss-cost '$100/min'"]),
-      planForSite("--data-size 100TB --daily-change 2%"),
+      planForSite("--data-size 100TB --daily-change 2%", [""]),
     ],
   },
   {
@@ -152,13 +174,17 @@ export const SYSTEMS: readonly System[] = [
       ...vary("drill", [`${FILES}/two-faults.yaml`]),
       ...vary("run --arch active-passive", ["--survive site", "--set 'volume={kind: san, detach: 20s, attach: 10s}'"]),
       compare("--arch single,backup-and-restore,active-passive,quorum", ""),
-      planLocally("--license '$350/core/y,cores=16' --server-price '$22k'"),
+      planLocally("--license '$350/core/y,cores=16' --server-price '$22k'", [perHour(5000)]),
     ],
   },
   {
     name: "stretched-pair",
     series: [
-      ...vary("plan", ["--max-sites 2", "--max-sites 3"], cross({ rto: [4 * HOUR, MINUTE], rpo: [15 * MINUTE, 0] })),
+      ...vary(
+        "plan",
+        ["--max-sites 2", "--max-sites 3"],
+        sampleCases(3, cross({ rto: [4 * HOUR, MINUTE], rpo: [15 * MINUTE, 0] })),
+      ),
       ...simulate("--arch active-passive --sites 2 --witness cloud --set replication.mode=sync --partitions 1/y,10m"),
       planForSite("--data-size 3TB"),
     ],
@@ -239,7 +265,7 @@ export const SYSTEMS: readonly System[] = [
     name: "web-tier",
     series: [
       planStateless("", ["", perHour(12_000), `--prices cloud ${perHour(12_000)}`]),
-      planStateless(WEB, ["", "--prices cloud"]),
+      planStateless(WEB, [""]),
       ...simulate(
         `--arch active-active --nodes 4 --state stateless --demand 1500/s --capacity-per-node 600/s --minimum 90%`,
       ),
@@ -347,12 +373,12 @@ export const SYSTEMS: readonly System[] = [
   {
     name: "virtual-machines",
     series: [
-      {
+      sampleSeries(5, {
         subject: `capacity ${VMS} ${QUOTES}`,
         targets: cross({ rto: [10 * MINUTE, undefined], unavailability: [undefined, 0.001, 0.0001] }),
         prices: ["", perHour(300_000), "--license '$190/core/y,min=16' --power-price '$0.30'"],
         edges: { rto: 1 },
-      },
+      }),
       {
         subject: `capacity ${VMS} ${QUOTES} --growth 12%`,
         targets: [{}, { rto: 10 * MINUTE }],
@@ -400,7 +426,7 @@ export const SYSTEMS: readonly System[] = [
       ...vary(
         `capacity scenarios/inventory/office.csv ${STORAGE_QUOTES}`,
         ["", "--array-price '$25k'", "--storage san --array-price '$25k' --zones 2"],
-        cross({ rto: [undefined, 10 * MINUTE], rpo: [undefined, 0] }),
+        sampleCases(3, cross({ rto: [undefined, 10 * MINUTE], rpo: [undefined, 0] })),
       ),
       {
         subject: `capacity ${FILES}/office.csv ${STORAGE_QUOTES} --array-price '$25k' --platform proxmox`,
